@@ -7,7 +7,7 @@ import { FIRST_SCENARIO } from '../run/persistence/route.ts';
 const families = import.meta.glob<Family>('/workers/protocols/*/scenarios.ts', { eager: true, import: 'family' });
 const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definition.ts'));
 
-/** A scenario with a source loads this and, unless it is a system, all protocols. */
+/** The module that a scenario with a `source` loads. Unless it is a system, it also loads all protocols. */
 const SHORT_FORM = '/workers/io/scenarios/short/source.ts';
 
 /** The first scenario loads this in place of its family. */
@@ -15,7 +15,7 @@ const FIRST_MODULE = '/workers/protocols/routing/scenarios/abilene.ts';
 
 type Modules = { readonly page: readonly string[]; readonly worker: readonly string[] };
 
-/** A module that is missing here is loaded all the same, only later. */
+/** The modules to prefetch for a scenario. A module missing here still loads, only later. */
 function modulesOf(scenario: Scenario, family: string): Modules {
   const names = new Set(scenario.processes.map(({ protocol }) => protocol));
   const own = definitions.filter((path) => names.has(path.split('/').at(-2)!));
@@ -42,7 +42,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
 
 await loadAppearances();
 
-/** The scenario that opens without an address, and the modules by the scenario's id. */
+/** The default scenario, and the modules to prefetch by scenario id. */
 export default {
   withoutAddress: FIRST_SCENARIO,
   modules: new Map(

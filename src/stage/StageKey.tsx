@@ -73,7 +73,7 @@ export function StageKey({ session, description, measured }: Props): ReactNode {
   );
 }
 
-/** Two runs have one legend, below the second: its kinds of messages come before those of the first. */
+/** Two runs share one legend, below the second run, whose message kinds are listed first. */
 function useLines(session: Session): readonly KeyLine[] {
   const above = useRuns(session).find((run) => run.letter === 'A' && run.session !== session)?.session;
   const own = useMetKinds(session);
@@ -92,7 +92,7 @@ function marksIn({ flights, nodes }: Frame, isOwn: boolean): readonly string[] {
   ];
 }
 
-/** A badge and a log are named by the key of the protocol's text for them. */
+/** The legend's keys for a node's marks. A badge and a log are identified by the protocol's text key for them. */
 function marksAt({ up, processes }: NodeAt): readonly string[] {
   const isDisc = kindOfNode(processes).outline === 'disc';
   return (up ? processes : []).flatMap(({ process, view: { badge, strip, ring, ticket, isQuorumPast } }) => {
@@ -120,7 +120,7 @@ function MessageKey({ lines, isMinor }: { readonly lines: readonly KeyLine[]; re
   ));
 }
 
-/** A load is drawn in place of the tree's line, and beside loads a bare number would read as traffic. */
+/** The legend of routes, trees and loads. A load replaces the tree's line, and a bare cost would read as traffic. */
 function PathKey({ session, root }: { readonly session: Session; readonly root: string | null }): ReactNode {
   const text = useText();
   const { loads, route } = session.store.getState().info;
@@ -213,7 +213,7 @@ function watchReach(key: HTMLElement, measured: (size: Size) => void): () => voi
   const observer = new ResizeObserver(() =>
     measured({
       width: key.offsetLeft + key.offsetWidth,
-      // On a phone the legend stands below the drawing, and covers nothing.
+      // On a phone the legend is below the drawing, and covers nothing.
       height: matchMedia(PHONE).matches ? 0 : (key.offsetParent?.clientHeight ?? 0) - key.offsetTop,
     }),
   );

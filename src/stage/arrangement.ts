@@ -27,11 +27,11 @@ const PORTION = 60;
 const PORTIONS_MAX = 40;
 /** Vertical stretch of a map on a phone in portrait mode, which keeps the nodes apart. */
 const STRETCH = 1.8;
-/** New nodes stand this far from their neighbours (layout units). */
+/** The distance of a new node from its neighbours (layout units). */
 const BESIDE = 60;
 /** Maximum zoom of a small network (px per layout unit). A network being drawn leaves room for more nodes. */
 const CLOSEST = { given: 5, drawn: 3 };
-/** Marks just beyond the edge count as seen (px). */
+/** Marks up to this far beyond the edge count as visible (px). */
 const EDGE = 20;
 
 export type ArrangementParts = {
@@ -48,7 +48,7 @@ export type ArrangementParts = {
   readonly complete: () => void;
 };
 
-/** Keeps the scene in step with the set of nodes and links of the run, and with the camera. */
+/** Keeps the scene in sync with the run's nodes and links, and with the camera. */
 export class Arrangement {
   scene: Scene;
   /** Incremented whenever a mark's position changes. */
@@ -58,11 +58,11 @@ export class Arrangement {
   /** Ids of individually moved nodes and of their links, until the next draw. */
   readonly moved = new Set<string>();
   size: Size = { width: 1, height: 1 };
-  /** What happens on the lanes, where nodes stand in lanes. */
+  /** The state of the lanes, if the nodes are laid out in lanes. */
   lanes: LaneView | null = null;
-  /** The search that is drawn, where one is. */
+  /** The shortest-path search being drawn, if any. */
   search: SearchView | null = null;
-  /** Where the camera stood when everything was placed. */
+  /** The camera's transform when the marks were last placed. */
   private placed: Transform = identity;
   private drawSearch: ((search: Search | null) => SearchView | null) | null = null;
   private readonly parts: ArrangementParts;
@@ -75,7 +75,7 @@ export class Arrangement {
   private known: Kinds = new Map();
   /** The number of queues that each node's frame has room for. */
   private rows: ReadonlyMap<string, number> = new Map();
-  /** The nodes as they were when their marks were given their kinds. */
+  /** The frame's nodes when the marks' kinds were last updated. */
   private outlined: Frame['nodes'] = [];
   private stops: { layout: () => void; land: () => void; join: () => void } = {
     layout: () => {},
@@ -94,7 +94,7 @@ export class Arrangement {
     this.followProtocols();
     if (!this.isSame(frame)) this.rebuild(frame);
     else if (frame.nodes.length > 0 && (this.updateKinds() || this.isOutgrown(frame))) {
-      // Other outlines need other room around them.
+      // The changed outlines need different margins, so fit again.
       if (this.parts.camera().fitted) this.fit();
       this.place();
     }
@@ -143,7 +143,7 @@ export class Arrangement {
     if (this.parts.camera().fitted) this.fit();
   }
 
-  /** Topologies are numbered within a chunk only. */
+  /** Whether a frame has the scene's topology. Topology numbers are comparable only within a chunk. */
   private isSame(frame: Frame): boolean {
     const chunk = this.parts.chunk();
     if (chunk === this.chunk && frame.topology === this.topology) return true;
@@ -289,7 +289,7 @@ export class Arrangement {
     );
   }
 
-  /** @returns whether some node has got another outline. */
+  /** @returns whether any node's outline has changed */
   private updateKinds(): boolean {
     const { nodes = [] } = this.parts.frame() ?? {};
     const changed = nodes.filter((node, at) => node !== this.outlined[at]);
@@ -298,8 +298,8 @@ export class Arrangement {
   }
 
   /**
-   * Follows the camera while a gesture moves it, without placing anything anew: the layers move as a whole, which costs
-   * no painting. Only a small network keeps the size of its marks while one zooms.
+   * Follows the camera during a gesture without placing the marks again: the layers move as a whole, which needs no
+   * repaint. Only a small network keeps the size of its marks while zooming.
    */
   followCamera(): void {
     const { transform } = this.parts.camera();
@@ -380,7 +380,7 @@ export class Arrangement {
     );
   }
 
-  /** Gives the layout the proportions of the stage: regions and many labels need all its room, on a phone as on a low stage. */
+  /** Stretches the layout to the stage's aspect ratio, since regions and many labels need all of its room. */
   private fillStage({ top, right, bottom, left }: Insets): void {
     const { nodes } = this.scene;
     const extent = (axis: 'x' | 'y'): number =>

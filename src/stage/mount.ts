@@ -30,7 +30,7 @@ export type MountedStage = {
   agreement(): ReturnType<VersionSpread['agreement']>;
   /** Draws again, for example in another language. */
   redraw(): void;
-  /** Shows beforehand which links something would cut. */
+  /** Previews the links that an action would cut. */
   preview(links: readonly LinkId[]): void;
   /** Reports the extent of the run's name and chips from the upper left corner, for labels to avoid. */
   headed(size: Size): void;
@@ -140,7 +140,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   };
 }
 
-/** Where the keyboard enters a scene: where it did before, or else at the node that is read first. */
+/** The stage's tab stop: the previous one, or else the first node in reading order. */
 function entranceOf(scene: Scene, frame: Frame | null, before: NodeId | null): NodeId | null {
   if (before !== null && scene.node(before)) return before;
   return (frame && readingOrder(scene, frame)[0]?.spec.id) ?? null;
@@ -166,7 +166,7 @@ function loadAhead({ root, session: { store }, closed, picture }: Parameters<typ
   root.addEventListener('pointerdown', () => picture.loadCuts(), once);
 }
 
-/** What the picture shows of a session, besides its frames. */
+/** The fields of the session's state that affect the drawing, besides the frames. */
 const SHOWN = [
   'selection',
   'hover',

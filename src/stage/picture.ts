@@ -46,7 +46,7 @@ export type PictureParts = {
   readonly described: (description: StageDescription) => void;
 };
 
-/** Draws all layers of a stage for one frame: only what differs from what was drawn before is written. */
+/** Draws all layers of a stage for one frame, writing only the changes since the last draw. */
 export class StagePicture {
   readonly versions = new VersionSpread();
   readonly appearance = new Appearance();
@@ -55,14 +55,14 @@ export class StagePicture {
   readonly packets;
   readonly over;
   readonly colours;
-  /** Links that would be cut by what is being pointed at. */
+  /** The links that the hovered action would cut. */
   preview: ReadonlySet<LinkId> = new Set();
   /** The packet that the pointer holds. */
   held: { readonly packet: PacketId; readonly at: Point } | null = null;
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
   splits = unsplit;
-  /** How far the key reaches from the lower left corner. */
+  /** The legend's extent from the lower left corner. */
   key: Size = { width: 0, height: 0 };
   /** How far the run's name and the chips reach from the upper left corner. */
   head: Size = { width: 0, height: 0 };
@@ -162,7 +162,7 @@ export class StagePicture {
     for (const marks of layers) if (performance.now() < until) marks.catchUp(until);
   }
 
-  /** Whether marks that the camera has moved wait to be drawn anew. */
+  /** Whether marks that the camera has moved are still waiting to be redrawn. */
   get isLate(): boolean {
     return this.nodes.marks.late || this.links.marks.late;
   }

@@ -16,8 +16,8 @@ export const hasCode = ({ info }: SessionState): boolean => algorithmCode(info.s
 export const isWriting = (state: SessionState): boolean => state.writing ?? hasCode(state);
 
 /**
- * The protocol of a built-in scenario that is written with the public interface, so that its code can be edited.
- * Of a file that runs such a protocol, the text is edited instead.
+ * The protocol of a built-in scenario that is written with the public interface, so that its code can be edited. For a
+ * file that runs such a protocol, the scenario's text is edited instead.
  */
 export function exampleIn({ info }: SessionState): string | undefined {
   return info.texts && algorithmCode(info.scenario) === undefined && info.scenario.source?.text === undefined
@@ -25,7 +25,7 @@ export function exampleIn({ info }: SessionState): string | undefined {
     : undefined;
 }
 
-/** A built-in scenario opens on its nodes, of which its texts speak. So does a lesson, whose learner edits no part. */
+/** A built-in scenario opens on its nodes, which its texts refer to. So does a lesson, whose learner edits no part. */
 function opensOnNodes(state: SessionState): boolean {
   return state.branches[0]?.facts?.scenario.revision !== undefined || isPlayingLesson(state);
 }

@@ -1,4 +1,4 @@
-/** The commands on a run as a whole: the one list behind the keys, the palette and the sheet of shortcuts. */
+/** The commands that apply to a whole run: one list for the keyboard, the palette and the sheet of shortcuts. */
 import { firstPage } from '../../panels/shared/drawer-pages.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
@@ -13,7 +13,7 @@ import { seekEnd } from '../../panels/timeline/position.ts';
 export type CommandActions = {
   readonly session: Session;
   readonly toggleTable: () => void;
-  /** Opens the field for a step or a time. */
+  /** Opens the field for typing a step or time to go to. */
   readonly goTo: () => void;
   readonly fork: () => void;
   readonly palette: () => void;
@@ -21,10 +21,10 @@ export type CommandActions = {
 };
 
 export type RunCommand = {
-  /** Its name is the text `command.ID`. */
+  /** The command's name is the text with the key `command.ID`. */
   readonly id: IdsUnder<'command.'>;
   readonly group: 'time' | 'run';
-  /** As they are written: `⇧→`, `⌘Z` (Ctrl elsewhere). */
+  /** The shortcuts in Mac notation: `⇧→`, `⌘Z` (Ctrl elsewhere). */
   readonly keys: readonly string[];
   readonly icon: IconName;
   /** Whether the palette offers the command for a run. Default: for every run. */
@@ -32,7 +32,7 @@ export type RunCommand = {
   readonly execute: (actions: CommandActions) => void;
 };
 
-/** In the order in which they are listed. */
+/** The commands, in display order. */
 export const commands: readonly RunCommand[] = [
   {
     id: 'play',
@@ -107,7 +107,7 @@ function selectedNode({ store }: Session): string | undefined {
   return selection?.kind === 'node' ? selection.id : undefined;
 }
 
-/** The walk along causes is loaded with the space–time diagram, which the first screen does not need. */
+/** Goes to the event's cause or effect. The code loads lazily with the space–time diagram. */
 async function walkTo(end: 'cause' | 'effect', session: Session): Promise<void> {
   const { goToCause, goToEffect } = await importWithRetry(() => import('../../panels/spacetime/model/causes.ts'));
   if (end === 'cause') goToCause(session);

@@ -1,4 +1,4 @@
-/** The keys of the page. Those of the stage belong to the stage. */
+/** The page's keyboard shortcuts. The stage handles its own keys. */
 import { commands, type CommandActions } from './commands.ts';
 import { isText, keepsKeys, leavesSpace } from '../../base/ui/keys.ts';
 
@@ -7,7 +7,7 @@ type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'metaKey' | 'ctrl
 export type KeyOptions = {
   /** Whether shortcuts without ⌘ or Ctrl are enabled. */
   readonly singleKeys: boolean;
-  /** The focus is where it is because of a pointer, not of the keyboard. */
+  /** The focused element got the focus by pointer, not by keyboard. */
   readonly clicked: boolean;
 };
 
@@ -19,7 +19,7 @@ function writtenAs({ key, shiftKey, metaKey, ctrlKey }: Press): string {
   return `${shift}${metaKey || ctrlKey ? '⌘' : ''}${written[key] ?? (key.length === 1 ? key.toUpperCase() : key)}`;
 }
 
-/** What a key does here, or null when it is not one of these. */
+/** The action for a key press, or null if the key is no shortcut here. */
 export function shortcutOf(
   press: Press,
   { singleKeys, clicked }: KeyOptions,
@@ -29,14 +29,14 @@ export function shortcutOf(
   const name = writtenAs(press);
   const command = commands.find(({ keys }) => keys.includes(name));
   const execute = command ? () => command.execute(actions) : null;
-  // Text has an undo of its own.
+  // Text fields have their own undo.
   if (press.metaKey || press.ctrlKey) return command?.id !== 'palette' && isText(press.target) ? null : execute;
   if (!singleKeys) return null;
   if (name === 'Space') return leavesSpace(press.target, clicked) ? execute : null;
   return keepsKeys(press.target) ? null : (execute ?? branchKey(press, actions));
 }
 
-/** Digits go to branches, in the order in which they were made. */
+/** Digit keys switch between branches, numbered in order of creation. */
 function branchKey({ code, shiftKey }: Press, { session }: CommandActions): (() => void) | null {
   const digit = /^Digit([1-9])$/.exec(code)?.[1];
   const branch = digit === undefined || shiftKey ? undefined : session.store.getState().branches[Number(digit) - 1];

@@ -11,7 +11,7 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 
 type Way = { readonly name: string; readonly possible: boolean };
 
-/** Undo and redo, each named by its action. Of two runs, the latest action in either counts. */
+/** Undo and redo, each labelled with its action. With two runs, they apply to the latest action in either. */
 export function useHistory(session: Session): { readonly undo: Way; readonly redo: Way } {
   const text = useText();
   const { pair } = use(CompareContext);

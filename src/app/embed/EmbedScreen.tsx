@@ -43,14 +43,14 @@ const CodePane = lazyComponent(
 
 const nothing = (): void => {};
 
-/** A run inside another page: the stage, one sentence or a lesson's step, and the buttons that move it. */
+/** A run embedded in another page: the stage, a caption or lesson step, and the playback buttons. */
 export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const main = useRef<HTMLElement>(null);
   const [first = session] = stages;
   const isLesson = useStore(session.store, isPlayingLesson);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));
-  // A learner's answers outlive the visit. A figure opens as its author left it.
+  // Only a lesson is saved, to keep the learner's answers. An embedded figure always opens in its authored state.
   useEffect(() => (isLesson ? startAutosave(first, pair) : undefined), [isLesson, first, pair]);
   useEffect(() => writePlayheadAttributes(main.current!, session), [session]);
   useEffect(() => leaveScrollingToHost(main.current!), []);

@@ -8,7 +8,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 
 const OFFERED = ['crash', 'restart-node', 'cut', 'restore', 'drop', 'delay', 'duplicate'];
 
-/** A frame has no inspector: the usual actions on the selection stand on the stage. A lesson's task has its own. */
+/** An embed has no inspector, so the selection's actions are buttons on the stage. A lesson's task has its own. */
 export function SelectionActions({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);

@@ -25,7 +25,7 @@ async function goToStep(session: Session, step: number): Promise<string | null> 
   return null;
 }
 
-/** @returns what is wrong with the message, if anything */
+/** @returns the error in the message, if any */
 async function obey(session: Session, { netsplit, event, time, step, theme, lang }: Message): Promise<string | null> {
   const { player } = session;
   if (netsplit === 'play') player.play();

@@ -1,4 +1,4 @@
-/** Tells whether the frame is within the host's window, now and at each change. @returns stops watching */
+/** Reports whether the frame is in the host's viewport, now and on each change. @returns a function that stops */
 export function watchInView(changed: (isInView: boolean) => void): () => void {
   const observer = new IntersectionObserver((entries) => changed(entries.at(-1)!.isIntersecting));
   observer.observe(document.documentElement);

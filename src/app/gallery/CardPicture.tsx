@@ -9,7 +9,7 @@ import { Thumbnail } from './Thumbnail.tsx';
 
 type Props = { readonly simulator: Simulator; readonly of: Scenario | RecentRun };
 
-/** The hue of the first message of the highest protocol that is no mere workload. */
+/** The hue of the first message kind of the topmost protocol that is not a workload. */
 function hueOf({ processes }: Scenario): string {
   const subject = processes.map(({ protocol }) => appearanceOf(protocol)).findLast((each) => !each?.workload);
   return Object.values(subject?.glyphs ?? {}).find(({ hue }) => hue !== 'slate')?.hue ?? 'blue';

@@ -10,7 +10,7 @@ const GalleryPage = lazyComponent(
   () => <main className="gal" aria-busy="true" />,
 );
 
-/** All scenarios, to choose from. */
+/** The gallery of all scenarios. */
 export function Gallery({ simulator }: { readonly simulator: Simulator }): ReactNode {
   return <GalleryPage simulator={simulator} />;
 }

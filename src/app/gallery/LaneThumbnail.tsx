@@ -17,7 +17,7 @@ import type { LaneRole } from '../../stage/scene/lane-view.ts';
 import { identity } from '../../stage/layout/transform.ts';
 import { RegionAreas } from './RegionAreas.tsx';
 
-/** Columns of the picture on a card (px). */
+/** The layout of the lanes' columns in a card's thumbnail (px). */
 const ground: Ground = {
   narrow: true,
   first: 34,
@@ -48,7 +48,7 @@ export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes
 /** The drawing order: the last chosen lane comes on top. */
 const roles: readonly (LaneRole | null)[] = [null, 'out', 'cand', 'pick'];
 
-/** Columns as on the stage, without words; the lines as they are when the picture is taken. */
+/** A thumbnail of lanes: the stage's columns without labels, and the lines in their state at the poster's moment. */
 export function LaneThumbnail({
   scene,
   poster,

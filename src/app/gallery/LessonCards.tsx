@@ -37,7 +37,7 @@ function NextLesson({ course, recent }: Pick<Props, 'course' | 'recent'>): React
   ) : null;
 }
 
-/** The course, with how far each lesson has been taken in this browser. At its own address, all lessons are in view. */
+/** The course, with each lesson's progress in this browser. At the course's own URL, all lessons are shown. */
 export function LessonCards({ course, scenarios, simulator, recent }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();

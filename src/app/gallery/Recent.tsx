@@ -17,7 +17,7 @@ import type { KeptRuns } from './useKeptRuns.ts';
 /** The number of runs that fit into the row without scrolling. */
 const ROW_MAX = 3;
 
-/** The runs that this browser keeps: each link goes on with one of them. */
+/** The runs stored in this browser, each as a link that resumes the run. */
 export function Recent({ kept, simulator }: { readonly kept: KeptRuns; readonly simulator: Simulator }): ReactNode {
   const text = useText();
   const [expanded, setExpanded] = useState(false);
@@ -134,7 +134,7 @@ function followed(follow: () => void): (event: MouseEvent) => void {
   };
 }
 
-/** The last action in the current branch and the number of others; without any, the step at which the run was left. */
+/** The current branch's last action and the number of other actions; without actions, the step last viewed. */
 function doneIn(
   { branches, branch, playhead, scenario: { topology } }: Recording,
   text: ReturnType<typeof useText>,

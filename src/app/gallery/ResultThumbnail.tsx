@@ -11,7 +11,7 @@ const ROWS_MAX = 14;
 const PITCH_MAX = 26;
 const LINES_MAX = 8;
 
-/** A run's result in small: what its nodes or messages did over time, or its first chart. Null without either. */
+/** A thumbnail of a run's result: its activity over time, or its first chart. Null if it has neither. */
 export function resultThumbnail({ activity = [], charts, time }: Measures, size: Size): ReactNode {
   const rows = activity.filter(({ spans, aside }) => spans.length > 0 && !aside);
   if (rows.length > 2) return <Waterfall rows={rows.slice(-ROWS_MAX)} now={time} {...size} />;

@@ -19,7 +19,7 @@ export function ScenarioCards({ scenarios, ...props }: Props & { readonly scenar
   );
 }
 
-/** A family's question, and a card for each of its ideas. */
+/** A family's question, and a card for each group of its scenarios. */
 export function FamilyCards({ family, ...props }: Props & { readonly family: Family }): ReactNode {
   const language = useLanguage();
   return (

@@ -12,7 +12,7 @@ type Props = {
   readonly submit: () => void;
 };
 
-/** `/` and ⌘K lead to it from anywhere in the gallery. */
+/** The gallery's search field. `/` and ⌘K focus it from anywhere in the gallery. */
 export function SearchField({ count, query, setQuery, submit }: Props): ReactNode {
   const text = useText();
   const field = useRef<HTMLInputElement>(null);

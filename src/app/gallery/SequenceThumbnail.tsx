@@ -13,7 +13,7 @@ type Props = {
 const MARGIN = 30;
 const PACKETS_MAX = 60;
 
-/** A space–time diagram in small. Two nodes and a link look the same in every scenario, but their packets do not. */
+/** A small space–time diagram. Two nodes and a link look the same in every scenario, but their packets do not. */
 export function SequenceThumbnail({ nodes, packets, width, height }: Props): ReactNode {
   const shown = packets.slice(0, PACKETS_MAX);
   const times = [...new Set(shown.flatMap(({ flight }) => [flight.transmitStart, flight.arrive]))].sort(

@@ -13,15 +13,15 @@ import { looksAlike, type Poster } from './posters.ts';
 import { resultThumbnail } from './ResultThumbnail.tsx';
 import { SequenceThumbnail } from './SequenceThumbnail.tsx';
 
-/** The box that a thumbnail is drawn in; networks keep this far from its edges. */
+/** The size of a thumbnail, and the margin around its network. */
 const WIDTH = 320;
 const HEIGHT = 180;
 const MARGIN = 26;
 
-/** Nodes of small networks are drawn as on the stage, those of large ones as dots. */
+/** From this number of nodes on, nodes are drawn as dots rather than as on the stage. */
 const DOTS_FROM = 25;
 
-/** The last entries of a log stand below its node, in the hues of their terms. */
+/** At most this many of a log's last entries are drawn below its node, coloured by term. */
 const ENTRIES_MAX = 4;
 const termHues = ['k-violet', 'k-blue', 'k-orange', 'k-teal'];
 
@@ -110,7 +110,7 @@ function cutAt(link: LinkFrame | undefined): number | null {
   return there ?? (back === null ? null : 1 - back);
 }
 
-/** A link; one that is cut has a gap there. */
+/** The SVG path of a link, with a gap where it is cut. */
 function line(a: Point, b: Point, cut: number | null): string {
   const along = (part: number): string => `${round(a.x + (b.x - a.x) * part)} ${round(a.y + (b.y - a.y) * part)}`;
   return cut === null
@@ -152,7 +152,7 @@ type NodeProps = {
   readonly as: 'dot' | 'box' | 'disc';
 };
 
-/** As on the stage, smaller: routers and large networks are marks without words. */
+/** A smaller version of the stage's node. Routers and the nodes of large networks have no labels. */
 function Node({ spec, frame, at, as }: NodeProps): ReactNode {
   const [x, y] = [round(at.x), round(at.y)];
   const down = frame?.up === false;

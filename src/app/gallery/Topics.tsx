@@ -19,7 +19,7 @@ type Props = {
   readonly choose: (chosen: Chosen | null) => void;
 };
 
-/** A row of the families, and under it the topics of the chosen one. */
+/** A row of the families, and below it the chosen family's topics. */
 export function Topics({ families, chosen, choose }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();

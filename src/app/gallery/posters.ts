@@ -1,6 +1,6 @@
 /**
- * The pictures of the gallery: of a scenario, the moment at which most happens; of a recent run, where it was left.
- * Where all scenarios of a protocol would look alike, the picture is a chart of the run.
+ * The gallery's thumbnails show a scenario at its busiest moment, and a recent run at its last position. Where all
+ * scenarios of a protocol would look alike, the thumbnail is a chart of the run.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type {
@@ -25,17 +25,17 @@ import { factsOfBranch } from '../../run/state/branches.ts';
 const MOMENTS = 5;
 /** At the speed "even", the pictured range ends this many steps after the opening. */
 const STEPS = 40;
-/** One picture needs hardly any of the tape behind it (bytes). */
+/** A thumbnail needs few keyframes, so their memory budget is small (bytes). */
 const KEYFRAME_BUDGET = 8_000_000;
-/** To get to a later event takes too long for a picture. */
+/** Simulating more events than this takes too long for a thumbnail. */
 const EVENTS_MAX = 100_000;
 
 /** The number of pictures cached for the next visit. */
 const KEPT = 60;
 
-/** A moment of a run; of a network with few nodes also the packets of its story. */
+/** A snapshot of a run. For a network with few nodes, it includes the packets for a sequence diagram. */
 export type Poster = Opening & {
-  /** What runs at that moment. A network that was drawn or built by hand is in the edits of its run. */
+  /** The scenario at that moment, with the run's edits: a network drawn or built by hand exists only in those. */
   readonly scenario: Scenario;
   readonly packets?: readonly PacketInFlight[];
   readonly result?: Measures | null;
@@ -51,7 +51,7 @@ type Moment = { readonly branch: BranchId; readonly event: number; readonly resu
 
 const taken = new Map<string, Poster | null>();
 
-/** The picture after an event of a run that is opened for it alone. */
+/** Opens a temporary run, and takes its picture after one event. */
 async function pictureOf(
   simulator: Simulator,
   opened: Answer<RunInfo>,
@@ -96,10 +96,10 @@ export function looksAlike({ topology, processes }: Scenario): boolean {
   );
 }
 
-/** The events of a branch between which a picture is taken, and the `end` of the story. */
+/** The range of a branch's events from which the picture is chosen, and the last event that a chart covers. */
 type Story = { readonly branch: BranchId; readonly from: number; readonly until: number; readonly end: number };
 
-/** The faults that a scenario's question is about belong to its story. */
+/** The range to picture, including the faults that the scenario's question is about. */
 async function storyOf(simulator: Simulator, { run, scenario }: RunInfo): Promise<Story> {
   const { opening, interventions, horizon, suggestion } = scenario;
   const planned = suggestion?.do && (await simulator.planSuggestion(run, 0, suggestion, opening.time));
@@ -141,7 +141,7 @@ async function momentOf(simulator: Simulator, info: RunInfo): Promise<Moment> {
   const { run, scenario } = info;
   const story = await storyOf(simulator, info);
   const event = await tellingEvent(simulator, info, story);
-  // A chart shows the whole story, and a route is that of the moment.
+  // A chart covers the whole story, whereas a route is measured at the pictured event.
   const result = await simulator.measure(run, story.branch, looksAlike(scenario) ? story.end : event);
   const prefersCharts = scenario.processes.some(({ protocol }) => appearanceOf(protocol)?.opensAtCharts);
   return { branch: story.branch, event, result: result && { ...result, ...(prefersCharts && { activity: [] }) } };
@@ -172,7 +172,7 @@ function posterOfRun(run: RecentRun): Shot {
   };
 }
 
-/** The picture that was taken before, or else a new one. */
+/** The cached poster, or else a new one. */
 async function posterOf({ name, take }: Shot, simulator: Simulator): Promise<Poster | null> {
   const known = taken.get(name);
   const poster = known === undefined ? await take(simulator) : known;
@@ -196,7 +196,7 @@ export function usePoster(simulator: Simulator, subject: Scenario | RecentRun, i
     const take = async (): Promise<void> => {
       if (!left) setShown({ name: shot.name, poster: await posterOf(shot, simulator) });
     };
-    // A worker that dies takes no more pictures; the networks stay as they are drawn.
+    // After a worker crash no more pictures are taken, and the cards keep their static networks.
     const turn = (lastTurns.get(simulator) ?? Promise.resolve()).then(take).catch(() => undefined);
     lastTurns.set(simulator, turn);
     return () => {

@@ -1,4 +1,4 @@
-/** Words of the gallery. */
+/** Texts of the gallery. */
 export const texts = {
   'gallery.draw': 'Draw your own',
   'gallery.title': 'Take a network apart.',

@@ -12,13 +12,13 @@ import { exportRuns } from '../../run/persistence/runs-file.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
-/** The runs that this browser keeps, and what can be done with them. */
+/** The runs stored in this browser, and the operations on them. */
 export type KeptRuns = {
   /** The newest first; null until they are read. */
   readonly runs: readonly RecentRun[] | null;
-  /** What was deleted since the gallery was opened, the latest first. */
+  /** The runs deleted since the gallery was opened, the latest first. */
   readonly deleted: readonly RecentRun[];
-  /** The key of a sentence that says what has failed. */
+  /** The text key of the error message. */
   readonly failure: TextKey | null;
   readonly rename: (run: RecentRun, name: string) => void;
   readonly remove: (run: RecentRun) => void;

@@ -94,7 +94,7 @@ export function Palette({ actions, more, typed, close }: Props): ReactNode {
         />
       </label>
       <Entries id={id} entries={entries} chosen={chosen} point={setAt} take={take} />
-      {/* Tells a screen reader what Enter would do. */}
+      {/* Announces to a screen reader the entry that Enter would choose. */}
       <output className={chosen ? 'unseen' : ''}>{chosen ? chosen.name : text('palette.nothing')}</output>
     </dialog>
   );

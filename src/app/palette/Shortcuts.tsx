@@ -10,7 +10,7 @@ import './palette.css';
 
 type Row = { readonly name: string; readonly keys: readonly string[] };
 
-/** Keys that belong to the stage, and mean something only there. */
+/** Shortcuts that work only while the stage has the focus. */
 const stageKeys: readonly (readonly [id: IdsUnder<'shortcuts.stage.'>, ...keys: readonly string[]])[] = [
   ['nodes', 'Tab', '⇧Tab'],
   ['around', '↓', '↑'],
@@ -30,7 +30,7 @@ const drawingKeys = [
   ['shortcuts.draw.menu', '⇧F10'],
 ] as const;
 
-/** All keys on one sheet. */
+/** The sheet that lists all keyboard shortcuts. */
 export function Shortcuts({ close }: { readonly close: () => void }): ReactNode {
   const text = useText();
   const singleKeys = usePreference('singleKeys');

@@ -1,4 +1,4 @@
-/** What the palette finds: commands, nodes and links with what can be done to them, moments of the run, scenarios. */
+/** The palette's entries: commands, nodes and links with their actions, moments of the run, and scenarios. */
 import type { Family } from '../../../workers/core/model/presentation/family.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
@@ -22,14 +22,14 @@ export type PaletteEntry = {
   readonly id: string;
   readonly name: string;
   readonly icon: IconName;
-  /** Further words by which it is found. */
+  /** Extra search keywords. */
   readonly words?: string;
-  /** Stands at its end: a time, a family, a number. */
+  /** Secondary text at the end of the row: a time, a family, a number. */
   readonly aside?: string;
   readonly keys?: string;
   /** Whether the command changes the run. */
   readonly isIntervention?: boolean;
-  /** What lights up on the stage while it is pointed at, and the links that it would cut. */
+  /** The item highlighted on the stage while the entry is hovered, and the links that the entry would cut. */
   readonly about?: Selection;
   readonly cuts?: readonly LinkId[];
   readonly onSelect: () => void;
@@ -47,7 +47,7 @@ const LISTED = 40;
 /** The maximum number of nodes, and of links, whose actions are searched. */
 const TARGETS = 60;
 
-/** The best entries for what was typed; without a word, what can be done with the run. */
+/** The best entries for a query; for an empty query, the actions available on the run. */
 export function entriesFor(sought: string, room: Room): readonly PaletteEntry[] {
   const isEmpty = sought.trim() === '';
   const found = [...commandsIn(room), ...(isEmpty ? [] : [...viewsOf(room), ...onNetwork(sought, room)])];
@@ -59,7 +59,7 @@ export function entriesFor(sought: string, room: Room): readonly PaletteEntry[] 
   const { scenarios, isPartial } = findScenarios(room.families, sought);
   const toOpen = scenarioEntries(scenarios.slice(0, LISTED), room);
   const moments = best(momentsOf(room)).slice(0, LISTED);
-  // Scenarios with all words come before the run's events, of which many may have a word such as a protocol's name.
+  // Scenarios that match every word rank above the run's events, many of which may match a protocol's name.
   return [...best(all).slice(0, LISTED), ...(isPartial ? [...moments, ...toOpen] : [...toOpen, ...moments])];
 }
 
@@ -157,7 +157,7 @@ function onNetwork(sought: string, { actions: { session }, text }: Room): readon
   ];
 }
 
-/** All links of a node at once, where it has several that are whole. */
+/** The entry that cuts all links of a node at once, if the node has several intact links. */
 function cutOff(
   { links }: Frame,
   session: Session,

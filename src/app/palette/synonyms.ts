@@ -1,4 +1,4 @@
-/** Ordinary words for commands and views, by their ids, in both languages at once. */
+/** Search synonyms for commands and views, by id, with both languages in one string. */
 export const synonyms: { readonly [id: string]: string } = {
   play: 'run start stop resume 播放 暂停 运行',
   start: 'restart reset rewind beginning 重新开始 重置',

@@ -1,4 +1,4 @@
-/** Names of the commands on a run, and the texts of the list of shortcuts. */
+/** Names of the commands, and the texts of the list of shortcuts. */
 export const texts = {
   'command.play': 'Play or pause',
   'command.forward': 'Step forward',

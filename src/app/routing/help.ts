@@ -1,6 +1,6 @@
 import type { Language } from '../../base/preferences/preferences.ts';
 
-/** The guide among the pages that the build makes of `docs/`. */
+/** The URL of the guide, one of the pages built from `docs/`. */
 export function guideAddress(language: Language): string {
   return `./help/guide${language === 'zh' ? '.zh-CN' : ''}.html`;
 }

@@ -1,4 +1,4 @@
-/** `?paused` and `?at=4.5s`: how an address wants its run to be opened. */
+/** `?paused` and `?at=4.5s`: the URL's options for opening a run. */
 import type { Problem } from '../../../workers/service/contract.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { parsePosition, seek, type Position } from '../../panels/timeline/position.ts';
@@ -11,8 +11,8 @@ export type StartOptions = { readonly paused: boolean; readonly at?: Position; r
 const QUOTED_MAX = 40;
 
 /**
- * An option after the scenario's id wins over the same before the `#`. A bad value pauses the run, so that the sentence
- * about it is read.
+ * An option after the scenario's id overrides the same option before the `#`. An invalid value pauses the run, so that
+ * the user can read the error.
  */
 export function parseStartOptions(search: string, hash: string): StartOptions {
   const asked = Object.fromEntries(

@@ -13,23 +13,23 @@ import { completedRun, recentRuns, withRecent } from '../../run/persistence/run-
 import { isReturn, keptRun } from '../../run/persistence/tab-run.ts';
 import { FILE_HASH, fileHash, parseRoute, scenarioHash, useHash } from '../../run/persistence/route.ts';
 
-/** What is open at an address; each opening has its number. */
+/** The source that is open at a URL hash. `number` increases with each opening. */
 type Place = {
   readonly hash: string;
   /** Undefined while it is being looked up. */
   readonly source: Source | null | undefined;
-  /** The record to open, where it need not be the newest at the address. */
+  /** The stored run to open instead of the newest one at this address. */
   readonly wanted?: KeptRun;
-  /** A link that somebody has just opened, not one that was loaded again. */
+  /** Whether a share link was just opened, as opposed to reloaded. */
   readonly isNewLink?: boolean;
   readonly number: number;
 };
 
 export type Navigation = {
   readonly open: (file: OpenFileRequest) => Promise<void>;
-  /** Runs what is at this address anew, with other settings. */
+  /** Restarts the scenario at this address with other settings. */
   readonly settle: (request: OpenRequest, before?: Scenario) => void;
-  /** Opens what is at this address as it is, without what was done to it. */
+  /** Reopens the scenario at this address without the user's interventions. */
   readonly startAfresh: (scenario: Scenario) => void;
   readonly goOn: (run: KeptRun) => void;
 };
@@ -37,12 +37,12 @@ export type Navigation = {
 type Found = {
   /** Null for the gallery, undefined while it is being looked up. */
   readonly source: Source | null | undefined;
-  /** The address is that of a file that this browser does not keep. */
+  /** The address refers to a file that is not stored in this browser. */
   readonly isMissing: boolean;
   readonly number: number;
 };
 
-/** What the address names, as it was left. */
+/** Resolves the URL to the source of a run, resuming the stored run if there is one. */
 export function useSource(simulator: Simulator): Navigation & Found {
   const hash = useHash();
   const file = useRef<OpenedFile | null>(null);
@@ -116,7 +116,7 @@ function firstPlace(hash: string): Place {
   return { hash, source: isOnlyKept || hasProgress || isReturn() ? undefined : sourceOf(hash, null), number: 0 };
 }
 
-/** The newest run that is kept at an address. */
+/** The newest run stored for an address. */
 async function keptAt(hash: string, isNewLink: boolean, simulator: Simulator): Promise<KeptRun | null> {
   const { kind } = parseRoute(hash);
   if (kind === 'gallery') return null;
@@ -128,7 +128,7 @@ async function keptAt(hash: string, isNewLink: boolean, simulator: Simulator): P
   return run ? completedRun(run) : null;
 }
 
-/** A frame and a new link show what their author chose. Only a learner's progress in a lesson comes back. */
+/** An embed or a newly opened link shows its author's state. Only a learner's progress in a lesson is resumed. */
 function mayResume({ recording }: KeptRun, isNewLink = false): boolean {
   const isProgress = recording.lesson !== undefined && recording.progress?.mode === undefined;
   return isProgress || (!embedding && !isNewLink);

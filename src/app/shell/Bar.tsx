@@ -103,7 +103,7 @@ function Places(): ReactNode {
   );
 }
 
-/** Undo and redo, each named by what it takes back or brings again. */
+/** The undo and redo buttons, each labelled with its action. */
 function History({ session }: { readonly session: Session }): ReactNode {
   const { undo, redo } = useHistory(session);
   const calm = useStore(session.store, (state) => state.calm);

@@ -20,7 +20,7 @@ export function Brand(): ReactNode {
   );
 }
 
-/** The other language, written in itself. */
+/** Switches to the other language, and is labelled in that language. */
 export function LanguageButton(): ReactNode {
   const language = useLanguage();
   const chinese = language === 'en';
@@ -38,7 +38,7 @@ export function LanguageButton(): ReactNode {
   );
 }
 
-/** The theme that is not in view now, and what it is called. */
+/** The theme that is not active, and its name. */
 export function useTheme(): { readonly other: 'light' | 'dark'; readonly otherName: string } {
   const text = useText();
   const preferred = usePreference('theme');

@@ -7,7 +7,7 @@ const HEADINGS = ['flow', 'rate', 'latency'];
 
 const both = (...values: readonly unknown[]): string => values.map(String).join(' ');
 
-/** The rates and latencies of a recording beside those of the simulation that was made of it. */
+/** A recording's rates and latencies beside those of the simulation fitted to it. */
 export function Comparison({ flows }: { readonly flows: readonly Problem[] }): ReactNode {
   const text = useText();
   return (
@@ -36,7 +36,7 @@ export function Comparison({ flows }: { readonly flows: readonly Problem[] }): R
 
 const ENDPOINT_COLUMNS = ['name', 'p50', 'p99', 'count', 'failed'];
 
-/** The same for the endpoints of a trace. Each cell has the recorded and the simulated value. */
+/** Compares the endpoints of a trace. Each cell has the recorded and the simulated value. */
 export function EndpointComparison({ endpoints }: { readonly endpoints: readonly Problem[] }): ReactNode {
   const text = useText();
   return (

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Session } from '../../run/state/types.ts';
 import { Progress } from '../../run/progress/Progress.tsx';
 
-/** The progress of what a run waits for: a file that was asked for, or else its picture, also the first. */
+/** A progress bar for a requested file, or else for the run's pending picture, including the first. */
 export function Computing({ session }: { readonly session: Session }): ReactNode {
   const { simulator, store } = session;
   const awaited = useStore(store, (state) => state.awaited);

@@ -63,7 +63,7 @@ const SettingsDialog = lazyComponent(
 type Props = {
   readonly actions: CommandActions;
   readonly first: OpenedMenu;
-  /** What was typed for the palette before it was there. */
+  /** The text typed while the palette was loading. */
   readonly typed: BufferedInput;
   /** Called when the menu, and any dialog that it opened, has closed. */
   readonly done: () => void;
@@ -77,7 +77,7 @@ async function savePicture(session: Session, as: 'svg' | 'png'): Promise<void> {
   await save(session, as);
 }
 
-/** What is drawn before the first step changes the scenario itself, which can then be saved or shared. */
+/** Edits before the first step change the scenario itself, which can then be saved or shared. */
 function drawOn({ player, store }: Session): void {
   player.pause();
   player.seekEvent(-1);
@@ -177,7 +177,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       icon: 'restart',
       onSelect: () => startAfresh(session.store.getState().info.scenario),
     },
-    // A drawing runs only protocols that can be placed on it, which an algorithm is not.
+    // A drawn network runs only protocols that can be placed on nodes, and a user's algorithm cannot.
     ...(drawable && !session.store.getState().info.texts
       ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),

@@ -19,7 +19,7 @@ export function RunAnswer({
   const source = use(CompareContext).session?.source;
   const { before, request: { set = {} } = {} } = source?.kind === 'scenario' ? source : {};
   const { seed, bugs } = session.store.getState().info.scenario;
-  // Two runs beside each other share their seed and their bug switches.
+  // Side-by-side runs must have the same seed and bug switches.
   const canCompare = before?.seed === seed && before.bugs.join() === bugs.join();
   const compareSettings = (): void => {
     const { suggestion: _suggestion, opening, ...scenario } = before!;

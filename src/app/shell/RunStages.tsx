@@ -9,7 +9,7 @@ import { classes } from '../../stage/scene/classes.ts';
 import type * as DeferredUi from './deferred-ui.ts';
 import { Stage } from './Stage.tsx';
 
-// Only some protocols have something to say about a run as such; of two, each has a letter.
+// A run's heading, needed only by some protocols, and for the letters of two side-by-side runs.
 const RunHead = lazyComponent(
   () => import('../../panels/compare/RunHead.tsx'),
   (module) => module.RunHead,

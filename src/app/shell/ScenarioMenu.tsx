@@ -26,7 +26,7 @@ function withHeading(heading: string, items: readonly MenuItem[]): readonly Menu
   return items.map((item, at) => (at === 0 ? { ...item, heading, separated: true } : item));
 }
 
-/** The title of what is running. It opens the scenario's neighbours in its family, and the recent runs. */
+/** The run's title. It opens a menu of the neighbouring scenarios in the family, and of the recent runs. */
 export function ScenarioMenu({ session, title }: { readonly session: Session; readonly title: string }): ReactNode {
   const text = useText();
   const language = useLanguage();

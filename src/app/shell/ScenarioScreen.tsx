@@ -154,7 +154,7 @@ type RunsProps = { readonly session: OpenSession; readonly pair: Pair | null };
 
 const noRuns: readonly RunOnPage[] = [];
 
-/** What is on the page: bar, panels, caption and transport are those of the focused run. */
+/** The screen of one or two runs. The bar, panels, caption and transport belong to the focused run. */
 function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): ReactNode {
   const focused = useFocused(session, pair);
   const runs = useMemo(

@@ -12,13 +12,13 @@ const targets = {
   editor: '.codeeditor',
 };
 
-/** The editor stands in a shadow root, and an empty sheet has no node yet. */
+/** The editor is in a shadow root, and an empty drawing has no node yet. */
 function findTarget(selector: string): HTMLElement | null {
   const found = document.querySelector<HTMLElement>(selector);
   return found?.shadowRoot?.querySelector('[role="textbox"]') ?? found ?? document.querySelector('.tools button');
 }
 
-/** The first stops of Tab. Each is seen only while it has the focus. */
+/** The first tab stops. Each link is visible only while it has the focus. */
 export function SkipLinks({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const writing = useStore(session.store, isWriting);

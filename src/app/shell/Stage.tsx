@@ -11,7 +11,7 @@ import type { StageDescription } from '../../stage/scene/description.ts';
 import { mountStage, type MountedStage } from '../../stage/mount.ts';
 import '../../stage/stage.css';
 
-// Few runs search step by step.
+// Loaded lazily, since few runs show a search step by step.
 const SearchStrip = lazyComponent(
   () => import('../../stage/overlays/search/SearchStrip.tsx'),
   (module) => module.SearchStrip,
@@ -53,7 +53,7 @@ type Props = {
     typeof DeferredUi,
     'mountInput' | 'StageChips' | 'StageKey' | 'StageRoute' | 'BrokenRoutes' | 'StageTools'
   >;
-  /** Stands before the chips. */
+  /** Rendered before the chips. */
   readonly children?: ReactNode;
 };
 

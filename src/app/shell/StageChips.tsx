@@ -16,37 +16,37 @@ import { routingBadge } from '../../panels/consequence/routes.ts';
 import { PseudocodeOpener } from '../../panels/pseudocode/PseudocodeOpener.tsx';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
-// Only where a run is measured as it goes.
+// Loaded only for a run that is measured during playback.
 const Warnings = lazyComponent(
   () => import('../../panels/charts/Warnings.tsx'),
   (module) => module.Warnings,
 );
 
-// Only where something was lost.
+// Loaded only after a loss.
 const Losses = lazyComponent(
   () => import('../../panels/why/Losses.tsx'),
   (module) => module.Losses,
 );
 
-// Only where a capture is shown.
+// Loaded only for a capture.
 const RecordedChips = lazyComponent(
   () => import('../../dialogs/open/RecordedChips.tsx'),
   (module) => module.RecordedChips,
 );
 
-// Only where messages are held.
+// Loaded only when messages are held.
 const Breakpoints = lazyComponent(
   () => import('../../panels/packets/Breakpoints.tsx'),
   (module) => module.Breakpoints,
 );
 
-// Only where a leader is cut off.
+// Loaded only when a leader is cut off.
 const Powerless = lazyComponent(
   () => import('./Powerless.tsx'),
   (module) => module.Powerless,
 );
 
-// Only where somebody draws.
+// Loaded only while the user draws a network.
 const RunsButton = lazyComponent(
   () => import('../../stage/editor/RunsButton.tsx'),
   (module) => module.RunsButton,
@@ -57,7 +57,7 @@ const BROKEN_NAMED = { desk: 2, phone: 1 };
 
 type Props = { readonly session: Session; readonly agreement: () => ReturnType<VersionSpread['agreement']> };
 
-/** The chips for what runs and for its state. The first chip keeps its focus while another branch is computed. */
+/** The chips for the run's protocols and state. The first chip keeps its focus while another branch is computed. */
 export function StageChips(props: Props): ReactNode {
   const sheet = useIsSheet(props.session);
   return (
@@ -69,7 +69,7 @@ export function StageChips(props: Props): ReactNode {
   );
 }
 
-/** How the checks stand: what is broken first, good news quietly. Each opens its page in the drawer. */
+/** The checks' status: violations first, passing checks muted. Each chip opens its page in the drawer. */
 function Checks({ session, agreement }: Props): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);

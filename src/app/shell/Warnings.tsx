@@ -56,7 +56,7 @@ function Compared({ flows, endpoints, sentences }: ComparedProps): ReactNode {
   );
 }
 
-/** Several warnings are one line with their count, so that they leave the stage its room. */
+/** Several warnings collapse into one line with their count, to leave room for the stage. */
 function Sentences({ sentences }: { readonly sentences: readonly string[] }): ReactNode {
   const text = useText();
   if (sentences.length === 1) return <p>{sentences[0]}</p>;

@@ -7,9 +7,9 @@ function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState):
 }
 
 /**
- * The first screen shows its story alone. Its other controls appear for good when somebody selects, steps or opens the
- * drawer. A cut and its consequence leave the screen calm. In any scenario, the first step brings up the details.
- * @returns stops watching
+ * The first screen starts in calm mode, with few controls. The others appear for good when the user selects, steps or
+ * opens the drawer, but not after a cut. In any scenario, the first step reveals the details.
+ * @returns a function that stops watching
  */
 export function showDetailsOnDemand({ store, player }: Session): () => void {
   let paused: { readonly branch: number | undefined; readonly event: number } | null = null;

@@ -1,4 +1,4 @@
-/** The shell: routes, and what is said when something cannot be shown. */
+/** Texts of the shell: routes, and error messages. */
 export const texts = {
   'app.brand': 'Netsplit, all scenarios',
   'app.run': 'Run {run}',

@@ -11,13 +11,13 @@ function whenThere(root: HTMLElement, selector: string): Promise<void> {
   });
 }
 
-/** The words of `index.html` stay until the page has something of its own to show. */
+/** The splash text of `index.html` stays until the app has rendered its own content. */
 export async function removeSplash(root: HTMLElement): Promise<void> {
   await whenThere(root, ':scope > * > *');
   document.getElementById('splash')?.remove();
 }
 
-/** Resolves when the first screen has all that it needs, so that other downloads take nothing from it. */
+/** Resolves when the first screen has loaded, so that other downloads do not compete with it for bandwidth. */
 export async function whenLoaded(root: HTMLElement): Promise<void> {
   await whenThere(root, "main[data-idle='true']");
   await new Promise((resolve) => (globalThis.requestIdleCallback ?? setTimeout)(resolve));

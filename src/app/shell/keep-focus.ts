@@ -1,8 +1,8 @@
 /**
- * Keeps the keyboard focus from falling to the page. When the focused element is removed (a deleted node, a closed
- * inspector), the focus goes to the nearest panel around that element that takes it, or else to the network.
+ * Keeps the keyboard focus from falling to the body. When the focused element is removed (a deleted node, a closed
+ * inspector), the focus goes to the nearest focusable panel around that element, or else to the network.
  * @param hadFocus whether anything had the focus before: a page that has just been loaded is read from its top
- * @returns an end to it
+ * @returns a function that stops watching
  */
 export function keepFocus(main: HTMLElement, hadFocus: boolean): () => void {
   let ancestors: readonly Element[] = [];
@@ -15,7 +15,7 @@ export function keepFocus(main: HTMLElement, hadFocus: boolean): () => void {
   const watch = (event: FocusEvent): void => {
     ancestors = event.composedPath().filter((target) => target instanceof Element);
     observer.disconnect();
-    // Not the whole tree: the stage changes in every frame.
+    // Observe only the ancestors, not the subtree: the stage changes in every frame.
     for (const ancestor of ancestors.slice(1)) observer.observe(ancestor, { childList: true });
   };
   document.addEventListener('focusin', watch);
@@ -27,7 +27,7 @@ export function keepFocus(main: HTMLElement, hadFocus: boolean): () => void {
   };
 }
 
-/** The network as a whole, not a node: a second Delete must not remove a node that nobody has chosen. */
+/** Focuses the whole network, not a node: a second Delete must not remove a node that nobody has chosen. */
 function focusNetwork(main: HTMLElement): void {
   const network = main.querySelector<HTMLElement>(':is(.stage:not(.two) > *, [data-focused="true"]) > .sheetview');
   if (!network) return;

@@ -4,7 +4,7 @@ import { noProgress } from '../../run/state/lesson.ts';
 import type { Session } from '../../run/state/types.ts';
 
 /**
- * Begins a lesson on this run, or opens the run's lesson again.
+ * The menu items that start a lesson on this run, or reopen the run's lesson.
  * @param separate ends a comparison: a lesson is about one run
  */
 export function lessonItems({ store, player }: Session, text: Translate, separate: () => void): readonly MenuItem[] {

@@ -1,10 +1,7 @@
 /** Offline use: a service worker (`workers/service/offline.worker.ts`) caches the page's files. */
 import { createStore } from 'zustand/vanilla';
 
-/**
- * Whether a newer page than this one has been fetched. This one goes on with its own files until somebody loads it
- * again.
- */
+/** Whether a newer build has been fetched. The open page keeps using its own files until it is reloaded. */
 export const newerPage = createStore<{ readonly ready: boolean }>(() => ({ ready: false }));
 
 /** @param script the address of the page's own script: its name changes with every build */
@@ -26,7 +23,7 @@ export async function keepPage(script: string): Promise<void> {
   }
 }
 
-/** Whether the page, as the server has it now, begins with this script. */
+/** Whether the server's current page still loads this script. */
 async function serverHas(script: string): Promise<boolean> {
   try {
     const page = await fetch('./', { cache: 'no-cache' });

@@ -6,7 +6,7 @@ import { newSheet } from '../../stage/editor/sheet.ts';
 
 const open = (id: string): void => location.assign(scenarioHash(id));
 
-/** The ways to make something of one's own. */
+/** The menu items for making one's own scenario. */
 export function ownItems(text: Translate, openFile: () => void): readonly MenuItem[] {
   return [
     { id: 'system', name: text('gallery.system'), icon: 'beside', onSelect: () => open(newSheet('my-system')) },

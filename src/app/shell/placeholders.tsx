@@ -34,7 +34,7 @@ export const placeholders: typeof DeferredUi = {
   Transport: () => <footer className="transport" />,
 };
 
-/** Most runs open with these words. */
+/** A placeholder caption with the text that most runs open with. */
 function FirstWords({ session }: Props): ReactNode {
   const { recorded, scenario } = session.store.getState().info;
   const words = scenario.text[useLanguage()];

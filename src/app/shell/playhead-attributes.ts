@@ -23,9 +23,9 @@ function readStatus({ store }: Session): 'busy' | 'computing' | 'done' {
 }
 
 /**
- * Writes where the playhead is onto an element, past React: `data-event` and `data-time` (ns). `data-idle` says that no
- * picture, module or answer of the worker is pending, and `data-computing` that the run is not known to its end yet.
- * Whoever drives the page from outside reads them.
+ * Writes the playhead to an element, bypassing React, for scripts that drive the page: `data-event` and `data-time`
+ * (ns). `data-idle` means that no picture, module or worker reply is pending, and `data-computing` that the run has not
+ * been computed to its end yet.
  */
 export function writePlayheadAttributes(element: HTMLElement, session: Session): () => void {
   const { player, store } = session;
@@ -47,7 +47,7 @@ export function writePlayheadAttributes(element: HTMLElement, session: Session):
       element.dataset['idle'] = String(status !== 'busy');
       element.dataset['computing'] = String(status !== 'done');
     };
-    // Finished work may begin more, once React has rendered its result. A page that plays never runs out of tasks.
+    // Finished work may start more work once React has rendered. During playback the task queue never empties.
     if (status === 'busy' || store.getState().playing) write();
     else cancel = afterQueuedTasks(write);
   };

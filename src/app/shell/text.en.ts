@@ -1,4 +1,4 @@
-/** The bar with its menus, and the names of the drawer’s pages: they come after the first picture. */
+/** Texts of the bar, its menus and the drawer’s page names. They load after the first picture. */
 export const texts = {
   'app.scenarios': 'Scenarios',
   'app.find-scenario': 'Find a scenario…',

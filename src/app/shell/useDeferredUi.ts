@@ -10,8 +10,7 @@ import { placeholders } from './placeholders.tsx';
 const parts = createStore<{ readonly deferredUi: typeof DeferredUi }>(() => ({ deferredUi: placeholders }));
 
 /**
- * What stands around the picture of a run. It is loaded when the first picture has been drawn: until then its places
- * are kept free.
+ * The UI around the stage. It loads after the first picture has been drawn; until then placeholders reserve its room.
  */
 export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
   const deferredUi = useStore(parts, (state) => state.deferredUi);
@@ -28,7 +27,7 @@ export function useDeferredUi({ player, store }: Session): typeof DeferredUi {
       stop();
       setTimeout(load);
     };
-    // A lesson's player leads to its first picture.
+    // A lesson does not wait for a frame, since its player seeks to the first picture.
     if (player.frame() || store.getState().lesson) pictured();
     else stop = player.onFrame(pictured);
     return () => stop();

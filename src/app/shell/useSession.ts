@@ -23,7 +23,7 @@ export type SessionStatus =
   | { readonly kind: 'refused'; readonly problem: Problem }
   | { readonly kind: 'failed'; readonly reason: string };
 
-/** Opens a run for as long as the component is there, with a second one beside it where its scenario has one. */
+/** Opens a run while the component is mounted, and a second run beside it if the scenario defines one. */
 export function useSession(
   client: SimulatorClient,
   source: Source,
@@ -108,7 +108,7 @@ export function useSession(
   return { ...opened, compare, compareBranch, separate, stop };
 }
 
-/** A link to another moment of the run that is open goes there. */
+/** A link to another moment of the open run seeks to that moment. */
 function useStartOptions(opened: SessionStatus): void {
   useEffect(() => {
     if (opened.kind !== 'open') return undefined;
@@ -121,10 +121,7 @@ function useStartOptions(opened: SessionStatus): void {
   }, [opened]);
 }
 
-/**
- * The run that belongs beside one that has just been opened: what was recorded with it, or what its scenario compares
- * it with.
- */
+/** The second run for a newly opened one: the run recorded with it, or the run that its scenario compares it with. */
 async function besideFrom(session: OpenSession, source: Source): Promise<Pair | null> {
   const {
     scenario: { opening },
@@ -157,7 +154,7 @@ async function beside(
       if (info.scenario.runs) {
         answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
       }
-      // It may run other protocols than the first.
+      // The second run may use other protocols than the first.
       await Promise.all(answer.value.runs.map(({ store }) => loadProtocolsOfRun(store.getState().info)));
       return answer.value;
     }
@@ -169,7 +166,7 @@ async function beside(
   return null;
 }
 
-/** The drawer comes back as it was left in the last scenario of the same family. */
+/** Restores the drawer's page from the last scenario of the same family. */
 function rememberDrawer({ store }: Session): void {
   const { family } = store.getState().info.scenario;
   const before = preferences.getState().drawers[family];

@@ -15,7 +15,7 @@ export function Text({ id, args = {} }: { readonly id: TextKey; readonly args?: 
   return draw(template(id, args), args, names);
 }
 
-/** Like `Text`, for a template that pseudocode holds itself. */
+/** Like `Text`, for a template given directly, as in pseudocode, rather than by key. */
 export function TemplateText({ text, args = {} }: { readonly text: string; readonly args?: NoteArgs }): ReactNode {
   const names = use(NamesContext);
   return draw(parseTemplate(text), args, names);

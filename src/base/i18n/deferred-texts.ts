@@ -5,5 +5,5 @@ const files = import.meta.glob<Texts>(
   { eager: true, import: 'texts' },
 );
 
-/** The English texts that neither the first picture nor a protocol brings. */
+/** The English texts that load neither with the first picture nor with a protocol. */
 export const deferredTexts = merged(Object.values(files));

@@ -5,5 +5,5 @@ const files = import.meta.glob<Texts>('/src/**/eager-text.zh.ts', { eager: true,
 /** The Chinese texts of the first picture. */
 export const eagerTexts = merged(Object.values(files));
 
-/** The list of these files would add a kilobyte to the first script of every reader. */
+/** Listed here, since the list of these files would add a kilobyte to every user's first script. */
 export const protocolFiles = import.meta.glob<{ readonly texts: Texts }>('/workers/protocols/**/text.zh.ts');

@@ -26,7 +26,7 @@ const units: readonly (readonly [unit: string, size: Nanoseconds])[] = [
   ['µs', 1_000],
 ];
 
-/** A span of time in the unit that reads best: `12.94 ms`; no time at all is `0`. */
+/** A duration in the most readable unit: `12.94 ms`; zero is `0`. */
 export function formatDuration(time: Nanoseconds): string {
   if (time === 0) return '0';
   const [unit, size] = units.find(([, candidate]) => Math.abs(time) >= candidate) ?? ['ns', 1];
@@ -38,13 +38,13 @@ export function formatInstant(time: Nanoseconds): string {
   return `${(time / 1_000_000_000).toFixed(4)} s`;
 }
 
-/** Exact for what fits into packets: `1,046 B`; `1.5 MB`. */
+/** Exact for packet-sized values, otherwise rounded: `1,046 B`; `1.5 MB`. */
 export function formatBytes(bytes: number): string {
   if (bytes < 10_000) return `${formatNumber(bytes)} B`;
   return bytes < 1_000_000 ? `${formatNumber(bytes / 1000)} kB` : `${formatNumber(bytes / 1_000_000)} MB`;
 }
 
-/** Bits a second; 0 is unlimited and is written by the caller in words. */
+/** Bits per second. The caller must handle 0, which means unlimited. */
 export function formatBandwidth(bandwidth: number): string {
   const [unit, size] =
     bandwidth >= 1e9

@@ -7,7 +7,7 @@ const turning =
  * are returned unchanged.
  */
 export function isolated(name: string): string {
-  // What has been isolated before stays as it is.
+  // Text that is already isolated is not wrapped again.
   if (!turning.test(name) || !turning.test(name.replace(/\u2068[^\u2066-\u2069]*\u2069/g, ''))) return name;
   return `\u2068${name.replace(/[\u2066-\u2069]/g, '')}\u2069`;
 }

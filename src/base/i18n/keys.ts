@@ -1,4 +1,4 @@
-/** The keys of texts, as the compiler knows them. */
+/** The types of text keys. */
 
 /** The English texts of the page. Each `text.en.ts` under `src/` adds its own by declaration merging. */
 export interface PageTexts {}

@@ -1,8 +1,8 @@
 /**
- * Templates: text with named slots `{slot}` and four marks that say what a stretch is, never how it looks:
- * `<n>` a node, `<h>` what your hand did, `<v>` a variable, `<b>` a number that counts.
- * `{slot:byte|bytes}` is the word for one or for any other number of what stands in a slot.
- * A template is parsed before its slots are filled, so that no value can ever become markup.
+ * Templates: text with named slots `{slot}` and four semantic marks, which never specify a style: `<n>` a node, `<h>`
+ * the user's intervention, `<v>` a variable, `<b>` an important number. `{slot:byte|bytes}` chooses the singular or
+ * plural by the slot's value. A template is parsed before its slots are filled, so that no value can ever become
+ * markup.
  */
 export type Mark = 'n' | 'h' | 'v' | 'b';
 

@@ -5,9 +5,9 @@ import { formatNumber } from './format.ts';
 import { isolated } from './isolate.ts';
 import type { TemplatePiece } from './markup.ts';
 
-/** How things of a network are called in sentences: the run has ids, people read names. */
+/** Maps the ids of nodes and links to their display names. */
 export type DisplayNames = {
-  /** Short, as written in the node: `DNVR`. */
+  /** The short label drawn in the node: `DNVR`. */
   readonly node: (id: NodeId) => string;
   /** `Denver–Kansas City`. */
   readonly link: (id: LinkId) => string;
@@ -15,10 +15,10 @@ export type DisplayNames = {
   readonly light?: (id: NodeId | null) => void;
 };
 
-/** Where no network is known, an id is its own name. */
+/** The fallback without a network: ids serve as names. */
 export const plainNames: DisplayNames = { node: (id) => id, link: (id) => id };
 
-/** Names of the run that a component speaks about. */
+/** The display names of the run that a component describes. */
 export const NamesContext = createContext<DisplayNames>(plainNames);
 
 /** Slots that hold the id of a node, or ids of nodes. Inside `<n>` every slot does. */
@@ -47,8 +47,8 @@ const nodeSlots: ReadonlySet<string> = new Set([
 const linkSlots: ReadonlySet<string> = new Set(['link', 'links']);
 
 /**
- * What stands in a slot: ids become names, lists are joined by commas, nothing is a dash. An unknown slot shows itself,
- * so that it is found.
+ * A slot's text: ids become names, lists are joined by commas, an empty value is a dash. An unknown slot is printed as
+ * written, so that the mistake is noticed.
  */
 export function slotText(slot: string, args: NoteArgs, names: DisplayNames, insideNode = false): string {
   const value = args[slot];
@@ -65,10 +65,7 @@ export function slotText(slot: string, args: NoteArgs, names: DisplayNames, insi
   return Array.isArray(value) ? value.map((item) => (item === null ? '–' : called(item))).join(', ') : String(value);
 }
 
-/**
- * The word that agrees with a slot: with its number, which may have been written out already, or with the length of its
- * list.
- */
+/** The singular or plural for a slot, chosen by its number (which may already be formatted) or by its list's length. */
 export function pluralText({ slot, one, other }: Extract<TemplatePiece, { kind: 'plural' }>, args: NoteArgs): string {
   const value = args[slot];
   return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;

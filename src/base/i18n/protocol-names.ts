@@ -2,7 +2,7 @@ import { appearanceOf } from '../protocols/appearance.ts';
 import { capital } from './format.ts';
 import { translateOr } from './text.ts';
 
-/** How a protocol of a run is written where people read it. */
+/** A protocol's display name. */
 export function protocolName(name: string): string {
   return appearanceOf(name)?.spelling ?? capital(name);
 }

@@ -10,7 +10,7 @@ import { parseTemplate, type TemplatePiece } from './markup.ts';
 import { merged, type Texts } from './merged.ts';
 import { plainNames, pluralText, slotText, type DisplayNames } from './names.ts';
 
-/** A template with its slots filled, marks taken out. */
+/** Returns a key's text with its slots filled and its markup removed. */
 export type Translate = (key: TextKey, args?: NoteArgs, names?: DisplayNames) => string;
 
 /**
@@ -25,7 +25,7 @@ type Catalogue = {
 
 const noTexts: Catalogue['algorithm'] = { en: {}, zh: {} };
 
-/** Made when the module loads, so that code outside React can translate at once. */
+/** Created when the module loads, so that code outside React can translate at once. */
 const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts, zh: {}, algorithm: noTexts }));
 
 /**
@@ -33,7 +33,7 @@ const catalogue = createStore<Catalogue>(() => ({ language: 'en', en: eagerTexts
  * @returns a promise that resolves when the first language has loaded
  */
 export async function followLanguage(root: Pick<HTMLElement, 'lang'>): Promise<void> {
-  // Another language has the whole page laid out anew: once, when its texts have come.
+  // Changing `lang` lays out the whole page again, so do it once, after the texts have loaded.
   onLanguage(() => {
     const tag = currentLanguage() === 'zh' ? 'zh-Hans' : 'en';
     if (root.lang !== tag) root.lang = tag;
@@ -45,7 +45,7 @@ export async function followLanguage(root: Pick<HTMLElement, 'lang'>): Promise<v
   await setLanguage(preferences.getState().language);
 }
 
-/** English comes with the page, Chinese when it is wanted. */
+/** English is bundled with the page, and Chinese loads on demand. */
 export async function setLanguage(language: Language): Promise<void> {
   wanted = language;
   const chinese = language === 'zh' ? await Promise.all([...parts.values()].map((load) => load('zh'))) : [];
@@ -61,8 +61,8 @@ type Part = (language: Language) => Promise<Texts>;
 const parts = new Map<string, Part>([['eager', importEagerTexts]]);
 
 /**
- * For drawings outside React: called after every change of the language, and when more texts have come.
- * @returns unsubscribes.
+ * For drawings outside React: calls back after each change of language, and when more texts have loaded.
+ * @returns a function that unsubscribes
  */
 export function onLanguage(changed: () => void): () => void {
   return catalogue.subscribe(changed);
@@ -78,8 +78,8 @@ export async function loadProtocols(protocols?: readonly string[]): Promise<void
 }
 
 /**
- * Loads what the protocols of a run say and how they look. An algorithm brings its texts along; those of its earlier
- * drafts stay, for undo. They hide the page's texts of the same keys, so a run without an algorithm removes them.
+ * Loads the texts and appearances of a run's protocols. An algorithm supplies its own texts; those of earlier drafts
+ * stay, for undo. They shadow the page's texts with the same keys, so a run without an algorithm removes them.
  */
 export async function loadProtocolsOfRun({ scenario, texts, roles }: RunFacts): Promise<void> {
   const { en, zh } = catalogue.getState().algorithm;
@@ -92,8 +92,8 @@ export async function loadProtocolsOfRun({ scenario, texts, roles }: RunFacts): 
 let deferredLoad: Promise<void> | null = null;
 
 /**
- * Loads the texts that the first picture does without. A drawing outside React has to wait for the promise; components
- * are rendered again when the texts have come.
+ * Loads the texts that the first picture does not need. A drawing outside React must await the promise; components
+ * render again when the texts have loaded.
  */
 export function loadDeferredTexts(): Promise<void> {
   deferredLoad ??= addTexts('deferred', importDeferredTexts);
@@ -114,12 +114,12 @@ export function currentLanguage(): Language {
   return catalogue.getState().language;
 }
 
-/** Whether a text that a protocol may or may not have written is there. */
+/** Whether an optional text of a protocol exists. */
 export function hasText(key: string): key is RuntimeKey {
   return written([key]) !== undefined;
 }
 
-/** The first of these keys that has a text in the language that is read, else in English. */
+/** The first of these keys that has a text in the current language, or else in English. */
 function written(keys: readonly string[]): string | undefined {
   const { language, en, zh, algorithm } = catalogue.getState();
   for (const texts of language === 'zh' ? [algorithm.zh, zh, en] : [algorithm.en, en]) {
@@ -162,7 +162,7 @@ export function template(key: TextKey, args: NoteArgs = {}): readonly TemplatePi
 export const translate: Translate = (key, args = {}, names = plainNames) =>
   plain(template(key, args), args, names, false);
 
-/** The text of a key that a protocol may or may not have written, or else the fallback. */
+/** A protocol's optional text, or else the fallback. */
 export function translateOr(key: string, fallback: string): string {
   return hasText(key) ? translate(key) : fallback;
 }
@@ -196,12 +196,12 @@ export function useText(): Translate {
   return translators[useSyncExternalStore(onLanguage, catalogue.getState).language];
 }
 
-/** The language in words of the browser, for components that format dates or choose between texts of their own. */
+/** The current language code, for components that format dates or choose between texts of their own. */
 export function useLanguage(): Language {
   return useSyncExternalStore(onLanguage, currentLanguage);
 }
 
-/** `useMemo` for a value that holds translated words. `make` comes from `useCallback`, which names what it depends on. */
+/** `useMemo` for a value that holds translated text. Pass `make` through `useCallback` to declare its dependencies. */
 export function useTranslated<Value>(make: () => Value): Value {
   const texts = useSyncExternalStore(onLanguage, catalogue.getState);
   return useMemo(() => ({ texts, value: make() }), [make, texts]).value;

@@ -1,6 +1,6 @@
 const parameters = new URLSearchParams(globalThis.location?.search);
 
-/** What the address asks of a page inside another page's frame: `?embed&metrics&theme=dark&lang=zh`. Null outside. */
+/** The embedding options in the URL: `?embed&metrics&theme=dark&lang=zh`. Null if the page is not embedded. */
 export const embedding = parameters.has('embed')
   ? { metrics: parameters.has('metrics'), theme: parameters.get('theme'), language: parameters.get('lang') }
   : null;

@@ -11,7 +11,7 @@ export interface DrawerPages {}
 export type DrawerPageId = keyof DrawerPages;
 export type DrawerPage = 'closed' | DrawerPageId;
 
-/** What a person has chosen for every run: kept on this machine, never part of a run. */
+/** The user's preferences for all runs: stored on this machine, never part of a run. */
 export type Preferences = {
   readonly theme: Theme;
   readonly language: Language;
@@ -19,13 +19,13 @@ export type Preferences = {
   readonly singleKeys: boolean;
   /** Larger text, for presentations. */
   readonly large: boolean;
-  /** The columns of the list of packets, where others than the usual ones were chosen. */
+  /** The chosen columns of the packet list; null for the defaults. */
   readonly columns: readonly string[] | null;
-  /** The drawer as it was left, for each family of scenarios. */
+  /** The drawer's last page, for each family of scenarios. */
   readonly drawers: { readonly [family: string]: DrawerPage };
-  /** In px; null: the usual height. */
+  /** In px; null for the default height. */
   readonly drawerHeight: number | null;
-  /** Whether the pseudocode is shown beside the stage; null: where the stage can spare the room. */
+  /** Whether the pseudocode is shown beside the stage; null: only if the stage has room to spare. */
   readonly pseudocode: boolean | null;
 };
 
@@ -36,7 +36,7 @@ function languageOfBrowser(): Language {
 
 const KEY = 'netsplit.preferences';
 
-/** Where storage is refused or full, a choice holds until the page is closed. A frame follows its host instead. */
+/** If storage is refused or full, preferences last until the page closes. An embed follows its host instead. */
 const storage: StateStorage = {
   getItem: (name) => tried(() => localStorage.getItem(name)),
   setItem: (name, value) => tried(() => localStorage.setItem(name, value)),
@@ -54,7 +54,7 @@ function tried<Value>(use: () => Value): Value | null {
 const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[];
 const languages: readonly unknown[] = ['en', 'zh'] satisfies Language[];
 
-/** What is stored may be damaged, or of another version: what this one does not know is left out. */
+/** Keeps only the valid fields of the stored preferences, which may be corrupt or from another version. */
 function soundOf(stored: unknown): Partial<Preferences> {
   if (typeof stored !== 'object' || stored === null) return {};
   const {
@@ -125,12 +125,11 @@ export function setPreference<Name extends keyof Preferences>(name: Name, value:
   preferences.setState({ [name]: value } as Pick<Preferences, Name>);
 }
 
-/** The name under which `public/theme.js` looks before the first paint. */
+/** The storage key that `public/theme.js` reads before the first paint. */
 const THEME_KEY = 'netsplit.theme';
 
 /**
- * Keeps the document's theme and size as they are preferred: `data-theme` (none: the system's) and `data-size` on the
- * root element.
+ * Keeps `data-theme` (absent for the system's theme) and `data-size` on the root element in sync with the preferences.
  */
 export function applyPreferences(root: HTMLElement): () => void {
   const apply = ({ theme, large, drawerHeight }: Preferences): void => {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MessageGlyph, MessageMarks } from '../../../workers/core/model/presentation/appearance.ts';
 
-/** Drawn in a box of 16 around the middle. */
+/** The glyphs' outlines, in a 16 × 16 box around the origin. */
 const outlines: { readonly [shape in MessageGlyph['shape']]: ReactNode } = {
   square: <rect x="-5.1" y="-5.1" width="10.2" height="10.2" rx="2" />,
   triangle: <path d="M7.2 0 -4.6 5.6 -4.6 -5.6z" strokeLinejoin="round" />,
@@ -22,7 +22,7 @@ export function Glyph({ glyph, marks = {}, size = 16 }: WorldView & { readonly s
   );
 }
 
-/** The same within a drawing, about (0, 0). */
+/** A message's glyph for use inside an SVG, centred on (0, 0). */
 export function GlyphShape({ glyph, marks = {} }: WorldView): ReactNode {
   const bars = Math.min(3, marks.entries ?? 0);
   return (

@@ -16,11 +16,11 @@ import { weakCache } from '../util/weak-cache.ts';
 type ViewModule = { readonly [name: string]: Partial<AnyProtocolAppearance> };
 const modules = import.meta.glob<ViewModule>('/workers/protocols/**/view.ts');
 
-/** The protocol of a view: the name of its folder. */
+/** The protocol of an appearance module, which is the name of its folder. */
 const protocolOf = (path: string): string => path.split('/').at(-2) ?? '';
 
 const folders = new Set(Object.keys(modules).map(protocolOf));
-/** Has the appearance and the texts of all protocols that are written with the public interface. */
+/** The folder with the appearance and texts of all protocols written with the public interface. */
 const ALGORITHM_FOLDER = 'own';
 
 /** The folder with a protocol's appearance and texts. */
@@ -108,7 +108,7 @@ export function kindOfNode(processes: readonly ProcessView[]): NodeKind {
   return plainNode;
 }
 
-/** What each node of a scenario will be, by its configuration. */
+/** The kind of each node of a scenario, derived from its configuration. */
 export function kindsIn({
   topology,
   processes,
@@ -130,12 +130,12 @@ export function kindsIn({
   );
 }
 
-/** The term that a process is in, where it has terms. */
+/** A process's current term, if its protocol has terms. */
 export function termOf({ process, view }: ProcessView): number | undefined {
   return views.get(process)?.termOf?.(view);
 }
 
-/** The text that names such a term. */
+/** The text key of the protocol's word for a term. */
 export function termNameOf({ process }: ProcessView): string {
   return views.get(process)?.termName ?? 'stage.node.term';
 }
@@ -145,7 +145,7 @@ export function leads({ process, view: { role } }: ProcessView): boolean {
   return role !== undefined && views.get(process)?.roles?.[role]?.leads === true;
 }
 
-/** What a protocol says of the note with this key. */
+/** The protocol's declaration for the note with this key. */
 export function noteKindOf(key: string): NoteKind | undefined {
   for (const { notes } of views.values()) if (notes && Object.hasOwn(notes, key)) return notes[key];
   return undefined;
@@ -175,7 +175,7 @@ const plainGlyph: MessageGlyph = { shape: 'circle', hue: 'slate' };
 const noMarks: MessageMarks = {};
 const marksBy = weakCache<MessageMarks>();
 
-/** What is drawn on the glyph of this message; kept with the message, which never changes. */
+/** The marks drawn on a message's glyph. Cached per message, since messages are immutable. */
 export function marksOf(whole: Json, carrier: string): MessageMarks {
   const { message, process } = visibleMessageOf(whole, carrier);
   const marks = views.get(process)?.marks;
@@ -190,7 +190,7 @@ export function glyphOf(whole: Json, carrier: string): MessageGlyph {
   return appearance?.glyph?.(message) ?? appearance?.glyphs?.[messageName(message, process)] ?? plainGlyph;
 }
 
-/** The real systems that a scenario's protocols follow, the highest layer first: `Kafka 4.0`. */
+/** The real systems that a scenario's protocols model, the highest layer first: `Kafka 4.0`. */
 export function modelsOf({ processes }: Pick<Scenario, 'processes'>): readonly string[] {
   const named = processes.toReversed().flatMap(({ protocol, config }) => {
     const models = appearanceOf(protocol)?.models;

@@ -4,7 +4,7 @@ import { importWithRetry } from '../util/lazy-import.ts';
 
 const modules = import.meta.glob<{ readonly family: Family }>('/workers/protocols/*/scenarios.ts');
 
-/** The families that have built-in scenarios, in the order in which they are learnt. */
+/** The families that have built-in scenarios, in teaching order. */
 export async function loadFamilies(): Promise<readonly Family[]> {
   const loaded = await Promise.all(Object.values(modules).map(importWithRetry));
   return loaded

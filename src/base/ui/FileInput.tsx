@@ -9,7 +9,7 @@ type Props = {
   readonly take: (file: File) => void;
 };
 
-/** Unseen: a button of the page clicks it. */
+/** A hidden file input, which a visible button clicks. */
 export function FileInput({ ref, label, accept, multiple, take }: Props): ReactNode {
   return (
     <input
@@ -21,7 +21,7 @@ export function FileInput({ ref, label, accept, multiple, take }: Props): ReactN
       multiple={multiple}
       onChange={({ target }) => {
         const chosen = joinFiles(target.files);
-        // The same file can be chosen again after it was mended.
+        // Reset, so that the same file can be chosen again after it was fixed.
         target.value = '';
         if (chosen) take(chosen);
       }}

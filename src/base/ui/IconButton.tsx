@@ -5,12 +5,12 @@ type Props = Omit<ComponentProps<'button'>, 'name'> & {
   readonly icon: IconName;
   /** The button's accessible name and tooltip. */
   readonly name: string;
-  /** The key that does the same, shown in the tip only. */
+  /** The keyboard shortcut, shown only in the tooltip. */
   readonly shortcut?: string;
   readonly size?: number;
 };
 
-/** A button that shows only a drawing. */
+/** A button that shows only an icon. */
 export function IconButton({ icon, name, shortcut, size = 16, className = '', ...rest }: Props): ReactNode {
   const tip = shortcut === undefined ? name : `${name} (${shortcut})`;
   return (

@@ -10,7 +10,7 @@ const MenuList = lazyComponent(
   (module) => module.MenuList,
 );
 
-/** A menu, open as long as it is mounted. The first picture does without it. */
+/** A menu, open while it is mounted. Its code loads lazily. */
 export function Menu(props: MenuProps): ReactNode {
   return <MenuList {...props} />;
 }

@@ -12,7 +12,7 @@ export type MenuItem = {
   /** Whether the item changes the run, and so has the colour of interventions. */
   readonly isIntervention?: boolean;
   readonly disabled?: boolean;
-  /** A line is drawn above it. */
+  /** Whether a separator is drawn above the item. */
   readonly separated?: boolean;
   /** The heading of the group that begins with this item. */
   readonly heading?: string;
@@ -24,10 +24,10 @@ export type MenuItem = {
 };
 
 export type MenuProps = {
-  /** What the menu is about: its accessible name, and its first line. */
+  /** The menu's accessible name and first line. */
   readonly title: string;
   readonly items: readonly MenuItem[];
-  /** The place of its corner in the window (px); it is moved so that all of it can be seen. */
+  /** The position of the menu's corner in the window (px). The menu is shifted to stay fully visible. */
   readonly at: { readonly x: number; readonly y: number };
   readonly close: () => void;
   /** An item's effect can be previewed while it is pointed at or focused. */
@@ -99,7 +99,7 @@ function usePopover({ x, y }: MenuProps['at'], close: () => void): RefObject<HTM
     firstOf(element)?.focus();
     return () => {
       element.hidePopover();
-      // Focus returns to what opened the menu, unless the chosen item has already moved it elsewhere.
+      // Focus returns to the menu's opener, unless the chosen item has already moved it elsewhere.
       const lost = document.activeElement === document.body;
       if (lost && (opener instanceof HTMLElement || opener instanceof SVGElement)) opener.focus();
     };
@@ -144,7 +144,7 @@ function Row({
         onPointerEnter={() => preview?.(item)}
         onFocus={() => preview?.(item)}
         onClick={({ detail }) => {
-          // The second click of a double one was meant for what opened the menu.
+          // Ignore the second click of a double click on the menu's opener.
           if (detail > 1) return;
           close();
           item.onSelect();
@@ -162,9 +162,7 @@ function Row({
   );
 }
 
-/**
- * Where the focus begins: at the choice that holds now, in a menu of nothing but choices; otherwise at the first item.
- */
+/** The item to focus first: the checked one if all items are choices, otherwise the first. */
 function firstOf(element: HTMLElement): HTMLButtonElement | undefined {
   const buttons = buttonsOf(element);
   const isChoice = buttons.every((button) => button.hasAttribute('aria-checked'));

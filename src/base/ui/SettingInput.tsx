@@ -5,14 +5,14 @@ import { TypedField, type ParseResult } from './TypedField.tsx';
 
 type Props<Value> = {
   readonly range: Range;
-  /** The value as text, which can be typed back. */
+  /** The value as text, in a form that parses back. */
   readonly shown: string;
   readonly choiceName: (choice: string) => string;
   /** The choices under headings. */
   readonly groups?: readonly { readonly name: string; readonly choices: readonly string[] }[] | undefined;
 } & (
   | {
-      /** On its own, a field checks its text, and makes the change at Enter. */
+      /** A standalone field validates its text, and applies the change on Enter. */
       readonly name: string;
       readonly read: (typed: string) => ParseResult<Value>;
       readonly change: (value: Value) => void;

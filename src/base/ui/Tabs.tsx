@@ -5,19 +5,19 @@ export type Tab<Id extends string> = {
   readonly id: Id;
   readonly name: string;
   readonly count?: number;
-  /** Is shown instead of the name. */
+  /** Shown instead of the name. */
   readonly icon?: IconName;
 };
 
 type Props<Id extends string> = {
-  /** What the tabs choose between. */
+  /** The tab list's accessible name. */
   readonly label: string;
   readonly tabs: readonly Tab<Id>[];
   readonly selected: Id;
   readonly select: (id: Id) => void;
   readonly className: string;
   readonly tabClassName?: string;
-  /** Stands in the row after the tabs. */
+  /** Rendered in the same row, after the tabs. */
   readonly aside?: ReactNode;
   readonly children: ReactNode;
 };

@@ -1,18 +1,18 @@
 import { useId, useState, type ReactNode } from 'react';
 
-/** What was typed, as a value; or what was expected instead, in a sentence. */
+/** The parsed value, or a sentence that describes the expected input. */
 export type ParseResult<Value> = { readonly value: Value } | { readonly problem: string };
 
 type Props<Value> = {
-  /** Its accessible name. */
+  /** The field's accessible name. */
   readonly name: string;
-  /** The value that holds, as it can be typed back. */
+  /** The current value as text, in a form that parses back. */
   readonly shown: string;
   readonly read: (typed: string) => ParseResult<Value>;
   readonly change: (value: Value) => void;
 };
 
-/** A value as a field. Enter or leaving it makes the change; Esc takes it back; what cannot be read is said below. */
+/** A text field for a value. Enter or blur applies the change, Esc reverts it, and a parse error appears below. */
 export function TypedField<Value>({ name, shown, read, change }: Props<Value>): ReactNode {
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);

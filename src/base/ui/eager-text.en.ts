@@ -1,4 +1,4 @@
-/** Words of the small controls that every part of the page uses. */
+/** Texts of the small shared controls. */
 export const texts = {
   'kit.close': 'Close',
   'kit.missing': 'A part of the page could not be loaded: the server does not answer.',

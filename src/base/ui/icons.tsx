@@ -139,7 +139,7 @@ export function Icon({ name, size = 16 }: { readonly name: IconName; readonly si
   );
 }
 
-/** The sheet with its crack: the mark of the page. */
+/** The logo: a cracked sheet. */
 export function BrandMark({ size = 20 }: { readonly size?: number }): ReactNode {
   return (
     <svg className="mark" width={size} height={size} viewBox="0 0 24 24" aria-hidden="true">

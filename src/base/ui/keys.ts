@@ -1,4 +1,4 @@
-/** How keys are written, and which of them a control keeps for itself. */
+/** The display of shortcuts, and which keys a focused control handles itself. */
 
 const apple = /Mac|iPhone|iPad/.test(globalThis.navigator?.platform ?? '');
 
@@ -17,7 +17,7 @@ export function keyName(key: string, ...modifiers: readonly ('command' | 'shift'
   );
 }
 
-/** The same of keys as lists write them: `⇧⌘Z`. */
+/** `keyName` for a shortcut in Mac notation, such as `⇧⌘Z`. */
 export function printed(keys: string): string {
   const modifiers = [
     keys.includes('⌘') ? ['command' as const] : [],
@@ -26,19 +26,19 @@ export function printed(keys: string): string {
   return keyName(keys.replaceAll(/[⌘⇧]/g, ''), ...modifiers);
 }
 
-/** Text, which has keys and an undo of its own. */
+/** Text inputs, which handle keys and undo themselves. */
 const TEXT = 'input:not([type=range], [type=checkbox]), textarea, [contenteditable], .codeeditor';
 
 /** Menus, dialogs and popovers. */
 const OPENED = '[role=menu], dialog, [popover]';
 
 /**
- * Controls in which arrows, Home, End and letters have a meaning of their own. The rail takes what it needs itself, and
- * a switch only Space.
+ * Controls that handle arrows, Home, End and letters themselves. The rail intercepts its own keys, and a switch needs
+ * only Space.
  */
 const OWN_KEYS = `${TEXT}, ${OPENED}, select, [role=tablist], [role=listbox]`;
 
-/** Whether an event comes from inside something that a selector names. */
+/** Whether an event's target is inside an element that matches the selector. */
 export function isWithin(target: EventTarget | null, selector: string): boolean {
   return (
     target !== null && 'closest' in target && typeof target.closest === 'function' && target.closest(selector) !== null
@@ -59,7 +59,7 @@ export function leavesSpace(target: EventTarget | null, clicked: boolean): boole
   return clicked || !isWithin(target, `${OWN_KEYS}, button, summary, [type=checkbox]`);
 }
 
-/** Whether the focus is in text, which has an undo of its own. */
+/** Whether the focus is in a text input, which has its own undo. */
 export function isText(target: EventTarget | null): boolean {
   return isWithin(target, TEXT);
 }

@@ -10,7 +10,7 @@ type Loading<Props> = { readonly Loaded?: ComponentType<Props>; readonly failed?
  * A component that is loaded when it is first rendered. A failure is shown in the component's place, with a button to
  * try again; the rest of the page stays.
  *
- * React's `lazy` renders what has arrived at the lowest priority, and begins again after every other update: on a slow
+ * React's `lazy` renders the loaded component at the lowest priority, and restarts after every other update: on a slow
  * machine a playing run would keep it from ever finishing.
  * @param placeholder keeps the component's place meanwhile
  */

@@ -1,6 +1,6 @@
-/** Tokens as colours that a canvas understands. */
+/** Resolves design tokens to colours that a canvas accepts. */
 
-/** What a canvas needs, each by a CSS colour such as `var(--ink)`. */
+/** The colours that a canvas needs, by name, as CSS values such as `var(--ink)`. */
 export type ColourTokens<Name extends string> = { readonly [name in Name]: string };
 
 /** Reads through a hidden element: a custom property read as text would hold `light-dark(…)`, not a colour. */

@@ -1,10 +1,10 @@
-/** What has been typed in a list so far, and when the last letter came (ms). */
+/** The text typed in a list so far, and the time of its last letter (ms). */
 export type TypeaheadState = { readonly text: string; readonly time: number };
 
 /** After this pause a new word begins (ms). */
 const PAUSE = 700;
 
-/** Finds the next name that begins with what was typed; the same letter again goes on to the next. */
+/** Finds the next name that begins with the typed text. Repeating a letter cycles through the matches. */
 export function followTyping(
   typed: TypeaheadState,
   letter: string,

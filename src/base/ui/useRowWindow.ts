@@ -1,9 +1,9 @@
 import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 
-/** Rows that are drawn above and below what can be seen. */
+/** The number of extra rows rendered above and below the viewport. */
 const MARGIN_ROWS = 4;
 
-/** Heights in px, as in the style sheet. `head` is what stays at the top of the box while the rows scroll. */
+/** Heights in px, as in the style sheet. `head` is the height of the sticky header. */
 type Rows = { readonly count: number; readonly current: number; readonly height: number; readonly head?: number };
 type RowWindow = {
   readonly box: RefObject<HTMLDivElement | null>;

@@ -1,8 +1,8 @@
 const isGzip = ({ name }: File): boolean => /\.gz$/i.test(name);
 
 /**
- * The chosen files as one. Files of YAML, as a folder of manifests has them, become one of many documents. Files of
- * JSON are traces, whose reader takes gzipped ones last. Of any other files the first is taken.
+ * Joins the chosen files into one. YAML files, such as a folder of manifests, become one multi-document file. JSON
+ * files are traces, with gzipped ones last, as their reader requires. Of any other files, the first is taken.
  */
 export function joinFiles(chosen: FileList | null | undefined): File | undefined {
   const files = [...(chosen ?? [])];

@@ -17,7 +17,7 @@ export function matching<Item>(
   return found.toSorted((a, b) => a.place - b.place).map(({ item }) => item);
 }
 
-/** Letters without their marks: `Zürich` is found by `zurich`. */
+/** Strips diacritics, so that `zurich` finds `Zürich`. */
 function folded(text: string): string {
   return text.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase();
 }

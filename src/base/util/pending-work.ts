@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla';
 type Counts = {
   /** Modules that are being loaded. */
   readonly modules: number;
-  /** Answers of the worker, and the short delays before a question is asked. */
+  /** Pending replies of the worker, including the short delays before a request. */
   readonly answers: number;
   /** Tapes that are still computed ahead of the playhead, or to compare two runs. */
   readonly tapes: number;

@@ -1,6 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 
-/** Whether an element can be seen: what is scrolled away need not be drawn. */
+/** Whether an element is in the viewport, so that hidden content need not be drawn. */
 export function useInView(element: RefObject<HTMLElement | null>): boolean {
   const [inView, setInView] = useState(false);
   useEffect(() => {

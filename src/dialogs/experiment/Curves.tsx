@@ -5,7 +5,7 @@ import { useMeasured } from '../../base/ui/useMeasured.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Switch } from '../../base/ui/Switch.tsx';
 
-/** The chart, whatever its size and colours; and the point that is chosen in it. */
+/** The chart's data without size and colours, and its selected point. */
 export type ChartProps = {
   readonly chart: Omit<ChartRequest, 'width' | 'height' | 'palette'>;
   readonly chosen: number | null;
@@ -24,7 +24,7 @@ const heightOf = (box: HTMLElement): number => box.clientHeight;
 type Props = Pick<ChartProps, 'chart'> &
   Partial<ChartProps> & { readonly setLog: (log: boolean) => void; readonly children?: ReactNode };
 
-/** The drawing that is also saved as a file. Keyboards and screen readers reach its points in the table. */
+/** The chart, which is also exported as a file. Keyboards and screen readers reach its points in the table. */
 export function Curves({ chart, setLog, chosen, choose, children }: Props): ReactNode {
   const text = useText();
   const drawing = useRef<HTMLDivElement>(null);

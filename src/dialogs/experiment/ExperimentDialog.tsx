@@ -76,7 +76,7 @@ function SweepDialog({ session, open, close }: Props): ReactNode {
   );
 }
 
-/** The load, or else a rate, or else the latency of the links, which has an effect in every scenario. */
+/** The setting varied by default: the load, or else a rate, or else link latency, which matters in every scenario. */
 function firstAsked(variables: readonly Variable[]): Asked {
   const named = (name: string) => variables.find(({ parameter }) => parameter.name === name);
   const rate = variables.find(({ parameter }) => parameter.unit === 'rate');

@@ -16,7 +16,7 @@ type Props = {
 
 const SEEDS_MAX = 1000;
 
-/** What is varied, what is compared, and how each point is measured. */
+/** The fields for the varied settings, the compared settings, and the measurement of each point. */
 export function ExperimentFields({ scenario, variables, asked, change }: Props): ReactNode {
   const text = useText();
   const [along, across] = asked.vary;

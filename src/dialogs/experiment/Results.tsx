@@ -25,18 +25,18 @@ import { ResultTable } from './ResultTable.tsx';
 type Props = {
   readonly experiment: Experiment;
   readonly open: (request: OpenRequest) => void;
-  /** On a phone the results stand below the form. */
+  /** On a phone the results are below the form. */
   readonly scrollsIntoView?: boolean;
 };
 
-/** One run by itself, as long as it was measured. */
+/** The request that opens one seed of a point as a run, with the measured duration as its horizon. */
 function requestOf({ scenario, plan }: Experiment, { settings, runs }: Point, seed: number): OpenRequest {
   const { beside: _beside, ...opening } = scenario.opening;
   const horizon = runs.find((run) => run.seed === seed)?.capacity?.until ?? plan.until ?? scenario.horizon;
   return { scenario: { ...scenario, opening, horizon }, seed, set: settings };
 }
 
-/** What a reader must know before trusting the curves. */
+/** Caveats about the reliability of the curves. */
 function cautionsOf(points: readonly Point[], metric: string, text: Translate): readonly string[] {
   const count = (holds: (point: Point) => boolean): number => points.filter(holds).length;
   const isOfHeadline = headlineMetrics.some((name) => name === metric);

@@ -1,4 +1,4 @@
-/** A sweep on the page: a worker for each core, and what they have measured so far. */
+/** Runs a sweep on one worker per core, and holds the results so far. */
 import { createStore } from 'zustand';
 import { LimitSearch } from '../../../workers/analysis/sweep/report/limit.ts';
 import { pointsOf, runAt } from '../../../workers/analysis/sweep/report/points.ts';
@@ -55,7 +55,7 @@ function setExperiment(experiment: Experiment): void {
   experiments.setState((all) => new Map(all).set(experiment.address, experiment), true);
 }
 
-/** Brings back the experiment that an earlier page has stored at an address. */
+/** Restores the experiment stored for an address on an earlier visit. */
 export async function restoreExperiment(address: string, { behaviours }: RunFacts): Promise<void> {
   // A storage error is reported later, when results are stored.
   const stored = await readExperiment(address).catch(() => undefined);

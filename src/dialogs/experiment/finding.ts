@@ -26,7 +26,7 @@ export function findingOf({ axes, points, metric, titles }: ChartProps['chart'],
   return text(isCompared ? 'experiment.finding.compared' : 'experiment.finding.curve', named);
 }
 
-/** With the metric's label in the place of its name. A check that failed has only a name. */
+/** Replaces the metric's name in an expectation with its label. A failed check has only a name, and stays as it is. */
 function wordExpectation(expectation: string): string {
   const name = parseExpectation(expectation)?.name;
   return name ? expectation.replace(name, () => metricName(name)) : expectation;

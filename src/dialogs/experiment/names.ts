@@ -1,4 +1,4 @@
-/** What the settings, values and metrics of an experiment are called. */
+/** The display names of an experiment's settings, values and metrics. */
 import { rounded } from '../../../workers/analysis/sweep/report/points.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { SweepAxis } from '../../../workers/service/contract.ts';

@@ -25,7 +25,7 @@ type Props = {
   readonly children: ReactNode;
 };
 
-/** Starts and stops a search for violations, and opens what it found. */
+/** Starts and stops a search for violations, and opens the counterexample. */
 export function SearchForm({
   session,
   close,

@@ -13,7 +13,7 @@ export function Story({ story }: { readonly story: NonNullable<Counterexample['s
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard */}
       <ol tabIndex={0} aria-label={text('hunt.story')}>
         {lines.map(({ event, time, kind, text: line }) =>
-          // The violation stands above the story, in the page's language.
+          // The violation is shown above the story, in the page's language.
           kind === 'violation' ? null : (
             <li key={`${event} ${line}`} className={`is-${kind}`}>
               <span className="muted">{kind === 'state' ? text('hunt.story.state') : formatInstant(time)}</span>

@@ -9,11 +9,11 @@ import {
 } from '../../../workers/service/contract.ts';
 
 export type ExploreState = {
-  /** `over`: nothing is computed any more. */
+  /** `over`: the exploration has finished or was stopped. */
   readonly phase: 'exploring' | 'telling' | 'over';
   readonly explored: Explored | null;
   readonly statesPerSecond: number;
-  /** The shortest way to a violation, where it can be run. */
+  /** The shortest path to a violation, if it can be replayed as a run. */
   readonly found: Counterexample | null;
   readonly problem: Problem | null;
 };
@@ -26,7 +26,7 @@ export const unexplored: ExploreState = {
   problem: null,
 };
 
-/** The worker is asked for as many states as it finds in about this time (ms). */
+/** Each request to the worker is sized to take about this long (ms). */
 const PIECE_MILLISECONDS = 250;
 const PIECE_FIRST = 500;
 

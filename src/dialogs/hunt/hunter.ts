@@ -11,7 +11,7 @@ import type {
 export type Failure = Extract<HuntOutcome, { readonly result: 'violation' }>;
 
 export type HuntState = {
-  /** `over`: nothing is computed any more. */
+  /** `over`: the hunt has finished or was stopped. */
   readonly phase: 'hunting' | 'shrinking' | 'over';
   /** The number of finished seeds, and of those with an undecided check or a halted run. */
   readonly done: number;
@@ -41,7 +41,7 @@ export const initialHuntState: HuntState = {
   problem: null,
 };
 
-/** The worker is asked for as many seeds as it does in about this time (ms). */
+/** Each batch of seeds for the worker is sized to take about this long (ms). */
 const PIECE_MILLISECONDS = 250;
 const PIECE_MAX = 64;
 

@@ -13,7 +13,7 @@ type SearchControl<State> = {
   readonly stop: () => void;
 };
 
-/** A search that lives as long as the component, in a worker that dies with it. */
+/** A search in a dedicated worker, which is terminated when the component unmounts. */
 export function useSearch<State extends Searching>(): SearchControl<State> {
   const [state, setState] = useState<State | null>(null);
   const end = useRef<() => void>(() => {});
@@ -64,7 +64,7 @@ export function useOpener(close: () => void): (found: Counterexample | null) => 
   };
 }
 
-/** A whole number that somebody typed; null where it is none. */
+/** Parses a whole number; null for any other text. */
 export function parseWholeNumber(text: string): number | null {
   return /^\d{1,15}$/.test(text.trim()) ? Number(text) : null;
 }

@@ -19,7 +19,7 @@ export function captureOptionsIn(form: HTMLFormElement): CaptureOptions {
   };
 }
 
-/** What is in a file of packets, which of them to open, and which protocol a port has. */
+/** A capture's summary, with fields for the packets to open and for the protocol of a port. */
 export function CaptureChoices({ summary }: { readonly summary: PacketsSummary }): ReactNode {
   const text = useText();
   const { packets, seconds, fits } = summary;

@@ -39,7 +39,7 @@ type Props = {
   readonly choose: (choice: GraphOptions) => void;
 };
 
-/** What was read of a graph, and what should run on it with which costs. */
+/** A graph file's summary, with fields for the protocol to run and for the link costs. */
 export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
@@ -141,7 +141,7 @@ export function GraphChoices({ summary, choice, choose }: Props): ReactNode {
   );
 }
 
-/** What the file holds, and what is taken from it. */
+/** A summary of the file's contents and of the parts that are used. */
 function Read({
   summary,
   cost,

@@ -34,7 +34,7 @@ type Stage =
   | { readonly kind: 'runs'; readonly count: number }
   | { readonly kind: 'refused'; readonly problem: Problem };
 
-/** What is in a file, and what should run on it. */
+/** Summarises a file, and asks which protocol to run on it. */
 export function OpenDialog({ file, simulator, open, choose, close }: Props): ReactNode {
   const text = useText();
   const [stage, setStage] = useState<Stage>({ kind: 'reading' });
@@ -125,9 +125,9 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
     const start = new TextDecoder().decode(head);
     const count = countOfRuns(start);
     if (count !== null) return { kind: 'runs', count };
-    // The worker reads these piece by piece, and knows their limits.
+    // The worker streams these formats, and enforces their size limits itself.
     const isReadInPieces = isPackets(head) || isGzip(head) || /^\s*[[{]/.test(start);
-    // Refused before it is read: a film that was dropped by mistake must not fill the memory.
+    // Refuse before reading: a video that was dropped by mistake must not fill the memory.
     if (!isReadInPieces && file.size > limits.bytes) {
       return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
     }

@@ -18,15 +18,15 @@ const OpenDialog = lazyComponent(
   ),
 );
 
-/** Asks for a file, as a button "Open a file" does. */
+/** Opens the file picker. */
 export const OpenFileContext = createContext<() => void>(() => {});
 
-/** Goes to the run of a file that is known to open. */
+/** Navigates to the run of a file that has been validated. */
 export const OpenRequestContext = createContext<(request: OpenFileRequest) => Promise<void>>(async () => {});
 
 type Props = {
   readonly simulator: Pick<Simulator, 'summarize' | 'openFile' | 'close' | 'readRecording' | 'progress' | 'stop'>;
-  /** Goes to the run of a file that is known to open. */
+  /** Navigates to the run of a file that has been validated. */
   readonly open: (request: OpenFileRequest) => Promise<void>;
   readonly children: ReactNode;
 };

@@ -1,4 +1,4 @@
-/** Files that the system hands to the page where it is installed as an app. */
+/** The files that the operating system passes to the page when it is installed as an app. */
 type LaunchQueue = { setConsumer(take: (launch: { readonly files?: readonly FileSystemFileHandle[] }) => void): void };
 
 declare global {

@@ -1,4 +1,4 @@
-/** Words for opening a file of one's own. */
+/** Texts of the dialog that opens a file. */
 export const texts = {
   'open.drop': 'Drop the file to open it',
   'open.reading': 'Reading the file',

@@ -12,14 +12,14 @@ function isTyping(event: Event): boolean {
 const FILE_LIKE =
   /^\s*[<{[]|=\s*[\w.(]*[[{]|graph\b[^\n]{0,80}[[{]|(^|\n)(\s*(graph|flowchart)|run:)\s|([\d∞}]|inf)[\s,;|]*\n.*[\s,;|]\S{0,20}([\d∞}]|inf)|^(\S+[ \t,]\S+(\r?\n|$)){2,}$/i;
 
-/** A file, or a text that can be one: words that were pasted by mistake open nothing. */
+/** The pasted file, or pasted text that looks like a file's content. Prose pasted by mistake opens nothing. */
 function pastedFile(data: DataTransfer | null, name: string): File | null {
   const [file] = data?.files ?? [];
   const text = data?.getData('text/plain') ?? '';
   return file ?? (FILE_LIKE.test(text.slice(0, 2000)) ? new File([text], name) : null);
 }
 
-/** Takes a file that is dropped or pasted anywhere in the window. @returns whether one is held over it */
+/** Takes a file that is dropped or pasted anywhere in the window. @returns whether a file is being dragged over it */
 export function useDropped(take: (file: File) => void): boolean {
   const text = useText();
   const [hovering, setHovering] = useState(false);
@@ -31,7 +31,7 @@ export function useDropped(take: (file: File) => void): boolean {
       setHovering(true);
     };
     const leave = (event: DragEvent): void => {
-      // Left the window, not just one element of it.
+      // The drag has left the window, not just one element.
       if (event.relatedTarget === null) setHovering(false);
     };
     const drop = (event: DragEvent): void => {

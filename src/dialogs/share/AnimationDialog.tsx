@@ -13,7 +13,7 @@ import '../../panels/share/share.css';
 
 const SECONDS = 8;
 const SECONDS_MAX = 120;
-/** At the speed "even", the usual range has so many steps. */
+/** The number of steps in the default range at the speed "even". */
 const STEPS = 24;
 
 type Fields = { readonly from: string; readonly to: string; readonly seconds: string; readonly format: Format };
@@ -40,7 +40,7 @@ async function playheadAt(session: Session, written: string): Promise<Playhead |
 
 type Watch = { readonly signal: AbortSignal; readonly progress: (done: number) => void };
 
-/** @returns why there is no file; null if there is one, or the user has stopped it */
+/** @returns the error message; null if the file was saved, or the user has cancelled */
 async function save(session: Session, fields: Fields, watch: Watch, text: Translate): Promise<string | null> {
   const { format } = fields;
   const rate = RATES[format];

@@ -8,10 +8,10 @@ import { hasCode } from '../../stage/useIsSheet.ts';
 import { copy } from '../../base/ui/clipboard.ts';
 
 const HEIGHT = 480;
-/** A lesson's words and the strip of metrics each need room beside the stage (px). */
+/** The extra height for a lesson's text, and for the strip of metrics (px). */
 const LESSON_HEIGHT = 120;
 const METRICS_HEIGHT = 60;
-/** On a phone, a lesson's code stands below the stage (px). */
+/** The extra height for a lesson's code, which is below the stage on a phone (px). */
 const CODE_HEIGHT = 160;
 
 type Props = { readonly address: string; readonly session: Session };

@@ -124,7 +124,7 @@ export function ShareDialog({ session, close }: { readonly session: Session; rea
   );
 }
 
-/** A capture, what "Simulate this setting" has made of one, or a run with the keys of a log's requests. */
+/** Whether the run holds real traffic: a capture, a simulation of one, or the keys of a log's requests. */
 function holdsRealTraffic({ info: { isCapture, scenario } }: SessionState): boolean {
   const hasKeys = (value: Json): boolean =>
     Array.isArray(value) && value.some((item) => isObject(item) && 'time' in item && 'key' in item);

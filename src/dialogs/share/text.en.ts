@@ -1,4 +1,4 @@
-/** Sharing a run. */
+/** Texts of the share dialog. */
 export const texts = {
   'share.title': 'Share this run',
   'share.making': 'Making the link …',

@@ -48,7 +48,7 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
   const key = useRef<HTMLDivElement>(null);
   const [whole, keyWidth] = [useWidth(box), useWidth(key)];
   const all = useHeight(page);
-  // When the end of the run is found, the stretch may become shorter.
+  // Subscribe, since the time window may shrink once the end of the run is known.
   useStore(session.store, ({ index }) => index?.ended);
   const drawn = [useRows(runs[0]!.session), useRows(runs.at(-1)!.session)]
     .slice(0, runs.length)
@@ -113,15 +113,15 @@ function useHeads(columns: RefObject<HTMLElement | null>, runs: number): number 
   return height;
 }
 
-/** Below this width (px) there is no room beside the drawing. */
+/** Below this width (px) there is no room for text beside the drawing. */
 const NARROW = 440;
-/** A column of this width has room for all that is said beside its rows (px). */
+/** From this width on (px), a column has room for the full summaries beside its rows. */
 const WIDE = 600;
-/** Above two columns the key takes a line of this height (px). */
+/** The height of the legend's line above two columns (px). */
 const KEY_HEIGHT = 18;
-/** Room for what is said beside a row, and in a column that is not wide (px). */
+/** The width of the summary beside a row: in a wide column, and in a narrower one (px). */
 const [SAYS, SAYS_SHORT] = [196, 132];
-/** Between two runs side by side (px). */
+/** The gap between two side-by-side runs (px). */
 const GAP = 24;
 
 /** Rows of one node are told apart by their names. */
@@ -134,7 +134,7 @@ function useRows(session: Session): readonly (ActivityRow & { readonly drawn: Ac
   return now.filter(({ aside }) => !aside).map((row) => ({ ...row, drawn: ahead.get(keyOf(row)) ?? upTo(row, time) }));
 }
 
-/** A row whose future is not known: what still lasts is drawn up to `time`, and no further. */
+/** Clips a row's ongoing spans at `time`, for a row whose future is not known yet. */
 function upTo(row: ActivityRow, time: number): ActivityRow {
   return { ...row, spans: row.spans.map((span) => ({ ...span, until: span.until ?? time })) };
 }

@@ -11,8 +11,8 @@ type Props = {
 };
 
 /**
- * Packets between two rows. A band is as broad as its transmission takes, and its slope is the propagation; an answer
- * is a dashed line.
+ * Packets between two rows. A band's width is the transmission time, and its slope the propagation delay. A reply is a
+ * dashed line.
  */
 export function Ladder({ bands, x, top, height }: Props): ReactNode {
   const [from = 0, until = 0] = x.domain();

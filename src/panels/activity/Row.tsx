@@ -11,8 +11,7 @@ import { linePath } from '../../base/ui/line-path.ts';
 const LEAST = 2;
 
 /**
- * What a node does: hatched is waiting, a thin line is nothing at all, solid is working, a tick is something sent, a
- * cross something lost.
+ * A node's activity: hatched is waiting, a thin line is idle, solid is working, a tick is a send, a cross is a loss.
  */
 export function Row({
   row,

@@ -3,12 +3,12 @@ import type { ActivityRow } from '../../../workers/core/model/presentation/chart
 /** Heights (px): of a bar, from one row to the next, of the steps of a queue, and of a ladder. */
 export type Sizes = { readonly bar: number; readonly pitch: number; readonly line: number; readonly ladder: number };
 
-/** What the axis takes, and the line below each run (px). */
+/** The height of the axis, and of the rule below each run (px). */
 const [AXIS, RULE] = [28, 5];
 
 const PITCH_MIN = 13;
 
-/** Whether the rows of some runs have room below each other, under heads of one line. */
+/** Whether the runs' rows fit when stacked, each run under a one-line header. */
 export const haveRoom = (runs: readonly (readonly ActivityRow[])[], height: number): boolean =>
   AXIS + 25 * runs.length + PITCH_MIN * runs.flat().length <= height;
 
@@ -16,8 +16,8 @@ const within = (least: number, value: number, most: number): number =>
   Math.max(least, Math.min(most, Math.floor(value)));
 
 /**
- * Sizes at which the rows of some runs, below each other, fill a height (px) that their heads leave. Where even the
- * smallest do not fit, the page scrolls.
+ * The sizes at which the runs' stacked rows fill `height` (px), the room left by their headers. If even the smallest
+ * sizes do not fit, the page scrolls.
  */
 export function sizesFor(runs: readonly (readonly ActivityRow[])[], height: number): Sizes {
   const rows = runs.flat();

@@ -12,7 +12,7 @@ import { MeasureButton, needsRouting } from './MeasureButton.tsx';
 type Props = {
   readonly session: Session;
   readonly answer: BranchAnswer;
-  /** Shows the run with the earlier settings beside this one, where the settings dialog has opened this one. */
+  /** Shows the run with the earlier settings beside this one. Only for a run opened by the settings dialog. */
   readonly compareSettings: (() => void) | undefined;
 };
 

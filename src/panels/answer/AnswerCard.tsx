@@ -19,11 +19,11 @@ import './answer.css';
 
 type Props = {
   readonly session: Session;
-  /** Shows the run with the earlier settings beside this one, where the settings dialog has opened this one. */
+  /** Shows the run with the earlier settings beside this one. Only for a run opened by the settings dialog. */
   readonly compareSettings?: (() => void) | undefined;
 };
 
-/** The scenario's question and its button; after any action, what that action changes. */
+/** The scenario's question and its button; after an action, that action's effect. */
 export function AnswerCard({ session: focused, compareSettings }: Props): ReactNode {
   const text = useText();
   const runs = useRuns(focused);

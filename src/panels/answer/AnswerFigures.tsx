@@ -11,13 +11,13 @@ import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 
 type Props = { readonly answer: RunDifference; readonly headings: readonly [ReactNode, ReactNode] };
 
-/** A metric's name ends in its unit, which its value repeats where the figure's name gives one. */
+/** A metric's label, without the unit at its end if the formatted value already has a unit. */
 function metricName(name: string): string {
   const whole = translateOr(`answer.figure.${name}`, translateOr(`metric.${name}`, name));
   return /\d$/.test(formatFigure(name, 1)) ? whole : whole.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
 }
 
-/** At most three figures, without → with. */
+/** At most three figures, each without and with the action. */
 export function AnswerFigures({ answer: { figures, stoppedAt }, headings }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();

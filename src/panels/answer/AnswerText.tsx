@@ -8,7 +8,7 @@ import { violationText } from '../../run/checks/violations.ts';
 
 const outcomeText = (outcome: string): string => translateOr(`outcome.${outcome}`, outcome);
 
-/** The scenario's own sentence with its figures in bold, or else what differs. A file's sentence is never markup. */
+/** The scenario's own answer with its figures in bold, or else the differences. A file's text is never markup. */
 export function AnswerText({ answer: { written, sentences } }: { readonly answer: RunDifference }): ReactNode {
   const text = useText();
   const language = useLanguage();

@@ -20,7 +20,7 @@ type Props = {
   readonly isOfPair: boolean;
 };
 
-/** The last thing that was done to a run, in words. */
+/** A description of the last change to a run. */
 function lastChange(session: Session): string {
   const { branches, branch } = session.store.getState();
   const { edit, parent = null } = findBranch(branches, branch) ?? {};

@@ -25,13 +25,13 @@ async function repeatAmongRouters(session: Session, what: string, time: number):
   player.play();
 }
 
-/** Whether a fault in a drawn network has met neither traffic nor routers. */
+/** Whether a drawn network has a fault, but neither traffic nor routers for it to affect. */
 export function needsRouting({ followed, info }: SessionState): boolean {
   if (!followed || followed.rerouting || !info.scenario.runs || isDrawn(followed.action)) return false;
   return info.subject?.unit === 'packets' && !followed.hasTraffic;
 }
 
-/** For a fault that has met no traffic, as under Dijkstra's algorithm. */
+/** Offered for a fault that affected no traffic, as under Dijkstra's algorithm. */
 export function MeasureButton({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const language = useLanguage();

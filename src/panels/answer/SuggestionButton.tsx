@@ -22,7 +22,7 @@ function iconFor(suggestion: Suggestion): IconName {
   return icons[suggestion.do?.[0]?.kind ?? ''] ?? (changesRun(suggestion) ? 'play' : 'eye');
 }
 
-/** Does what the scenario suggests. A question about two runs first gets its second run back. */
+/** Performs the scenario's suggested action. For a question about two runs, it first reopens the second run. */
 export function SuggestionButton({
   runs,
   suggestion,

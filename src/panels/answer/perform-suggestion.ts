@@ -1,4 +1,4 @@
-/** Does on the page what a scenario suggests. */
+/** Performs a scenario's suggested action on the page. */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
@@ -10,9 +10,9 @@ export function untouchedBranch({ branches, branch }: SessionState): BranchId {
 }
 
 /**
- * What was done before stays in its own branch, and Undo takes the suggestion back.
+ * Earlier interventions stay in their own branch, and Undo takes the suggestion back.
  * @param runs the run on the page, or A and B
- * @returns false where the suggestion does not fit, which the session then says
+ * @returns false if the suggestion cannot be applied; the session then reports the reason
  */
 export async function performSuggestion(runs: readonly Session[], suggestion: Suggestion): Promise<boolean> {
   const session = (suggestion.in === 'B' ? runs[1] : null) ?? runs[0]!;
@@ -32,7 +32,7 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
     if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
   }
   for (const run of runs) run.store.setState({ isAsked: true });
-  // After an intervention the playhead stands at its event.
+  // After an intervention the playhead is already at its event.
   if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
   const { select, open } = suggestion;
   if (select !== undefined) session.select({ kind: 'node', id: select });

@@ -1,4 +1,4 @@
-/** The text of the button that does what a scenario suggests. */
+/** The label of the button for a scenario's suggested action. */
 import { textInLanguage, type LessonAction } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -10,7 +10,7 @@ import { actionText, withoutRemark } from '../../run/interventions/sentences.ts'
 import { describeParameter } from '../settings/groups.ts';
 import { nameOf, valueName } from '../settings/names.ts';
 
-/** A setting's name without the explanation that its field has room for, or the identifier that the name quotes. */
+/** A setting's label without its explanatory remark; only the identifier, if the label quotes one. */
 function shortName(words: string, identifier: string): string {
   if (words.includes(identifier) && /[._]/.test(identifier)) return identifier;
   return withoutRemark(words).replace(/[:：].*|\s*[(（][^()（）]{12,}[)）]/, '');
@@ -59,7 +59,7 @@ function viewLabel({ compares, open, select, at }: Suggestion, names: DisplayNam
     : translate('answer.try.moment');
 }
 
-/** @param isPair two runs stand side by side */
+/** @param isPair whether two runs are shown side by side */
 export function suggestionLabel(
   suggestion: Suggestion,
   scenario: Scenario,

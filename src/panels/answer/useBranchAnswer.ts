@@ -13,7 +13,7 @@ import { untouchedBranch } from './perform-suggestion.ts';
 export type Asked = {
   readonly session: Session;
   readonly answer: Answer<BranchAnswer | null> | undefined;
-  /** The answer compares the two runs that stand side by side. */
+  /** Whether the answer compares the two side-by-side runs. */
   readonly isOfPair: boolean;
 };
 
@@ -25,7 +25,7 @@ function useScenarioBefore(): Scenario | undefined {
   return source?.kind === 'scenario' ? source.before : undefined;
 }
 
-/** Whether two runs stand side by side as their scenario opens them, and its question has not been asked yet. */
+/** Whether two side-by-side runs are still as their scenario opened them, with its question not asked yet. */
 function isWaiting(first: SessionState, second: SessionState): boolean {
   const { suggestion, opening } = first.info.scenario;
   if (!suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
@@ -42,7 +42,7 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   const isAboutOneRun = first === second || (suggestion !== undefined && !suggestion.compares && !!opening.beside);
   const session = isAboutOneRun && suggestion?.in !== 'B' ? first : second;
   const before = useScenarioBefore();
-  // Subscriptions to what `isWaiting` and the request read.
+  // Subscribe to the state that `isWaiting` and the request read.
   const [run, branch] = [useStore(session.store, ({ info }) => info.run), useStore(session.store, (now) => now.branch)];
   const [firstRun, firstBranch] = [
     useStore(first.store, ({ info }) => info.run),

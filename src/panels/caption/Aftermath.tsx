@@ -11,7 +11,7 @@ import { describeNext } from './describe.ts';
 import { sceneOf } from './scene.ts';
 import { formatAmount } from '../charts/amounts.ts';
 
-/** What the run waits for after a fault, and for how long. */
+/** The condition that the run waits for after a fault, and the time left. */
 export function Countdown({ session, wait: { until } }: { readonly session: Session; readonly wait: Wait }): ReactNode {
   const { player, store } = session;
   const time = usePlayheadTime(session);

@@ -44,8 +44,8 @@ const CaptionOfTwo = lazyComponent(
 );
 
 /**
- * While the run is paused: one sentence about the event under the playhead, one line of arithmetic, and what comes next.
- * While it plays: what to watch.
+ * While paused: a sentence about the event under the playhead, a line of arithmetic, and the next event. While playing:
+ * a hint on what to watch.
  */
 export function Caption({ session }: { readonly session: Session }): ReactNode {
   const names = sessionNames(session);
@@ -99,7 +99,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
         {aftermath ? <JumpButton session={aftermath.session} /> : null}
         {violation ? <PlayOn session={session} violation={violation} /> : null}
         {subject === 'step' ? <Next session={session} topic={topic} scene={scene} lost={lost} /> : null}
-        {/* Fixed buttons stand at the edge, varying ones farthest from it, so nothing shifts under the pointer. */}
+        {/* Fixed buttons are at the edge, varying ones farthest from it, so nothing shifts under the pointer. */}
         {challenges.button}
         <IconButton
           className="about only-desk"
@@ -144,7 +144,7 @@ function chooseSubject(opening: boolean, violation: Violation | null, playing: b
   return runs > 1 ? 'two' : 'step';
 }
 
-/** What a screen reader is told: the step of a single run. */
+/** The screen reader's announcement for a step of a single run. */
 function announce(subject: Subject, said: EventDescription | null): Announcement | null {
   if (!said || subject === 'opening' || subject === 'two') return null;
   return { lines: [said.sentence, said.why ?? []].flat().map((line) => ({ run: null, line })), weight: said.weight };
@@ -184,7 +184,7 @@ function Description({
   );
 }
 
-/** The sentence about a topic; before the first event, that nothing has happened yet. */
+/** The sentence about a topic; before the first event, a sentence that nothing has happened yet. */
 function speak(topic: Topic | null, scene: CaptionContext | null): EventDescription | null {
   if (!topic || !scene) return null;
   if (topic.event) return describe(topic.event, scene);

@@ -62,7 +62,7 @@ function Sentence({ part: { run, line }, names }: { readonly part: CaptionLine; 
   );
 }
 
-/** No letter here: nodes are called A and B as well. */
+/** The run's name without its letter, since nodes can be called A and B too. */
 function OfRun({ name, letter }: { readonly name: string; readonly letter: RunOnPage['letter'] }): ReactNode {
   const text = useText();
   return (
@@ -122,7 +122,7 @@ function spokenLines({ sentences, whys, weight }: PairDescription): Announcement
   return { lines: [...sentences, ...whys], weight };
 }
 
-/** The next event of the run that the caption speaks of, or else of the other. */
+/** The next event of the run that the caption describes, or else of the other run. */
 function NextOfTwo({
   spoken,
   session,

@@ -12,8 +12,8 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useLayers } from '../shared/useLayers.ts';
 
 /**
- * "Break it": a button in the caption and the list that it opens below it; neither where the layers that are shown set no
- * task.
+ * "Break it": a button in the caption, and the list of challenges that it opens. Both are absent if the visible layers
+ * define no challenge.
  */
 export function useChallenges(session: Session): { readonly button: ReactNode; readonly list: ReactNode } {
   const [open, setOpen] = useState(false);

@@ -17,11 +17,11 @@ type Props = {
   readonly urgent: boolean;
 };
 
-/** While playing, a screen reader is told at most this often (ms), and only of what weighs at least this much. */
+/** During playback: the minimum interval between announcements (ms), and the minimum weight announced. */
 const PAUSE = 2000;
 const WEIGHTY = 90;
 
-/** Tells a screen reader what the caption says: each step while paused, only what matters most while playing. */
+/** Announces the caption to a screen reader: every step while paused, only important steps while playing. */
 export function LiveRegion({ session, announcement, names, urgent }: Props): ReactNode {
   const [spoken, setSpoken] = useState('');
   const last = useRef(-Infinity);

@@ -77,7 +77,7 @@ function Failure({ session }: { readonly session: Session }): ReactNode {
   const told = useStore(session.store, (state) => state.problem);
   const halted = useStore(session.store, (state) => state.index?.problem ?? null);
   const stoppedAt = useStore(session.store, (state) => state.stoppedAt);
-  // After stopped code the worker starts again by itself.
+  // After the user's code was stopped, the worker restarts automatically.
   if (stoppedAt !== null && told?.key !== 'code.stopped') {
     return (
       <div className="trouble" role="alert">

@@ -9,8 +9,8 @@ import { formatAmount } from '../charts/amounts.ts';
 type Props = { readonly session: Session; readonly steps: readonly Nanoseconds[] };
 
 /**
- * Between two steps the caption stays with the earlier one, whose sentence and figures would read as the present.
- * @param steps the time of the step that is told, in each run
+ * Between two steps the caption still describes the earlier one, so this label shows how long ago that step was.
+ * @param steps the time of the described step, in each run
  */
 export function StepTime({ session, steps }: Props): ReactNode {
   const text = useText();

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { heaviestNote } from './notes.ts';
 
-/** At most so many events are weighed; at high speed the newest of them stand for the rest. */
+/** At most this many events are weighed; at high speed only the newest ones. */
 const WEIGHED_MAX = 2000;
 
 /**
@@ -17,8 +17,8 @@ const CARRIER_SHARE = 1 / 4;
 const ROUTINE_MAX = 64;
 
 /**
- * Whether a run is about the messages that its connections carry. The scenario tells: the first chunk opens before any
- * process has started.
+ * Whether a run is about the messages that its connections carry. Decided from the scenario, since the first chunk
+ * opens before any process has started.
  */
 export function isCarried({ processes }: Pick<Scenario, 'processes'>): boolean {
   return processes.some(({ protocol }) => appearanceOf(protocol)?.seenThrough);

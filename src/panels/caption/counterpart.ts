@@ -1,4 +1,4 @@
-/** Finds and describes the events that correspond in two runs side by side. Pure. */
+/** Finds and describes corresponding events in two side-by-side runs. Pure. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import { describe, type CaptionContext } from './describe.ts';
@@ -46,7 +46,7 @@ export function counterpartOf(event: TapeEvent, chunk: EventChunk, last: number,
   return null;
 }
 
-/** An event, and the one of two runs in which the event happened. */
+/** An event, and the run in which it happened. */
 export type EventOfRun = { readonly run: string; readonly event: TapeEvent; readonly scene: CaptionContext };
 
 /** A sentence, and the run that the sentence is about; null for both runs. */
@@ -70,7 +70,7 @@ export function describeBoth(told: readonly EventOfRun[]): PairDescription {
     spoken.flatMap((each) => (each.why ? [{ run: run ? each.run : null, line: each.why }] : []));
   if (!first) return { sentences: [], whys: [], weight };
   const phrases = spoken.length > 1 ? spoken.flatMap(({ run, event }) => phraseOf(run, event) ?? []) : [];
-  // Phrases can tell apart what the sentence leaves out.
+  // Phrases can show differences in arguments that the sentence omits.
   const isAlike = phrases.length < spoken.length ? readsTheSame : saysTheSame;
   if (spoken.length > 1 && spoken.every((each) => isAlike(each.sentence, first.sentence))) {
     const same = spoken.every((each) => each.why !== null && first.why !== null && readsTheSame(each.why, first.why));
@@ -87,7 +87,7 @@ export function describeBoth(told: readonly EventOfRun[]): PairDescription {
   return { sentences: [about, ...phrases].map((line) => ({ run: null, line })), whys: whys(true), weight };
 }
 
-/** A sentence has all arguments of its note, also those that its words leave out. */
+/** Compares the rendered text, since a sentence carries all of its note's arguments, even unused ones. */
 function readsTheSame(a: Sentence, b: Sentence): boolean {
   return translate(a.key, a.args) === translate(b.key, b.args);
 }

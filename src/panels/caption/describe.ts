@@ -24,10 +24,10 @@ export type CaptionContext = {
   readonly chunk: EventChunk;
   /** The frame after the event; null if the event is not at the playhead, in which case some arithmetic is omitted. */
   readonly frame: Frame | null;
-  /** Hops that a packet may make. */
+  /** The hop limit of packets. */
   readonly ttl: number;
   readonly who: (intervention: Pick<AddressedIntervention, 'id'>) => Actor;
-  /** An intervention in a few words. */
+  /** Formats an intervention as a short label. */
   readonly label: (line: Sentence) => string;
 };
 
@@ -71,7 +71,7 @@ export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
 
 type Said = Omit<EventDescription, 'weight'>;
 
-/** What a protocol has written about one of its timers: `hello`, or `dead:LINK` for the one that watches a link. */
+/** The protocol's text for one of its timers: `hello`, or `dead:LINK` for the timer that watches a link. */
 export function timerLine(
   { node, process, timer }: { readonly node: NodeId | null; readonly process: string | null; readonly timer: string },
   part: 'sentence' | 'next',
@@ -135,14 +135,14 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
   }
 }
 
-/** A protocol has words of its own for a kind of node that is no router, such as a switch, which counts no hops. */
+/** A protocol may have its own text for a node that is not a router, such as a switch, which counts no hops. */
 function forwarded({ node }: TapeEvent, args: NoteArgs, { frame, chunk }: CaptionContext): Said {
   const processes = (frame ?? chunk.opening).nodes.find(({ spec }) => spec.id === node)?.processes ?? [];
   const key = processes.map(({ process, view }) => `${process}.hop.${view.glyph}`).find(hasText);
   return { sentence: { key: key ?? 'caption.hop', args }, why: key ? null : { key: 'caption.hop.why', args } };
 }
 
-/** What fills the slots of sentences about an input. */
+/** The slot values for sentences about an input. */
 function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteArgs {
   const named = layerName(process ?? '');
   switch (input.kind) {
@@ -188,8 +188,8 @@ function nameOf(packet: string, { chunk }: CaptionContext): string {
 }
 
 /**
- * The delay in its parts. Where the message took one link, its size and the link's bandwidth say how long it was
- * transmitted.
+ * The delay broken down into its parts. For a single hop, the transmission time is also explained as the message's size
+ * divided by the link's bandwidth.
  */
 function delays(
   input: Extract<TapeEvent['input'], { kind: 'receive' }>,

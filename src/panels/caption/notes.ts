@@ -7,12 +7,12 @@ type Note = Extract<TapeEvent['effects'][number], { kind: 'note' }>;
 const BREAKPOINT = 'breakpoint';
 const BREAKPOINT_WEIGHT = 100;
 
-/** How heavy a note is when one sentence must be chosen (0 to 100). */
+/** A note's priority when one sentence must be chosen (0 to 100). */
 function weightOf(note: Note): number {
   return note.key === BREAKPOINT ? BREAKPOINT_WEIGHT : (noteKindOf(note.key)?.weight ?? 0);
 }
 
-/** The note that says best what an event was about; null where it has none. */
+/** An event's note with the highest weight; null if it has no notes. */
 export function heaviestNote(event: TapeEvent): { readonly note: Note; readonly weight: number } | null {
   let best: { note: Note; weight: number } | null = null;
   for (const effect of event.effects) {

@@ -3,7 +3,7 @@ import type { Json } from '../../../workers/core/util/json.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 
-/** What a chunk knows of a packet from where it was sent, or from its opening. */
+/** The facts about a packet, taken from its send event or from the chunk's opening snapshot. */
 export type PacketFacts = {
   readonly message: Json;
   readonly process: string;

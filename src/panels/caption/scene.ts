@@ -4,9 +4,7 @@ import { translate } from '../../base/i18n/text.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import type { CaptionContext } from './describe.ts';
 
-/**
- * What the sentences about a session's events need to know. `frame`: the picture after the event, where it is at hand.
- */
+/** The context for describing a session's events. `frame` is the frame after the event, if available. */
 export function sceneOf(session: Session, chunk: EventChunk, frame: Frame | null): CaptionContext {
   const { info, lesson } = session.store.getState();
   const { scenario, branches, recorded } = info;

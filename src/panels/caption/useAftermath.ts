@@ -4,7 +4,7 @@ import type { Session } from '../../run/state/types.ts';
 import { followSlowly } from '../../run/state/useFrame.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 
-/** Where the playhead stands between a fault and its result. `ahead`: the caption tells the steps as usual. */
+/** The playhead's phase between a fault and its result. `ahead`: the caption describes the steps as usual. */
 export type Aftermath =
   | { readonly kind: 'waiting'; readonly session: Session; readonly wait: Wait }
   | { readonly kind: 'ahead'; readonly session: Session };

@@ -45,12 +45,12 @@ export function useOpening(
     const stops = sessions.flatMap(({ player, store }) => [
       player.onFrame(update),
       store.subscribe(({ branch, playing: plays }, before) => {
-        // Pausing draws no frame, and the place must be known before the first jump from it.
+        // Pausing draws no frame, but the position must be recorded before the next seek.
         if (before.playing && !plays) update();
         if (branch !== before.branch) end();
       }),
     ]);
-    // A paused run may have had its only frame before the caption came.
+    // A paused run may have drawn its only frame before the caption mounted.
     if (sessions.every(({ player }) => player.frame())) update();
     return () => {
       for (const stop of stops) stop();

@@ -7,12 +7,12 @@ import { chooseWeightiest, isCarried, isRoutine, weigh } from './choose.ts';
 import { isStep } from '../../run/frames/hidden.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 
-/** The event that the caption speaks of, and the picture it was taken from. */
+/** The event that the caption describes, and its frame. */
 export type Topic = {
   /** Null before the first event, and where the loaded chunks hold no step before the playhead. */
   readonly event: TapeEvent | null;
   readonly chunk: EventChunk;
-  /** The picture after that event; null where the playhead has gone on since. */
+  /** The frame after that event; null if the playhead has moved on since. */
   readonly frame: Frame | null;
   /** The next step; null where nothing more will happen, undefined where it has not been loaded. */
   readonly next: TapeEvent | null | undefined;
@@ -24,8 +24,8 @@ const READING = 1200;
 const READING_MOMENT = 3000;
 
 /**
- * Follows the playhead: every step while paused; while playing, the weightiest event of each 1.2 s, and longer where it
- * is a moment of the run.
+ * Follows the playhead: every step while paused; while playing, the event with the highest weight in each 1.2 s. A key
+ * moment stays longer.
  */
 export function useTopic(session: Session): Topic | null {
   const [topic, setTopic] = useState<Topic | null>(() => topicAtPlayhead(session));
@@ -54,7 +54,7 @@ export function useTopic(session: Session): Topic | null {
         ? chooseWeightiest(chunk, spoken + 1, playhead.event, carried, (each) => isStep(chunk, each, state))
         : null;
       if (event ? carried && isRoutine(event) : hasMoved) {
-        // The last sentence stays until there is something to say.
+        // Keep the last sentence until there is a new event to describe.
         timer = undefined;
         spoken = playhead.event;
         return;
@@ -88,7 +88,7 @@ export function useTopic(session: Session): Topic | null {
   return topic;
 }
 
-/** Between two steps the caption stays with the earlier one. */
+/** Between two steps, the topic is the earlier step. */
 function topicAtPlayhead(session: Session): Topic | null {
   const { player } = session;
   const chunk = player.chunk();
@@ -109,7 +109,7 @@ function topicOf({ player }: Session, chunk: EventChunk, event: TapeEvent | null
   };
 }
 
-/** What is said of a topic that has no event. */
+/** The sentence for a topic without an event. */
 export function withoutStep(topic: Topic | undefined): Sentence {
   return { key: (topic?.frame?.playhead.event ?? -1) < 0 ? 'caption.before' : 'caption.quiet', args: {} };
 }

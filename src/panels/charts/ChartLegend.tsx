@@ -5,7 +5,7 @@ import { RunLabel } from '../settings/RunLabel.tsx';
 import { hueOfRun } from './groups.ts';
 import { Mark } from './drawings/PercentilesChart.tsx';
 
-/** Which line is which run's; nothing where there is one. */
+/** The legend of two runs' line styles. Renders nothing for a single run. */
 export function ChartLegend({ session }: { readonly session: Session }): ReactNode {
   const runs = useRuns(session);
   if (runs.length < 2) return null;

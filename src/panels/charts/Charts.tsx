@@ -33,7 +33,7 @@ import './charts.css';
 
 const all: ChartFilter = { kind: 'all' };
 
-/** What this run measures at the playhead, drawn; beside the other run's where two stand side by side. */
+/** The charts of a run's measurements at the playhead. With two runs, each chart shows both. */
 export function Charts({
   session,
   shown = all,
@@ -48,7 +48,7 @@ export function Charts({
     'charts',
   );
   const names = shortNames([useRunName(runs[0]!.session), useRunName(runs.at(-1)!.session)]);
-  // Charts come and go with the layers.
+  // Subscribe, since hiding a layer hides its charts.
   useStore(session.store, ({ hidden }) => hidden);
   const groups = groupsOf(runs, measures, names).filter(({ id }) =>
     passesFilter(id, shown, session.store.getState().info),
@@ -105,7 +105,7 @@ type FigureProps = {
   readonly group: ChartGroup;
   readonly height: number;
   readonly looked: NodeId | null;
-  /** Stands in the place of the title. */
+  /** Replaces the title. */
   readonly heading: ReactNode;
 };
 
@@ -151,7 +151,7 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
   );
 }
 
-/** What each run's lines show, in words. */
+/** A text summary of each run's lines. */
 function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
   const runs = ofKind(group, 'lines').filter(({ chart }) => chart.findings);
   if (runs.length === 0) return null;
@@ -188,7 +188,7 @@ function Drawing({ group, size, looked }: DrawingProps): ReactNode {
   }
 }
 
-/** A phone's stage has no room for warnings, so the worst one stands above its chart. The tab names the chart. */
+/** A phone's stage has no room for warnings, so the worst one is shown above its chart. The tab names the chart. */
 function Worst({
   runs,
   measures,

@@ -3,7 +3,7 @@ import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import './run-name.css';
 
-/** Which of two runs is being read. */
+/** The name of the run whose data is shown, if there are two runs. */
 export function RunName({ session }: { readonly session: Session }): ReactNode {
   return (
     <p className="runname">

@@ -5,12 +5,12 @@ import { formatDuration } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import './waterfall.css';
 
-/** From one level of calls to the next (px). */
+/** The indent per level of calls (px). */
 const INDENT = 10;
 
 /**
- * One request on its way through all parts, a row for each call, wait and piece of work.
- * @param run the run's name, where two stand side by side
+ * A waterfall chart of one request through all components, with a row for each call, wait and piece of work.
+ * @param run the run's name, if there are two runs
  */
 export function Waterfall({
   requests,

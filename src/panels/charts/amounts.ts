@@ -19,20 +19,20 @@ export type Amount = { readonly number: string; readonly unit: string };
  * that a changing number keeps its width.
  */
 export function latency(time: Nanoseconds): Amount {
-  // What would be rounded to 1000 ms is 1.00 s.
+  // A value that would round to 1000 ms is shown as 1.00 s.
   const [unit, size] = units.find(([, candidate]) => time >= candidate * 0.9995) ?? units.at(-1)!;
   // From 1,000 s on, three digits would be written with an exponent.
   const digits = (time / size).toPrecision(3);
   return { number: digits.includes('e') ? formatCount(Number(digits)) : digits, unit };
 }
 
-/** The same in one piece: `1.27 s`. */
+/** `latency` as one string: `1.27 s`. */
 function formatLatency(time: Nanoseconds): string {
   const { number, unit } = latency(time);
   return `${number} ${unit}`;
 }
 
-/** Bits per second to three digits, in the unit that needs the fewest. */
+/** Bits per second to three digits, in the unit that gives the shortest number. */
 export function bandwidth(bitsPerSecond: number): Amount {
   const [number = '', unit = ''] = formatBandwidth(Number(bitsPerSecond.toPrecision(3))).split(/\s/);
   return { number, unit };
@@ -66,7 +66,7 @@ export function formatAmount(value: number, unit: ChartUnit): string {
     case 'rate':
       return `${formatNumber(value, 3)}/s`;
     case 'part':
-      // Show 100% only if nothing is missing.
+      // Never round up to 100%.
       return `${value < 1 - ROUNDING && value >= 0.995 ? Math.floor(value * 1000) / 10 : Math.round(value * 100)}%`;
     case 'count':
       return Number.isInteger(value) ? formatCount(value) : formatNumber(value, 3);

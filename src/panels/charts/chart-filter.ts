@@ -1,4 +1,4 @@
-/** On a phone there is room for one chart at a time: some have a tab of their own, all others share the last one. */
+/** A phone shows one chart at a time: some charts have their own tab, and all others share the last tab. */
 import type { RunInfo } from '../../../workers/service/contract.ts';
 
 /** Which charts are wanted: all, one by its id, or those without a tab of their own. */

@@ -4,7 +4,7 @@ export type ChartSize = { readonly width: number; readonly height: number };
 /** The line height of labels. */
 export const LABEL_HEIGHT = 13;
 
-/** Ticks of a time axis lie at least so far apart. */
+/** The minimum distance between the ticks of a time axis. */
 export const TICK_GAP = 85;
 
 /** Estimates the width of a label; a Chinese character is a square. Measuring would cost a layout for each frame. */

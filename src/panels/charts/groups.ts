@@ -1,4 +1,4 @@
-/** The same chart of each run that stands side by side, as one drawing. */
+/** Merges the corresponding charts of side-by-side runs into one drawing. */
 import type { Measures } from '../../../workers/service/contract.ts';
 import type { Chart, ChartLine } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -13,7 +13,7 @@ export type Letter = RunOnPage['letter'];
 export type ChartKind = Chart['kind'];
 export type ChartOf<Kind extends ChartKind> = Extract<Chart, { readonly kind: Kind }>;
 
-/** A chart, and the run of which it is. */
+/** A chart, and the run that it belongs to. */
 export type RunChart<Kind extends ChartKind = ChartKind> = {
   readonly letter: Letter;
   /** The run's name, short enough for a label; null where there is one run. */
@@ -22,7 +22,7 @@ export type RunChart<Kind extends ChartKind = ChartKind> = {
   readonly chart: ChartOf<Kind>;
 };
 
-/** A drawing: a chart of each run, all of one kind. */
+/** The charts of one drawing: one per run, all of the same kind. */
 export type ChartGroup = {
   readonly id: string;
   readonly title: TextRef;
@@ -32,7 +32,7 @@ export type ChartGroup = {
   readonly of: readonly RunChart[];
 };
 
-/** A label has room for so many characters of a run's name. */
+/** The maximum length of a run's name in a label. */
 const NAME_MAX = 14;
 
 /** Shortens long names of two runs: drops their common leading words, then truncates them. */
@@ -85,7 +85,7 @@ export function groupsOf(
   });
 }
 
-/** Those of this kind: charts of one id are of one kind. */
+/** Narrows a group's charts to one kind. Charts with the same id have the same kind. */
 export function ofKind<Kind extends ChartKind>({ of }: ChartGroup, kind: Kind): readonly RunChart<Kind>[] {
   return of.flatMap(({ chart, ...run }) => (isOfKind(chart, kind) ? [{ ...run, chart }] : []));
 }
@@ -94,7 +94,7 @@ function isOfKind<Kind extends ChartKind>(chart: Chart, kind: Kind): chart is Ch
   return chart.kind === kind;
 }
 
-/** A name after that of its run, where there are two: `Random S4`. A colon keeps two numbers apart. */
+/** Prefixes a name with its run's name if there are two runs: `Random S4`. A colon separates two numbers. */
 export function withRun(run: string | null, name: string): string {
   return run === null ? name : `${run}${/\d$/.test(run) ? ':' : ''} ${name}`;
 }
@@ -104,7 +104,7 @@ export function hueOfRun(letter: Letter): string {
   return letter === null ? '' : `hued ${letter === 'A' ? 'k-orange' : 'k-blue'}`;
 }
 
-/** What a line is called: by its title, or as the node that it is of. */
+/** A line's display name: its title, or else its node's name. */
 export function lineName({ name, title }: ChartLine, names: DisplayNames, text: Translate): string {
   if (title) return text(runtimeKey(title.key), title.args, names);
   // The line of a connection is named by its two ends.

@@ -10,7 +10,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 const linearEnds = [1, 1.5, 2, 3, 4, 5, 6, 8, 10];
 const latencyEnds = [1, 3, 10];
 
-/** The first round value that is not less. */
+/** Rounds up to the next round value. */
 export function roundUp(value: number, ends: readonly number[]): number {
   const power = 10 ** Math.floor(Math.log10(value));
   // Tolerate a floating-point error just above a round value.
@@ -20,7 +20,7 @@ export function roundUp(value: number, ends: readonly number[]): number {
 
 export type Scale = ScaleContinuousNumeric<number, number>;
 
-/** From the start of the run to now: at least a sixtieth of the run, so that its first moments do not fly by. */
+/** A time scale from the start to now. It spans at least a sixtieth of the run, or the first moments would fly by. */
 export function timeScale(now: Nanoseconds, horizon: Nanoseconds, [left, right]: readonly [number, number]): Scale {
   return scaleLinear([0, roundUp(Math.max(now, horizon / 60, 1), linearEnds)], [left, right]);
 }
@@ -46,8 +46,8 @@ export function valueScale(highest: number, unit: ChartUnit, range: readonly [nu
 }
 
 /**
- * Powers of ten, from the one below the lowest; at least two of them, so that a factor of ten has the same length from
- * run to run.
+ * A log scale between powers of ten, starting below the lowest value. It spans at least two powers, so that a factor of
+ * ten has the same length from run to run.
  */
 export function logScale(lowest: number, highest: number, [bottom, top]: readonly [number, number]): Scale {
   const from = 10 ** Math.floor(Math.log10(lowest * (1 + 1e-9)));
@@ -59,15 +59,15 @@ export function decades(scale: Scale): readonly number[] {
   return scale.ticks().filter((tick) => Number.isInteger(Number(Math.log10(tick).toFixed(9))));
 }
 
-/** A logarithmic scale of percentiles: each further nine takes the same room. */
+/** A logarithmic scale of percentiles, on which 90, 99 and 99.9 are evenly spaced. */
 export function percentScale([left, right]: readonly [number, number]): (percent: number) => number {
   const scale = scaleLog([50, 1], [left, right]);
   return (percent) => scale(100 - percent);
 }
 
 /**
- * Moves labels apart that would lie on one another, as little as can be; they keep their order.
- * @returns where each goes.
+ * Moves overlapping labels apart by as little as possible, keeping their order.
+ * @returns the new positions
  */
 export function apart(places: readonly number[], distance: number, end: number): readonly number[] {
   const order = places.map((_place, index) => index).sort((a, b) => places[a]! - places[b]!);
@@ -76,7 +76,7 @@ export function apart(places: readonly number[], distance: number, end: number):
     const before = order[rank - 1];
     if (before !== undefined) moved[index] = Math.max(moved[index]!, moved[before]! + distance);
   });
-  // What was pushed beyond the end goes back, and pushes those before it.
+  // Pull back labels that were pushed beyond the end, and with them the labels before.
   let limit = end;
   for (const index of order.toReversed()) {
     const place = Math.min(moved[index]!, limit);

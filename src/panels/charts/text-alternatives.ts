@@ -14,7 +14,7 @@ export type ChartTable = {
   readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[];
 };
 
-/** What is not known, in a table. */
+/** The table cell for an unknown value. */
 const NOTHING = '–';
 
 /** A chart summed up in one sentence for each run; empty before anything was measured. */
@@ -113,7 +113,7 @@ export function tableOf(group: ChartGroup, text: Translate): ChartTable {
   }
 }
 
-/** A row a line, with its value at each tick of the axis, now, and where it was highest. */
+/** One row per line: its value at each tick of the axis and at the playhead, and its peak. */
 function linesTable(group: ChartGroup, text: Translate): ChartTable {
   const scale = timeScale(group.now, group.horizon, [0, 1]);
   const ticks = scale.ticks(5).filter((tick) => tick <= group.now);
@@ -166,7 +166,7 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Char
   return { columns: [text('charts.column.node'), ...runs.flatMap(({ run }) => columns(run))], rows };
 }
 
-/** A row a log: where it begins and ends, and where each reader goes on. */
+/** One row per log: its first and last offset, and each reader's next offset. */
 function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): ChartTable {
   const readers = [...new Set(runs.flatMap(({ chart }) => chart.readers))];
   const rows = runs.flatMap(({ run, chart }) =>

@@ -1,4 +1,4 @@
-/** Words of the charts. */
+/** Texts of the charts. */
 export const texts = {
   'charts.table': 'Table: {title}',
   'charts.capacity': 'share of capacity now',

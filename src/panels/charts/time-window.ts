@@ -12,7 +12,7 @@ export type WindowLength = (session: Session) => Nanoseconds;
 
 const ENDS = [1, 1.2, 1.6, 2, 2.4, 3.2, 4, 6, 8, 10];
 
-/** The first round length that is not less. */
+/** Rounds a length up to the next round value. */
 export function roundLength(length: Nanoseconds): Nanoseconds {
   return roundUp(Math.max(1, length), ENDS);
 }

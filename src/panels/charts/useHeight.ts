@@ -3,7 +3,7 @@ import { useMeasured } from '../../base/ui/useMeasured.ts';
 
 const heightOf = (box: HTMLElement): number => box.clientHeight;
 
-/** The height of an element in px, without what scrolls beyond it, kept up to date. */
+/** The visible height of an element in px, excluding overflow, kept up to date. */
 export function useHeight(element: RefObject<HTMLElement | null>): number {
   return useMeasured(element, heightOf, 0);
 }

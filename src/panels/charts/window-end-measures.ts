@@ -16,14 +16,14 @@ function lastEvent(session: Session, lengthOf: WindowLength): number {
   return Math.max(playhead.event, events[last]?.event ?? 0);
 }
 
-/** When the events of a chunk happen. */
+/** The times of a chunk's events. */
 type ChunkTimes = {
   readonly opening: { readonly event: number };
   readonly events: readonly { readonly time: Nanoseconds }[];
   readonly nextTime: Nanoseconds | null;
 };
 
-/** Nothing changes between two events, so what was measured at one event holds until the next. */
+/** Nothing changes between two events, so a measurement at one event holds until the next. */
 export function holdsUntil({ event, time }: Pick<Measures, 'event' | 'time'>, chunk: ChunkTimes | null): Nanoseconds {
   if (!chunk) return time;
   const next = event - chunk.opening.event;

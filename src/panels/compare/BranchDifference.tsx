@@ -17,12 +17,12 @@ type Found = { readonly sides: readonly [Side, Side] };
 
 type Props = {
   readonly session: Session;
-  /** The branch that is looked at, and the other one. */
+  /** The current branch, and the other one. */
   readonly branches: readonly [BranchId, BranchId];
   readonly names: readonly [string, string];
 };
 
-/** Where two branches part, in words, and how their figures differ. */
+/** Describes where two branches diverge, and how their figures differ. */
 export function BranchDifference({ session, branches: [own, other], names }: Props): ReactNode {
   const text = useText();
   const { pair, compareBranch } = use(CompareContext);

@@ -26,7 +26,7 @@ export function Differences({ session, other }: Props): ReactNode {
 /** The maximum number of interventions that are named. */
 const ACTIONS = 2;
 
-/** What was done in this run alone: two branches of one run differ in nothing else. */
+/** The interventions made only in this run. Two branches of one run differ in nothing else. */
 function OwnActions({ session, other }: Props): ReactNode {
   const name = useRunName(session);
   const isNamedInHead = usePolicy(session) === null;

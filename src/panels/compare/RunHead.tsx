@@ -11,7 +11,7 @@ import { usePolicy } from '../controls/usePolicy.ts';
 import { currentValues, useRunName } from '../settings/RunLabel.tsx';
 import './compare.css';
 
-/** What a run is called, over its stage. */
+/** A run's name, shown above its stage. */
 export function RunHead({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const runs = useRuns(session);

@@ -1,4 +1,4 @@
-/** Which two runs are opened side by side, with which values. */
+/** Opens the second of two side-by-side runs, and chooses the settings of both. */
 import type { Answer, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { withoutSuggestion, type Runs, type Scenario } from '../../../workers/core/model/scenario.ts';
@@ -9,17 +9,17 @@ import { setByHand } from '../settings/live-changes.ts';
 import type { Session } from '../../run/state/types.ts';
 import { comparedParameters, appliesToOneRun, parameterValues } from '../../run/settings/compared.ts';
 
-/** Opens a second run beside a session, with other values of its parameters, or with something else on its network. */
+/** Opens a second run beside a session, with other parameter values or other protocols on the same network. */
 export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {
   return createPair(session, { set, ...(runs && { runs }) }, { appliesToOneRun });
 }
 
-/** Opens the run that was recorded with the one of a session. */
+/** Opens the second run that was recorded with a session's run. */
 export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Answer<Pair>> {
   return createPairFrom(session, source, { appliesToOneRun });
 }
 
-/** Opens the same run as it went in another branch, at the same time. */
+/** Opens another branch of the same run beside it, at the same time. */
 export async function openBranchAsSecondRun(session: OpenSession, branch: BranchId): Promise<Answer<Pair>> {
   const { simulator, player, store } = session;
   const { run } = store.getState().info;

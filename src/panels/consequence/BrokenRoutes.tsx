@@ -7,7 +7,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { brokenTreeLinks, routeLooks, type RouteLook } from './routes.ts';
 import './routes.css';
 
-/** After a fault: draws the route that the summary speaks of, where it is broken, and where it went before. */
+/** After a fault: draws the route that the summary describes, with its broken part and its former path. */
 export function BrokenRoutes({
   session,
   stage,

@@ -1,4 +1,4 @@
-/** How the links of a route look after a fault, and what the badge says of broken routes. Pure. */
+/** The styles of a route's links after a fault, and the badge's text for broken routes. Pure. */
 import type { Path, Rerouting, RouteStory } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
@@ -9,7 +9,7 @@ import type { Frame } from '../../run/state/types.ts';
 /** `broken`: at or beyond the place where the route fails. `old`: no longer part of the route. */
 export type RouteLook = 'taken' | 'broken' | 'old';
 
-/** What is read of a frame. */
+/** The parts of a frame that this module reads. */
 type Network = {
   readonly nodes: readonly { readonly spec: { readonly id: NodeId }; readonly up: boolean }[];
   readonly links: readonly {
@@ -20,7 +20,7 @@ type Network = {
 type Panels = { readonly panels: readonly { readonly panels: readonly Panel[] }[] };
 
 /**
- * Of these links, those that the packets of `root` reach and cross whole.
+ * The subset of these links that packets from `root` reach and cross completely.
  * @param distances from the root: among paths of equal cost, a packet never turns back to a nearer node
  */
 function findReached(
@@ -79,10 +79,10 @@ export function routeLooks(
   ]);
 }
 
-/** More routers are only counted. */
+/** The maximum number of routers named; more are only counted. */
 const NAMED_MAX = 3;
 
-/** What is wrong with the routes at an event; null if nothing is. */
+/** The badge for the routing problem at an event; null if there is none. */
 export function routingBadge(rerouting: Rerouting, action: Intervention, event: number): Sentence | null {
   const { neighbours, mendedAt, severed } = rerouting;
   const nodes = neighbours.flatMap(({ node, noticesAt }) => (event < (noticesAt ?? Infinity) ? [node] : []));

@@ -15,8 +15,8 @@ import './controls.css';
 type Props = { readonly session: Session };
 
 /**
- * The name of the policy that holds at the playhead; it opens the list of the others. Nothing where the scenario has
- * none.
+ * A button with the name of the policy at the playhead, which opens the list of policies. Renders nothing if the
+ * scenario has no policy.
  */
 export function PolicyButton({ session }: Props): ReactNode {
   const { scenario } = useStore(session.store, ({ info }) => info);
@@ -36,7 +36,7 @@ type ChoiceProps = {
   readonly choose: (value: string) => void;
 };
 
-/** A choice with many values, in groups, each with a line on it. */
+/** A menu button for a choice with many values, grouped and each with a one-line description. */
 export function ChoiceButton({ control, settings, aside, choose }: ChoiceProps): ReactNode {
   const text = useText();
   const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);

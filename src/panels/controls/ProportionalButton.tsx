@@ -8,7 +8,7 @@ import type { Session } from '../../run/state/types.ts';
 import { usePolicy } from './usePolicy.ts';
 import { useSettings } from './useSettings.ts';
 
-/** Offers weights by speed and the like, for as long as the policy at the playhead lacks them. */
+/** Offers proportional values, such as weights by speed, while the policy at the playhead lacks them. */
 export function ProportionalButton({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const policy = usePolicy(session);

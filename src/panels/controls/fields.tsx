@@ -53,7 +53,7 @@ type StepperProps = {
   readonly children: ReactNode;
 };
 
-/** A field between buttons for less and more. */
+/** A field between minus and plus buttons. */
 function Stepper({ step, value, range, name, change, children }: StepperProps): ReactNode {
   const text = useText();
   // The values that were requested and have not arrived yet. A quick second press continues from the last of them.

@@ -5,7 +5,7 @@ import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { doneAt, currentSettings } from '../../run/settings/settings.ts';
 
-/** What a protocol is set to on a node; without one, on all of them. */
+/** A protocol's settings on one node, or on all nodes for null. */
 export type Settings = (protocol: string, node: NodeId | null) => JsonObject;
 
 /** The settings at the playhead. The result changes only when the playhead passes an intervention. */
@@ -31,7 +31,7 @@ function subscribe(session: Session, changed: () => void): () => void {
   };
 }
 
-/** `BRANCH:COUNT`: a value that can be compared. */
+/** A comparable key of the interventions so far: `BRANCH:COUNT`. */
 function doneInBranch(session: Session): string {
   const { branches, branch } = session.store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];

@@ -6,7 +6,7 @@ import { formatDuration } from '../../base/i18n/format.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** The parameter for one value of its list. */
+/** The parameter that describes a single item of a list parameter. */
 export function itemParameter({ list: _list, counts: _counts, ...rest }: Parameter): Parameter {
   return rest;
 }
@@ -32,7 +32,7 @@ export function misfit(range: Range, value: Json, name: string): Sentence | null
   };
 }
 
-/** Reads what was typed for a setting. @returns the value, or what is wrong with it */
+/** Parses the text typed for a setting. @returns the value, or the error */
 export function readSetting(
   range: Range,
   typed: string,

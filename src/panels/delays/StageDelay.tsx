@@ -9,7 +9,7 @@ import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { DelayParts, sumOf } from './DelayParts.tsx';
 
-/** The delay of the message that is looked at, over the drawing in which it is. */
+/** The delay of the selected message, shown over the stage. */
 export function StageDelay({ session }: { readonly session: Session }): ReactNode {
   const selection = useStore(session.store, (state) => state.selection);
   // With the packet list open, the user selects packet after packet, and the bar would always cover the nodes.
@@ -22,7 +22,7 @@ export function StageDelay({ session }: { readonly session: Session }): ReactNod
   ) : null;
 }
 
-/** From when the message joined the line until its last bit arrives, with the numbers of this hop. */
+/** A message's delay on this hop, from entering the queue until its last bit arrives, with the numbers. */
 function MessageDelay({
   frame,
   flying: { flight, message, process, bytes },

@@ -31,8 +31,8 @@ function branchName(branch: BranchInfo, branches: readonly BranchInfo[], session
 type Digests = { readonly [branch: BranchId]: string };
 
 /**
- * The tree of branches. A click goes on in that branch; any other can be compared with the one that is looked at. The
- * digests of whole runs tell whether two end alike.
+ * The tree of branches. A click switches to a branch, and any other can be compared with the current one. Digests of
+ * the whole runs show whether two branches end alike.
  */
 function Branches({ session }: { readonly session: Session }): ReactNode {
   const text = useText();

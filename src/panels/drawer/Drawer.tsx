@@ -7,16 +7,15 @@ import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage } from '../shared/drawer-pages.ts';
 
-// The first screen is shown before anybody opens the drawer.
-/** Drawings in it are made once, so their words have to be there. */
+/** The drawer's panels load lazily, since the first screen is shown before anybody opens the drawer. */
 const panels = () => import('./DrawerPanels.tsx');
 const empty = (): ReactNode => <div className="drawer" />;
 const DesktopDrawer = lazyComponent(panels, (module) => module.DesktopDrawer, empty);
 const PhonePanel = lazyComponent(panels, (module) => module.PhonePanel, empty);
 
 /**
- * Lists below the caption: events, packets, branches, checks, numbers. On a phone always there, with the inspector as a
- * tab, unless the screen is calm.
+ * The drawer below the caption: events, packets, branches, checks, metrics. On a phone it is always open, with the
+ * inspector as a tab, except in calm mode.
  */
 export function Drawer({ session }: { readonly session: Session }): ReactNode {
   const phone = useMedia(PHONE);
@@ -26,7 +25,7 @@ export function Drawer({ session }: { readonly session: Session }): ReactNode {
   return phone ? <PhonePanel session={session} /> : <DesktopDrawer session={session} />;
 }
 
-/** Opens the drawer at its first page; it stands on the stage, at the lower right. */
+/** The button at the lower right of the stage that opens the drawer at its first page. */
 export function DrawerOpener({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const closed = useStore(session.store, (state) => state.drawer === 'closed');

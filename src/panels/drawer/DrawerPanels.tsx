@@ -81,7 +81,7 @@ export function DesktopDrawer({ session }: Props): ReactNode {
 /** A view of charts: one of them by its id, or all that have none. */
 type ChartView = Tab<`chart ${string}`> & { readonly shown: ChartFilter };
 
-/** On a phone there is room for one chart at a time: those of this run that deserve it have a view each. */
+/** A phone shows one chart at a time, so each of the run's main charts gets its own view. */
 function useChartViews(session: Session): readonly ChartView[] {
   const text = useText();
   const { chartTabs = [] } = session.store.getState().info;

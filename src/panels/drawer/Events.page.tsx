@@ -24,7 +24,7 @@ function Events({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const chunk = session.player.chunk();
-  // Empty: all nodes, as the value of its option.
+  // The node filter. The empty string, which is its option's value, means all nodes.
   const [only, setOnly] = useState<NodeId>('');
   const hidden = useStore(session.store, (state) => state.hidden);
   const index = useStore(session.store, (state) => state.index);

@@ -15,16 +15,13 @@ import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 /** A run and its numbers. */
 type Measured = RunOnPage & { readonly measures: Measures };
 
-/** What is counted, and how it is read from what was measured. */
+/** A table row: the metric's name, and a function that reads its value from the measures. */
 type Line = { readonly name: string; readonly read: (measures: Measures) => string };
 
 /** Room for a name and two numbers (px). */
 const COLUMN = 340;
 
-/**
- * Numbers of the run up to the playhead, with their units, and what was lost for which reason; of both runs where two
- * stand side by side.
- */
+/** The run's metrics up to the playhead, with their units, and its losses by reason. With two runs, shows both. */
 function Metrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);

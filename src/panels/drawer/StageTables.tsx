@@ -120,7 +120,7 @@ function Nodes({ session, frame }: Props): ReactNode {
   );
 }
 
-/** What the node's processes show of themselves: role, badge, numbers, table and arrows. */
+/** A node's state as text: its processes' roles, badges, numbers, tables and arrows. */
 function shows(node: NodeAt, names: DisplayNames): string {
   return node.processes
     .map(({ process, view }) => {

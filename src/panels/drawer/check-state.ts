@@ -4,9 +4,9 @@ import { isOffAt } from '../../run/checks/violations.ts';
 export type CheckState = ReturnType<typeof stateOf>;
 
 /**
- * How a check stands. Like the chips on the stage, it counts a failure only once the playhead has reached it.
+ * A check's state. Like the chips on the stage, it counts a failure only once the playhead has reached it.
  * @param rested whether the run has come to rest
- * @param failures the check's violations, and the losses that the settings allow, in all that is computed of the run
+ * @param failures the check's violations, and the losses that the settings allow, in the computed part of the run
  * @param playhead the event under the playhead
  * @param time the playhead's time
  */

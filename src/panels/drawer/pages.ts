@@ -11,7 +11,7 @@ const files = import.meta.glob<DrawerPageEntry>('/src/panels/**/*.page.{ts,tsx}'
 });
 const drawerPages = Object.values(files).toSorted((a, b) => a.order - b.order);
 
-/** The pages that have something to show of this run. */
+/** The drawer's pages that apply to this run. */
 export function useOfferedPages(session: Session): readonly DrawerPageEntry[] {
   const { shown: shownLayers } = useLayers(session);
   const isPhone = useMedia(PHONE);

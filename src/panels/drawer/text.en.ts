@@ -1,4 +1,4 @@
-/** Words of the drawer, and of the tables that stand for the stage. */
+/** Texts of the drawer, and of the tables that are the stage's text alternative. */
 export const texts = {
   'drawer.moments.none': 'No key moments yet.',
 

@@ -15,7 +15,7 @@ type DrawerState = {
   /** The pages of the open tab, and the one that is shown. */
   readonly views: readonly Tab<DrawerPageId>[];
   readonly page: DrawerPageEntry;
-  /** Opens a tab at the page at which it was left. */
+  /** Opens a tab at its last viewed page. */
   readonly openTab: (tab: DrawerPageId) => void;
   readonly openPage: (page: DrawerPageId) => void;
 };
@@ -29,7 +29,7 @@ export function useDrawer(session: Session): DrawerState {
     offered.filter((each) => tabOf(each) === tab).map(({ id }) => id);
   const tabIds = [...new Set(offered.map(tabOf))];
   const open = useStore(session.store, (state) => state.drawer);
-  // The broken checks, since only the first violations of each are kept.
+  // Count the violated checks, not the violations, since only the first violations of each check are kept.
   const broken = useStore(session.store, ({ index }) => new Set(index?.violations.map((each) => each.invariant)).size);
   const branches = useStore(session.store, (state) => listedBranches(state.branches, state.branch).length);
   const isCompared = useRuns(session).length > 1;

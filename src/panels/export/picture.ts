@@ -1,7 +1,7 @@
 /** Exports the visible run as an image: its title, the stage with its legend, and the space–time diagram if open. */
 import { Drawing, escaped, patterns, plainColour } from './svg.ts';
 
-/** Around the picture, and above it for its title (px). */
+/** The margin around the picture, and the height of its title (px). */
 export const MARGIN = 16;
 const TITLE = 56;
 /** Between stage and diagram (px). */
@@ -15,7 +15,7 @@ export type SvgImage = { readonly text: string; readonly width: number; readonly
 const CONTROLS =
   '.tools, button.chip:not(.ok, .bad), .opener, .hints, .tablist, .tabs .ib, .seg, .stagetip, .stageexit, .stzoom, .cutpill button';
 
-/** @param below stands under the title */
+/** @param below the subtitle */
 export function pictureOf(title: string, below: string): SvgImage {
   const stage = document.querySelector('.stage');
   // Include the diagram's background and legend.

@@ -3,7 +3,7 @@ import { download } from '../../base/ui/download.ts';
 import type { Session } from '../../run/state/types.ts';
 import { dotsOf, pictureOf } from './picture.ts';
 
-/** Gives what is seen of a run as a file: its title, and under it what the page says of this moment. */
+/** Saves the visible run as an image, with its title and the current caption. */
 export async function save({ store, player }: Session, as: 'svg' | 'png'): Promise<void> {
   const { id, text } = store.getState().info.scenario;
   const { event, time } = player.playhead;

@@ -1,6 +1,6 @@
 /**
- * What is on the page as one SVG that any viewer opens: styles are written out, colours are plain, canvases are images.
- * Words stay words.
+ * Converts page elements to one standalone SVG that any viewer opens: styles are inlined, colours are plain, canvases
+ * become images, and text stays text.
  */
 
 /** The style properties that a standalone SVG must state inline. */
@@ -40,7 +40,7 @@ const usual: { readonly [name: string]: string } = {
   'dominant-baseline': 'auto',
 };
 
-/** One pixel in which any colour that the browser knows becomes red, green and blue. */
+/** A one-pixel canvas that converts any CSS colour to RGB. */
 const pixel = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
 const known = new Map<string, string>();
 
@@ -57,7 +57,7 @@ export function plainColour(colour: string): string {
   return plain;
 }
 
-/** What no XML document may hold, however it is written (XML 1.0, section 2.2). */
+/** Characters that XML forbids even when escaped (XML 1.0, section 2.2). */
 const forbidden = /(?![\t\n\r])[\p{Cc}\p{Surrogate}\ufffe\uffff]/gu;
 
 export function escaped(text: string): string {
@@ -82,13 +82,13 @@ export function patterns(): string {
   return [...document.querySelectorAll('pattern')].map((pattern) => `<defs>${styled(pattern)}</defs>`).join('');
 }
 
-/** Draws elements as they stand on the page, seen from a corner of it. */
+/** Draws elements at their positions on the page, relative to an origin. */
 export class Drawing {
   private readonly left: number;
   private readonly top: number;
   private readonly without: string;
 
-  /** @param without what is left out, as a selector */
+  /** @param without a selector of the elements to omit */
   constructor({ left, top }: Pick<DOMRect, 'left' | 'top'>, without: string) {
     this.left = left;
     this.top = top;
@@ -186,7 +186,7 @@ function styled(element: Element): string {
   return `<${element.localName}${own.map(({ name, value }) => attribute(name, value)).join('')}${id}${looks.join('')}${placed}>${inside}</${element.localName}>`;
 }
 
-/** A colour, or a pattern by its name in this file. */
+/** An SVG paint: a colour, or a reference to a pattern in the exported file. */
 function paint(value: string): string {
   const pattern = /url\("?[^"#]*(#[^")]+)"?\)/.exec(value)?.[1];
   if (pattern !== undefined) return `url(${pattern})`;

@@ -11,7 +11,7 @@ import { WhatHappened } from './WhatHappened.tsx';
 import { WorkChart } from './WorkChart.tsx';
 import './headline.css';
 
-/** What became of the work and what happened, then the figures of the strip, each with its chart and its formula. */
+/** The fate of the offered work and the run's history, then each headline figure with its chart and formula. */
 export function HeadlineCharts({ session }: { readonly session: Session }): ReactNode {
   const { subject, figures, runs, end } = useHeadlines(session);
   const asked = useStore(session.store, (state) => state.figure);
@@ -69,7 +69,7 @@ function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
   );
 }
 
-/** Labels of two lines keep so far apart, as a share of the chart's height. */
+/** The minimum distance between two lines' labels, as a share of the chart's height. */
 const LABEL_GAP = 0.2;
 
 /** The names of the lines, at their right ends. */

@@ -13,7 +13,7 @@ import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
 
-/** The strip under the bar. A figure opens its chart and formula in the drawer, and the state opens what happened. */
+/** The strip under the bar. A figure opens its chart and formula in the drawer; the state opens "What happened". */
 export function LiveMetrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const { subject, figures, runs, end } = useHeadlines(session);
@@ -55,7 +55,7 @@ type CellProps = {
   readonly children: ReactNode;
 };
 
-/** On the calm first screen, a figure is only there to be read. */
+/** In calm mode, a figure is not clickable. */
 function Cell({ session: { store }, id, state, title, children }: CellProps): ReactNode {
   const calm = useStore(store, (now) => now.calm);
   const shown = { 'data-figure': id, 'data-state': state, title, children };

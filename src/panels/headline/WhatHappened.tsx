@@ -49,7 +49,7 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
     const what = action ? actionText(action, names) : changeText(mark, names);
     return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
-  // The name of an only group tells nothing, and may be one that the page shows nowhere else.
+  // Omit the name of a single group: it adds nothing, and may appear nowhere else on the page.
   const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
   const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, text))];
   const { player } = session;

@@ -7,12 +7,12 @@ import { formatTick } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import type { RunHeadline } from './useHeadlines.ts';
 
-/** From the bottom of a bar to its top. */
+/** The stacking order of a bar, from bottom to top. */
 const FATES = ['done', 'failed', 'overdue', 'pending'] as const;
 
 type Props = { readonly run: RunHeadline; readonly window: Nanoseconds; readonly end: Nanoseconds };
 
-/** Each unit of work once, in the window in which it was offered: a bar's height is what was offered. */
+/** Counts each unit of work once, in the window in which it was offered, so a bar's height is the offered load. */
 export function WorkChart({ run, window, end }: Props): ReactNode {
   const text = useText();
   const { now, windows, session } = run;

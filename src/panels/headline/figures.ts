@@ -12,7 +12,7 @@ export type Figure = {
   readonly name: string;
   /** The period that is measured. */
   readonly period: string;
-  /** What is measured, for the tooltip. */
+  /** The figure's definition, for the tooltip. */
   readonly definition: string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
@@ -27,8 +27,8 @@ export type Figure = {
 const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
 /**
- * Work waits or fails, and none of the headline's own is done. The window's delays are then only waits and timeouts,
- * which would read as the delays of answers.
+ * Whether work is waiting or failing while none of the headline's work completes. The window's delays are then only
+ * waits and timeouts, which would be mistaken for response times.
  */
 const isSilent = ({ state, recent, pending, overdue }: HeadlineReading): boolean =>
   recent.done === 0 && (recent.delayP99Ms !== null || (state === 'stalled' && pending + overdue + recent.failed > 0));
@@ -79,7 +79,7 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     definition: text('headline.throughput.definition'),
     series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
     format: (value) => formatAmount(value, 'rate'),
-    // Between sparse requests nothing is done either, and a zero would read as a fault.
+    // Between sparse requests nothing completes either, and a zero would read as a fault.
     shown: ({ recent, offered, state }) =>
       offered === 0 || (recent.done === 0 && isWell(state))
         ? null

@@ -17,7 +17,7 @@ function figure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn)
 
 const word = (number: string) => ({ number, unit: '' });
 
-/** @param readings of all runs, over all that is computed of them: a tile must not appear in the middle of a run */
+/** @param readings of all runs, over their whole computed length: a tile must not appear in the middle of a run */
 function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[], text: Translate, names: DisplayNames) {
   const none = text('headline.result.none');
   if (readings.some(({ leaders = [] }) => leaders.length > 0)) {

@@ -1,4 +1,4 @@
-/** A run's state in words: whether users suffer, since when, and whether it is over. */
+/** A run's state in words: whether users are affected, since when, and whether the outage is over. */
 import { hasEndedWithoutOutcome, type RunOutage, type WorkReport } from '../../../workers/core/model/headline.ts';
 import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { WorkState } from '../../../workers/core/model/work/state.ts';
@@ -14,14 +14,14 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
   idle: 'minus',
 };
 
-/** An instant to three digits, and all of its whole seconds: `4.52 s`. A whole second would read as exact: `2.005 s`. */
+/** An instant to three digits, keeping all whole seconds: `4.52 s`. More digits if it would look exact: `2.005 s`. */
 export function shortInstant(time: Nanoseconds): string {
   const seconds = time / SECOND;
   const digits = Number.isInteger(Number(seconds.toPrecision(3))) ? 4 : 3;
   return `${formatNumber(seconds, seconds < 100 ? digits : 6)} s`;
 }
 
-/** What has become of the units of an outage. */
+/** The counts of an outage's units of work, by their fate. */
 export function outageCounts(outage: RunOutage, text: Translate): string {
   return (['failed', 'late', 'overdue'] as const)
     .filter((fate) => outage[fate] > 0)
@@ -38,8 +38,8 @@ function troubleLine({ headline: { overdue, failed }, outages }: WorkReport, tex
 }
 
 /**
- * The line below the state: the one thing that matters most, or nothing.
- * @param hasErrors a check has failed, which the state does not see: wrong answers come in time too
+ * The line below the state: the most important detail, if any.
+ * @param hasErrors a check has failed, which the state does not reflect, since wrong answers can be on time too
  */
 export function stateDetail(report: WorkReport, hasErrors: boolean, text: Translate): string {
   const { headline } = report;

@@ -1,4 +1,4 @@
-/** Words of the strip of live metrics. */
+/** Texts of the strip of live metrics. */
 export const texts = {
   'headline.title': 'Live metrics',
   'headline.open-story': 'Show what happened',

@@ -17,7 +17,7 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { figuresOf, type Figure } from './figures.ts';
 
-/** A run's report at the playhead, and its readings and outages over all that is computed of it. */
+/** A run's report at the playhead, and its readings and outages over its whole computed length. */
 export type RunHeadline = RunOnPage & {
   /** The event at which the run was measured. */
   readonly event: number;
@@ -27,7 +27,7 @@ export type RunHeadline = RunOnPage & {
   readonly expectations: readonly JudgedExpectation[];
   readonly history: readonly HeadlineReading[];
   readonly outages: readonly RunOutage[];
-  /** A check has failed by then, or has counted a loss. */
+  /** Whether a check has failed or counted a loss by that event. */
   readonly hasErrors: boolean;
 };
 

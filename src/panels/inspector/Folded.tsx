@@ -5,7 +5,7 @@ const opened = new Set<string>();
 
 type Props = { readonly id: string; readonly title: string; readonly children: ReactNode };
 
-/** A section of the inspector that is closed until it is asked for. */
+/** A section of the inspector that starts collapsed. */
 export function Folded({ id, title, children }: Props): ReactNode {
   const [isOpen, setOpen] = useState(opened.has(id));
   const toggled = (open: boolean): void => {

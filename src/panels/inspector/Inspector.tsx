@@ -44,10 +44,7 @@ const pseudocode = () => import('../pseudocode/Pseudocode.tsx');
 const PseudocodePanel = lazyComponent(pseudocode, (module) => module.PseudocodePanel);
 const CurrentLine = lazyComponent(pseudocode, (module) => module.CurrentLine);
 
-/**
- * Everything about what is selected; while nothing is, the pseudocode, if that is open. On a phone both are in the
- * drawer instead.
- */
+/** The details of the selection; without one, the pseudocode, if that is open. On a phone both are in the drawer. */
 export function Inspector({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const selected = useStore(session.store, (state) => (state.selection !== null && !state.asksOnly) || isAsked(state));
@@ -78,7 +75,7 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   );
 }
 
-/** What the inspector holds, for wherever it is shown. */
+/** The inspector's content, independent of its container. */
 export function InspectorBody({ session }: { readonly session: Session }): ReactNode {
   const asked = useStore(session.store, isAsked);
   return (

@@ -6,7 +6,7 @@ import { useText } from '../../base/i18n/text.ts';
 /** Items of a list that are shown at once. */
 const ITEMS = 50;
 
-/** Fields with what a user or a program has written, which may equal a node's id by chance. */
+/** Fields that hold user or program data, which may equal a node's id by chance. */
 const PAYLOADS: ReadonlySet<string> = new Set(['body', 'command', 'data', 'key', 'payload', 'text', 'value']);
 
 const namesIn = (field: string, names: DisplayNames): DisplayNames => (PAYLOADS.has(field) ? plainNames : names);

@@ -104,7 +104,7 @@ function LinkPicture({ cut }: { readonly cut: boolean }): ReactNode {
   );
 }
 
-/** What a changed value applies to. */
+/** The scopes to which a changed value can apply. */
 const scopes = ['direction', 'both', 'all'] as const;
 
 function Parameters({ session, frame, link }: Props): ReactNode {

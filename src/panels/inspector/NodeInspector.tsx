@@ -21,7 +21,7 @@ import { PanelView } from './PanelView.tsx';
 import { roleLine } from './role.ts';
 import { Section } from '../../base/ui/Section.tsx';
 
-// Few protocols have anything that can be asked of them, or set while they run.
+// Loaded lazily, since few protocols accept requests or have live settings.
 const AskSections = lazyComponent(
   () => import('./AskSections.tsx'),
   (module) => module.AskSections,
@@ -38,7 +38,7 @@ const RoleSection = lazyComponent(
 
 type Props = { readonly session: Session; readonly frame: Frame; readonly node: NodeAt };
 
-/** A node: what it is, what can be done to it, and what its processes show of themselves. */
+/** A node's kind, its actions, and its processes' panels. */
 export function NodeInspector({ session, frame, node }: Props): ReactNode {
   const text = useText();
   const { spec, up } = node;
@@ -109,7 +109,7 @@ function MeasuredPanels({ session, node }: Omit<Props, 'frame'>): ReactNode {
     .map(({ panel }) => <PanelView key={panel.id} session={session} panel={panel} />);
 }
 
-/** A graphical panel is its scenario's main subject, so it stands before the settings. */
+/** A graphical panel is its scenario's main subject, so it comes before the settings. */
 function isDrawing({ panel: { kind } }: { readonly panel: Panel }): boolean {
   return kind === 'hash-ring' || kind === 'hash-table';
 }

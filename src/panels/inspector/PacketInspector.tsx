@@ -97,7 +97,7 @@ function comparison(frame: Frame, process: string, to: NodeId, text: Translate):
   };
 }
 
-/** How far it has come on this hop, and when it arrives. */
+/** The packet's progress on this hop, and its arrival time. */
 function WayBar({ flying, time }: { readonly flying: PacketInFlight; readonly time: Nanoseconds }): ReactNode {
   const text = useText();
   const { flight, message, process } = flying;
@@ -124,7 +124,7 @@ function WayBar({ flying, time }: { readonly flying: PacketInFlight; readonly ti
   );
 }
 
-/** What is known of a packet: from where the chunk tells that it was sent, else from the hop that it is on. */
+/** The facts about a packet: from its send event if the chunk has that, otherwise from its current hop. */
 function factsOf(session: Session, packet: PacketId, flying: PacketInFlight | undefined): PacketFacts | undefined {
   const chunk = session.player.chunk();
   const sent = chunk ? packetsOf(chunk).get(packet) : undefined;
@@ -175,7 +175,7 @@ function Hop({
   );
 }
 
-/** Holds a packet back by an amount that is typed. */
+/** The field that delays a packet by a typed duration. */
 function DelayBy({ session, packet }: { readonly session: Session; readonly packet: PacketId }): ReactNode {
   const text = useText();
   const [typed, setTyped] = useState('10 ms');

@@ -64,15 +64,15 @@ function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
 }
 
 /**
- * Field and column names are texts where a protocol has written one, otherwise names of the protocol, which stay as
- * they are.
+ * Translates a field or column name if the protocol has a text for it. Other names are identifiers, and stay as they
+ * are.
  */
 function useLabel(): (name: string) => string {
   useText();
   return (name) => translateOr(name, name);
 }
 
-/** A table of more rows than this is laid out only where it can be seen. */
+/** A table with more rows than this lays out only its visible part. */
 const LONG = 40;
 
 function TablePanel({ session, panel }: Props<'table'>): ReactNode {
@@ -151,7 +151,7 @@ function listText(nodes: NodeList, names: DisplayNames, after: string): string {
   return [...items, ...(after === '' ? [] : [after])].join(', ');
 }
 
-/** Chips of a shortest-path run that are shown at once; the last ones are where it is. */
+/** The maximum number of chips shown for a shortest-path search. The last ones show its current position. */
 const CHIPS = 120;
 
 function TreePanel({ panel }: Props<'tree'>): ReactNode {

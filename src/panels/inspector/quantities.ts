@@ -27,7 +27,7 @@ export function setLinks(links: readonly LinkId[], set: Partial<LinkDirection>):
   return changes.length === 1 ? changes[0]! : { kind: 'redraw', changes };
 }
 
-/** How a node's clock is off. */
+/** The parameters of a node's clock error. */
 export const clockQuantities: readonly ClockQuantity[] = ['offset', 'drift'];
 
 /** Formats a value for its field, in a form that can be parsed again. */
@@ -37,9 +37,9 @@ export function showQuantity(quantity: Quantity, value: number): string {
 }
 
 /**
- * Reads what was typed.
- * @returns the value in the unit of `LinkDirection` or `ClockError`, or null where it is none: `quantity.NAME.expected`
- *   says what is.
+ * Parses the typed text.
+ * @returns the value in the unit of `LinkDirection` or `ClockError`, or null if invalid. The text
+ *   `quantity.NAME.expected` describes the valid input.
  */
 export function readQuantity(quantity: Quantity, typed: string): number | null {
   const text = typed.trim().replaceAll(',', '');
@@ -66,7 +66,7 @@ export function readQuantity(quantity: Quantity, typed: string): number | null {
 
 const OFFSET_MAX = 1_000_000 * SECOND;
 
-/** A time with its unit; a minus sign before it where the clock is behind. */
+/** Parses a duration with its unit, negative if the clock is behind. */
 function readOffset(text: string): number | null {
   const [, sign, size = ''] = /^([-−+]?)\s*(.*)$/.exec(text) ?? [];
   const offset = /[a-zµ]$/.test(size) || size === '0' ? parseDuration(size) : null;

@@ -16,7 +16,7 @@ export function roleLine(node: NodeAt, text: Translate, names: DisplayNames): st
   const term = shown && termOf(shown);
   const name = roleText(role.name);
   const says = shown?.view.says;
-  // A role that is no noun has a wording of its own with the term.
+  // A role whose name is not a noun has its own text that includes the term.
   const own = `role.${role.name}.with-term`;
   const played =
     !shown || term === undefined

@@ -1,4 +1,4 @@
-/** Words of the inspector, and of everything that one can do to a node, a link or a packet. */
+/** Texts of the inspector, and of all actions on nodes, links and packets. */
 export const texts = {
   'inspector.title': 'Inspector',
   'inspector.node.up': '{label}, {what}',

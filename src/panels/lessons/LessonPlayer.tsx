@@ -23,7 +23,7 @@ import './lessons.css';
 
 type Props = {
   readonly session: Session;
-  /** In another page's frame, this stands in the place of Edit and Close, and the player takes no focus. */
+  /** In an embed, this replaces Edit and Close, and the player takes no focus. */
   readonly exit?: ReactNode;
 };
 
@@ -81,7 +81,7 @@ function Step({ session, loaded, progress }: StepProps): ReactNode {
   );
 }
 
-/** A step that does something to the run, or that leaves the learner's attempt behind, says so. */
+/** Tells the learner when a step changes the run or discards the learner's attempt. */
 function RunChanges({ session, loaded, progress: { step, responses } }: StepProps): ReactNode {
   const text = useText();
   const { steps } = loaded.lesson;
@@ -161,7 +161,7 @@ function Navigation({ session, loaded, progress, exit }: StepProps): ReactNode {
   );
 }
 
-/** A shortcut for the pointer: keys have Back and Next. */
+/** The steps as a rail for the pointer. Keyboard users have Back and Next. */
 function Rail({ session, loaded, progress }: StepProps): ReactNode {
   const text = useText();
   return (

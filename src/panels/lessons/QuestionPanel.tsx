@@ -16,7 +16,7 @@ type Props = {
   readonly chosen: number | undefined;
 };
 
-/** Predict, then see. */
+/** A question: the learner predicts the outcome, then watches it. */
 export function QuestionPanel({ session, question, planned, chosen }: Props): ReactNode {
   const text = useText();
   const name = useId();

@@ -66,7 +66,7 @@ export function ResultDialog({ session, loaded, close }: Props & { readonly clos
   );
 }
 
-/** For the next learner at the same browser. The first press only asks. */
+/** Clears the answers for the next learner at the same browser. The first press asks for confirmation. */
 function ClearAnswers({ session, close }: { readonly session: Session; readonly close: () => void }): ReactNode {
   const text = useText();
   const [isAsking, setAsking] = useState(false);

@@ -27,7 +27,7 @@ const PASSING = 2_400;
 
 type Props = { readonly session: Session; readonly task: Task; readonly planned: PlannedStep };
 
-/** What a learner may do, and whether that has reached the goal. */
+/** A task: the actions that the learner may take, and whether the goal is reached. */
 export function TaskPanel({ session, task, planned, wasDone }: Props & { readonly wasDone: boolean }): ReactNode {
   const text = useText();
   const controller = lessonController(session);
@@ -54,14 +54,14 @@ export function TaskPanel({ session, task, planned, wasDone }: Props & { readonl
             {text('lesson.show')}
           </button>
         ) : null}
-        {/* A frame has no other buttons that lead to the moment at which the learner wants to act. */}
+        {/* An embed has no other controls for seeking to the moment at which the learner wants to act. */}
         {embedding && !done && actionsIn(task.allow).length > 0 ? <Keys session={session} /> : null}
       </div>
     </>
   );
 }
 
-/** Plays on to the place where the goal is reached. @returns whether the stage has come there */
+/** Plays on to the point where the goal is reached. @returns whether the playhead has arrived there */
 function useGoalShown({ player }: Session, goal: Place | null): boolean {
   const [shown, setShown] = useState<Place | null>(null);
   useEffect(() => {
@@ -106,20 +106,20 @@ function Status({ session, task, planned, wasDone, isShown }: StatusProps): Reac
   );
 }
 
-/** Where a task allows anything: the actions that fit into a line. */
+/** The actions offered when a task allows all of them: as many as fit into one line. */
 const USUAL_ACTIONS: readonly string[] = ['crash', 'restart', 'cut', 'restore', 'drop', 'delay', 'duplicate'];
 
-/** Only the inspector has a form for these. */
+/** Only the inspector has a form for these actions. */
 const INSPECTOR_ACTIONS: readonly string[] = ['request', 'configure', 'set-link'];
 
 function actionsIn(allow: Task['allow']): readonly string[] {
   return allow?.flatMap((each) => (each.kind === 'action' ? [each.action] : [])) ?? USUAL_ACTIONS;
 }
 
-/** In a low frame, buttons and verdicts appear below its edge. */
+/** In a short embed, buttons and verdicts would appear below the visible area. */
 const bringIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-/** What the task allows on the selected node, link or packet: a phone and a frame have no inspector in view. */
+/** The task's allowed actions on the selected node, link or packet, since phones and embeds show no inspector. */
 function Tools({ session, allow }: Pick<Props, 'session'> & { readonly allow: Task['allow'] }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
@@ -158,7 +158,7 @@ function toolsText(allow: Task['allow'], text: Translate): string {
   return [...ofActions, ...(allow.some(({ kind }) => kind === 'code') ? [text('lesson.how.code')] : [])].join(' ');
 }
 
-/** The field says the task's limit, where that is below the setting's own. */
+/** Lowers the parameter's maximum to the task's limit, so that the field states that limit. */
 function limited(parameter: Parameter, allow: readonly Permission[] = []): Parameter {
   const permission = allow.find((each) => each.kind === 'setting' && each.name === parameter.name);
   const max = permission?.kind === 'setting' ? permission.max : undefined;

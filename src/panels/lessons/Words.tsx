@@ -51,7 +51,7 @@ export function problemText({ key, args }: Problem): string {
   });
 }
 
-/** Why an attempt does not count, with a setting under the label of its field. */
+/** Why an attempt does not count. A setting is named by its field's label. */
 export function verdictText({ key, args }: Problem, { store }: Session, { settings }: PlannedStep): string {
   const parameter = settings?.find(({ name }) => name === args['name']);
   const label = parameter && fullLabelOf(store.getState().info.scenario, parameter);

@@ -1,4 +1,4 @@
-/** The branches that a lesson needs: its own scenario, the run of each step, and what a learner has added. */
+/** The branches that a lesson needs: its own scenario, the run of each step, and the learner's attempts. */
 import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
@@ -92,7 +92,7 @@ function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Pr
   return edited(session, known ?? original, known || !set ? [] : [{ kind: 'draw', do: { kind: 'settings', set } }]);
 }
 
-/** The branch of the lesson's scenario with exactly these interventions and changes. It is made where there is none. */
+/** The branch of the lesson's scenario with exactly these interventions and changes, created if it is missing. */
 export async function branchWith(session: Session, home: BranchId, run: Attempt): Promise<Answer<BranchInfo>> {
   const { interventions } = run;
   const all = (): readonly BranchInfo[] => session.store.getState().branches;
@@ -113,7 +113,7 @@ function differsInCodeAlone(one: Scenario, other: Scenario): boolean {
   return algorithmCode(one) !== undefined && algorithmCode(other) !== undefined && isSameJson(rest(one), rest(other));
 }
 
-/** What the current branch adds to a task's run. Null where it has changed that run or its scenario in another way. */
+/** The current branch's additions to a task's run. Null if it has changed that run or its scenario in another way. */
 export function attemptIn({ store }: Session, home: BranchId, start: TaskStart): Attempt | null {
   const { branches, branch } = store.getState();
   const { interventions } = findBranch(branches, branch)!;

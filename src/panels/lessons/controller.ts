@@ -1,4 +1,4 @@
-/** Moves a run through the steps of its lesson, and has the worker judge what the learner does. */
+/** Moves a run through the steps of its lesson, and has the worker judge the learner's attempts. */
 import { createStore } from 'zustand/vanilla';
 import type { Answer, BranchId, Place, PlannedStep, Problem, Verdict } from '../../../workers/service/contract.ts';
 import type {
@@ -35,9 +35,9 @@ export type ControllerState = {
   readonly isJudging: boolean;
   /** The choice that is marked in the current question, before its answer is shown. */
   readonly picked: number | null;
-  /** The branch that shows the lesson's own solution, which earns nothing. */
+  /** The branch that shows the lesson's own solution, which earns no point. */
   readonly solution: BranchId | null;
-  /** Why the lesson, or what was asked of it last, has failed. */
+  /** The error of the lesson, or of its last command. */
   readonly problem: Problem | null;
 };
 
@@ -84,7 +84,7 @@ export class LessonController {
   readonly #attempts = new Map<number, Attempt>();
   /** Caches the last verdict: new settings request it twice, once directly and once through their branch. */
   #lastJudged: { readonly step: number; readonly attempt: Attempt; readonly verdict: Verdict } | null = null;
-  /** A run that was opened in the middle of a lesson stays where it was left. */
+  /** Whether the run was reopened in the middle of a lesson, and so keeps its position. */
   #resumes: boolean;
 
   constructor(session: Session) {
@@ -99,7 +99,7 @@ export class LessonController {
     if (isPlayingLesson(session.store.getState())) this.#load();
   }
 
-  /** Resolves when all that was asked so far is done. */
+  /** Resolves when all queued commands have finished. */
   settled(): Promise<void> {
     return this.#queue;
   }
@@ -109,7 +109,7 @@ export class LessonController {
     return this.#whenLoaded((loaded) => this.#show(loaded, step));
   }
 
-  /** Goes on, or back, from the step that is current when its turn comes. */
+  /** Goes one step forward or back, from the step that is current when the queued command runs. */
   move(by: 1 | -1): Promise<void> {
     return this.#whenLoaded((loaded) => this.#show(loaded, this.#progress.step + by));
   }
@@ -150,7 +150,7 @@ export class LessonController {
     });
   }
 
-  /** Runs the current task again with these settings, and with what the learner has done in it. */
+  /** Runs the current task again with these settings, keeping the learner's interventions. */
   applySettings(set: JsonObject): Promise<void> {
     return this.#whenLoaded(async (loaded) => {
       const planned = loaded.plan[this.#progress.step]!;
@@ -212,7 +212,7 @@ export class LessonController {
       const { store, player } = this.#session;
       const { lesson: state, info } = store.getState();
       if (!state) return;
-      // Without a picture, a lesson that fails would leave an empty stage.
+      // Draw a frame anyway, or a lesson that fails to load would leave an empty stage.
       const loaded = await this.#prepare(state).catch((error: unknown) => {
         if (!player.frame()) player.seekTime(info.scenario.opening.time);
         throw error;
@@ -228,7 +228,7 @@ export class LessonController {
     });
   }
 
-  /** A run that was left at "Show me" earns nothing when it is opened again. */
+  /** A run that was left at "Show me" earns no point when it is reopened. */
   #showsSolution(loaded: LoadedLesson): boolean {
     const { step } = this.#progress;
     if (this.#responseTo(step)?.attempt) return false;
@@ -254,7 +254,7 @@ export class LessonController {
     const { picked } = this.store.getState();
     if (picked !== null && step > this.#progress.step) this.#predict(picked);
     const attempt = this.#attempts.get(step) ?? this.#responseTo(step)?.attempt;
-    // A learner who acted on the way to a task would act before the task begins.
+    // Jump to a task instead of playing up to it, or the learner could intervene before the task begins.
     const passes = step === this.#progress.step + 1 && !loaded.lesson.steps[step]?.task;
     if (attempt) await this.#showAttempt(loaded, planned, attempt);
     else await this.#turnTo(loaded, planned, planned, passes);
@@ -286,7 +286,7 @@ export class LessonController {
     else player.seekEvent(place.event, place.at.time);
   }
 
-  /** @param given those of the run's interventions that are not the learner's */
+  /** @param given the run's interventions that are not the learner's */
   async #switchTo({ home }: LoadedLesson, run: Attempt, given = run.interventions): Promise<BranchId> {
     const { branch } = valueOf(await branchWith(this.#session, home, run));
     this.#session.player.pause();
@@ -295,7 +295,7 @@ export class LessonController {
     return branch;
   }
 
-  /** Captions say who made an intervention. */
+  /** Records the lesson's own interventions, since captions say who made each one. */
   #noteGiven(branch: BranchId, interventions: Attempt['interventions']): void {
     this.#session.store.setState(({ lesson, branches }) => ({
       lesson: lesson ? { ...lesson, given: idsIn(findBranch(branches, branch)!, interventions) } : null,

@@ -11,7 +11,7 @@ import './logs.css';
 const TOLD = 10;
 /** From this many equal entries in a row, only their terms are shown. */
 const SAME_MIN = 5;
-/** More logs than this get low rows, to fit into the drawer. */
+/** With more logs than this, the rows are shorter, to fit into the drawer. */
 const ROOMY_MAX = 5;
 
 /** The first index whose entry differs from the first entry. */
@@ -96,7 +96,7 @@ type LogProps = {
   readonly label: string;
 };
 
-/** A server's log, and below it what it had to delete. */
+/** A server's log, and below it the entries that the server had to delete. */
 function Log({ row, indexes, isNarrow, label }: LogProps): ReactNode {
   const text = useText();
   const { leads, entries, lastIndex, committed, next, match, deleted } = row;

@@ -23,7 +23,7 @@ type Item = {
   readonly action: string;
 };
 
-/** The story of a run so far, in its most important sentences. A click goes there. */
+/** The run's key moments so far, as sentences. A click seeks to a moment. */
 export function Moments({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const index = useStore(session.store, (state) => state.index);

@@ -6,10 +6,10 @@ import { useText } from '../../base/i18n/text.ts';
 type Props = {
   readonly operation: ClientOperation;
   readonly place: number;
-  /** Where it begins and ends on the axis, where its lane is (px), and where on the axis it takes effect. */
+  /** The bar's ends on the axis, its lane's position, and its linearization point on the axis (px). */
   readonly left: number;
   readonly right: number;
-  /** Up to the next one in its lane (px). */
+  /** The distance to the next operation in the lane (px). */
   readonly room: number;
   readonly top: number;
   readonly point: number | null;

@@ -22,15 +22,12 @@ import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 import './operations.css';
 
 const ZOOM_STEP = 1.6;
-/** Pixels of the window for an operation that can be read. */
+/** The width that an operation needs to be readable (px). */
 const READABLE = 120;
 /** Pixels between ticks. */
 const TICKS_APART = 90;
 
-/**
- * What clients asked and were answered, on one axis with what was done to the network: whether one store explains it,
- * and why not.
- */
+/** The clients' operations and the faults on one time axis, with the verdict on linearizability and its reason. */
 function Operations({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const history = useOperations(session);
@@ -265,7 +262,7 @@ function Verdicts({ session, history }: ChartProps): ReactNode {
   );
 }
 
-/** Heights (px) of a lane of operations and of one of faults. */
+/** The heights of a lane of operations, and of a lane of faults (px). */
 const LANE = 24;
 const FAULT_LANE = 16;
 
@@ -312,7 +309,7 @@ function FaultBar({ fault, left, right, name, session }: FaultProps): ReactNode 
   );
 }
 
-/** The playhead, and a veil over what is still to come; moved without React. */
+/** The playhead, and a veil over the future. Both move without React. */
 function Now({
   session,
   span,
@@ -332,7 +329,7 @@ function Now({
   return <div ref={line} className="opnow" aria-hidden="true" />;
 }
 
-/** Whether a protocol of the run has clients whose operations can be looked at. */
+/** Whether a protocol of the run records its clients' operations. */
 function hasClients(session: Session): boolean {
   const { processes } = session.store.getState().info.scenario;
   return processes.some(({ protocol }) => appearanceOf(protocol)?.notes?.['client.invoke'] !== undefined);

@@ -1,10 +1,10 @@
-/** What pointer, wheel and keys do in the chart of operations. */
+/** Pointer, wheel and keyboard input for the chart of operations. */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import type { Session } from '../../run/state/types.ts';
 import { fromX, type Span } from '../timeline/axis.ts';
 import { useWheel } from '../timeline/useWheel.ts';
 
-/** Dragging on the chart moves the playhead, wheeling zooms, wheeling sideways moves. */
+/** Dragging on the chart moves the playhead, the wheel zooms, and scrolling sideways pans. */
 export function useGestures(
   session: Session,
   box: RefObject<HTMLElement | null>,
@@ -16,7 +16,7 @@ export function useGestures(
   useWheel(box, {
     zoom: (factor, x) => zoom(factor, fromX(span, width, x)),
     move: (by) => move((by / Math.max(1, width)) * (span.end - span.start)),
-    // Rows that do not fit are scrolled to.
+    // If the rows overflow, the wheel scrolls them.
     scrolls: () => isScrolled(box.current),
   });
   const seek = (event: PointerEvent<HTMLElement>): void =>
@@ -40,7 +40,7 @@ function isScrolled(element: HTMLElement | null): boolean {
   return scroll ? scroll.scrollHeight > scroll.clientHeight + 1 : false;
 }
 
-/** Arrows go from one operation to the next one in view; elsewhere on the page they mean time. */
+/** Arrow keys move between the visible operations here, rather than moving the playhead. */
 export function walk(press: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowRight: 1, ArrowLeft: -1 }[press.key];
   const row = press.target instanceof HTMLElement ? press.target.closest('.oprow') : null;

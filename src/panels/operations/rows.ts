@@ -1,4 +1,4 @@
-/** Where clients' operations and what was done to the network lie on the time axis: pure. */
+/** Lays out clients' operations and faults on the time axis. Pure. */
 import type { ClientOperation, Mark, OperationHistory, OperationOrder } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
@@ -6,8 +6,8 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 
 /**
- * An operation (by its place in the history) in its client's row; those that overlap stand in lanes of the row. `next`
- * follows it in its lane.
+ * An operation in its client's row. `place` is its index in the history. Overlapping operations get separate lanes, and
+ * `next` is the following operation in the lane.
  */
 export type PlacedOperation = { readonly place: number; readonly lane: number; readonly next: number | null };
 export type ClientRow = {
@@ -16,7 +16,7 @@ export type ClientRow = {
   readonly operations: readonly PlacedOperation[];
 };
 
-/** A row for each client, C2 before C10. An operation that was given up leaves its lane: others follow it. */
+/** A row for each client, C2 before C10. An abandoned operation frees its lane for later ones. */
 export function rowsOf(operations: readonly ClientOperation[]): readonly ClientRow[] {
   const rows = new Map<
     NodeId,
@@ -55,7 +55,7 @@ export function firstView(
   const [first, last] = [Math.min(...times), Math.max(...times)];
   if (operations.length <= FEW) {
     const length = Math.max(1, last - first);
-    // Behind the last one there is room for its words.
+    // Leave room after the last operation for its label.
     return { start: Math.max(0, first - length / 20), end: last + length / 8 };
   }
   const lengths = operations
@@ -83,10 +83,7 @@ export function pointsOf(
   return points;
 }
 
-/**
- * Something that was done to the network, and until when it lasts: Infinity where nothing has undone it, its own time
- * where it is over at once.
- */
+/** A fault and its end: Infinity if it was never repaired, its start time if it is instantaneous. */
 export type FaultSpan = {
   readonly event: number;
   readonly from: Nanoseconds;
@@ -128,7 +125,7 @@ function mendedBy(action: Intervention): readonly string[] {
   }
 }
 
-/** Actions that harm nobody, or only mend. */
+/** Actions that are not faults: harmless ones and repairs. */
 const harmless: ReadonlySet<Intervention['kind']> = new Set([
   'request',
   'configure',
@@ -139,8 +136,8 @@ const harmless: ReadonlySet<Intervention['kind']> = new Set([
 ]);
 
 /**
- * Faults with their ends; those that overlap lie in lanes. A fault of several links is over when the last of them is
- * mended.
+ * The faults with their ends; overlapping ones get separate lanes. A fault of several links ends when the last link is
+ * repaired.
  */
 export function faultsOf(marks: readonly Mark[]): readonly FaultSpan[] {
   const actions = marks.flatMap(({ kind, event, time, applied, do: action }) =>

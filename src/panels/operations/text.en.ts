@@ -1,4 +1,4 @@
-/** Words of the operations of clients. */
+/** Texts of the page of client operations. */
 export const texts = {
   'operations.title': 'Operations',
   'operations.reading': 'Reading the operations of the clients …',

@@ -4,7 +4,7 @@ import type { BranchId, OperationHistory, RunId } from '../../../workers/service
 import type { Session } from '../../run/state/types.ts';
 import { useWhileComputed } from '../../run/state/useWhileComputed.ts';
 
-/** What the clients of the current branch did, as far as it is known; null until it has been read. */
+/** The clients' operations in the computed part of the current branch; null while loading. */
 export function useOperations(session: Session): OperationHistory | null {
   const { simulator, store } = session;
   const current = useStore(store, (state) => state.branch);

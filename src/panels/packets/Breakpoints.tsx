@@ -6,7 +6,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import type { Session } from '../../run/state/types.ts';
 
-/** The breakpoints that are set at the playhead. Where one has held a message, playing pauses, and shows it. */
+/** The breakpoints that are set at the playhead. When one holds a message, playback pauses and shows the message. */
 export function Breakpoints({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const marks = useStore(session.store, ({ index }) => index?.marks);

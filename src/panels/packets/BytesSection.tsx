@@ -70,13 +70,13 @@ export function BytesSection({
   if (!detail) return null;
   const { bytes, layers, conversation } = detail;
   const shown = open?.packet === packet ? open.at : layers.length - 1;
-  // The field of a byte can be lit only where its layer is open.
+  // Open the byte's layer, since a field can be highlighted only in an open layer.
   const point = (byte: number): void => {
     const at = layers.findIndex(({ offset, length }) => byte >= offset && byte < offset + length);
     if (at >= 0) setOpen({ packet, at });
     setLit(placeAt(layers, byte));
   };
-  // Damaged bytes are read as other fields: the one that opened the form may be gone.
+  // Damaged bytes decode as other fields, so the field that opened the form may be gone.
   const damaged = (): void => {
     wire.current?.focus({ preventScroll: true });
     setPicked(null);
@@ -153,7 +153,7 @@ type FieldsProps = {
   readonly fields: readonly Field[];
   readonly lit: ByteRange | null;
   readonly light: (place: ByteRange) => void;
-  /** A field was clicked, which begins at this byte. */
+  /** Called when a field is clicked, with the offset of its first byte. */
   readonly pick: ((at: number) => void) | undefined;
 };
 
@@ -243,7 +243,7 @@ function Conversation({
   );
 }
 
-/** The filter that shows what two addresses say to each other. */
+/** The filter for the conversation between two addresses. */
 function filterOf(layers: readonly Layer[], process: string): string {
   const { name: ip = 'ip', fields = [] } = layers.find(({ name }) => name === 'ip' || name === 'ipv6') ?? {};
   const ends = ['src', 'dst'].flatMap((name) =>

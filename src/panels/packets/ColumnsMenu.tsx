@@ -14,7 +14,7 @@ function closeOnLeaving({ currentTarget: menu, relatedTarget }: FocusEvent<HTMLD
   if (!menu.contains(relatedTarget)) menu.open = false;
 }
 
-/** Which columns the list of packets has: the usual ones, and any field by which can be filtered. */
+/** Chooses the packet list's columns: the default ones, and any field that a filter can use. */
 export function ColumnsMenu({ names }: { readonly names: readonly string[] }): ReactNode {
   const text = useText();
   const columns = useColumns();

@@ -8,7 +8,7 @@ import { addressesOf, completed, completionsOf, type Completion } from './comple
 import { inWords } from './words.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** Completions that are seen at once. */
+/** The number of completions shown at once. */
 const SHOWN = 6;
 
 type Props = {
@@ -56,7 +56,7 @@ export function FilterField({ session, list, problem, typed }: Props): ReactNode
       setChosen((at + (event.key === 'ArrowDown' ? 1 : offers.length - 1)) % offers.length);
     } else take(offer);
   };
-  // What can still be completed is not wrong yet.
+  // Show no error while the text still has completions.
   const wrong = offers.length === 0 ? problem : null;
   const addresses = addressesOf(list?.addresses ?? [], nameOf);
   const words = chosen !== null && offers.length === 0 && !problem ? inWords(typed, addresses, text) : null;

@@ -2,7 +2,7 @@ import { useEffect, useRef, type ReactNode } from 'react';
 
 export type ByteRange = { readonly offset: number; readonly length: number };
 
-/** Bytes of a row, and rows that are shown: a whole Ethernet frame. */
+/** The bytes per row, and the number of rows shown: enough for a whole Ethernet frame. */
 const ROW = 8;
 const ROWS = 190;
 
@@ -11,7 +11,7 @@ type Props = {
   readonly shaded: ByteRange | null;
   readonly lit: ByteRange | null;
   readonly light: (at: number) => void;
-  /** A byte was clicked. */
+  /** Called when a byte is clicked. */
   readonly pick?: ((at: number) => void) | undefined;
 };
 
@@ -20,12 +20,12 @@ const has = (place: ByteRange | null, at: number): boolean =>
   place !== null && at >= place.offset && at < place.offset + place.length;
 const letterOf = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '.');
 
-/** Bytes in rows of eight, as numbers and as letters. */
+/** A hex dump in rows of eight bytes, with their ASCII characters. */
 export function Hex({ bytes, shaded, lit, light, pick }: Props): ReactNode {
   const rows = Math.ceil(Math.min(bytes.length, ROW * ROWS) / ROW);
   const classOf = (at: number): string => (has(lit, at) ? 'lit' : has(shaded, at) ? 'shaded' : '');
   const box = useRef<HTMLDivElement>(null);
-  // A field that is pointed at may lie outside of the rows that are seen.
+  // Scroll to the hovered field, which may lie outside the visible rows.
   useEffect(() => {
     const hex = box.current;
     const row = lit && !hex?.matches(':hover') ? hex?.children[Math.floor(lit.offset / ROW)] : undefined;

@@ -7,7 +7,7 @@ export function PacketForm({ className, submit, children }: Props): ReactNode {
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
     const opener = document.activeElement;
-    // Not its first field: a phone would cover the form with its keyboard.
+    // Focus the form, not its first field: a phone would cover the form with its keyboard.
     form.current?.focus();
     return () => {
       if (opener instanceof HTMLElement && document.activeElement?.contains(opener)) {

@@ -23,11 +23,11 @@ import { useTraffic } from './useTraffic.ts';
 import { lastAtMost } from '../../../workers/core/util/binary-search.ts';
 import './packets.css';
 
-/** Heights of the head, of a row, and of a row that a finger hits (px). */
+/** The heights of the header, of a row, and of a row on a touch screen (px). */
 const [HEAD, ROW, TOUCH_ROW] = [28, 28, 44];
-/** On a phone, what a packet says must not lie beyond the edge. */
+/** Few columns on a phone, so that a packet's summary stays on screen. */
 const fewColumns: readonly OwnColumn[] = ['time', 'from', 'to', 'info'];
-/** Rows that are asked for above those that are seen. */
+/** The number of rows requested above the visible ones. */
 const ROWS_BEFORE = 200;
 
 /** Every packet of the run, as network analysers list them, with a display filter. */
@@ -125,7 +125,7 @@ type RowsProps = {
   readonly columns: readonly string[];
 };
 
-/** The rows around the playhead, or around where one has scrolled to. */
+/** The rows around the playhead, or around the scroll position. */
 function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
   const frame = useFrame(session);
   const selection = useStore(session.store, (state) => state.selection);
@@ -180,7 +180,7 @@ function Rows({ session, list, ask, columns }: RowsProps): ReactNode {
   );
 }
 
-/** Stands for rows that are not drawn. */
+/** A spacer for the rows that are not rendered. */
 function Space({ height }: { readonly height: number }): ReactNode {
   return height > 0 ? <tr aria-hidden="true" style={{ height }} /> : null;
 }
@@ -214,7 +214,7 @@ type RowProps = {
   readonly chosen: () => void;
 };
 
-/** A click shows the packet: where it is, if it is on its way; otherwise at the moment at which it was sent. */
+/** A click shows the packet: at its current position if it is in flight, otherwise at the time it was sent. */
 function Row({ session, row, columns, place, addresses, state, isSelected, isStop, chosen }: RowProps): ReactNode {
   const names = sessionNames(session);
   const { number, event, time, packet, message, from, to, length } = row;
@@ -265,7 +265,7 @@ function Row({ session, row, columns, place, addresses, state, isSelected, isSto
     }
   };
   return (
-    // The button in it serves the keys; the whole row serves the pointer.
+    // The row's button is for the keyboard; the pointer can click the whole row.
     <tr
       className={state}
       aria-selected={isSelected}
@@ -280,7 +280,7 @@ function Row({ session, row, columns, place, addresses, state, isSelected, isSto
   );
 }
 
-/** The arrow keys go from row to row. Tab leaves the list, whichever of its rows is the stop. */
+/** The arrow keys move between rows. Tab leaves the list from any row. */
 function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
   const buttons = [...(event.currentTarget.closest('tbody')?.querySelectorAll('button') ?? [])];
   if (event.key === 'Tab') buttons.find(({ tabIndex }) => tabIndex === 0)?.focus({ preventScroll: true });

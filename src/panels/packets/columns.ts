@@ -1,6 +1,6 @@
 import { setPreference, usePreference } from '../../base/preferences/preferences.ts';
 
-/** Columns that have a name of their own; all others are fields of the filter language. */
+/** The built-in columns. All others are fields of the filter language. */
 export const ownColumns = ['number', 'time', 'from', 'to', 'protocol', 'length', 'info'] as const;
 export type OwnColumn = (typeof ownColumns)[number];
 
@@ -12,8 +12,7 @@ export function useColumns(): readonly string[] {
 }
 
 /**
- * Shows a column, or hides it: those with a name stand in their order, fields before what a packet says, which is
- * always there.
+ * Shows or hides a column. Built-in columns keep their order, and fields go before the summary, which is always shown.
  */
 export function toggleColumn(columns: readonly string[], column: string): void {
   const wanted = columns.includes(column) ? columns.filter((other) => other !== column) : [...columns, column];

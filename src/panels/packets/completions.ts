@@ -8,13 +8,13 @@ type Known = Pick<PacketList, 'names' | 'values' | 'addresses'>;
 /** The word at the end, and the field that it is compared with, if it is a value. */
 const ending = /(?:([\w.-]+)(?:\s*(?:[=!<>]=|[<>~])\s*|\s+(?:eq|ne|gt|lt|ge|le|contains|matches)\s+))?("?[\w.-]*)$/;
 
-/** Names of fields, and behind a comparison the addresses of nodes or the kinds of messages. Case does not count. */
+/** Completes field names, and after a comparison, node addresses or message kinds. Case-insensitive. */
 export function completionsOf(
   typed: string,
   { names, values, addresses }: Known,
   nameOf: (node: string) => string,
 ): readonly Completion[] {
-  // Behind a text in quotes, nothing is being typed.
+  // There is nothing to complete after a closing quote.
   if (typed.endsWith('"') && typed.split('"').length % 2 === 1) return [];
   const [, field, word = ''] = ending.exec(typed) ?? [];
   const begun = word.replace('"', '').toLowerCase();
@@ -30,11 +30,11 @@ export function completionsOf(
     }
     return plain((values.find(({ name }) => name === field)?.values ?? []).filter(fits).map((value) => `"${value}"`));
   };
-  // A word that is complete needs nothing, and Tab leaves the field.
+  // Offer nothing for a complete word, so that Tab leaves the field.
   return all().some(({ text }) => text === word) ? [] : all();
 }
 
-/** A captured host may be called by its address, with a port where it shares it, or have none. */
+/** A captured host may be named by its address (plus a port if the address is shared), or have no address. */
 export function addressesOf(addresses: Known['addresses'], nameOf: (node: string) => string): readonly Completion[] {
   const found = addresses.flatMap(({ ip, node }) =>
     (/^\d+(?:\.\d+){3}/.exec(ip || nameOf(node)) ?? []).map((text) => ({ text, name: nameOf(node) })),

@@ -16,7 +16,7 @@ const types: { readonly [Form in CaptureForm]: string } = {
 };
 const endings: { readonly [Form in CaptureForm]: string } = { pcapng: 'pcapng', har: 'har', shiviz: 'log' };
 
-/** Every packet of the branch that is looked at, for other programs. */
+/** Saves every packet of the current branch as a capture for other programs. */
 export async function saveCapture({ simulator, store }: Session, form: CaptureForm): Promise<void> {
   const { info, branch } = store.getState();
   const bytes = await simulator.capture(info.run, branch, form);
@@ -28,11 +28,11 @@ export async function saveCapture({ simulator, store }: Session, form: CaptureFo
   if (!read.ok) store.setState({ problem: { key: 'packets.for-others', args: {}, because: read.problem } });
 }
 
-/** The worker tells the values of fields as texts. */
+/** The worker returns field values as strings. */
 const fieldCell = (value = ''): CsvCell =>
   /^-?\d/.test(value) && String(Number(value)) === value ? Number(value) : value;
 
-/** All packets that the filter shows, as a table with these columns (RFC 4180). */
+/** Saves all packets that match the filter as CSV with these columns (RFC 4180). */
 export async function saveTable(
   session: Session,
   filter: string,

@@ -1,4 +1,4 @@
-/** What the list of packets and the bytes of one say. */
+/** Texts of the packet list and the byte view. */
 export const texts = {
   'packets.filter': 'Display filter',
   'packets.count': '{matching} of {all}',

@@ -29,10 +29,7 @@ function conditionOf(condition: string, addresses: readonly Completion[], text: 
   });
 }
 
-/**
- * A filter in words, with nodes in the place of their addresses; null where it is more than comparisons that all have
- * to hold.
- */
+/** A filter in words, with node names instead of addresses; null unless the filter is a conjunction of comparisons. */
 export function inWords(filter: string, addresses: readonly Completion[], text: Translate): string | null {
   const conditions = filter.split(/&&|\band\b/).map((condition) => conditionOf(condition.trim(), addresses, text));
   return conditions.includes(null)

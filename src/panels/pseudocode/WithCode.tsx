@@ -9,7 +9,7 @@ type Props = { readonly session: Session; readonly children: (run: RunWithCode) 
 
 const modules = import.meta.glob<{ readonly pseudocode: Pseudocode }>('/workers/protocols/**/pseudocode.ts');
 
-/** By protocol, which is the name of the file's folder. */
+/** The loaders of pseudocode by protocol, which is the name of the file's folder. */
 const loaders = new Map(
   Object.entries(modules).map(([path, load]) => {
     const protocol = path.split('/').at(-2)!;

@@ -17,7 +17,7 @@ export function algorithmOf({ store }: Session): string | null {
   return subject !== undefined && appearanceOf(subject)?.pseudocode ? subject : null;
 }
 
-/** Until a user chooses, the first step opens it; but a map, a drawing and a lesson keep the whole width. */
+/** Without a preference, the first step opens the pseudocode, except beside a map, a drawing or a lesson. */
 export function isPseudocodeOpen(session: Session, chosen: boolean | null, hasRoom: boolean): boolean {
   if (algorithmOf(session) === null) return false;
   const { info, lesson, asksOnly } = session.store.getState();

@@ -16,7 +16,7 @@ const VALUE_MAX = 40;
 /** A scenario's description is written for the scenario's own settings. Names the settings that differ from those. */
 export function ChangedSettings({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  // Drawn again when the playhead passes a change.
+  // Subscribe, to render again when the playhead passes a change of settings.
   useSettings(session);
   const runs = useRuns(session);
   const { scenario } = runs[0]!.session.store.getState().info;

@@ -13,9 +13,9 @@ import { SettingInput } from '../../base/ui/SettingInput.tsx';
 type Props = {
   readonly shown: DescribedParameter;
   readonly scenario: Scenario;
-  /** In place of the parameter's own name in words. */
+  /** Overrides the parameter's display name. */
   readonly label?: string;
-  /** The id of its field in the document. */
+  /** The DOM id of the field. */
   readonly id: string;
   /** The field's text, as typed. */
   readonly value: string;
@@ -60,7 +60,7 @@ export function ParameterField({ shown, scenario, label, id, value, own, change,
   );
 }
 
-/** Puts back what the scenario has. */
+/** Resets a setting to the scenario's value. */
 export function ResetButton({ own, back }: { readonly own: string; readonly back: () => void }): ReactNode {
   const text = useText();
   return (
@@ -105,7 +105,7 @@ function withNodeChoices(parameter: Parameter, { topology }: Scenario): Paramete
   return { ...parameter, choices: parameter.default === '' ? ['', ...nodes] : nodes };
 }
 
-/** What a value may be, with its unit. */
+/** The text for a parameter's valid range, with its unit. */
 function describeRange({ type, list, minimum, maximum, prime }: Parameter, text: Translate): string {
   const write = type === 'duration' ? formatDuration : formatNumber;
   const from = minimum ?? (type === 'duration' ? 0 : undefined);

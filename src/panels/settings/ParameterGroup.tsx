@@ -6,16 +6,16 @@ import { runtimeKey } from '../../base/i18n/keys.ts';
 
 type Props = {
   readonly group: ParameterSection;
-  /** How many of its settings are not as the scenario has them. */
+  /** The number of settings in the group that differ from the scenario's values. */
   readonly differing: number;
   readonly folded: boolean;
   readonly children: ReactNode;
 };
 
-/** Settings that belong together: open, or folded away behind their names. */
+/** A group of settings, either open or collapsed to their names. */
 export function ParameterGroup({ group: { id, shown }, differing, folded, children }: Props): ReactNode {
   const text = useText();
-  // What has been opened once stays open, also when its last setting is again as the scenario has it.
+  // Once opened, a group stays open, even when its last changed setting is reset.
   const [opened, setOpened] = useState(false);
   if (!folded) return <div className="params">{children}</div>;
   return (

@@ -11,7 +11,7 @@ type Props = {
   readonly change: (off: readonly string[]) => void;
 };
 
-/** The rules of the scenario's protocols, each with a switch: what a rule is for shows when it is off. */
+/** A switch for each rule of the scenario's protocols. Turning a rule off shows why it is needed. */
 export function RuleSwitches({ rules, off, change }: Props): ReactNode {
   const text = useText();
   if (rules.length === 0) return null;
@@ -40,7 +40,7 @@ export function RuleSwitches({ rules, off, change }: Props): ReactNode {
   );
 }
 
-/** Where a rule stands: `Raft, section 5.2`. Names of papers and sections are the same in every language. */
+/** A rule's source: `Raft, section 5.2`. Names of papers and sections are the same in every language. */
 function sourceOf(rule: string): string {
   return rule.slice(0, Math.max(0, rule.indexOf(': ')));
 }

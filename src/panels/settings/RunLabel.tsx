@@ -12,7 +12,7 @@ import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
 import './run-label.css';
 
-/** What was done in one run and not in the other, settings apart. */
+/** The interventions made in one run and not in the other, except changes of settings. */
 export function ownActions(session: Session, other: Session): readonly Intervention[] {
   const [own = [], others = []] = [session, other].map(({ store }) => {
     const { branches, branch } = store.getState();
@@ -46,7 +46,7 @@ function nameBySettings(session: Session, other: Session, key: string): string |
   return name;
 }
 
-/** What a run is called beside another one: by a setting, by what was done in it alone, or else by its letter. */
+/** A run's name beside another run: from a differing setting, its own interventions, or else its letter. */
 export function useRunName(session: Session): string {
   const text = useText();
   const runs = useRuns(session);
@@ -59,7 +59,7 @@ export function useRunName(session: Session): string {
   return text('app.run', { run: runs.find((run) => run.session === session)?.letter ?? '' });
 }
 
-/** A run's name, after the letter by which descriptions and charts refer to the run. Nothing where there is one run. */
+/** A run's letter, as descriptions and charts use it, and its name. Renders nothing for a single run. */
 export function RunLabel({ session }: { readonly session: Session }): ReactNode {
   const letter = useRuns(session).find((run) => run.session === session)?.letter;
   return letter ? <Label session={session} letter={letter} /> : null;

@@ -33,14 +33,14 @@ const UNFOLDED_MAX = 14;
 
 type Props = {
   readonly session: Session;
-  /** Goes to a run that is known to open. */
+  /** Navigates to a run that has been validated. */
   readonly open: (request: OpenRequest) => void;
   readonly close: () => void;
 };
 
 /**
- * The seed, the scenario's parameters and the rules of its protocols: with others, it runs anew from the start. It
- * begins with what is set at the playhead.
+ * Edits the seed, the scenario's parameters and its protocols' rules, and restarts the run with them. The form starts
+ * with the values at the playhead.
  */
 export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
@@ -179,7 +179,7 @@ function SeedField({
   );
 }
 
-/** A scenario names first the parameter that it is about: its group stands on top, unfolded. */
+/** A scenario lists its main parameter first, so that parameter's group goes on top, unfolded. */
 function leadingFirst(
   groups: readonly ParameterSection[],
   { parameters: [first] }: Scenario,
@@ -188,7 +188,7 @@ function leadingFirst(
   return groups.toSorted((a, b) => leads(b) - leads(a));
 }
 
-/** Brings a field into view, out of a folded group too. */
+/** Scrolls a field into view, unfolding its group if necessary. */
 function show(form: HTMLElement | null, id: string | null): void {
   const field = id === null ? null : form?.ownerDocument.getElementById(id);
   const group = field?.closest('details');
@@ -196,7 +196,7 @@ function show(form: HTMLElement | null, id: string | null): void {
   field?.focus();
 }
 
-/** Refused before it is read, where it is too large. */
+/** Reads a file as text. A file that is too large is refused unread. */
 async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promise<Answer<string>> {
   if (file.size > limits.bytes) {
     return { ok: false, problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };

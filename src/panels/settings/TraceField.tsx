@@ -6,12 +6,12 @@ import { FileInput } from '../../base/ui/FileInput.tsx';
 const TYPED_MAX = 200;
 
 type Props = {
-  /** The id of the field in the document, and of what is said about it. */
+  /** The DOM id of the field. `note` is the id of its description. */
   readonly id: string;
   readonly note: string | undefined;
   readonly value: string;
   readonly change: (value: string) => void;
-  /** The text of a file, in whatever encoding it is; null where that cannot be told. */
+  /** Reads a file's text, detecting its encoding; null if the encoding is unknown. */
   readonly read: (file: File) => Promise<string | null>;
 };
 

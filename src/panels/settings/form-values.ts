@@ -11,7 +11,7 @@ export type FormValues = { readonly [name: string]: string };
 /** Why the scenario does not run, and the invalid parameter, if any. */
 export type FormError = { readonly problem: Problem; readonly parameter: string | null };
 
-/** The values of a scenario's parameters, others laid over them, as they are typed. */
+/** A scenario's parameter values as field texts, with the overrides in `over`. */
 export function formValuesOf({ parameters }: Pick<Scenario, 'parameters'>, over: JsonObject = {}): FormValues {
   return Object.fromEntries(
     parameters.map((parameter) => [parameter.name, showValue(parameter, over[parameter.name] ?? parameter.default)]),
@@ -44,7 +44,7 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
   };
 }
 
-/** What differs from the scenario as it was opened. */
+/** The typed values that differ from the scenario as it was opened. */
 function changed(scenario: Pick<Scenario, 'parameters'>, typed: FormValues): JsonObject {
   const before = formValuesOf(scenario);
   return Object.fromEntries(
@@ -68,7 +68,7 @@ export function misfitOf(
   const set = changed(scenario, typed);
   for (const parameter of scenario.parameters) {
     const value = set[parameter.name];
-    // A trace is read where the simulation runs.
+    // A trace is validated by the worker.
     const problem =
       value === undefined || parameter.type === 'trace'
         ? null
@@ -78,7 +78,7 @@ export function misfitOf(
   return null;
 }
 
-/** What the simulator refuses. */
+/** Converts the simulator's refusal into a form error. */
 export function refusedBy(problem: Problem): FormError {
   const { name } = problem.args;
   return { problem, parameter: typeof name === 'string' ? name : null };

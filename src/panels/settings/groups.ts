@@ -5,15 +5,15 @@ import { parameterOfControl } from '../../run/settings/settings.ts';
 import type { FormValues } from './form-values.ts';
 import { showValue } from '../../run/settings/values.ts';
 
-/** A parameter, and what is known of the setting that it is. */
+/** A parameter, with the name and the control of its setting. */
 export type DescribedParameter = {
   readonly parameter: Parameter;
-  /** The name of its setting, where the protocol has words for it: the text `setting.NAME`. */
+  /** The setting's name, if the protocol has a text `setting.NAME` for it. */
   readonly setting: string | null;
   readonly control: Control | undefined;
 };
 
-/** Parameters that belong together; null: all that no protocol has put into a group. */
+/** A group of parameters. `id` is null for those that no protocol has put into a group. */
 export type ParameterSection = { readonly id: string | null; readonly shown: readonly DescribedParameter[] };
 
 /**

@@ -1,4 +1,4 @@
-/** Any setting that `--set` takes, as the inspector shows it: a label, under the component that has the setting. */
+/** Labels any setting that `--set` accepts as the inspector does: by its own label and its component. */
 import { LINKS } from '../../../workers/core/model/parameter.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
@@ -63,7 +63,7 @@ export function labelOf(scenario: Labelled, parameter: Parameter): SettingLabel 
   return labelInLinks(parameter.name) ?? labelOfParameter(scenario, withTarget(scenario, parameter));
 }
 
-/** A label that stands alone: with the part or the links that have the setting. */
+/** A self-contained label, which includes the part or the links that own the setting. */
 export function fullLabelOf(scenario: Labelled, parameter: Parameter): string {
   const { label } = labelOf(scenario, parameter);
   const owner = partSettingOf(scenario, parameter.name)?.part ?? labelInLinks(parameter.name)?.component;

@@ -45,7 +45,7 @@ function valueOf(scenario: Scope, actions: readonly AddressedIntervention[], pro
   });
 }
 
-/** What has been set by hand up to the playhead, by parameter. */
+/** The values that the user has set up to the playhead, by parameter. */
 export function setByHand({ store, player }: Session): JsonObject {
   const { info, branches, branch } = store.getState();
   const interventions = findBranch(branches, branch)?.interventions ?? [];

@@ -1,4 +1,4 @@
-/** What parameters and their values are called. */
+/** The display names of parameters and their values. */
 import type { Json } from '../../../workers/core/util/json.ts';
 import { showSetting } from '../controls/values.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
@@ -6,8 +6,8 @@ import type { DescribedParameter } from './groups.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /**
- * The text that names a parameter: that of its setting, which outside groups belongs to one protocol, that of the nodes
- * which it counts, or its own.
+ * The text key of a parameter's name: that of its setting (specific to one protocol unless it is in a group), that of
+ * the nodes which it counts, or its own.
  */
 function keyOf({ parameter, setting }: DescribedParameter): string {
   const {
@@ -20,17 +20,17 @@ function keyOf({ parameter, setting }: DescribedParameter): string {
   return `setting.${setting ?? `${goes.protocol}.${goes.config}`}`;
 }
 
-/** Whether it has a name in words; otherwise it is called by its identifier. */
+/** Whether a parameter has a display name; otherwise its identifier is shown. */
 export function isNamed(shown: DescribedParameter): boolean {
   return hasText(keyOf(shown));
 }
 
-/** What a parameter is called, as it stands inside a sentence. */
+/** A parameter's name for use inside a sentence. */
 export function nameOf(shown: DescribedParameter, text: Translate): string {
   return isNamed(shown) ? text(runtimeKey(keyOf(shown))) : shown.parameter.name;
 }
 
-/** A value as it is typed, in the words that its setting has for it. */
+/** The display name of a choice, given its typed value. */
 export function choiceName(shown: DescribedParameter, value: string, text: Translate): string {
   const { parameter } = shown;
   if (parameter.type === 'boolean' && !parameter.list) {

@@ -1,4 +1,4 @@
-/** Two runs side by side are named by what differs. */
+/** Names two side-by-side runs by their difference. */
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { hasText, type Translate } from '../../base/i18n/text.ts';
@@ -11,15 +11,15 @@ import { appearanceOf } from '../../base/protocols/appearance.ts';
 
 /** A longer name (characters) has no room in the strip of metrics. */
 const LONGEST = 28;
-/** An abbreviated identifier keeps at least so many characters. */
+/** The minimum length of an abbreviated identifier. */
 const STEM = 7;
 
-/** What a name or a value explains after a colon or in brackets has no room here. */
+/** Strips the explanation after a colon or in brackets from a name or value. */
 export function shortly(name: string): string {
   return name.split(/: |[：(（]/)[0]!.trim();
 }
 
-/** A value of 0 with the meaning that its setting's name gives it in brackets: a bare "timeout 0" would read as "at once". */
+/** Adds the meaning of 0 from the brackets in the setting's name: a bare "timeout 0" would read as "at once". */
 export function withMeaningOfZero(setting: string, value: string): string {
   const meaning = value === '0' ? /[(（]0(?:: |：| 为| 表示)([^;，)）]+)/.exec(setting)?.[1] : undefined;
   return meaning ? `0 (${meaning})` : value;
@@ -61,6 +61,6 @@ function namesOf(scenario: Scenario, parameter: Parameter, value: Json, text: Tr
   }
   // A choice in words speaks for itself; a number needs the name of its setting.
   if (parameter.choices && /\p{L}/u.test(worded)) return [appearanceOf(worded) ? protocolName(worded) : worded];
-  // The identifier of a part's setting is made up, so the value alone says more.
+  // The identifier of a part's setting is generated, so the bare value is more useful.
   return scenario.source?.document['parts'] ? [inWords, worded] : [inWords, assignment, last];
 }

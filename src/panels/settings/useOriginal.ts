@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { loadScenarios } from '../../base/protocols/scenarios.ts';
 
-/** The scenario as it is built in, where it is one of those; until it is known, and for others, as it was opened. */
+/** The built-in version of the scenario. While that loads, or if there is none, the scenario as it was opened. */
 export function useOriginal(scenario: Scenario): Scenario {
   const [original, setOriginal] = useState<Scenario | null>(null);
   useEffect(() => {

@@ -6,7 +6,7 @@ import './share.css';
 type Props = {
   /** Empty while the link is being made. */
   readonly address: string;
-  /** Whether the address is on the clipboard, where that was tried without a click. */
+  /** Whether an automatic copy to the clipboard, without a click, has succeeded. */
   readonly copied?: boolean;
 };
 
@@ -19,7 +19,7 @@ function isOwnMachine(hostname: string): boolean {
   return ['localhost', '127.0.0.1', '[::1]'].includes(hostname);
 }
 
-/** A link to pass on. The address is always shown: a frame may be refused the clipboard. */
+/** A link to share. The URL is always shown, since an embed may be denied the clipboard. */
 export function LinkField({ address, copied }: Props): ReactNode {
   const text = useText();
   const input = useRef<HTMLInputElement>(null);

@@ -11,7 +11,7 @@ declare module '../../base/preferences/preferences.ts' {
   interface DrawerPages extends Readonly<Record<IdsUnder<'drawer.name.'>, true>> {}
 }
 
-/** What decides whether a run has a page. */
+/** The facts that decide whether a drawer page applies to a run. */
 type Circumstances = {
   readonly session: Session;
   readonly info: RunInfo;
@@ -23,7 +23,7 @@ type Circumstances = {
 
 type Panel = ComponentType<{ readonly session: Session }>;
 
-/** What a file `NAME.page.tsx` or `NAME.page.ts` under `src/panels/` exports as `drawerPage`. */
+/** The type of the `drawerPage` export of a file `NAME.page.tsx` or `NAME.page.ts` under `src/panels/`. */
 export type DrawerPageEntry = {
   readonly id: DrawerPageId;
   /** The tab in which the page is one of several views. Default: the page is a tab of its own. */

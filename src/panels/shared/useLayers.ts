@@ -4,7 +4,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 
 export type Layers = {
-  /** The highest first. */
+  /** The layers, the highest first. */
   readonly all: readonly string[];
   readonly shown: readonly string[];
   /** Shows or hides a layer in all runs on the page. In each run one layer stays. */

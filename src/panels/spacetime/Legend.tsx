@@ -15,7 +15,7 @@ export function Legend({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const hidden = useStore(session.store, (state) => state.hidden) ?? [];
   const kinds = useStore(piecesOf(session).kinds).filter(({ layer }) => !hidden.includes(layer));
-  // Of kinds that look alike the first is named.
+  // Of message kinds with the same glyph, only the first is listed.
   const looks = kinds.map(({ glyph, small }) => JSON.stringify([glyph, small]));
   const requests = kinds.filter(({ glyph }, at) => glyph.hollow !== true && looks.indexOf(looks[at]!) === at);
   const reply = kinds.find(({ glyph }) => glyph.hollow === true);

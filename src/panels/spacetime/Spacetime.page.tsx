@@ -12,7 +12,7 @@ import './spacetime.css';
 /** The zoom factor of one button press. */
 const STEP = 1.6;
 
-/** The space–time diagram: a lifeline a node, an arrow a packet, time from left to right (on a phone downwards). */
+/** The space–time diagram: a lifeline per node, an arrow per packet. Time runs rightwards, or down on a phone. */
 function Spacetime({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const root = useRef<HTMLDivElement>(null);

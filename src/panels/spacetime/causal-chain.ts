@@ -12,10 +12,10 @@ import type { View } from './model/view.ts';
 
 /** The radius of a numbered disc (px). */
 const RADIUS = 8;
-/** Room before the cause and after the effect, as a part of the stretch between them. */
+/** The margin before the cause and after the effect, as a fraction of the span between them. */
 const MARGIN = 0.08;
 
-/** The stretch that shows all steps; null where they happen at one instant. */
+/** The span of the axis that covers all steps; null if they happen at one instant. */
 export function spanOfSteps(steps: readonly Reason[], kind: AxisKind, extent: Extent): Span | null {
   const values = steps.map(({ event }) => valueOf(kind, event));
   const [start, end] = [Math.min(...values), Math.max(...values)];
@@ -24,7 +24,7 @@ export function spanOfSteps(steps: readonly Reason[], kind: AxisKind, extent: Ex
     : null;
 }
 
-/** Each packet that ends at a step, or between two, is lit on all its hops: a lost one too. */
+/** Highlights all hops of each packet that ends at a step or between two steps, including lost packets. */
 export function highlightOfSteps(
   arrows: readonly Arrow[],
   steps: readonly Reason[],
@@ -46,7 +46,7 @@ function acrossOf(event: number, { chain, kind, plan, arrows, story }: View): nu
   return end?.[1] ?? placeOfEvent(chain.pieces, kind, plan, event)?.across ?? plan.across.start;
 }
 
-/** The numbers of the list, each on its lifeline; steps at nearly the same place stand side by side. */
+/** Draws each step's number on its lifeline. Steps at nearly the same position go side by side. */
 export function paintSteps(pen: Pen, steps: readonly Reason[], view: View, colours: SpacetimeColours): void {
   const { context, plan } = pen;
   let before = { along: Infinity, across: Infinity };

@@ -1,4 +1,4 @@
-/** The space–time diagram: what it shows at a frame, and how that is changed. */
+/** The space–time diagram's controller: computes the view for a frame, and applies changes to it. */
 import type { Reason } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -84,7 +84,7 @@ export class Diagram implements KeyHandlers {
     tellRail(this.session, view);
   }
 
-  /** Takes the names and the font of the page's language. */
+  /** Updates the names and the font to the page's language. */
   translate(): void {
     this.root.setAttribute('aria-label', translate('spacetime.group'));
     this.root.setAttribute('aria-description', translate('spacetime.keys'));
@@ -179,7 +179,7 @@ export class Diagram implements KeyHandlers {
   }
 }
 
-/** The rail shows what is in view between brackets. */
+/** Publishes the visible span, which the rail marks with brackets. */
 function tellRail(session: Session, { kind, plan: { span } }: View): void {
   const window = drawerWindow(session);
   const { shown } = window.getState();
@@ -194,7 +194,7 @@ function gutterOf({ nodes }: Frame, vertical: boolean): number {
   return Math.min(110, Math.max(44, Math.ceil(widest) + 26));
 }
 
-/** How far a lifeline lies outside of what is in view (px). */
+/** The distance by which a lifeline lies outside the viewport (px). */
 function outside({ across }: Plan, place: number): number {
   return place < across.start ? place - across.start : place > across.end ? place - across.end : 0;
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { turned, type Plan } from './model/plan.ts';
 
 export type LifelineWords = {
-  /** What is written. */
+  /** The visible text. */
   readonly label: string;
   /** The accessible name, including the node's current state. */
   readonly name: string;
@@ -19,7 +19,7 @@ export type Lifelines = {
 
 export type LifelineHandlers = {
   readonly follow: (node: NodeId) => void;
-  /** Lights a node while its lifeline is pointed at or has the focus. */
+  /** Highlights a node while its lifeline is hovered or focused. */
   readonly light: (node: NodeId | null) => void;
 };
 
@@ -45,7 +45,7 @@ export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineH
     parent.append(button);
     return button;
   };
-  /** One is reached by Tab, the others by arrows. */
+  /** Roving tabindex: one button is a tab stop, and arrow keys reach the others. */
   const reach = (): void => {
     for (const [node, button] of buttons) button.tabIndex = node === entrance ? 0 : -1;
   };
@@ -63,7 +63,7 @@ export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineH
         const across = plan.places[lane]!;
         const seen = across >= plan.across.start - 1 && across <= plan.across.end + 1;
         const known = buttons.get(node);
-        // In a large network only what is in view has a button, and what the keyboard is on.
+        // In a large network, only the visible lifelines, the tab stop and the focused one have buttons.
         if (!seen && node !== entrance && !known?.matches(':focus')) {
           known?.remove();
           buttons.delete(node);
@@ -90,7 +90,7 @@ export function mountLifelines(parent: HTMLElement, { follow, light }: LifelineH
   };
 }
 
-/** Nearer to each other than this (px), names are written smaller. */
+/** Names use a smaller font when lifelines are closer than this (px). */
 const TIGHT = 15;
 
 function write(

@@ -1,4 +1,4 @@
-/** The space–time diagram in an element, outside React: painted with every picture of its session. */
+/** Mounts the space–time diagram in an element, outside React, and paints it with every frame of its session. */
 import { onLanguage } from '../../base/i18n/text.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { Diagram } from './diagram.ts';
@@ -10,7 +10,7 @@ export type MountedSpacetime = Pick<Diagram, 'zoom' | 'explain' | 'destroy'>;
 
 export function mountSpacetime(root: HTMLElement, session: Session): MountedSpacetime {
   const diagram = new Diagram(root, session);
-  // It reports the first size too, before the next frame: the click that opens the diagram does not also paint it.
+  // The observer also reports the first size, so the first paint happens outside the click that opens the diagram.
   const sizes = new ResizeObserver(() => diagram.resize());
   sizes.observe(root);
   const stops = [
@@ -36,7 +36,7 @@ export function mountSpacetime(root: HTMLElement, session: Session): MountedSpac
   };
 }
 
-/** Whether something has changed that the diagram shows. */
+/** Whether a change of state affects the diagram. */
 function isRedrawNeeded(state: SessionState, before: SessionState): boolean {
   return (
     (['selection', 'hover', 'playing', 'index', 'speed', 'hidden'] as const).some(

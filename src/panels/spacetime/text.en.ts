@@ -1,4 +1,4 @@
-/** Words of the space–time diagram. */
+/** Texts of the space–time diagram. */
 export const texts = {
   'spacetime.title': 'Space-time',
   'spacetime.group': 'Space–time diagram',

@@ -8,7 +8,7 @@ import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { LifelineWords } from './lifelines.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** Who leads in which term, ballot or view. */
+/** The label for the leader of a term, ballot or view. */
 export function reignText({ term }: Reign, { nodes }: Frame, leader: string): string {
   const counting = nodes.flatMap(({ processes }) => processes).find((process) => termOf(process) !== undefined);
   const name = translate(runtimeKey(counting ? termNameOf(counting) : 'stage.node.term'), { term });
@@ -18,7 +18,7 @@ export function reignText({ term }: Reign, { nodes }: Frame, leader: string): st
 export class LifelineNames {
   private readonly known = new Map<NodeId, { readonly key: string; readonly words: LifelineWords }>();
 
-  /** Its name, and its role or that it has crashed. */
+  /** A node's name, and its role or "crashed". */
   of({ spec, up, processes }: NodeAt): LifelineWords {
     const role = up ? processes.findLast(({ view }) => view.role !== undefined)?.view.role : 'crashed';
     const key = `${currentLanguage()} ${spec.label} ${up} ${role ?? ''}`;

@@ -17,14 +17,14 @@ import {
 } from './strips.ts';
 import './streams.css';
 
-/** A segment's cell, the room for the names of the ends, and for what is folded (px). */
+/** The widths of a segment's cell, of the endpoints' names, and of the folded bytes (px). */
 const CELL = 48;
 const [NAMES, FOLD] = [44, 76];
 const [TOP, ROW, BETWEEN] = [38, 30, 16];
 /** A cell grows with the digits of its number (px). */
 const DIGIT = 8;
 
-/** Both ends of a connection, byte under byte: what was sent, what has arrived, and what is missing. */
+/** Both ends of a connection, aligned by byte: the bytes sent, received and missing. */
 export function Streams({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
@@ -171,9 +171,7 @@ function Segment({ cell: { from, to, status, times }, x, y }: SegmentProps): Rea
 type Part = readonly [from: number, name: string, bytes: number];
 type PlacedLabel = { readonly name: string; readonly description: string; readonly left: number };
 
-/**
- * Where each name stands: over the beginning of its stretch, or after the one before. The last ones may have no room.
- */
+/** Places each label at the start of its range, or after the previous label. The last ones may not fit. */
 function placed(
   parts: readonly Part[],
   describe: (bytes: number) => string,
@@ -205,7 +203,7 @@ type LabelsProps = {
   readonly end: number;
 };
 
-/** What each stretch is, and how long. */
+/** The name and length of each range of bytes. */
 function Labels({ parts, x, y, reach, end }: LabelsProps): ReactNode {
   const text = useText();
   return placed(

@@ -1,4 +1,4 @@
-/** Both ends of a connection on one axis of bytes: which cells are drawn, and what each of them is. */
+/** Lays out both ends of a connection on one axis of bytes: the visible cells and the status of each. */
 import type { Stream } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
@@ -11,14 +11,14 @@ export type StreamCell = {
   readonly from: number;
   readonly to: number;
   readonly status: CellStatus;
-  /** How often it was sent. */
+  /** The number of times that the segment was sent. */
   readonly times: number;
 };
 
-/** The stretch of bytes that is drawn; what lies before it is folded into one cell. */
+/** The drawn range of bytes. Earlier bytes are folded into one cell. */
 export type Reach = { readonly from: number; readonly to: number };
 
-/** The connection whose both ends are known: the end that has written more is the one that sends. */
+/** The connection with both ends known. The end that has written more counts as the sender. */
 export function endsIn(frame: Frame): Ends | null {
   const found = frame.nodes.flatMap(({ spec, processes }) =>
     processes.flatMap(({ view }) => (view.stream ? [{ node: spec.id, stream: view.stream }] : [])),
@@ -28,15 +28,15 @@ export function endsIn(frame: Frame): Ends | null {
   return first && other ? { from: first.node, to: other.node, sender: first.stream, receiver: other.stream } : null;
 }
 
-/** Segments that stay in sight after they were acknowledged; on a narrow screen, fewer. */
+/** The number of acknowledged segments that stay visible; fewer on a narrow screen. */
 const KEPT = 3;
 
-/** Bytes in a cell: a segment, or a single byte where all that was written has room like that. */
+/** The bytes per cell: a segment, or a single byte if all written bytes fit that way. */
 export function cellBytes({ sender }: Ends, cells: number): number {
   return sender.written - 1 <= cells ? 1 : sender.segmentBytes;
 }
 
-/** As many cells as there is room for, from a little before the first that is not acknowledged. */
+/** The range to draw: as many cells as fit, starting a little before the first unacknowledged one. */
 export function reachOf({ sender, receiver }: Ends, cells: number, size: number): Reach {
   const first = Math.floor((Math.min(sender.acknowledged, receiver.received) - 1) / size);
   const last = Math.ceil((sender.written - 1) / size);
@@ -44,7 +44,7 @@ export function reachOf({ sender, receiver }: Ends, cells: number, size: number)
   return { from, to: from + cells * size };
 }
 
-/** Cuts a stretch into segments. */
+/** Splits a range of bytes into segments. */
 function cut(from: number, to: number, size: number, status: CellStatus): readonly StreamCell[] {
   const cells: StreamCell[] = [];
   for (let at = from; at < to; at += size) cells.push({ from: at, to: Math.min(to, at + size), status, times: 1 });
@@ -55,7 +55,7 @@ function inReach(cells: readonly StreamCell[], reach: Reach): readonly StreamCel
   return cells.filter(({ from, to }) => from < reach.to && to > reach.from);
 }
 
-/** What the sender knows of its bytes. */
+/** The sender's view of its bytes, as cells. */
 export function sentCells(
   { acknowledged, flight, next, allowed, written }: Stream,
   size: number,
@@ -78,7 +78,7 @@ export function sentCells(
   );
 }
 
-/** What the receiver has of them. */
+/** The receiver's view of the bytes, as cells. */
 export function receivedCells({ received, beyond, room }: Stream, size: number, reach: Reach): readonly StreamCell[] {
   const cells: StreamCell[] = [...cut(reach.from, received, size, 'done')];
   let at = received;

@@ -1,4 +1,4 @@
-/** What the two strips of a connection say. */
+/** Texts of a connection's two byte strips. */
 export const texts = {
   'streams.none': 'This view shows the open connection of two nodes that have no other. There is none at this step.',
   'streams.acknowledged': 'Acknowledged',

@@ -10,7 +10,7 @@ import { shownName } from './StepBy.tsx';
 const INTERVAL = 80;
 
 const withTotal = { all: 'timeline.step', layers: 'timeline.step.of-layers', short: 'timeline.step.short' } as const;
-/** Until a run's end is known, its last step only says how far the worker has computed. */
+/** Hide the total until the run's end is known: it would only show how far the worker has computed. */
 const withoutTotal = {
   all: 'timeline.endless',
   layers: 'timeline.endless.of-layers',
@@ -46,7 +46,7 @@ export function Clock({ session, goTo }: { readonly session: Session; readonly g
       setText(short.current, text(keys.short, places));
     };
     write();
-    // Written with a frame, so that the page is laid out once for both.
+    // Update together with a frame, so that the page is laid out once for both.
     const stopFrames = session.player.onFrame(() => {
       if (!session.store.getState().playing || performance.now() - written >= INTERVAL) write();
     });

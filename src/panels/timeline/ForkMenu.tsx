@@ -16,7 +16,7 @@ type MenuProps = {
   readonly close: () => void;
 };
 
-/** Actions at what is selected, and all branches. */
+/** The menu of actions on the selection, and of all branches. */
 export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
   const text = useText();
   const names = sessionNames(session);

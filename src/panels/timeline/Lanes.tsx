@@ -8,7 +8,7 @@ import type { PlacedLane } from './lanes.ts';
 /** How far below the rail the labels lie (px). */
 export const LANE_DROP = 17;
 
-/** The way from the rail to a label: close under the rail, then down to it. */
+/** The path from the rail to a branch's label: along the underside of the rail, then down. */
 export function lanePath({ fork, left }: PlacedLane, y: number): string {
   const straight = left - fork - 18;
   return straight > 0
@@ -22,7 +22,7 @@ type Props = {
   readonly choose: (branch: BranchId) => void;
 };
 
-/** The other branches: each a button at the end of its way from the rail, and one that shows it beside this branch. */
+/** The other branches. Each has a button at the end of its path, and another that shows it beside this branch. */
 export function Lanes({ lanes, top, choose }: Props): ReactNode {
   const text = useText();
   const { pair, compareBranch } = use(CompareContext);

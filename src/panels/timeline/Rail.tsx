@@ -32,16 +32,14 @@ import { useRailGestures, type PlacedMark } from './useRailGestures.ts';
 import { useStoryEnd } from './useStoryEnd.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 
-/** Where the rail lies, and how high the silhouette stands on it (px). With lanes below it, it makes room. */
+/** The rail's height and y positions, and the rate silhouette's height (px). With lanes below it, the rail moves up. */
 const HEIGHT = 56;
 const RAIL_Y = 31;
 const RAIL_Y_WITH_LANES = 21;
 const SILHOUETTE = 15;
 const CHEVRON_GAP = 18;
 
-/**
- * The whole run: what was, what is known to come, and what is not computed yet; dragged, wheeled, or walked with keys.
- */
+/** The timeline of the whole run: its past, its computed future, and the rest. Takes drag, wheel and key input. */
 export function Rail({ session }: { readonly session: Session }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
@@ -166,7 +164,7 @@ type RatesProps = {
   readonly y: number;
 };
 
-/** How many messages are sent when: drawn anew only when the index of the tape or the stretch in view changes. */
+/** The message rate over time, redrawn only when the tape's index or the visible span changes. */
 const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesProps): ReactNode {
   return <path className="act" d={silhouette(kind, index, { start, end }, width, y, SILHOUETTE)} />;
 });
@@ -221,7 +219,7 @@ type NowProps = {
   readonly span: Span;
   readonly width: number;
   readonly y: number;
-  /** Moves a zoomed rail after the playhead; null where all of it is in view. */
+  /** Scrolls a zoomed rail to follow the playhead; null if the whole rail is in view. */
   readonly follow: ((value: number) => void) | null;
 };
 
@@ -258,7 +256,7 @@ function Now({ session, kind, span, width, y, follow }: NowProps): ReactNode {
 
 type BracketsProps = Omit<NowProps, 'follow'>;
 
-/** Brackets around what the drawer's diagram shows: moved past React, as the diagram follows the playhead. */
+/** Brackets around the span that the drawer's diagram shows. They bypass React, since it follows the playhead. */
 function DrawerBrackets({ session, kind, span, width, y }: BracketsProps): ReactNode {
   const path = useRef<SVGPathElement>(null);
   const place = useEffectEvent((): void => {

@@ -5,7 +5,7 @@ import { useText, type Translate } from '../../base/i18n/text.ts';
 import { SPEEDS } from '../../run/playback/speeds.ts';
 import type { Session, Speed } from '../../run/state/types.ts';
 
-/** The speed, and in words what it means. */
+/** The speed selector, with a description of each speed. */
 export function SpeedList({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const speed = useStore(session.store, (state) => state.speed);

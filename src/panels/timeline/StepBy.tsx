@@ -19,7 +19,7 @@ export function StepBy({ session }: { readonly session: Session }): ReactNode {
   return narrow ? <LayerMenu {...layers} /> : <LayerChips {...layers} />;
 }
 
-/** The subject among the layers that are shown, and how many more: `Kafka +1`. */
+/** The main visible layer, and the number of others: `Kafka +1`. */
 export function shownName(shown: readonly string[]): string {
   const subject = layerName(shown.find((layer) => !appearanceOf(layer)?.workload) ?? shown[0] ?? '');
   return shown.length > 1 ? `${subject} +${shown.length - 1}` : subject;

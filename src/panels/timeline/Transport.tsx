@@ -18,7 +18,7 @@ export type Asking = 'go-to' | 'fork' | null;
 
 type Props = { readonly session: Session; readonly asking: Asking; readonly ask: (asking: Asking) => void };
 
-/** Time: keys, speed, clock, and the rail on which the playhead runs. */
+/** The transport bar: playback buttons, speed, clock, and the rail with the playhead. */
 export function Transport({ session, asking, ask }: Props): ReactNode {
   const text = useText();
   return (

@@ -6,13 +6,13 @@ import type { Playhead } from '../../run/state/types.ts';
 
 export type AxisKind = 'time' | 'events';
 
-/** A stretch of the axis. */
+/** A range of the axis. */
 export type Span = { readonly start: number; readonly end: number };
 
-/** Room left and right of the rail, so that the thumb at an end is whole (px). */
+/** The margin left and right of the rail, so that the thumb is not clipped at the ends (px). */
 export const MARGIN = 8;
 
-/** What is known, and where the axis ends: where a run is still computed, at its horizon. */
+/** The end of the computed part, and the end of the axis, which is the horizon while the run is being computed. */
 export type Extent = { readonly known: number; readonly end: number };
 
 /** An axis needs some length, even when nothing has happened yet. */
@@ -71,10 +71,10 @@ export function fromX(span: Span, width: number, x: number): number {
   return span.start + Math.min(1, Math.max(0, part)) * (span.end - span.start);
 }
 
-/** The shortest stretch that the rail zooms to: a microsecond, or ten events. */
+/** The shortest span that the rail zooms to: a microsecond, or ten events. */
 const CLOSEST = { time: 1_000, events: 10 } as const;
 
-/** The stretch in view after zooming by `factor` (below 1: closer) around a value that stays where it is. */
+/** The visible span after zooming by `factor` (below 1 zooms in) around a fixed value. */
 export function zoomed(kind: AxisKind, span: Span, extent: Extent, around: number, factor: number): Span {
   const length = Math.min(extent.end, Math.max(Math.min(CLOSEST[kind], extent.end), (span.end - span.start) * factor));
   const part = (around - span.start) / (span.end - span.start);
@@ -85,7 +85,7 @@ export function moved(span: Span, extent: Extent, by: number): Span {
   return within({ start: span.start + by, end: span.end + by }, extent);
 }
 
-/** The stretch, moved as little as needed to lie on the axis. */
+/** Shifts a span as little as needed to lie within the axis. */
 function within({ start, end }: Span, extent: Extent): Span {
   const length = Math.min(extent.end, end - start);
   const from = Math.min(Math.max(0, start), extent.end - length);
@@ -117,8 +117,8 @@ export function snapTo<Mark extends { readonly x: number }>(
 const COLUMN = 5;
 
 /**
- * The rate of messages along the rail: a path that stands on `y` and is at most `height` high. Its height grows with
- * the root of the rate, so that a quiet stretch beside a flood is still seen.
+ * The message rate along the rail: an area with its baseline at `y`, at most `height` high. Its height grows with the
+ * square root of the rate, so that a quiet period stays visible beside a flood.
  */
 export function silhouette(
   kind: AxisKind,

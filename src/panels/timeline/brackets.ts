@@ -4,11 +4,9 @@ import { MARGIN } from './axis.ts';
 const HALF = 7;
 const CLOSEST = 6;
 
-/**
- * Brackets at the ends of a stretch of the rail, from `start` to `end` px; those that are out of sight are left out.
- */
+/** Brackets at the ends of a span of the rail, from `start` to `end` px. A bracket that is out of view is omitted. */
 export function bracketsPath(start: number, end: number, width: number, y: number): string {
-  // The two of a very short stretch would lie on each other.
+  // Push apart the brackets of a very short span, which would overlap.
   const apart = Math.max(0, (CLOSEST - (end - start)) / 2);
   return [start - apart, end + apart]
     .filter((x) => x >= MARGIN - 1 && x <= width - MARGIN + 1)

@@ -1,10 +1,10 @@
-/** The stretch of the axis that the drawer's diagram shows: the diagram sets it, the rail shows it between brackets. */
+/** The span that the drawer's diagram shows. The diagram sets it, and the rail marks it with brackets. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Session } from '../../run/state/types.ts';
 import type { AxisKind, Span } from './axis.ts';
 
 export type DrawerWindow = {
-  /** What is shown; null while the diagram is not. */
+  /** The visible span; null while the diagram is closed. */
   readonly shown: { readonly kind: AxisKind; readonly span: Span } | null;
   /** The window lengths that the user has chosen, by kind of axis. They last while the run is open. */
   readonly lengths: { readonly [kind in AxisKind]?: number };

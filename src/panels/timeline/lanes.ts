@@ -1,4 +1,4 @@
-/** Branches beside the one in view: where each leaves the rail, and how it is labelled. */
+/** Lays out the other branches: where each forks from the rail, and its label. */
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -6,14 +6,14 @@ import { factsOfBranch } from '../../run/state/branches.ts';
 
 export type Lane = {
   readonly branch: BranchId;
-  /** Where it parts from the branch in view. */
+  /** The time at which the branch forks from the current one. */
   readonly time: Nanoseconds;
   readonly event: number;
-  /** What was done in it and not here, in the order of the tape. */
+  /** The branch's interventions that the current branch lacks, in tape order. */
   readonly actions: readonly Intervention[];
 };
 
-/** No more are drawn; the rest are in the menu. */
+/** The maximum number of branches drawn; the rest are in the menu. */
 const LANES_MAX = 3;
 
 /**
@@ -46,7 +46,7 @@ export function lanesOf(branches: readonly BranchInfo[], current: BranchId): rea
   return lanes.slice(-LANES_MAX).sort((a, b) => a.time - b.time);
 }
 
-/** The room of a label: about this much a letter, never more than this; Chinese letters are wider (px). */
+/** A label's estimated width per letter, and its maximum width (px). Chinese characters are wider. */
 const LETTER = 6.6;
 const WIDE_LETTER = 11.5;
 const WIDEST = 280;

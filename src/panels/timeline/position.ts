@@ -1,4 +1,4 @@
-/** What a person writes to go somewhere: a step, or a time. */
+/** Parses the input of "Go to": a step, or a time. */
 import { SECOND, parseDuration, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Player, Session } from '../../run/state/types.ts';
 

@@ -1,4 +1,4 @@
-/** The transport: keys, speed, clock, rail. */
+/** Texts of the transport: buttons, speed, clock, rail. */
 export const texts = {
   'timeline.transport': 'Transport',
   'timeline.play': 'Play',

@@ -4,10 +4,10 @@ import type { Session } from '../../run/state/types.ts';
 import { fromX, snapTo, type AxisKind, type Span } from './axis.ts';
 import { useWheel } from './useWheel.ts';
 
-/** Within this distance (px) dragging stops on a mark. */
+/** Within this distance (px), dragging snaps to a mark. */
 const SNAP = 6;
 
-/** A mark of a run: of two side by side each has its own. */
+/** A mark on the rail, and the run that it belongs to. */
 export type PlacedMark = { readonly mark: Mark; readonly x: number; readonly session: Session };
 
 export type RailView = {
@@ -16,9 +16,9 @@ export type RailView = {
   readonly span: Span;
   readonly width: number;
   readonly marks: readonly PlacedMark[];
-  /** Zooms by a factor (below 1: closer) around a place on the rail (px). */
+  /** Zooms by a factor (below 1 zooms in) around a position on the rail (px). */
   readonly zoom: (factor: number, x: number) => void;
-  /** Moves by a part of the stretch in view. */
+  /** Pans by a fraction of the visible span. */
   readonly move: (by: number) => void;
 };
 
@@ -29,8 +29,8 @@ type Handlers = {
 };
 
 /**
- * Dragging anywhere on the rail moves the playhead, and a run that played goes on when it is let go; two fingers zoom.
- * Wheeling zooms as well, wheeling sideways moves.
+ * Dragging anywhere on the rail moves the playhead, and playback resumes on release. Pinching and the wheel zoom, and
+ * scrolling sideways pans.
  */
 export function useRailGestures(
   box: RefObject<HTMLElement | null>,

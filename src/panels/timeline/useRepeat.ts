@@ -1,6 +1,6 @@
 import { useEffect, useRef, type MouseEvent } from 'react';
 
-/** How long a button is held before it repeats, and how often it does then (ms). */
+/** The delay before a held button repeats, and the interval between repeats (ms). */
 const HOLD = 450;
 const INTERVAL = 130;
 
@@ -12,7 +12,7 @@ type Handlers = {
   readonly onPointerCancel: () => void;
 };
 
-/** A button that acts when it is pressed, and again and again while it is held. */
+/** A button that acts when pressed, and repeats while held. */
 export function useRepeat(callback: () => void): Handlers {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const repeated = useRef(false);

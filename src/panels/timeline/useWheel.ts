@@ -1,15 +1,15 @@
 import { useEffect, useEffectEvent, type RefObject } from 'react';
 
 type WheelActs = {
-  /** By a factor (below 1: closer), around a place (px from the left edge). */
+  /** Zooms by a factor (below 1 zooms in) around a position (px from the left edge). */
   readonly zoom: (factor: number, x: number) => void;
-  /** By so many px. */
+  /** Pans by a distance (px). */
   readonly move: (by: number) => void;
-  /** Whether the plain wheel is left to something that scrolls. */
+  /** Whether the unmodified wheel should scroll the content instead. */
   readonly scrolls?: () => boolean;
 };
 
-/** On a time axis, the wheel zooms; sideways or with Shift it moves. */
+/** Wheel input for a time axis: zooms, or pans when scrolling sideways or with Shift. */
 export function useWheel(box: RefObject<HTMLElement | null>, { zoom, move, scrolls }: WheelActs): void {
   const wheel = useEffectEvent((event: WheelEvent): void => {
     const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.shiftKey ? event.deltaY : 0;
@@ -21,7 +21,7 @@ export function useWheel(box: RefObject<HTMLElement | null>, { zoom, move, scrol
   useEffect(() => {
     const element = box.current;
     const listen = (event: WheelEvent): void => wheel(event);
-    // React listens passively, and the page must not scroll.
+    // A native listener, since React's is passive and cannot stop the page from scrolling.
     element?.addEventListener('wheel', listen, { passive: false });
     return () => element?.removeEventListener('wheel', listen);
   }, [box]);

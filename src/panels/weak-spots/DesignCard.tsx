@@ -57,7 +57,7 @@ function WeakSpots({ session }: Props): ReactNode {
   useEffect(() => {
     forgetOtherRun(session);
     const { start, task: running } = designCheckOf(session).getState();
-    // The list is about the run without the failure that was opened from it.
+    // Return to the branch that the list is about, without the failure that was opened from the list.
     if (start) session.switchBranch(start.branch);
     session.player.pause();
     section.current?.focus();

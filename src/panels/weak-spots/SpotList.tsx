@@ -19,7 +19,7 @@ export function SpotList({ session, weakSpots: { baseline, spots, total } }: Pro
   const { topology } = useStore(session.store, ({ info }) => info.scenario);
   const drawing = useShowsParts(session) ? 'parts' : 'nodes';
   useEffect(() => (drawing ? tintStage(topology, spots, sentences) : undefined), [topology, spots, sentences, drawing]);
-  // While results come in, no row moves under the pointer.
+  // Holds the rows in place under the pointer while results arrive.
   const [held, hold] = useState<readonly Spot[]>([]);
   const isComplete = spots.length === total;
   const ordered = isComplete ? spots : [...new Set([...held, ...spots])];

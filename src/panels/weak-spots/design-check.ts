@@ -1,4 +1,4 @@
-/** What has been found out about the scenario of a run: its weak spots and its capacity. */
+/** The results of the searches on a run's scenario: its weak spots and its capacity. */
 import { createStore, type StoreApi } from 'zustand';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { BranchId, Capacity, Problem, WeakSpotPlan, WeakSpots } from '../../../workers/service/contract.ts';
@@ -14,7 +14,7 @@ export type DesignCheck = {
   readonly plan?: WeakSpotPlan;
   readonly weakSpots?: WeakSpots;
   readonly capacity?: Capacity;
-  /** What the workers are doing, and how to end them. */
+  /** The running search, and a function that stops it. */
   readonly task?: { readonly name: 'spots' | 'capacity'; readonly stop: () => void } | undefined;
   readonly problem?: Problem | undefined;
 };
@@ -27,7 +27,7 @@ export function designCheckOf(session: Session): StoreApi<DesignCheck> {
   return check;
 }
 
-/** After an action of the user's own, a question is about another run than the results so far. */
+/** Discards the results if the user has switched to a branch that they are not about. */
 export function forgetOtherRun(session: Session): void {
   const check = designCheckOf(session);
   const { of, start, opened, task } = check.getState();

@@ -57,7 +57,7 @@ async function runTask(
   }
 }
 
-/** The scenario as it was when it was first asked about, so that all results are of the same one. */
+/** The scenario as of the first search, so that all results refer to the same one. */
 function scenarioOf(session: Session): Scenario {
   const { branch } = session.store.getState();
   const scenario = scenarioOfBranch(session.store.getState(), branch);
@@ -66,7 +66,7 @@ function scenarioOf(session: Session): Scenario {
   return start.scenario;
 }
 
-/** Goes on where an earlier search was stopped. */
+/** Searches for weak spots, resuming an earlier search that was stopped. */
 export async function findWeakSpots(session: Session): Promise<boolean> {
   const check = designCheckOf(session);
   const { weakSpots: before } = check.getState();

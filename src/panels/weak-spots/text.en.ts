@@ -1,4 +1,4 @@
-/** The questions about a whole design. The words of their results stand in workers/analysis/weak-spots/report. */
+/** Texts of the questions about a whole design. Their results' texts are in workers/analysis/weak-spots/report. */
 export const texts = {
   'design.find': 'Find weak spots',
   'design.spots': 'Weak spots',

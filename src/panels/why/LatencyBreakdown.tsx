@@ -20,7 +20,7 @@ function tenthsOf(parts: readonly Part[]): readonly number[] {
   });
 }
 
-/** Where the time of an operation went: waits and delays, and their sum. */
+/** The breakdown of an operation's latency: waits and delays, and their sum. */
 export function LatencyBreakdown({ course }: { readonly course: Course }): ReactNode {
   const text = useText();
   const language = useLanguage();

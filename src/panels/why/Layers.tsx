@@ -13,11 +13,9 @@ import { useLayers } from '../shared/useLayers.ts';
 import { layerName, layerOf, sentenceOfStep, useWhy, wayIn } from './reasons.ts';
 import './layers.css';
 
-/**
- * From one lane to the next, where the time stands, beside the drawing, and from one step to the next in a lane (px).
- */
+/** In px: the distance between lanes, the axis's height, the side margins, and the gap between steps in a lane. */
 const [PITCH, AXIS, LEFT, RIGHT, APART] = [30, 22, 150, 40, 22];
-/** Less room than this (px) has no word in it. */
+/** The minimum width for a label (px). */
 const WORDS_MIN = 100;
 const [BESIDE, NARROW] = [14, 560];
 /** Height of a bar that is a wait (px). */
@@ -25,7 +23,7 @@ const WAIT = 12;
 
 const middle = (lane: number): number => lane * PITCH + PITCH / 2 + 5;
 
-/** A step where it is drawn. `room`: how far it is to the next one in its lane. */
+/** A step's position in the drawing. `room` is the distance to the next step in its lane. */
 type Place = {
   readonly reason: Reason;
   readonly number: number;
@@ -74,7 +72,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-/** The name of a layer shows and hides it. */
+/** A layer's name, as a button that shows and hides the layer. */
 function Layer({
   session,
   layer,
@@ -96,10 +94,10 @@ function Layer({
   );
 }
 
-/** Steps at their times, the cause first; what happens in a lane at nearly the same moment stands side by side. */
+/** Positions the steps by time, the cause first. Nearly simultaneous steps in a lane go side by side. */
 function placesOf(steps: readonly Reason[], shown: readonly string[], x: (time: number) => number): readonly Place[] {
   const places: Place[] = [];
-  /** Where the step before stands in each lane. */
+  /** The position of the previous step in each lane. */
   const ends = new Map<number, number>();
   for (const [at, reason] of steps.entries()) {
     const layer = layerOf(reason);
@@ -121,7 +119,7 @@ type WayProps = {
   readonly width: number;
 };
 
-/** One line from the cause to the effect, on an axis in ms after the cause. Its numbers are those of the list. */
+/** One line from the cause to the effect, on an axis in ms after the cause. Steps are numbered as in the list. */
 function Way({ session, steps, course, shown, width }: WayProps): ReactNode {
   const violation = useStore(session.store, (state) => state.asked?.violation);
   const playhead = useFrame(session)?.playhead;
@@ -191,7 +189,7 @@ type BarsProps = {
   readonly x: (time: number) => number;
 };
 
-/** What took time in each layer: the waits of timers, and routing until its last new route. */
+/** Bars for the time spent in each layer: waits for timers, and routing until its last new route. */
 function Bars({ course: { waits, rerouted }, shown, cause, x }: BarsProps): ReactNode {
   const text = useText();
   const bars = waits.map(({ process, from, to }) => ({ process, from, to, kind: 'wait' }));

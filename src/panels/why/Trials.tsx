@@ -80,7 +80,7 @@ function nameOfChange(session: Session, change: Change, text: Translate): string
   return parameter ? text('beside.value', labelChange(scenario, parameter, change.value)) : change.name;
 }
 
-/** @returns null until all have been played */
+/** @returns null until all trials have been simulated */
 function useTrials({ simulator, store }: Session, loss: Violation, cause: number | null): readonly Trial[] | null {
   const [told, setTold] = useState<{ readonly loss: Violation; readonly trials: readonly Trial[] } | null>(null);
   const run = useStore(store, (state) => state.info.run);

@@ -18,7 +18,7 @@ import { LatencyBreakdown } from './LatencyBreakdown.tsx';
 import { Trials } from './Trials.tsx';
 import './why.css';
 
-/** Why something happened: step by step from the effect to its cause. A click goes to where each was. */
+/** The causal chain of an event, step by step from the effect to its cause. A click seeks to a step. */
 export function Why({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const asked = useStore(session.store, (state) => state.asked ?? null);
@@ -81,7 +81,7 @@ function Others({ session, violation }: { readonly session: Session; readonly vi
 type StepsProps = {
   readonly session: Session;
   readonly steps: readonly Reason[];
-  /** What the first step says, where it is a loss. */
+  /** The loss that the first step describes, if any. */
   readonly violation?: Violation;
 };
 

@@ -1,4 +1,4 @@
-/** What the list of causes and the drawing of its layers share. */
+/** Code shared by the list of causes and the drawing of its layers. */
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, Reason, EventChunk, Why as Answer } from '../../../workers/service/contract.ts';
@@ -18,7 +18,7 @@ export function layerName(protocol: string, language: Language): string {
   return appearanceOf(protocol)?.title?.[language] ?? protocolName(protocol);
 }
 
-/** In which layer a step happened; null: in the network itself. */
+/** The layer in which a step happened; null for the network itself. */
 export function layerOf({ event, packet }: Reason): string | null {
   const process = packet ? visibleMessageOf(packet.message, packet.process).process : event.process;
   // A packet that a router only forwarded has no known process.
@@ -56,7 +56,7 @@ export function wayIn({ missing, happened }: Answer): readonly Reason[] {
   return missing.length > 0 && (hasCause(missing) || !hasCause(happened)) ? missing : happened;
 }
 
-/** @param violation what the step says, where it is a loss */
+/** @param violation the loss that the step describes, if any */
 export function sentenceOfStep(session: Session, reason: Reason, violation?: Violation): Sentence | string {
   const { input } = reason.event;
   if (input.kind === 'intervention') return actionText(input.intervention.do, sessionNames(session));

@@ -1,4 +1,4 @@
-/** Words of the way from an effect to its cause. */
+/** Texts of "Why?", the causal chain from an effect to its cause. */
 export const texts = {
   'why.title': 'Why?',
   'why.times': 'The steps that led here, the latest first. Times are in ms since the earliest.',

@@ -1,4 +1,4 @@
-/** Opens a run as a session. If a link or a kept run cannot be read, its scenario opens instead, and says why. */
+/** Opens a run as a session. If a link or a stored run is unreadable, opens its scenario instead and reports why. */
 import type { Answer } from '../../../workers/service/contract.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { openRun, type Source } from '../state/source.ts';

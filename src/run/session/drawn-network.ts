@@ -1,4 +1,4 @@
-/** What an intervention needs in a network that the user has drawn. `runs` are the runs that stand side by side. */
+/** Adjusts interventions in a network that the user has drawn. `runs` are the side-by-side runs. */
 import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { BranchEdit } from '../../../workers/service/contract.ts';

@@ -8,7 +8,7 @@ import type { SessionState } from '../state/types.ts';
 import { openedBranches } from './restart.ts';
 import type { SessionOptions } from './session.ts';
 
-/** The state of a run that has just been opened: as its recording left it, or else as its scenario opens. */
+/** The state of a newly opened run: from its recording if it has one, or else from its scenario's opening. */
 export function initialState(source: Source, info: RunInfo, options: SessionOptions): SessionState {
   const recorded = info.recorded && {
     ...info.recorded,

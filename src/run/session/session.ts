@@ -166,7 +166,7 @@ export class OpenSession implements Session {
     if (!paused && !this.options.paused && !embedding) this.player.play();
   }
 
-  /** Moves to the recorded playhead, so that a recording shows what its author looked at. */
+  /** Seeks to the recorded playhead, so that a recording opens on its author's view. */
   private standWhereRecorded(recorded: Recorded): void {
     this.player.goTo(recorded.branch, recorded.playhead, recorded.time ?? null);
     const report = async (): Promise<void> => {

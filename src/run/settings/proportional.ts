@@ -23,7 +23,7 @@ const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(valu
 export type ProportionalOffer = { readonly control: Control; readonly value: readonly number[] };
 
 /**
- * The values to offer under a policy that is made for unequal ones, while they are all equal and the nodes are not.
+ * The values to offer if the policy is meant for unequal values, but they are all equal although the nodes differ.
  * @param settings those of the node that holds the policy
  * @param settingsOn those of any node: a value that was changed during the run is known only to its own node
  */

@@ -117,7 +117,7 @@ export type SessionState = {
   readonly startsPaused?: boolean;
   /** The URL gives a playhead position, so the caption describes that position instead of introducing the scenario. */
   readonly skipsOpening?: boolean;
-  /** Nothing has been selected or stepped yet: the question stands alone, without the inspector and the pseudocode. */
+  /** Nothing has been selected or stepped yet, so only the question is shown, without inspector and pseudocode. */
   readonly asksOnly?: boolean;
   /** The user has pressed the button below the scenario's question. */
   readonly isAsked?: boolean;
@@ -160,7 +160,7 @@ export type SessionState = {
    * the function `showsParts` decides.
    */
   readonly showsParts?: boolean;
-  /** The list of weak spots stands in the place of the answer. */
+  /** The list of weak spots replaces the answer. */
   readonly showsWeakSpots?: boolean;
   /** Whether the text editor is open. Default: open for a user's code, closed for a scenario's YAML. */
   readonly writing?: boolean;

@@ -1,6 +1,6 @@
 import type { AnimationClock } from '../playback/playback.ts';
 
-/** Animation frames that come when the test says so. */
+/** An animation clock whose frames the test triggers. */
 export class FakeClock implements AnimationClock {
   time = 0;
   private tick: ((now: number) => void) | null = null;
@@ -22,7 +22,7 @@ export class FakeClock implements AnimationClock {
     return this.tick !== null;
   }
 
-  /** Lets `milliseconds` go by in pictures of 16 ms. */
+  /** Advances the clock by `milliseconds`, in frames of 16 ms. */
   run(milliseconds: number): void {
     const end = this.time + milliseconds;
     while (this.time < end) {
@@ -34,7 +34,7 @@ export class FakeClock implements AnimationClock {
   }
 }
 
-/** Animation frames that come by themselves. */
+/** An animation clock whose frames fire automatically. */
 export function runningClock(): AnimationClock {
   let time = 0;
   const timers: ReturnType<typeof setTimeout>[] = [];

@@ -1,4 +1,4 @@
-/** Cuts chunks from a tape made by hand, and answers when the test says so. */
+/** A fake simulator that serves chunks of a hand-made tape, and answers only when the test triggers it. */
 import type { BranchId, EventChunk, ChunkRequest } from '../../../workers/service/contract.ts';
 import { chunkOf, type Tape } from './tapes.ts';
 
@@ -26,7 +26,7 @@ export class FakeChunkCache {
     });
   };
 
-  /** Answers everything that is waiting, and what is asked because of it, until nothing is. */
+  /** Answers all pending requests, and those that follow from them, until none is left. */
   async answerAll(): Promise<void> {
     while (this.waiting.length > 0) {
       const entries = this.waiting;
@@ -43,7 +43,7 @@ export class FakeChunkCache {
   }
 }
 
-/** Lets every promise that can go on go on. */
+/** Lets all pending promise callbacks run. */
 export async function settle(): Promise<void> {
   for (let turn = 0; turn < 20; turn++) await Promise.resolve();
 }

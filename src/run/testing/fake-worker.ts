@@ -1,7 +1,7 @@
 import { expose } from 'comlink';
 import type { Simulator } from '../../../workers/service/contract.ts';
 
-/** A worker's outside, with a message channel in place of a thread. */
+/** A fake `Worker`, with a message channel in place of a thread. */
 export class FakeWorker extends EventTarget implements Worker {
   onmessage = null;
   onmessageerror = null;

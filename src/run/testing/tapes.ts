@@ -39,7 +39,7 @@ function startingPicture(nodes: number): Opening {
   };
 }
 
-/** One effect on a picture, written as plainly as it can be. */
+/** Applies one effect to a snapshot, as plainly as possible. */
 function applyEffect(picture: Opening, event: TapeEvent, effect: Effect): Opening {
   switch (effect.kind) {
     case 'send':
@@ -101,7 +101,7 @@ function applyEvent(before: Opening, event: TapeEvent): Opening {
   };
 }
 
-/** The picture after an event of the tape, from its beginning. */
+/** The snapshot after an event, computed from the tape's beginning. */
 export function pictureAfter(tape: Tape, event: number): Opening {
   return tape.events.slice(0, event + 1).reduce(applyEvent, tape.opening);
 }
@@ -186,7 +186,7 @@ class TapeMaker {
       .sort((a, b) => a.flight.arrive - b.flight.arrive)[0];
   }
 
-  /** What is due before `time` happens first: it is received, forwarded, or dropped on its way. */
+  /** Handles a packet that is due before `time`: it is received, forwarded, or dropped. */
   private arrive({ packet, flight, message }: PacketInFlight): void {
     const how = this.draw(4);
     if (how === 0) {

@@ -247,7 +247,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     return connection.call(question);
   };
   const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
-  /** For work that takes as long as a whole run, and that no picture waits for. */
+  /** For calls that take as long as a whole run, and that do not hold up any frame. */
   const askInBackground: typeof poll = (question) => (tracked ? trackWork('tapes', poll(question)) : poll(question));
   /** For calls that need no open run: if the worker is terminated because of a user's code, retries in a new worker. */
   const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {

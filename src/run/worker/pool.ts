@@ -12,7 +12,7 @@ export type WorkerPool = {
   close(): void;
 };
 
-/** Starts a worker for each core, beside the page's own. @param most the most jobs that there will be at once */
+/** Starts a worker per core, besides the page's own. @param most the maximum number of concurrent jobs */
 export function startWorkerPool(most = WORKERS_MAX): WorkerPool {
   const size = Math.min(navigator.hardwareConcurrency || 1, WORKERS_MAX, most);
   const clients = Array.from({ length: size }, () => connectToWorker(() => startWorker('sweep')));

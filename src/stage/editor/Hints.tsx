@@ -5,7 +5,7 @@ import { TOUCH, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
 import './draw.css';
 
-/** Hints for drawing. Each disappears once the user has done what it says. */
+/** Hints for drawing. Each disappears once the user has followed it. */
 export function Hints({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const touch = useMedia(TOUCH);

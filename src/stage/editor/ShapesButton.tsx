@@ -46,7 +46,7 @@ export function ShapesButton(props: Props): ReactNode {
   );
 }
 
-/** The shapes above the list; a phone shows one of the two. */
+/** The shapes above the list of links; a phone shows only one of the two. */
 function Panels(props: Props): ReactNode {
   const text = useText();
   const phone = useMedia(PHONE);
@@ -113,7 +113,7 @@ function Shapes({ session, fit }: Props): ReactNode {
   );
 }
 
-/** Puts another network on the sheet in one step. @returns whether anything has changed */
+/** Replaces the drawn network in one undo step. @returns whether anything has changed */
 async function redraw(session: Session, after: Topology): Promise<boolean> {
   const frame = session.player.frame();
   const changes = changesBetween(frame ? topologyOfFrame(frame) : { nodes: [], links: [] }, after);
@@ -151,7 +151,7 @@ function pictureOf({ nodes, links }: Topology): string {
       `${((places[index]!.x - left - width / 2) * scale + 28).toFixed(1)} ${((places[index]!.y - top - height / 2) * scale + 18).toFixed(1)}`,
     ]),
   );
-  // A line without length is a dot where its ends are round.
+  // A zero-length line with round caps draws a dot.
   return (
     links.map(({ ends: [a, b] }) => `M${at.get(a)}L${at.get(b)}`).join('') +
     [...at.values()].map((place) => `M${place}m-2.5-2.5h5v5h-5z`).join('')

@@ -1,11 +1,11 @@
-/** A network as a list of its links, one a line, or as a matrix of costs. Pure. */
+/** A network as an edge list with one link per line, or as a matrix of costs. Pure. */
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import type { EdgeList } from '../../run/actions/network-changes.ts';
 
-/** What cannot be read, and in which line. */
+/** A parse error and its line. */
 export type ListError = { readonly line: number; readonly why: 'cost' | 'words' | 'row' };
 
-/** One link a line: `Home Café 4`. An asymmetric link has a second cost; an isolated node has its own line. */
+/** One link per line: `Home Café 4`. An asymmetric link has a second cost; an isolated node has its own line. */
 export function listOf({ nodes, links }: Topology): string {
   const labels = new Map(nodes.map(({ id, label }) => [id, written(label)]));
   const linked = new Set(links.flatMap(({ ends }) => ends));
@@ -17,7 +17,7 @@ export function listOf({ nodes, links }: Topology): string {
   ].join('\n');
 }
 
-/** A name of several words, or one that looks like a cost, stands in quotes. */
+/** Quotes a name that has several words, or looks like a cost. */
 function written(label: string): string {
   return /[\s,;"]/.test(label) || label === '' || isCost(label) ? `"${label.replaceAll('"', '”')}"` : label;
 }
@@ -34,7 +34,7 @@ function isCost(text: string): boolean {
   return /^\d+(\.\d+)?$/.test(text);
 }
 
-/** @returns the network that is written there, or the first line that cannot be read */
+/** @returns the parsed network, or the first line that cannot be parsed */
 export function readList(text: string): EdgeList | ListError {
   const lines = text
     .normalize('NFC')
@@ -65,7 +65,7 @@ function readLinks(lines: readonly Line[]): EdgeList | ListError {
 /** Signs for "no link". */
 const NONE = /^(0+(\.0+)?|-|–|—|\.|x|inf|infinity|∞)$/i;
 
-/** As many rows as columns, of nothing but costs; names may stand above and beside them. */
+/** Whether the rows form a square matrix of costs, with optional names above and beside it. */
 function isMatrix(rows: readonly (readonly Word[])[]): boolean {
   const isEntry = ({ text }: Word): boolean => isCost(text) || NONE.test(text);
   const [first, second] = rows;

@@ -2,7 +2,7 @@ import type { NodeId, Topology } from '../../../workers/core/model/topology.ts';
 import type { Point } from '../layout/geometry.ts';
 import { layOut, placeBesideNeighbours } from '../layout/layout.ts';
 
-/** A new node stands this far from its neighbours (layout units). */
+/** The distance of a new node from its neighbours (layout units). */
 const BESIDE = 120;
 
 /** `anew`: most nodes are new, so all have been laid out. */

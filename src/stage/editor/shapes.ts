@@ -10,11 +10,11 @@ type Place = readonly [x: number, y: number];
 type Joined = readonly [a: number, b: number];
 type Drawn = { readonly places: readonly Place[]; readonly links: readonly Joined[] };
 
-/** Between neighbours (units of the sheet). */
+/** The distance between neighbours (layout units). */
 const STEP = 130;
 const range = (count: number): readonly number[] => Array.from({ length: count }, (_item, at) => at);
 
-/** On an ellipse, which fills a wide sheet, from the top on. */
+/** Positions on an ellipse, which fills a wide sheet, starting at the top. */
 function around(count: number): readonly Place[] {
   const radius = Math.max(STEP, (count * STEP) / (2 * Math.PI));
   return range(count).map((at) => {
@@ -139,11 +139,11 @@ function fatTree(count: number): Drawn {
   return { places, links };
 }
 
-/** By their names, in the order in which they are offered. */
+/** The shapes by name, in the order in which they are offered. */
 export const shapes = { ring, line, star, tree, grid, mesh, geometric, preferential, 'fat-tree': fatTree } as const;
 export type TopologyShape = keyof typeof shapes;
 
-/** A network of a shape with about so many nodes, n1 to nN; every link costs 1. */
+/** A network of a shape with about `count` nodes, n1 to nN; every link costs 1. */
 export function shaped(shape: TopologyShape, count: number): Topology {
   const { places, links } = shapes[shape](count);
   const nodes = places.map(([x, y], at): NodeSpec => ({

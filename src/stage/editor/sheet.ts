@@ -16,8 +16,8 @@ export function newSheet(kind: 'sheet' | 'my-system' = 'sheet'): string {
 }
 
 /**
- * A sheet with nothing on it. The first algorithm that can run on any network runs on whatever is drawn, until another
- * one is chosen. A system has no parts yet.
+ * An empty sheet. Until the user chooses an algorithm, the drawing runs the first one that works on any network. A
+ * system starts without parts.
  */
 export function blankSheet(id: string): Scenario {
   if (id.startsWith('my-system')) {

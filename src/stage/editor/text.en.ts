@@ -1,4 +1,4 @@
-/** What is drawn by hand, and what runs on it. */
+/** Texts for drawing a network and choosing its algorithm. */
 export const texts = {
   'draw.runs': 'Runs',
   'draw.runs.own': 'as the scenario has it',

@@ -9,11 +9,11 @@ import type { Overlay } from '../paint/overlay.ts';
 import type { PacketLayer } from '../paint/packets.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 
-/** What gestures and keys may use of the stage. */
+/** The stage's interface for gestures and keys. */
 export type StageContext = {
   readonly session: Session;
   readonly root: HTMLElement;
-  /** Aborted when the stage is taken down. A listener that outlived it would keep the whole run in memory. */
+  /** Aborted when the stage unmounts. A listener that outlived it would keep the whole run in memory. */
   readonly closed: AbortSignal;
   readonly camera: Camera;
   readonly appearance: Appearance;
@@ -24,11 +24,11 @@ export type StageContext = {
   readonly tool: () => Tool;
   /** Applies an intervention. The cuts of the links in `opening` are animated. */
   readonly act: (intervention: Intervention, opening?: readonly LinkId[]) => void;
-  /** Shows a node that is dragged at a place of the layout, above the others. */
+  /** Draws a dragged node at a layout position, above the others. */
   readonly carryNode: (node: NodeMark, home: Point) => void;
   /** Drops a node at a position of the layout, and stores the position in the session. */
   readonly moveNode: (node: NodeMark, home: Point) => void;
-  /** Heals what one action has cut, by the key of its group. */
+  /** Restores the links that one action has cut, by the key of their group. */
   readonly heal: (group: string) => void;
   /** Adds a node at a place of the stage (px). */
   readonly addNode: (at: Point) => void;
@@ -44,14 +44,14 @@ export type StageContext = {
   readonly focus: () => Selection | null;
   readonly fit: () => void;
   readonly fitTo: (nodes: readonly NodeMark[]) => void;
-  /** Opens the menu of something, at a place of the stage (px). */
+  /** Opens a target's context menu at a position on the stage (px). */
   readonly openMenu: (target: Selection | null, at: Point) => void;
 };
 
 /** A gesture that has begun. */
 export type Gesture = {
   move(at: Point): void;
-  /** @param moved whether the pointer went farther than a click does. */
+  /** @param moved whether the pointer moved too far for a click */
   end(at: Point, moved: boolean): void;
   cancel(): void;
 };

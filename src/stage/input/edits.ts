@@ -1,4 +1,4 @@
-/** Drawing on the stage: nodes and links are added, and their names and costs written. */
+/** Editing on the stage: adds nodes and links, and edits their names and costs. */
 import type { Selection } from '../../run/state/types.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { newLink, newNode } from '../../run/actions/new-elements.ts';
@@ -12,7 +12,7 @@ export function editsOf(
   sheet: Sheet,
   stage: () => StageContext,
 ): Pick<StageContext, 'addNode' | 'addLink' | 'write' | 'join'> {
-  /** Links that were drawn, whether they are in the picture yet or not. */
+  /** The links that the user has drawn, including those not in the scene yet. */
   const joined = new Set<LinkId>();
 
   /** @param coming a node or link that was just drawn, and is not in the scene yet */

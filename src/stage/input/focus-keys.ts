@@ -10,7 +10,7 @@ export function walkerOf(
   signal: AbortSignal,
 ): (event: KeyboardEvent, focus: Selection) => boolean {
   const { root } = context;
-  /** The node whose links and packets ↑ and ↓ walk. */
+  /** The node through whose links and packets ↑ and ↓ move. */
   let anchor: NodeId | null = null;
   /** Tab has left the stage, so the next visit starts at the first or last node, depending on the direction. */
   let walkedOut = false;
@@ -52,7 +52,7 @@ function anchorOf(context: StageContext, focus: Selection, anchor: NodeId | null
   return anchor ?? flight?.from ?? context.scene().nodes[0]?.spec.id ?? '';
 }
 
-/** To the next node in reading order; beyond the last one, out of the stage. */
+/** Focuses the next node in reading order, or leaves the stage after the last. */
 function toNextNode(context: StageContext, from: NodeId, direction: 1 | -1): boolean {
   const frame = context.frame();
   if (!frame) return false;

@@ -32,7 +32,7 @@ function clockwise(nodes: readonly NodeMark[]): readonly NodeMark[] {
   return nodes.toSorted((a, b) => turn(a) - turn(b));
 }
 
-/** A node, then each of its links with the packets on it: what ↓ and ↑ walk. */
+/** The focus order for ↓ and ↑: a node, then each of its links with the packets on it. */
 export function walkFrom(node: NodeId, scene: Scene, frame: Frame): readonly Selection[] {
   const links = scene.node(node)?.links ?? [];
   return [

@@ -5,7 +5,7 @@ import { Press } from './press.ts';
 import { isControl, isFinger, placeOf, selectionOf, hitTest } from './hit-test.ts';
 import { mountZoom } from './zoom.ts';
 
-/** Mouse, pen and finger on the stage. @returns removes the listeners. */
+/** Mouse, pen and touch input on the stage. @returns a function that removes the listeners */
 export function mountGestures(context: StageContext): () => void {
   const listening = new AbortController();
   const press = new Press(context);
@@ -56,7 +56,7 @@ function listenToHovering(context: StageContext, press: Press, signal: AbortSign
   root.addEventListener('pointermove', move, { signal });
   root.addEventListener('pointerleave', () => hover(context, null), { signal });
   root.addEventListener('pointerdown', ({ target }) => action.contains(target) || action.hide(), { signal });
-  // The wheel and keys may move the drawing from under the button, or do what it offers.
+  // Hide the button: the wheel and keys may move the drawing from under it, or perform its action.
   root.addEventListener('pointerleave', () => action.hide(), { signal });
   root.addEventListener('wheel', () => action.hide(), { signal, capture: true, passive: true });
   document.addEventListener('keydown', () => action.hide(), { signal, capture: true });

@@ -5,13 +5,13 @@ import type { StageContext } from './context.ts';
 import { distance, type Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
 
-/** How near to a packet's middle one must point, with a mouse and with a finger (px). */
+/** The hit radius around a packet, for a mouse and for a finger (px). */
 const PACKET_REACH = 14;
 const FINGER_REACH = 22;
 
 /**
- * What is under the pointer. A rim is a node's edge, from which a link is drawn. A crack across the sheet is identified
- * by the key of its group of cuts.
+ * The target under the pointer. A rim is a node's edge, from which a link is drawn. A crack across the sheet is
+ * identified by the key of its group of cuts.
  */
 export type Hit =
   | { readonly kind: 'crack'; readonly key: string }
@@ -20,7 +20,7 @@ export type Hit =
   | { readonly kind: 'packet'; readonly id: PacketId }
   | null;
 
-/** Whether what was pressed is a control above the drawing. */
+/** Whether the pressed element is a control above the drawing. */
 export function isControl(target: EventTarget | null): boolean {
   return (
     target instanceof Element &&
@@ -32,7 +32,7 @@ export function isFinger(event: Event): boolean {
   return event instanceof PointerEvent && event.pointerType === 'touch';
 }
 
-/** Where on the stage a pointer is (px). */
+/** A pointer's position on the stage (px). */
 export function placeOf({ root }: StageContext, event: MouseEvent): Point {
   const frame = root.getBoundingClientRect();
   return { x: event.clientX - frame.left, y: event.clientY - frame.top };
@@ -55,7 +55,7 @@ export function hitTest(context: StageContext, target: EventTarget | null, at: P
   return line ?? (coarse ? nodeNear(context, at) : null);
 }
 
-/** The node whose outline, or a little beyond, holds a point. */
+/** The node whose outline, with a small margin, contains a point. */
 export function nodeAt(context: StageContext, { x, y }: Point, but?: NodeId): NodeMark | undefined {
   return context
     .scene()
@@ -81,7 +81,7 @@ function lineUnder(element: Element | null): Hit {
   return link === undefined ? null : { kind: 'link', id: link };
 }
 
-/** What a press on something selects. */
+/** The selection that a press on this target makes. */
 export function selectionOf(thing: Hit): Selection | null {
   if (!thing || thing.kind === 'crack') return null;
   return { kind: thing.kind === 'rim' ? 'node' : thing.kind, id: thing.id };

@@ -15,7 +15,7 @@ const toolKeys: ReadonlyMap<string, Tool> = new Map([
   ['n', 'add'],
 ]);
 
-/** The keys of the stage. @returns removes the listeners. */
+/** The stage's keyboard input. @returns a function that removes the listeners */
 export function mountKeyboard(context: StageContext): () => void {
   const { root } = context;
   const listening = new AbortController();
@@ -65,7 +65,7 @@ function offered(take: (event: KeyboardEvent) => boolean): (event: KeyboardEvent
   };
 }
 
-/** Enter goes one step inward, Esc one outward. */
+/** Enter goes one level in, and Esc one level out. */
 function enterOrLeave(context: StageContext, { key }: KeyboardEvent, focus: Selection, signal: AbortSignal): boolean {
   // Space plays anywhere on the stage. With single-key shortcuts off, it acts as Enter.
   if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus, signal);
@@ -92,7 +92,7 @@ function inspect(context: StageContext, from: Selection, signal: AbortSignal): v
   );
 }
 
-/** Keys that draw: F2 writes a name or a cost, L begins a link, M picks a node up. */
+/** Editing keys: F2 edits a name or a cost, L begins a link, M picks a node up. */
 function draw(
   context: StageContext,
   carrier: KeyboardMover,
@@ -132,7 +132,7 @@ function view(context: StageContext, event: KeyboardEvent): boolean {
   return true;
 }
 
-/** Where a node has the most room, among places on an oval: no link between two of them runs through a third. */
+/** The freest position for a new node, among points on an oval, so that no link runs through a third node. */
 function freePlace({ root, scene }: StageContext): Point {
   const { clientWidth: width, clientHeight: height } = root;
   const places = Array.from({ length: 24 }, (_, at) => (at * Math.PI) / 12).map((angle) => ({

@@ -101,7 +101,7 @@ export function contextOf({
       });
     },
   };
-  // Undo and redo replace a move.
+  // Undo and redo of a drag move the node.
   const stopMoves = store.subscribe(({ moves }, before) => {
     if (moves === before.moves) return;
     const turned = moves?.find((move) => !before.moves?.includes(move));

@@ -19,7 +19,7 @@ export type StageMenu = {
 
 type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
 
-/** The menu of something, opened at a place of the stage (px). */
+/** A target's context menu, opened at a position on the stage (px). */
 export function menuOf(context: StageContext, target: Selection | null, at: Point): StageMenu | null {
   const { fixed } = context.session.store.getState().info;
   const verbs = verbsOf(context, target, at).filter(({ isIntervention }) => !(fixed && isIntervention));
@@ -150,7 +150,7 @@ function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[
   const link = context.appearance.linkAt(id);
   if (!mark || !link) return [];
   const { fraction } = nearestOn(mark.curve, at);
-  // The end that is nearer can no longer send; the other one still can.
+  // The nearer end can no longer send; the other one still can.
   const from = mark.spec.ends[fraction <= 0.5 ? 0 : 1];
   return [
     ...actionsOnLink(link, { position: cutPosition(fraction), from }).map((action) => verbOf(context, action)),

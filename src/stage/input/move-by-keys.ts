@@ -20,9 +20,9 @@ const arrows: ReadonlyMap<string, Point> = new Map([
 export type KeyboardMover = {
   /** @returns whether there is such a node. */
   pickUp(id: NodeId): boolean;
-  /** @returns whether a node is carried, and the key has moved it or put it down. */
+  /** @returns whether a node is being carried, and the key has moved or dropped it */
   press(event: KeyboardEvent): boolean;
-  /** @param back whether it returns to where it was picked up */
+  /** @param back whether the node returns to where it was picked up */
   putDown(back: boolean): void;
 };
 

@@ -9,7 +9,7 @@ import './name-field.css';
 /** The field's position and initial value. `there` resolves once its node or link is on the sheet. */
 export type FieldTarget = { readonly at: Point; readonly value: string; readonly there: Promise<void> };
 
-/** Longer names fit nowhere. */
+/** A longer name would not fit anywhere. */
 const NAME_LENGTH_MAX = 60;
 
 /** The longest delay of the mouse events that browsers emulate after a tap (ms). */
@@ -75,10 +75,7 @@ export function openField(
   field.select();
 }
 
-/**
- * A name or a cost can be typed before its node or link is in the picture. By then the next field may have the
- * keyboard.
- */
+/** A name or a cost can be typed before its node or link is drawn. By then the next field may have the focus. */
 function focusWhenDrawn({ session, root, scene, focusOn }: StageContext, target: Selection): void {
   const give = (): void => {
     if (!(target.kind === 'node' ? scene().node(target.id) : scene().link(target.id))) return;

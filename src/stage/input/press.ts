@@ -25,9 +25,9 @@ export class Press {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The last tap of a finger. */
   #tapped: { readonly at: Point; readonly time: number } | null = null;
-  /** What the last two presses were on. */
+  /** The targets of the last two presses. */
   #pressed: readonly [Hit, Hit] = [null, null];
-  /** When a finger was put down last. */
+  /** The time of the last touch. */
   #touched = -Infinity;
 
   constructor(context: StageContext) {

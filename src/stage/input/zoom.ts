@@ -5,14 +5,13 @@ import type { Camera } from '../paint/camera.ts';
 /**
  * Pan and zoom by wheel, pinch and drag.
  * @param mayPan whether a press moves the picture; the wheel always does
- * @returns removes the listeners
+ * @returns a function that removes the listeners
  */
 export function mountZoom(root: HTMLElement, camera: Camera, mayPan: (event: Event) => boolean): () => void {
   let isCatchingUp = false;
   const behaviour = zoom<HTMLElement, unknown>()
     .filter((event: Event) => event.type === 'wheel' || mayPan(event))
-    // The default reads the element's size at each event, which has the browser lay out the page. Panning has no
-    // bounds.
+    // The default extent reads the element's size at each event, which forces a layout. Panning has no bounds.
     .extent([
       [0, 0],
       [1, 1],

@@ -8,11 +8,11 @@ import { useOnStage } from '../legend/useOnStage.tsx';
 import { SHADES } from './slots.ts';
 import './logs.css';
 
-/** One slot for each shade, and how far apart (px). */
+/** The shades shown, one slot each, and the distance between the slots (px). */
 const shades = [2, 3, 4, 5, 6];
 const PITCH = 9;
 
-/** A mark of a queue or a log is named by the key of its text, whose last two words choose its look. */
+/** The text keys of a queue's or a log's marks. A key's last two words choose the mark's look. */
 function marksOfQueue(process: string, { isLog, look, cells, length, room = 0 }: Queue): readonly string[] {
   const states = cells.flatMap(({ state, attempt = 1 }) => (attempt > 1 ? [state, 'attempt'] : state));
   if (!isLog) return [...states, ...(room > length ? ['free'] : [])].map((state) => `${process}.cell.${state}`);

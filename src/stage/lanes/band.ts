@@ -11,7 +11,7 @@ import './band.css';
 
 type Group = ReturnType<typeof select<SVGGElement, unknown>>;
 
-/** Room for the title above the frame, around a card, and the broadest card (px). */
+/** The height of the title above the frame, the padding around a card, and a card's maximum width (px). */
 const TITLE = 20;
 const PAD = 6;
 const CARD_MAX = 170;
@@ -41,7 +41,7 @@ export function coveredByBand(scene: Scene): readonly Box[] {
 
 /** @returns a function that draws a frame's tickets */
 export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => void {
-  // Below the nodes and their words.
+  // Insert below the nodes and their labels.
   const layer = select(svg).insert<SVGGElement>('g', 'g').attr('class', 'band').attr('aria-hidden', 'true');
   let seen: { readonly nodes: Frame['nodes']; readonly line: TicketLine | null } = { nodes: [], line: null };
   let written = '';
@@ -88,8 +88,8 @@ function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Bo
 }
 
 /**
- * Cards stay above their owners, so that nothing moves when the line does. Several of one owner share its place, the
- * lowest at the right.
+ * Cards stay above their owners, so that nothing moves when the queue advances. The cards of one owner share its
+ * position, the lowest at the right.
  */
 function boxOf(card: Card, cards: readonly Card[], place: Box): Box {
   const own = cards.filter(({ owner }) => owner === card.owner);
@@ -102,7 +102,7 @@ function boxOf(card: Card, cards: readonly Card[], place: Box): Box {
   };
 }
 
-/** @param card null where the whole line is watched */
+/** @param card null if the whole queue is watched */
 function drawWatch(layer: Group, watcher: Box, card: Box | null, frame: Box, pitch: number): void {
   const eye = card
     ? { x: card.x + 0.7 * card.halfWidth * Math.sign(watcher.x - card.x), y: card.y + card.halfHeight + EYE }
@@ -119,7 +119,7 @@ function drawWatch(layer: Group, watcher: Box, card: Box | null, frame: Box, pit
   layer.append('circle').attr('class', 'eye').attr('cx', eye.x).attr('cy', eye.y).attr('r', EYE);
 }
 
-/** Its whole name where there is room, with the number strong; otherwise its owner and its number. */
+/** Draws a card with its full name and a bold number if there is room, otherwise with its owner and number. */
 function drawCard(group: Group, { name, owner, number }: Card, box: Box): void {
   drawBox(group, '', box, 6);
   const digits = String(number);

@@ -15,7 +15,7 @@ export type Choices = {
   /** By balancer, then by server. */
   readonly roles: ReadonlyMap<NodeId, ReadonlyMap<NodeId, LaneRole>>;
   readonly out: ReadonlyMap<NodeId, Out>;
-  /** The servers' weights, as the first balancer with weights has them. */
+  /** The servers' weights, from the first balancer that has any. */
   readonly weights: ReadonlyMap<NodeId, number>;
 };
 
@@ -45,7 +45,7 @@ function choiceOf(processes: NodeAt['processes']): LaneChoice | undefined {
   return processes.findLast(({ view }) => view.choice !== undefined)?.view.choice;
 }
 
-/** What a lane was in the last choice, whichever of its ends is named first. */
+/** A lane's role in the last choice, regardless of the order of its ends. */
 export function laneRole({ roles }: Choices, [a, b]: readonly [NodeId, NodeId]): LaneRole | null {
   return roles.get(a)?.get(b) ?? roles.get(b)?.get(a) ?? null;
 }

@@ -12,7 +12,7 @@ const ROOMY = 360;
 const PAD = 12;
 /** The least height of a row with padded letters in its cells (px). */
 const LETTERED = 32;
-/** The least height of a row with words above its cells (px). */
+/** The least height of a row with text above its cells (px). */
 const WORDED = 20;
 /** The column of captions grows in steps of this width (px). */
 const STEP = 24;
@@ -38,7 +38,7 @@ function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: nu
     copy.append('text').attr('class', className).attr('x', x).attr('y', 4).text(text);
   const begin = left + WORD + name.length * LETTER + WORD;
   const end = right - WORD - textWidth(String(length), SMALL);
-  // In a narrow frame the length stands below the name.
+  // In a narrow frame the length goes below the name.
   const isStacked = end <= begin && height >= LETTERED;
   write('qname', left + WORD, truncateName(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
   if (isStacked) write('qsays', left + WORD, length).attr('y', LINE - 3);
@@ -55,22 +55,22 @@ export function drawFramedQueues(group: Group, queues: readonly Queue[], mark: N
   } else drawRows(group, queues, mark, labels);
 }
 
-/** Room for sources with their words, and without; the way of a line from a source to the height of its queue (px). */
+/** The width for sources, with and without text, and the horizontal run of a line from a source to its queue (px). */
 const SOURCES = 104;
 const SMALL_SOURCES = 24;
 const BEND = 40;
 
-/** Where rows begin, and how far they are apart (px). */
+/** The top of the first row, and the distance between rows (px). */
 type Rows = { readonly top: number; readonly pitch: number };
 
-/** A queue's binding keys: the first stands above its line, and the others below. */
+/** A queue's binding keys: the first goes above its line, and the others below. */
 function keyLinesOf({ takes }: Queue): readonly string[] {
   return takes?.split(/, (.*)/, 2) ?? [];
 }
 
 /**
- * Sources at the left, a line to each of their queues with what it takes, and the queues at the right. A narrow frame
- * has no words on its lines.
+ * Draws the sources at the left and the queues at the right, joined by lines labelled with the binding keys. A narrow
+ * frame omits these labels.
  */
 function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, { top, pitch }: Rows): void {
   const isRoomy = 2 * halfWidth >= ROOMY;
@@ -145,14 +145,14 @@ function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, {
   });
 }
 
-/** The width of the longest label in a frame's column (px): queues beside their labels begin below each other. */
+/** The width of the longest label in a frame's column (px), so that the queues beside the labels are aligned. */
 export function widestLabelInColumn({ box }: NodeMark, nodes: readonly NodeMark[]): number {
   return Math.max(
     ...nodes.filter((other) => other.box.x === box.x).map(({ spec }) => textWidth(spec.label, NAME, true)),
   );
 }
 
-/** One queue below the other. */
+/** Draws the queues stacked in rows. */
 function drawRows(
   group: Group,
   queues: readonly Queue[],
@@ -161,7 +161,7 @@ function drawRows(
 ): void {
   const isRoomy = 2 * halfWidth >= ROOMY;
   const height = 2 * halfHeight;
-  // In a low frame the queues stand beside the label. A narrow frame then has no room for text.
+  // In a short frame the queues go beside the label. A narrow frame then has no room for text.
   const isLow = isRoomy
     ? height < HEAD + (queues.some(({ look }) => look) ? LINE : LETTERED) * queues.length
     : height < HEAD + LINE;
@@ -170,7 +170,7 @@ function drawRows(
   const pad = Math.min(PAD, halfWidth * 0.12);
   const start = pad - halfWidth + (isLow ? labels + (isRoomy ? 2 * PAD : 4) : 0);
   const pitch = (height - head - (isLow ? edge : 8)) / queues.length;
-  // Rows this close have no room for words above them either.
+  // Rows this close have no room for text above them either.
   const isWordless = !isRoomy && (isLow || (queues.length > 1 && pitch < WORDED));
   const isClose = (isLow && pitch < LETTERED) || isWordless;
   // A narrow, low frame with one queue has its name beside the label, and the queue below.
@@ -222,7 +222,7 @@ function drawRows(
       height: Math.max(6, tall - (isClose ? 4 : 10), Math.min(tall - 1, NAME)),
     });
     if (isWordless) {
-      // An empty queue has room for its caption, which may be all that tells a stopped node from an idle one.
+      // An empty queue has room for its caption, which may be all that distinguishes a stopped node from an idle one.
       const caption = captionOf({ ...queue, name: '' }, right - left - WORD);
       if (queue.length === 0 && caption !== '0' && tall >= SMALL) {
         row

@@ -1,4 +1,4 @@
-/** Room for frames: nodes that hold queues, wider and higher than any other mark. */
+/** Sizes and places frames: the large marks of nodes that hold queues. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
@@ -11,8 +11,8 @@ export type FrameSize = { readonly halfWidth: number; readonly halfHeight: numbe
 type Column = { readonly shape: string; readonly abreast: boolean; readonly nodes: readonly NodeId[] };
 
 /**
- * Beside the stage's edges, between columns, between frames side by side, and right of the last column, where workers
- * have their places (px).
+ * The margins (px): at the stage's edges, between columns, between adjacent frames, and right of the last column, for
+ * the workers' cells.
  */
 const wide = { edge: 26, gap: 104, between: 44, right: 186, column: 76, most: 720 };
 const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240 };
@@ -20,18 +20,18 @@ const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240
 /** The width that a wide stage needs besides its frames, and the width of a frame with text plus its gap (px). */
 const [CRAMPED, WORDED] = [530, 160];
 
-/** The links between two columns of several frames cross: their gap, on a stage of at least this width (px). */
+/** The gap between two columns of several frames, whose links cross, and the least stage width for it (px). */
 const CROSSING = { gap: 150, stage: 1100 };
 
-/** Height of a frame's head with what is around its rows, and of a row at most (px). */
+/** The height of a frame's header plus padding, and the maximum height of a row (px). */
 export const HEAD = 26;
 const FOOT = 10;
 const ROW_MAX = 52;
-/** Between two frames of a column: so much (px), or this part of the way from one to the next. */
+/** The gap between two frames of a column: in px, or as a fraction of their pitch. */
 const BETWEEN = 16;
 const APART = 0.18;
 
-/** Where the columns stand, and how large their frames are; frames share what the other columns leave. */
+/** Positions the columns and sizes their frames. Frames share the width that the other columns leave. */
 export function placeFrames(
   columns: readonly Column[],
   { width }: Size,
@@ -42,7 +42,7 @@ export function placeFrames(
   const ground = isNarrow ? narrow : wide;
   const isFrame = ({ shape }: Column): boolean => shape === 'frame';
   const frames = columns.filter(isFrame).length;
-  // On a small stage the gaps give way before the frames do.
+  // On a small stage the gaps shrink before the frames do.
   const [between, gap] = [ground.between, ground.gap].map((most) =>
     isNarrow || width >= CRAMPED + frames * WORDED ? most : most / 2,
   );
@@ -60,7 +60,7 @@ export function placeFrames(
     gaps -
     (columns.length - frames) * ground.column;
   const share = Math.min(ground.most, left / frames);
-  // On a phone words stand above the discs, and need whatever room is left.
+  // On a phone labels go above the discs, and need the remaining room.
   const spare = left - share * frames;
   const broader = isNarrow && frames < columns.length ? spare / (columns.length - frames) : 0;
   let edge = ground.edge + (broader > 0 ? 0 : spare / 2);

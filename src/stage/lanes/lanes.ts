@@ -45,7 +45,7 @@ function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
       return round(sizes.circleRadius, 2 * sizes.circleRadius - 2);
     case 'disc':
     case 'diamond':
-      // The middle of a diamond is nearly as broad as it is.
+      // A label in the middle of a diamond can use nearly its full width.
       return round(sizes.diamondRadius, 1.6 * sizes.diamondRadius);
     case 'tag':
     case 'box':
@@ -61,8 +61,8 @@ function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
 }
 
 /**
- * The lane of a link, from left to right; null where it leads neither from one column to the next nor around frames, or
- * there is no room for an S.
+ * A link's lane, from left to right. Null if the link neither joins adjacent columns nor leads around frames, or if
+ * there is no room for an S-curve.
  */
 function wayOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
   const rank = ({ spec }: NodeMark): number => places.get(spec.id) ?? -1;
@@ -86,8 +86,8 @@ function wayOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
 const CLEAR = 28;
 
 /**
- * Around frames that stand between: it ends at the upper or lower edge of a frame, whichever is nearer to the other
- * end.
+ * A path around the frames between two nodes. It ends at a frame's upper or lower edge, whichever is nearer to the
+ * other end.
  */
 function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   const frame = b.outline === 'frame' ? b : a;
@@ -104,7 +104,7 @@ function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   return { from, first: { x: from.x, y: height }, second: { x: to.x, y: height }, to, straight: false, around: true };
 }
 
-/** Between frames of one column that are no neighbours: a bow at their left, past those between them. */
+/** A path between non-adjacent frames of one column: a bow on their left, past the frames between them. */
 function wayBeside(a: NodeMark, b: NodeMark): Curve | null {
   const apart = b.box.y - a.box.y;
   if (a.outline !== 'frame' || b.outline !== 'frame' || Math.abs(apart) < 4 * a.box.halfHeight) return null;
@@ -124,14 +124,14 @@ function sCurve(from: Curve['from'], to: Curve['to']): Curve {
   return { from, first: { x: from.x + half, y: from.y }, second: { x: to.x - half, y: to.y }, to, straight: false };
 }
 
-/** How far above or below the middle of its box a lane ends, among those that end there (px). */
+/** The vertical offset of a lane's end from the middle of its box, spreading the lanes that end there (px). */
 function abreast(link: LinkMark, beside: readonly LinkMark[], box: NodeMark): number {
   const lanes = beside.toSorted((a, b) => heightOf(a, box) - heightOf(b, box));
   const step = Math.min(ABREAST, (2 * box.box.halfHeight - 6) / Math.max(1, lanes.length - 1));
   return (lanes.indexOf(link) - (lanes.length - 1) / 2) * Math.max(0, step);
 }
 
-/** How high the other end of a link lies. */
+/** The y position of a link's other end. */
 function heightOf({ ends: [a, b] }: LinkMark, node: NodeMark): number {
   return (a === node ? b : a).box.y;
 }

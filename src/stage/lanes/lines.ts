@@ -20,13 +20,13 @@ const COUNT_GAP_NARROW = 8;
 export const HEAD_GAP = 7;
 /** A box this wide has room for the rate with its unit (px). */
 const WIDE = 70;
-/** What a narrow box needs beside its name and its rate (px). */
+/** The margins that a narrow box needs besides its name and its rate (px). */
 const NARROW_MARGINS = 14;
-/** A box this high has room for words (px). */
+/** The least height of a box with text (px). */
 export const HIGH = 9;
 /** Boxes lower than this use a small font (px). */
 const SMALL = 11.5;
-/** More workers than these have no strip of their own in the box. */
+/** The maximum number of workers that get their own strip in the box. */
 const STRIPS_MAX = 6;
 
 let clips = 0;
@@ -41,7 +41,7 @@ type Parts = {
   readonly rate: SVGTextElement;
   readonly count: SVGTextElement;
   readonly out: SVGTextElement;
-  /** What was drawn before. */
+  /** The inputs of the last draw. */
   still: {
     readonly slots: Slots;
     readonly box: Box;
@@ -185,7 +185,7 @@ function drawStill(
   drawSlots(parts, slots, line?.length ?? 0);
 }
 
-/** A narrow box has the unit where the server's name leaves room for it. */
+/** A narrow box shows the unit only if the server's name leaves room for it. */
 function rateText(rate: number, label: string, width: number): string {
   const whole = translate('stage.lane.rate', { rate: Math.round(rate) });
   const fits = width >= WIDE || textWidth(label, 13, true) + textWidth(whole, 11) + NARROW_MARGINS <= width;

@@ -1,4 +1,4 @@
-/** A frame with replicated logs: the records of those that it leads, and a chip for each that it follows. */
+/** Draws replicated logs in a frame: the records of each log that the node leads, and a chip for each followed log. */
 import type { Selection } from 'd3-selection';
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -10,12 +10,12 @@ import type { NodeMark } from '../scene/scene.ts';
 import './logs.css';
 
 type Group = Selection<SVGGElement, unknown, null, undefined>;
-/** A place in the frame (px): its left and right edge, its middle, and its height. */
+/** A row in the frame (px): its left and right edge, its middle, and its height. */
 type Row = { readonly left: number; readonly right: number; readonly middle: number; readonly height: number };
 
 type LogCell = Omit<QueueCell, 'state'> & { readonly state: QueueCell['state'] | 'gap'; readonly offsets?: string };
 
-/** Sizes (px). A frame that is roomy has a column for its label and its chips. */
+/** Sizes (px). A frame at least `ROOMY` wide has a column for its label and its chips. */
 const ROOMY = 420;
 const CHIPS_COLUMN = 150;
 const PAD = 10;
@@ -24,7 +24,7 @@ const LETTERS = 11;
 const CHIP = 16;
 const CELL_MAX = 26;
 const DOTS = 12;
-/** Rows that are so high have the offsets above their cells, and the committed offset and the lag below them. */
+/** From this row height on, offsets are shown above the cells, and the committed offset and lag below them. */
 const WITH_OFFSETS = 36;
 const WITH_LAG = 48;
 const LINE = 12;
@@ -58,7 +58,7 @@ export function logsIn(nodes: readonly NodeAt[]): readonly Queue[] {
 
 /**
  * A log has the same hue on all nodes, whichever other logs a node has.
- * @param before the hues so far: they stay while a log may be missing because its only node is down
+ * @param before the hues so far, which are kept because a log may be missing while its only node is down
  */
 export function logHuesIn(nodes: readonly NodeAt[], before?: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const names = [...new Set(logsIn(nodes).map(({ name }) => name))].toSorted();
@@ -131,7 +131,7 @@ function drawLabel(group: Group, text: string, { left, right, middle, height }: 
 
 type Chip = Row & { readonly text: string };
 
-/** In as many lines as there is room for above `bottom`. A last chip counts those that find no room. */
+/** Wraps chips into as many lines as fit above `bottom`. A last chip counts those that do not fit. */
 export function placeChips(texts: readonly string[], first: Row, bottom: number, more = 0): readonly Chip[] {
   const chips: Chip[] = [];
   let { left, middle } = first;
@@ -148,7 +148,7 @@ export function placeChips(texts: readonly string[], first: Row, bottom: number,
   return chips;
 }
 
-/** Each with its log end offset. */
+/** Draws a chip for each log, with its log end offset. */
 function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first: Row, bottom: number): void {
   const texts = logs.map(({ name, length }) => `${name} ${length}`);
   placeChips(texts, first, bottom).forEach((chip, at) => {
@@ -157,7 +157,7 @@ function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first
   });
 }
 
-/** The newest cells that fit into `room`, and their distance from its left edge, which is for the dots. */
+/** The newest cells that fit into `room`, and their left margin, which holds the ellipsis. */
 export function fitCells<Cell>(
   cells: readonly Cell[],
   hasEarlier: boolean,
@@ -232,8 +232,8 @@ function drawLed(
 type Committed = { readonly offset: number; readonly isEarlier: boolean };
 
 /**
- * A triangle that points up at the committed offset, or left towards it, and a bracket from there to the last readable
- * record. Words end at `edge`.
+ * Draws a triangle that points up at the committed offset, or left towards it, and a bracket from there to the last
+ * readable record. Text ends at `edge`.
  */
 function drawLag(
   group: Group,

@@ -26,9 +26,9 @@ import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 export { outgrows, rowsIn } from './frames.ts';
 
 /**
- * In rows where tickets are drawn and there is room, otherwise in columns.
- * @param queues how many each node has
- * @returns null where nodes have no places of their own
+ * Lays out the nodes in rows if tickets are drawn and there is room, otherwise in columns.
+ * @param queues the number of queues of each node
+ * @returns null if the nodes have no fixed columns
  */
 export function layOutLanes(
   { processes, topology }: Scenario,

@@ -5,9 +5,9 @@ import type { Point, Size } from '../layout/geometry.ts';
 import { placeFrames, type FrameSize } from './frames.ts';
 import type { LaneLayout } from '../scene/lane-view.ts';
 
-/** Where nodes stand in columns on a stage of a certain size, and how much room each of them has there. */
+/** The nodes' positions in columns on a stage of a given size, and the room for each. */
 export type LanePlan = Pick<LaneLayout, 'positions' | 'words'> & {
-  /** In which column each node stands, counted from the left. */
+  /** Each node's column, counted from the left. */
   readonly places: ReadonlyMap<NodeId, number>;
   /** The smallest spacing between marks of each shape (px); Infinity if no mark has that shape. */
   readonly pitch: { readonly [shape in Shape]: number };
@@ -16,11 +16,11 @@ export type LanePlan = Pick<LaneLayout, 'positions' | 'words'> & {
   readonly boxHalfWidth: number;
   /** The frame sizes of nodes that hold queues. */
   readonly frames: ReadonlyMap<NodeId, FrameSize>;
-  /** How far a lane goes until it has come to the height of its box (px). */
+  /** The horizontal distance in which a lane reaches the height of its box (px). */
   readonly reach: number;
 };
 
-/** What a column is made of: marks of other outlines take as much room as one of these. */
+/** The shapes that size a column. A mark with another outline takes as much room as one of these. */
 type Shape = 'circle' | 'diamond' | 'box' | 'frame';
 const shapes: { readonly [outline in NodeKind['outline']]: Shape } = {
   circle: 'circle',
@@ -31,13 +31,13 @@ const shapes: { readonly [outline in NodeKind['outline']]: Shape } = {
   frame: 'frame',
 };
 
-/** More than these in one column cannot be told apart. */
+/** The most marks of each shape in one column that can still be told apart. */
 const MOST = { circle: 60, diamond: 12, box: 60, frame: 8 } satisfies { readonly [shape in Shape]: number };
 
-/** Columns and rows of the picture, by the size of the stage (px). */
+/** The layout's dimensions for a size of stage (px). */
 export type Ground = {
   readonly narrow: boolean;
-  /** Where the first column stands; its middle a little farther to the left. */
+  /** The x position of the first column, whose middle bows a little to the left. */
   readonly first: number;
   readonly firstBow: number;
   readonly second: number;
@@ -49,11 +49,11 @@ export type Ground = {
   readonly bottom: number;
 };
 
-/** Below these there is no room for names and figures beside the drawing (px). */
+/** Below these sizes there is no room for names and figures beside the drawing (px). */
 export const NARROW = 560;
 const LOW = 300;
 
-/** On a phone, frames leave only so much width to a box beside them (px). */
+/** The width of a box beside frames on a phone (px). */
 const BOX_BESIDE_FRAMES = 52;
 
 /** From this many boxes on, a half-height stage is filled to its edges. */
@@ -94,13 +94,10 @@ function boxWidthOf({ boxWidth }: Ground, kinds: ReadonlyMap<NodeId, NodeKind>, 
   return width >= WEIGHTED_STAGE && [...kinds.values()].some(({ weighted }) => weighted) ? WEIGHTED_BOX : boxWidth;
 }
 
-/**
- * A column of discs (px): how far apart and how large they are drawn at most, and how far they keep from the edges of
- * the stage.
- */
+/** A column of discs (px): their maximum spacing and radius, and their margins to the edges of the stage. */
 type Discs = { readonly pitch: number; readonly radius: number; readonly top: number; readonly bottom: number };
 
-/** Chips stand above the first column, and the key below it. */
+/** The margins leave room for the chips above the first column, and for the legend below it. */
 const wideDiscs = {
   circle: { pitch: 100, radius: 17, top: 44, bottom: 38 },
   diamond: { pitch: 130, radius: 24, top: 38, bottom: 36 },
@@ -111,14 +108,14 @@ const narrowDiscs = {
 } satisfies { readonly [column: string]: Discs };
 /** Boxes are not drawn farther apart than this (px). */
 const BOX_PITCH = 110;
-/** From the middle of the last column to the edge of the stage, where messages stand in places beside it (px). */
+/** The distance from the last column's middle to the stage's edge, if message cells are drawn beside it (px). */
 const placesRoom = { wide: 230, narrow: 100 } as const;
-/** How near a box comes to the left edge (px). */
+/** The least distance of a box from the left edge (px). */
 const EDGE = 6;
 /** A disc's radius as a fraction of the distance to its neighbour. */
 const FILLED = 0.42;
 
-/** More frames side by side have no room for words. */
+/** With more frames side by side there is no room for text. */
 const ABREAST_MAX = 6;
 
 type Column = {
@@ -128,7 +125,7 @@ type Column = {
   readonly nodes: readonly NodeId[];
 };
 
-/** Frames that prefer one column need so much height each, besides the stage's margins (px). */
+/** The height that each frame needs to be stacked in one column, and the stage's margins (px). */
 const STACKED = { frame: 44, margins: 96 };
 
 function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { height }: Size): readonly Column[] {
@@ -149,16 +146,16 @@ function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { height }: Size): read
   return [...columns.values()].toSorted((a, b) => a.number - b.number);
 }
 
-/** Whether most links lead from one column to another: a mesh of peers is no row of columns. */
+/** Whether most links join different columns. A mesh of peers is not laid out in columns. */
 function leadAcross(links: readonly LinkSpec[], kinds: ReadonlyMap<NodeId, NodeKind>): boolean {
   const across = links.filter(({ ends: [a, b] }) => kinds.get(a)?.column !== kinds.get(b)?.column);
   return 2 * across.length >= links.length;
 }
 
 /**
- * Nodes in columns, as their protocol declares them, from left to right; a lane to each box.
- * @param rows how many queues each node has
- * @returns null where there are no two columns, or there are too many nodes in one.
+ * Lays out nodes in the columns that their protocol declares, from left to right, with a lane to each box.
+ * @param rows the number of queues of each node
+ * @returns null if there are fewer than two columns, or too many nodes in one
  */
 export function planLanes(
   kinds: ReadonlyMap<NodeId, NodeKind>,
@@ -195,7 +192,7 @@ export function planLanes(
   const boxHalfWidth = (hasFrames && ground.narrow ? BOX_BESIDE_FRAMES : boxWidthOf(ground, kinds, size)) / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);
-  /** Columns between the first and the last share the way from the second place to where the last lanes begin. */
+  /** The middle columns share the room from the second column's position to the start of the last lanes. */
   const between = (right - boxHalfWidth - ground.reach - ground.second) / Math.max(1, columns.length - 2);
   const framed = hasFrames ? placeFrames(columns, size, ground.narrow, room, rows) : null;
   const xOf = (column: Column, place: number, aside: number): number => {
@@ -213,7 +210,7 @@ export function planLanes(
         const { nodes } = column;
         const pitch = pitchOf(column);
         return nodes.map((id, at): [NodeId, Point] => {
-          // From −1 at the first of them to 1 at the last.
+          // From −1 at the column's first node to 1 at its last.
           const aside = nodes.length === 1 ? 0 : (2 * at) / (nodes.length - 1) - 1;
           return [id, { x: xOf(column, place, aside), y: middle + (at - (nodes.length - 1) / 2) * pitch }];
         });
@@ -235,7 +232,7 @@ function pitchOfDiscs(count: number, room: number, { pitch, radius }: Discs): nu
   return Math.min(pitch, small * FILLED <= radius || count < 2 ? small : (room - 2 * radius) / (count - 1));
 }
 
-/** How large the marks in lanes are at a scale of the camera (px). */
+/** The sizes of the marks in lanes at a scale of the camera (px). */
 export type LaneSizes = {
   readonly detail: Detail;
   readonly circleRadius: number;
@@ -246,7 +243,7 @@ export type LaneSizes = {
   readonly radius: number;
 };
 
-/** From these heights on a box has room for a label in normal and in small letters (px). */
+/** The least box heights for a label in the normal and in the small font (px). */
 const LETTERS = 20;
 const SMALL_LETTERS = 9;
 

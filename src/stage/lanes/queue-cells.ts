@@ -20,11 +20,11 @@ export function truncateName(name: string, room: number): string {
   return letters < 2 ? '' : `…${name.slice(1 - letters)}`;
 }
 
-/** Where cells stand (px). */
+/** The bounds of a strip of cells (px). */
 type Strip = { readonly left: number; readonly right: number; readonly middle: number; readonly height: number };
 
 export const GAP = 5;
-/** A cell without letters, and the broadest one where cells are short of room (px). */
+/** The width of a cell without text, and the maximum width of a cell where room is short (px). */
 export const PLAIN = 9;
 const BROADEST = 34;
 
@@ -38,7 +38,7 @@ export function fitCells({ cells, isWhole }: Queue, wide: number, height: number
   return { width, count: fits(width) };
 }
 
-/** The last cell stands at the right. Where not all have room, the first ones are left out. */
+/** Draws the cells with the last one at the right. If not all fit, the first ones are omitted. */
 export function drawCells(row: Group, queue: Queue, { left, right, middle, height }: Strip): void {
   const { cells, length, readers = [] } = queue;
   const { width, count } = fitCells(queue, right - left, height);
@@ -88,7 +88,7 @@ export function drawCell(
       .text(text);
   }
   if (attempt < 2 || width <= PLAIN) return;
-  // On a low cell the badge stands higher, clear of the digits.
+  // On a short cell the badge moves up, clear of the digits.
   const badge = Math.min(0, height - 22);
   cell
     .append('circle')

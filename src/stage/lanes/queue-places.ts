@@ -1,28 +1,28 @@
-/** Queues as a few places beside a node that is too small for a frame. */
+/** Draws queues as a few slots beside a node that is too small for a frame. */
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { drawCell, GAP, LINE, PLAIN, truncateName, WORD, type Group } from './queue-cells.ts';
 
-/** Free places that are drawn at most, and how broad a place is (px). */
+/** The maximum number of free slots drawn, and a slot's width (px). */
 const FREE_MAX = 5;
 const PLACE = 26;
 const SMALL_PLACE = 18;
-/** From a node to its small places (px). */
+/** The gap between a node and its small slots (px). */
 const NEAR = 6;
 const DOTS = 16;
-/** From one row of places to the next (px). */
+/** The distance between rows of slots (px). */
 const ROW = 44;
 
 /**
- * From a node's middle to the nearest node above or below, and to the next one at its right or the edge of the stage
- * (px).
+ * The distances from a node's middle to the nearest node above or below, and to the next node at its right or the
+ * stage's edge (px).
  */
 type Room = {
   readonly high: number;
   readonly wide: number;
-  /** Links leave it to the right. */
+  /** Whether links leave the node to the right. */
   readonly isCrossed: boolean;
 };
 
@@ -42,12 +42,12 @@ export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): 
   return working < 0 ? last : Math.min(working, last);
 }
 
-/** Draws a worker's messages as cells. The caption stands below them, or alone if several rows do not fit. */
+/** Draws a worker's messages as cells. The caption goes below them, or replaces them if several rows do not fit. */
 export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
-  // With little room two small places with their numbers say more than two without.
+  // Where room is short, two small slots with numbers are more useful than two without.
   const isShort =
     queues.every(({ cells }) => cells.every(({ text }) => text.length <= 2)) &&
     room.wide - box.halfWidth >= NEAR + 2 * (SMALL_PLACE + GAP);
@@ -59,7 +59,7 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }
     Math.floor((room.wide - start - (width === SMALL_PLACE ? 0 : DOTS)) / (width + GAP)),
   );
   if (fitting < 1) return;
-  // Lines that reach those of the next node would be read as that node's.
+  // Text lines that reach the next node's would be read as that node's.
   if (isCrowded && queues.length * LINE + WORD > room.high) {
     const names = truncateName(queues.map(({ name }) => name).join(' '), room.wide - start);
     group.append('text').attr('class', 'qsays').attr('x', start).attr('y', 4).text(names);
@@ -85,7 +85,7 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }
   });
 }
 
-/** Dots stand on the side where cells are left out; small places have no room beside them, so below. */
+/** The ellipsis goes on the side where cells are omitted, or below small slots, which have no room beside them. */
 function drawPlaces(
   row: Group,
   { cells, room = 0, length }: Queue,

@@ -11,7 +11,7 @@ import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
 import { drawQueuesBeside, measureRoomBeside } from './queue-places.ts';
 import './sources.css';
 
-/** The queues of all nodes: rows in a frame, or places beside a smaller node. It lies above the nodes. */
+/** The layer of all nodes' queues, above the nodes: rows in a frame, or slots beside a smaller node. */
 export type QueueLayer = {
   /** @param width of the stage (px) */ draw(scene: Scene, frame: Frame, width: number): void;
 };
@@ -41,7 +41,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
           const logs = marked.map(({ name, isLog, isStale }) =>
             isLog ? [committed.get(name), hues.get(name), isStale] : [],
           );
-          // A frame's title is its label and its role, and words beside it begin after both.
+          // A frame's title is its label and its role, so text beside it begins after both.
           const label = [mark.spec.label, leadingBelow(states.get(mark.spec.id))].filter(Boolean).join(' · ');
           const rest = `${label} ${width} ${currentLanguage()} ${logs.join()}`;
           const last = drawn.get(this);
@@ -73,7 +73,7 @@ function queuesOf(nodes: ReadonlyMap<NodeId, NodeAt>, id: NodeId): readonly Queu
   return (at?.up && at.processes.findLast(({ view }) => view.queues !== undefined)?.view.queues) || [];
 }
 
-/** Below a line of tickets a frame's only queue is a copy of that line, whose title names it. */
+/** Below a queue of tickets, a frame's only queue is a copy of that queue, so it needs no name of its own. */
 function unnamed(queues: readonly Queue[]): readonly Queue[] {
   return queues.length === 1 ? queues.map((queue) => ({ ...queue, name: '' })) : queues;
 }

@@ -11,22 +11,22 @@ import { NARROW, type LanePlan } from './plan.ts';
 
 export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: TicketRow };
 
-/** What stays free at the edges of the stage, the gap between frames, a disc, and the room for its ring (px). */
+/** The stage's margins, the gap between frames, a disc's radius, and the room for its ring (px). */
 const wide = { edge: 26, top: 66, bottom: 54, between: 44, disc: 19, ring: 8 };
 const narrow = { edge: 8, top: 76, bottom: 18, between: 12, disc: 13, ring: 7 };
 
-/** Nodes are no farther apart than this, a frame is no broader, and the drawing no higher (px). */
+/** The maximum node spacing, frame width and drawing height (px). */
 const PITCH_MAX = 250;
 const FRAME_MAX = 300;
 const HEIGHT_MAX = 400;
-/** With less height, or less width for each node, they stand in columns (px). */
+/** With less height, or less width per node, the nodes are laid out in columns instead (px). */
 const HEIGHT_MIN = 190;
 const PITCH_MIN = 56;
 
 /** @returns null where the stage has no room for rows. */
 export function planRows(kinds: ReadonlyMap<NodeId, NodeKind>, { width, height }: Size): RowPlan | null {
   const ground = width < NARROW ? narrow : wide;
-  // The head of the queue is at the right, so the first node stands there.
+  // The head of the queue is at the right, so the first node goes there.
   const standing = [...kinds]
     .filter(([, { end }]) => end)
     .map(([id]) => id)
@@ -81,12 +81,12 @@ export function rowsOf(plan: RowPlan): Lanes {
   };
 }
 
-/** A link between frames that are no neighbours passes below those between them (px). */
+/** A link between non-adjacent frames passes this far below the frames between them (px). */
 const BELOW = 16;
 /** Below this height an S-curve would double back (px). */
 const NEAREST = 12;
 
-/** Null where a straight line serves. */
+/** A link's curve; null if a straight line will do. */
 function wayOf({ ends: [a, b] }: LinkMark, foot: readonly NodeId[]): Curve | null {
   const [first, second] = [foot.indexOf(a.spec.id), foot.indexOf(b.spec.id)];
   if (first >= 0 && second >= 0) {

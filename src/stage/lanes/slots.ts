@@ -3,8 +3,8 @@ import { textWidth } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
 
 /**
- * The slots of a line before its server, from right to left. Places are counted from the server's middle, `tail` is one
- * of the stage (px).
+ * The slots of a server's queue, from right to left. Positions are relative to the server's middle, except `tail`,
+ * which is in stage coordinates (px).
  */
 export type Slots = {
   readonly shown: number;
@@ -31,7 +31,7 @@ const PITCH_MAX = 13;
 const PITCH_MIN = 5.2;
 /** Room for the ellipsis of requests without a slot (px). */
 const DOTS = 16;
-/** How much of its pitch a slot fills. */
+/** The fraction of its pitch that a slot fills. */
 const FILLED = 0.73;
 /** Font size of a queue's text, and the least height of a server that shows it (px). */
 const LETTERS = 12;
@@ -54,7 +54,7 @@ export function slotsOf(server: NodeMark, listed: number, length: number, words:
   const first = -box.halfWidth - GAP - width;
   const beyond = length > shown ? DOTS : 0;
   const end = first - Math.max(0, shown - 1) * pitch - beyond + (shown === 0 ? width : 0);
-  // Where the boxes are low, there are no words.
+  // A short box gets no status text.
   const said = 2 * box.halfHeight >= LINE_HEIGHT ? words : '';
   const wordsEnd = end - (shown === 0 ? 0 : GAP);
   return {

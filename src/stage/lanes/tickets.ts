@@ -6,7 +6,7 @@ import type { Frame } from '../../run/state/types.ts';
 export type Card = Ticket & {
   /** `first` is at the head of the queue. A `gone` ticket has been deleted, and its owner does not know that yet. */
   readonly state: 'first' | 'waits' | 'gone';
-  /** Its owner is down, or has forgotten it. */
+  /** Whether the ticket's owner is down, or has forgotten the ticket. */
   readonly isOrphan: boolean;
 };
 

@@ -1,4 +1,4 @@
-/** A system of parts: its tiers stand in the order in which requests pass them, across the stage or down a phone. */
+/** Lays out a system of parts: its tiers in the order in which requests pass them, across the stage or down a phone. */
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { Point, Size } from '../layout/geometry.ts';
 import type { Kinds } from '../scene/kinds.ts';
@@ -9,19 +9,19 @@ import { NARROW, type LanePlan } from './plan.ts';
 const wide = { edge: 30, top: 58, bottom: 44, disc: 60, gap: 56, between: 12 };
 const narrow = { edge: 8, top: 52, bottom: 10, disc: 26, gap: 14, between: 6 };
 const thumbnail = { edge: 14, top: 16, bottom: 16, disc: 22, gap: 22, between: 5 };
-/** A frame's largest size, with one row, and what each further row adds (px). */
+/** A frame's largest size with one row, and the height of each further row (px). */
 const FRAME = { width: 210, height: 62, row: 40 };
-/** With less room for each node there are no frames (px). */
+/** With less room per node than this, no frames are drawn (px). */
 const PITCH_MIN = 13;
 const DISC_PITCH = 84;
-/** Between the bands of two regions: their edges and a name (px). */
+/** The gap between two regions' bands, for their edges and a name (px). */
 const REGION_GAP = 30;
 
 type Tier = { readonly nodes: readonly NodeId[]; readonly hasFrames: boolean };
 
 /**
- * @param rows how many queues each node has
- * @returns null where the nodes have no columns of their own, or there are too many
+ * @param rows the number of queues of each node
+ * @returns null if the nodes have no columns of their own, or there are too many
  */
 export function planTiers(
   nodes: readonly NodeSpec[],
@@ -72,7 +72,7 @@ export function planTiers(
   return {
     positions,
     frames,
-    // Without places links are straight: lanes lead from left to right.
+    // Lanes only lead from left to right, so a downward layout has no column indexes, and straight links.
     places: new Map(isDown ? [] : tiers.flatMap((tier, place) => tier.nodes.map((id) => [id, place] as const))),
     pitch: { circle: discs, diamond: discs, box: Infinity, frame: closest },
     narrow: margins !== wide,
@@ -114,7 +114,7 @@ function divideIntoBands(nodes: readonly NodeSpec[], across: number, gap: number
   });
 }
 
-/** The nodes of one tier, around the middle of their bands. */
+/** Positions the nodes of one tier, centred in their bands. */
 function spreadTier(nodes: readonly NodeId[], bands: readonly Band[], pitchMax: number) {
   return bands.flatMap((band) => {
     const own = nodes.filter((id) => band.nodes.has(id));

@@ -1,4 +1,4 @@
-/** The weights of servers, in their boxes: that many blocks, and the number. */
+/** Draws each server's weight in its box, as that many blocks and as a number. */
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from '../../base/i18n/format.ts';
@@ -8,7 +8,7 @@ import type { Scene } from '../scene/scene.ts';
 import { HEAD_GAP, HIGH } from './lines.ts';
 import { WEIGHTED_BOX } from './plan.ts';
 
-/** From the left edge of a box to its blocks; the room for the blocks; the distance between blocks at most (px). */
+/** The blocks' offset from the box's left edge, their total width, and their maximum spacing (px). */
 const GAP = 44;
 const ROOM = 30;
 const PITCH = 5;

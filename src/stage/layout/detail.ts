@@ -1,13 +1,13 @@
 /**
- * How much is drawn of a node, by how many there are to see and how wide the stage is:
- * `full` a box with its label in it and its name beside; `compact` a small box with the label beside; `small` a small
- * box, labelled only when pointed at, focused or selected; `dot` a dot, labelled likewise.
+ * The level of detail of nodes, by the number of visible nodes and the stage's width: `full` a box with its label in it
+ * and its name beside; `compact` a small box with the label beside; `small` a small box, labelled only when hovered,
+ * focused or selected; `dot` a dot, labelled likewise.
  */
 export type Detail = 'full' | 'compact' | 'small' | 'dot';
 
 /** Beyond this many nodes, labels show on hover, focus and selection. */
 export const LABELLED_MAX = 32;
-/** Beyond this many nodes, labels stand beside them. */
+/** Beyond this many nodes, labels go beside the nodes instead of inside. */
 const LARGE_MAX = 24;
 /** Beyond this many nodes, they are dots. */
 export const BOXED_MAX = 80;
@@ -16,25 +16,25 @@ export const GLYPHS_MAX = 400;
 /** Below this width (px) there is no room for names beside boxes. */
 export const ROOMY_WIDTH = 560;
 
-/** A stage that is lower than this for each node has no room for large ones (px). */
+/** The stage height per node that large nodes need (px). */
 const HEIGHT_EACH = 36;
 
-/** @param nodes how many nodes can be seen at once. @param width of the stage (px), and its height. */
+/** @param nodes the number of visible nodes @param width the stage's width (px), like `height` */
 export function detailFor(nodes: number, width: number, height = Infinity): Detail {
   if (nodes > BOXED_MAX) return 'dot';
   if (nodes > LABELLED_MAX) return 'small';
   return nodes > LARGE_MAX || width < ROOMY_WIDTH || height < nodes * HEIGHT_EACH ? 'compact' : 'full';
 }
 
-/** From this height (px), a narrow stage has room for words above and below its nodes. */
+/** From this height (px), a narrow stage has room for text above and below its nodes. */
 export const TALL_HEIGHT = 380;
 
-/** The detail of the words on a stage. A narrow one that is tall writes values, logs and costs beside small nodes. */
+/** The level of detail of text. A narrow but tall stage shows values, logs and costs beside small nodes. */
 export function wordDetailFor(detail: Detail, width: number, height: number): Detail {
   return detail === 'compact' && width < ROOMY_WIDTH && height >= TALL_HEIGHT ? 'full' : detail;
 }
 
-/** Whether every node is labelled, not only those that somebody looks at. */
+/** Whether every node is labelled, not only the hovered, focused or selected ones. */
 export function labelsAll(detail: Detail): boolean {
   return detail === 'full' || detail === 'compact';
 }

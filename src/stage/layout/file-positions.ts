@@ -3,8 +3,7 @@ import { MAP_HEIGHT, MAP_WIDTH, PLACED_SHARE } from './geographic.ts';
 import type { Point } from './geometry.ts';
 
 /**
- * Where the file of a network draws its nodes, fitted to the sheet; null where too few have a place, or all have the
- * same.
+ * The node positions from a network's file, fitted to the sheet; null if too few nodes have one, or all have the same.
  */
 export function drawingOf(nodes: readonly NodeSpec[]): Map<NodeId, Point> | null {
   const points = nodes.flatMap(({ id, drawn }) => (drawn ? [{ id, ...drawn }] : []));

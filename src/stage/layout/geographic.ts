@@ -6,12 +6,11 @@ export const MAP_WIDTH = 1000;
 export const MAP_HEIGHT = 640;
 
 /**
- * Nodes stand where their file places them where at least this share has a place; the others are put beside their
- * neighbours.
+ * A file's positions are used if at least this fraction of the nodes has one. The others go beside their neighbours.
  */
 export const PLACED_SHARE = 0.6;
 
-/** The positions that a network has, where they make a map: enough of them, and not all at one place. */
+/** A network's geographic positions, if they make a map: enough of them, and not all the same. */
 export function mappable(nodes: readonly NodeSpec[]): readonly GeographicPosition[] | null {
   const positions = nodes.flatMap((node) => (node.position ? [node.position] : []));
   const places = new Set(positions.map(({ longitude, latitude }) => `${longitude} ${latitude}`));
@@ -43,7 +42,7 @@ export function longitudes(positions: readonly GeographicPosition[]): {
 /** A map projection. */
 export type Flattening =
   | { readonly kind: 'equal-earth' | 'mercator'; readonly middle: number }
-  /** Albers' cone, which cuts the Earth at two parallels. */
+  /** Albers' conic projection, with two standard parallels. */
   | {
       readonly kind: 'cone';
       readonly middle: number;
@@ -51,14 +50,14 @@ export type Flattening =
       readonly parallels: readonly [south: number, north: number];
     };
 
-/** What suits the part of the world where these positions are. Degrees. */
+/** Chooses the projection that suits the region of these positions (degrees). */
 export function flatteningFor(positions: readonly GeographicPosition[]): Flattening {
   const { middle, span } = longitudes(positions);
   if (span > 140) return { kind: 'equal-earth', middle };
   const latitudes = positions.map((position) => position.latitude);
   const [south, north] = [Math.min(...latitudes), Math.max(...latitudes)];
   const latitude = (south + north) / 2;
-  // A cone that touches near the equator is a cylinder: Mercator has the familiar shapes there.
+  // A cone tangent near the equator is nearly a cylinder, and Mercator gives the familiar shapes there.
   if (Math.abs(latitude) < 12) return { kind: 'mercator', middle };
   const third = Math.max((north - south) / 3, 1);
   return { kind: 'cone', middle, latitude, parallels: [latitude - third, latitude + third] };
@@ -67,8 +66,8 @@ export function flatteningFor(positions: readonly GeographicPosition[]): Flatten
 const RADIANS = Math.PI / 180;
 
 /**
- * Where places are drawn on a map that is fitted to the sheet. The land is drawn by D3 (land.ts), which comes after the
- * first picture; a test holds both together.
+ * Projects geographic positions onto a map that is fitted to the sheet. The land is drawn by D3 (land.ts), which loads
+ * after the first picture; a test checks that the two projections agree.
  */
 export function mapFor(positions: readonly GeographicPosition[]): (position: GeographicPosition) => Point {
   const flattening = flatteningFor(positions);

@@ -1,10 +1,10 @@
-/** A text's place beside its node: where its baseline begins or ends, counted from the node's middle. */
+/** A label's position: the start or end of its baseline, relative to its node's middle. */
 export type LabelOffset = { readonly dx: number; readonly dy: number; readonly anchor: 'start' | 'middle' | 'end' };
 
 /** Width and height of the stage (px). */
 export type Size = { readonly width: number; readonly height: number };
 
-/** A place in the plane: in px of the stage, or in units of the layout. */
+/** A point, in px of the stage or in layout units. */
 export type Point = { readonly x: number; readonly y: number };
 
 /** A rectangle by its middle and half its sides. */
@@ -40,7 +40,7 @@ export function straightCurve(from: Point, to: Point): Curve {
   return { from, first: between(from, to, 1 / 3), second: between(from, to, 2 / 3), to, straight: true };
 }
 
-/** A curve whose middle lies `bow` px to the left of the straight way. */
+/** A curve whose middle lies `bow` px to the left of the straight line. */
 export function bowedCurve(from: Point, to: Point, bow: number): Curve {
   const length = distance(from, to) || 1;
   const push = { x: (((to.y - from.y) / length) * bow * 4) / 3, y: ((-(to.x - from.x) / length) * bow * 4) / 3 };
@@ -48,7 +48,7 @@ export function bowedCurve(from: Point, to: Point, bow: number): Curve {
   return { from, first: aside(between(from, to, 1 / 4)), second: aside(between(from, to, 3 / 4)), to, straight: false };
 }
 
-/** A lane of a road: level out of `from`, in an S to the height of `to` within `reach` px, and then straight on. */
+/** A lane: leaves `from` horizontally, S-curves to the height of `to` within `reach` px, then runs straight. */
 export function laneCurve(from: Point, to: Point, reach: number): Curve {
   const at = { x: from.x + reach, y: to.y };
   const bent: Curve = {
@@ -110,7 +110,7 @@ function fractionsOf({ straight, bend }: Curve): readonly number[] {
   return bend ? [...fractions, 1] : fractions;
 }
 
-/** Points enough to draw or measure a curve by its chords. */
+/** Enough points to draw or measure a curve by its chords. */
 export function chords(curve: Curve): readonly Point[] {
   return fractionsOf(curve).map((fraction) => pointAt(curve, fraction));
 }
@@ -187,7 +187,7 @@ export function nearestOn(curve: Curve, point: Point): { readonly fraction: numb
 type Segment = {
   readonly from: Point;
   readonly to: Point;
-  /** The fractions of the curve at which it begins and ends. */
+  /** The fractions of the curve at which the chord begins and ends. */
   readonly start: number;
   readonly end: number;
 };
@@ -226,7 +226,7 @@ export function crossing(curve: Curve, penFrom: Point, penTo: Point): number | n
   return null;
 }
 
-/** Where the straight way from a node's middle towards a point leaves the node. */
+/** The point where the ray from a node's middle towards a point leaves the node. */
 export function rimPoint(box: Box, toward: Point, round: boolean): Point {
   const dx = toward.x - box.x;
   const dy = toward.y - box.y;
@@ -282,14 +282,14 @@ export function textWidth(text: string, size: number, bold = false): number {
   return units * size * (bold ? 1.06 : 1);
 }
 
-/** Whether one of a few boxes lies on another. */
+/** Whether any two of a few boxes overlap. */
 export function anyOverlap(boxes: readonly Box[]): boolean {
   return boxes.some((box, at) => boxes.slice(0, at).some((other) => overlap(box, other) > 0));
 }
 
 /**
- * A curve as an element of SVG. The points of a polyline are no property of its style, as the `d` of a path is: it
- * moves without the browser finding its style anew.
+ * A curve as an SVG element. Unlike a path's `d`, a polyline's points are not a style property, so it moves without a
+ * style recalculation.
  */
 export function lineOf(curve: Curve): { readonly tag: string; readonly attribute: string; readonly value: string } {
   const path = pathOf(curve);
@@ -298,7 +298,7 @@ export function lineOf(curve: Curve): { readonly tag: string; readonly attribute
     : { tag: 'path', attribute: 'd', value: path };
 }
 
-/** The lower left corner of a stage, as far as its key reaches. */
+/** The lower left corner of the stage that the legend covers. */
 export function cornerOf(key: Size, { height }: Size): Box {
   return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
 }

@@ -17,18 +17,18 @@ import { meshLayout } from './mesh.ts';
 import { neighboursOf } from './neighbours.ts';
 import { inSlices } from './time-slices.ts';
 
-/** Where the nodes are drawn (layout units), and the places that the map under them was made for, if there is one. */
+/** The nodes' positions (layout units), and the geographic positions that their map was fitted to, if any. */
 export type Layout = { readonly positions: Map<NodeId, Point>; readonly places: readonly GeographicPosition[] | null };
 
 type Body = SimulationNodeDatum & { readonly id: NodeId; readonly home: Point | null; x: number; y: number };
 type Wire = { source: Body; target: Body };
 
 /**
- * Lays a network out: on a map where it has coordinates, as its file draws it, a full mesh on an oval, otherwise by
- * forces. The same network always comes out the same.
- * Small networks are done before this returns; large ones are worked on in slices.
- * @param clients nodes that are known to be no members of a cluster.
- * @returns gives the work up.
+ * Lays out a network: on a map if it has coordinates, by its file's positions, a full mesh on an oval, otherwise by
+ * forces. The layout is deterministic. Small networks are done before this returns; large ones are computed in time
+ * slices.
+ * @param clients nodes that are known not to be members of a cluster
+ * @returns a function that cancels the work
  */
 export function layOut(
   nodes: readonly NodeSpec[],
@@ -67,8 +67,8 @@ function positionsOf(bodies: readonly Body[]): Map<NodeId, Point> {
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
 /**
- * Gives every node without a place one beside the mean of its placed neighbours, in rounds; what hangs on no placed
- * node stands in a row below. Adds to `placed`.
+ * Places each node without a position beside the mean of its placed neighbours, in rounds. Nodes not connected to any
+ * placed node go in a row below. Adds to `placed`.
  */
 export function placeBesideNeighbours(
   nodes: readonly NodeId[],
@@ -115,7 +115,7 @@ function onMap(nodes: readonly NodeSpec[], places: readonly GeographicPosition[]
   return new Map(nodes.flatMap(({ id, position }) => (position ? [[id, map(position)]] : [])));
 }
 
-/** Nodes at their places, and those without one beside their neighbours. */
+/** Bodies for the nodes at their given positions, and for the others beside their neighbours. */
 function standing(nodes: readonly NodeSpec[], links: readonly LinkSpec[], placed: Map<NodeId, Point>): Body[] {
   placeBesideNeighbours(
     nodes.map((node) => node.id),
@@ -130,14 +130,14 @@ function standing(nodes: readonly NodeSpec[], links: readonly LinkSpec[], placed
 }
 
 /**
- * How far apart nodes with a place must be at least (layout units): room for a box where there are few, for a dot where
- * there are many.
+ * The least distance between nodes with given positions (layout units): room for a box if they are few, for a dot if
+ * they are many.
  */
 function spacing(count: number): number {
   return Math.min(56, 0.28 * Math.sqrt((MAP_WIDTH * MAP_HEIGHT) / Math.max(1, count)));
 }
 
-/** Moves nodes that lie on each other a little apart, and holds all others where they are. */
+/** Moves overlapping nodes slightly apart, and holds all others in place. */
 function apart(bodies: Body[]): Simulation<Body, undefined> {
   return forceSimulation(bodies)
     .stop()
@@ -187,7 +187,7 @@ function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[
   const right = hopsFromFarthest(left);
   const top = hopsFromFarthest(hopsFromFarthest(left, right));
   const bottom = hopsFromFarthest(top);
-  // A little of the scatter keeps nodes with the same hops apart.
+  // A little scatter separates nodes with the same hop counts.
   return scatter(nodes).map((body, at) => ({
     ...body,
     x: body.x / 20 + (LINK_LENGTH / 2) * (left[at]! - right[at]!),
@@ -195,7 +195,7 @@ function unfolded(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[
   }));
 }
 
-/** On a circle in the order of a walk along the links: a ring comes out as one. */
+/** Places the nodes on a circle in the order of a walk along the links, so that a ring is drawn as a ring. */
 function circle(nodes: readonly NodeSpec[], links: readonly LinkSpec[]): Body[] {
   const neighbours = neighboursOf(links);
   const walked = new Set<NodeId>();
@@ -265,7 +265,7 @@ function turned(bodies: Body[]): Body[] {
   return firstAtTopLeft(bodies.map((body) => ({ ...body, ...rotate(body, best.angle) })));
 }
 
-/** Mirrored so that the first node, where one begins to read, stands at the top left. */
+/** Mirrors the layout so that the first node is at the top left, where reading begins. */
 function firstAtTopLeft(bodies: Body[]): Body[] {
   const [first] = bodies;
   if (!first) return bodies;

@@ -5,20 +5,18 @@ import { neighboursOf } from './neighbours.ts';
 /** The smallest full mesh that is laid out on an oval, without clients and with clients. */
 const MESH_MIN = 4;
 const MESH_MIN_SERVED = 3;
-/**
- * Half the height of the oval on which a mesh stands, for each of its nodes (layout units), and how much wider it is.
- */
+/** The half height of a mesh's oval per node (layout units), and the ratio of its width to its height. */
 const HALF_HEIGHT = 17;
 const WIDER = 1.95;
 /** The oval is tilted, so that no link is exactly vertical. */
 const LEAN = 0.16;
 
 /**
- * A cluster in which everybody is linked to everybody stands on an oval: its first half on the left, the others on the
- * right, each from top to bottom, so that a line between the halves is easily drawn and words fit outside. Whoever
- * hangs on it only (its clients) stands in a column on the far left.
- * @param clients nodes that are known to be no members.
- * @returns null where the network is no such cluster.
+ * Lays out a fully meshed cluster on an oval: its first half on the left, the rest on the right, each from top to
+ * bottom, so that a line between the halves is easily drawn and labels fit outside. Nodes that only attach to it (its
+ * clients) go in a column on the far left.
+ * @param clients nodes that are known not to be members
+ * @returns null if the network is not such a cluster
  */
 export function meshLayout(
   nodes: readonly NodeSpec[],
@@ -50,7 +48,7 @@ export function meshLayout(
         : onOval((at - left - (cluster.length - left - 1) / 2) * turn);
     return [id, place];
   });
-  // A client must not stand in line with a near and a far server, or its link would seem to pass through the near one.
+  // A client must not line up with a near and a far server, or its link would seem to pass through the near one.
   const step = Math.max(0.72, (left === 1 ? 1.9 : 1.16) / (others.length - 1 || 1));
   const column = others.map((id, at): [NodeId, Point] => [
     id,

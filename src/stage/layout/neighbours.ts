@@ -1,6 +1,6 @@
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 
-/** The nodes at the other ends of each node's links, once a link. */
+/** The nodes at the other ends of each node's links, once per link. */
 export function neighboursOf(links: readonly LinkSpec[]): ReadonlyMap<NodeId, readonly NodeId[]> {
   const neighbours = new Map<NodeId, NodeId[]>();
   for (const { ends } of links) {

@@ -2,9 +2,9 @@
 const SLICE = 8;
 
 /**
- * Does long work in slices, so that the page stays responsive: `step` is called until it says that it is done. The
- * first slice runs at once, so that short work is over when this returns; unless it is known to be `long`.
- * @returns gives the work up.
+ * Does long work in slices, so that the page stays responsive: calls `step` until it reports that it is done. The first
+ * slice runs at once, so that short work is over when this returns, unless the work is known to be `long`.
+ * @returns a function that cancels the work
  */
 export function inSlices(step: () => boolean, done: () => void, long = false): () => void {
   let stopped = false;

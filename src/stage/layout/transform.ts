@@ -1,16 +1,16 @@
 import type { Point } from './geometry.ts';
 
-/** Takes places of the layout to px of the stage: scaled by `k`, then shifted by `x` and `y`. */
+/** Maps layout coordinates to stage px: scaled by `k`, then shifted by `x` and `y`. */
 export type Transform = { readonly k: number; readonly x: number; readonly y: number };
 
 export const identity: Transform = { k: 1, x: 0, y: 0 };
 
-/** The point of the stage at which a place of the layout is drawn. */
+/** Converts layout coordinates to stage coordinates. */
 export function project({ k, x, y }: Transform, place: Point): Point {
   return { x: place.x * k + x, y: place.y * k + y };
 }
 
-/** The place of the layout under a point of the stage. */
+/** Converts stage coordinates to layout coordinates. */
 export function unproject({ k, x, y }: Transform, point: Point): Point {
   return { x: (point.x - x) / k, y: (point.y - y) / k };
 }

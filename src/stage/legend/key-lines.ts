@@ -10,11 +10,11 @@ export type MetKind = {
   readonly kind: string;
   readonly glyph: MessageGlyph;
   readonly marks: MessageMarks;
-  /** Where two runs share a legend: the kind was met in run A. */
+  /** In a legend shared by two runs: the kind occurred in run A. */
   readonly isAbove?: true;
 };
 
-/** A name, with the kinds of each look that has this name. */
+/** A line of the legend: a name, and the message kinds with that name, grouped by look. */
 export type KeyLine = { readonly name: string; readonly looks: readonly (readonly MetKind[])[] };
 
 const NAMES_MAX = 2;
@@ -31,7 +31,7 @@ export function linesOf(met: readonly MetKind[]): readonly KeyLine[] {
   return [...groupBy(looks.values(), (alike) => nameOf(alike, met))].map(([name, same]) => ({ name, looks: same }));
 }
 
-/** The names of kinds that look alike, unless they are too many to read. A name that only run A has says so. */
+/** The joined names of kinds that look alike, unless they are too many. A name that only run A has is marked so. */
 function nameOf(alike: readonly MetKind[], met: readonly MetKind[]): string {
   const named = ({ process, kind, marks }: MetKind): string =>
     marks.refused && met.some((other) => other.kind === kind && !other.marks.refused)

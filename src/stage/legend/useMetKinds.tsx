@@ -20,7 +20,7 @@ export function metKindOf({ message, process: carrier }: Sent): MetKind {
   return { id: `${process} ${kind} ${Object.keys(marks).join()}`, process, kind, glyph, marks };
 }
 
-/** Follows the chunks: a kind that never occurs, or is hidden, needs no line. */
+/** Scans the chunks as they are shown: a kind that never occurs, or is hidden, needs no line. */
 export function useMetKinds(session: Session, isWanted = true): readonly MetKind[] {
   const [kinds, setKinds] = useState<readonly MetKind[]>([]);
   const hidden = useStore(session.store, (state) => state.hidden);
@@ -55,7 +55,7 @@ export function useMetKinds(session: Session, isWanted = true): readonly MetKind
   return isWanted ? kinds : [];
 }
 
-/** A message that is handed to a transport is on no link: what is drawn is the packet that carries it. */
+/** A message that is handed to a transport is on no link: only the packet that carries it is drawn. */
 function sentIn({ opening, events }: EventChunk): readonly Sent[] {
   const sent = events.flatMap(({ process, effects }) =>
     effects.flatMap((effect) =>
@@ -65,7 +65,7 @@ function sentIn({ opening, events }: EventChunk): readonly Sent[] {
   return [...opening.flights, ...sent];
 }
 
-/** The highest layer first. Of each layer the kinds that it declares, in their order, and then the others. */
+/** Sorts kinds by layer, the highest first. Within a layer, declared kinds come first, in their order. */
 function inOrder(kinds: readonly MetKind[], { store }: Session): readonly MetKind[] {
   const layers = new Set(store.getState().info.scenario.processes.map(({ protocol }) => protocol));
   return [...layers].toReversed().flatMap((layer) => {

@@ -76,7 +76,7 @@ export function drawBatch(
   }
 }
 
-/** Bars for what a message carries: one, two, or three for any more. */
+/** Draws a bar per entry that a message carries, three at most. */
 function drawEntries(
   context: CanvasRenderingContext2D,
   spots: PacketBatch['spots'],
@@ -98,7 +98,7 @@ function drawEntries(
   context.stroke();
 }
 
-/** A copy of another packet has its outline behind it. */
+/** Draws a second outline behind a duplicated packet. */
 function drawEchoes(
   context: CanvasRenderingContext2D,
   glyph: MessageGlyph,
@@ -182,7 +182,7 @@ function trace(context: CanvasRenderingContext2D, way: readonly Point[]): void {
   way.forEach(({ x, y }, at) => (at === 0 ? context.moveTo(x, y) : context.lineTo(x, y)));
 }
 
-/** A long message covers a part of its way. */
+/** Draws a long message as a bar along part of its path. */
 export function drawBar(context: CanvasRenderingContext2D, way: readonly Point[], hue: string, radius: number): void {
   context.strokeStyle = hue;
   context.lineWidth = radius;

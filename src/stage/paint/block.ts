@@ -7,14 +7,14 @@ import { layOutStrip } from '../scene/strip.ts';
 type Group = Selection<SVGGElement, unknown, null, undefined>;
 type Anchor = LabelOffset['anchor'];
 
-/** Baselines of the role and of what it says, and the top of the strip, from the node's middle (px). */
+/** The baselines of the role and of its status, and the top of the strip, from the node's middle (px). */
 const ROLE_Y = -11;
 const STRIP_Y = -5;
 const SAYS_Y = 25;
 const STRIP_HEIGHT = 14;
 /** The number of shades that terms cycle through, so that adjacent terms differ. */
 const SHADES = 3;
-/** The widest part of a block that takes a press (px). */
+/** The maximum width of a block's hit area (px). */
 const HIT_WIDTH = 124;
 
 const leftEdge = (anchor: Anchor, width: number): number =>
@@ -54,7 +54,7 @@ function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, a
   addText(group, 'says halo', 0, strip ? SAYS_Y : STRIP_Y + 13, anchor, says);
 }
 
-/** @param top the upper edge of the cells, above which the headings stand */
+/** @param top the upper edge of the cells, with the headings above it */
 function drawTable(group: Group, table: readonly TableColumn[], anchor: Anchor, top: number): void {
   const widths = table.map(measureColumn);
   let x = leftEdge(
@@ -70,7 +70,7 @@ function drawTable(group: Group, table: readonly TableColumn[], anchor: Anchor, 
   }
 }
 
-/** A line runs below what is committed. */
+/** Draws a log's strip, with a line below the committed entries. */
 function drawStrip(group: Group, strip: Strip, anchor: Anchor): void {
   const parts = layOutStrip(strip);
   const [last, committed] = [parts.at(-1), parts.findLast(({ isCommitted }) => isCommitted)];

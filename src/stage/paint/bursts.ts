@@ -27,7 +27,7 @@ export function burstSpreader(pitch: number): (from: NodeId, travelled: number) 
 
 type Drawn = { readonly spec: Pick<LinkSpec, 'id' | 'ends'>; readonly curve: Curve };
 
-/** The side of a link, seen from a node, that is turned away from the node's nearest other link: 1 is the right. */
+/** The side of a link, seen from a node, that faces away from the node's nearest other link: 1 is the right. */
 export function freerSide(links: readonly Drawn[], id: LinkId, from: NodeId): 1 | -1 {
   const heading = ({ spec, curve }: Drawn): number =>
     spec.ends[0] === from ? angleAt(curve, 0) : angleAt(curve, 1) + Math.PI;

@@ -6,27 +6,27 @@ export type Insets = { readonly top: number; readonly right: number; readonly bo
 
 export type Camera = {
   readonly transform: Transform;
-  /** The least and the greatest scale that a person can zoom to. */
+  /** The least and the greatest zoom scale. */
   readonly scaleExtent: readonly [number, number];
-  /** Shows all these places of the layout. */
+  /** Fits these layout points into the view. */
   fit(points: readonly Point[], insets: Insets, closest?: number): void;
-  /** Shows the layout as it is: its units are px of the stage. */
+  /** Resets to the identity transform: layout units are px of the stage. */
   rest(): void;
   /** A step of a pan or zoom gesture. */
   drag(transform: Transform): void;
   /** The end of a gesture. */
   release(): void;
-  /** Calls back after each move that no gesture made. @returns unsubscribes */
+  /** Calls back after each move that is not part of a gesture. @returns a function that unsubscribes */
   onJump(jumped: () => void): () => void;
   /** Zooms about the middle of the stage. */
   zoomBy(factor: number): void;
-  /** After a change of size: what was in the middle stays there. */
+  /** Adapts to a new size, keeping the centre of the view. */
   resize(width: number, height: number): void;
-  /** Keeps the picture where it is when nodes are added, as if the person had moved it. */
+  /** Keeps the view fixed when nodes are added, as if the user had moved it. */
   hold(): void;
-  /** Whether the person has not moved the picture since it was fitted. */
+  /** Whether the user has not moved the view since it was fitted. */
   readonly fitted: boolean;
-  /** The place of the layout under a point of the stage. */
+  /** Converts stage coordinates to layout coordinates. */
   unproject(point: Point): Point;
 };
 
@@ -37,7 +37,7 @@ export type CameraListeners = {
   readonly moved: () => void;
 };
 
-/** Which part of the layout the stage shows. Wheel, pinch and drag are loaded later: `input/zoom.ts`. */
+/** The camera: the part of the layout that the stage shows. Wheel, pinch and drag load later: `input/zoom.ts`. */
 export function createCamera(firstSize: Size, { moving, moved }: CameraListeners): Camera {
   let size = firstSize;
   let transform = identity;

@@ -1,6 +1,6 @@
 /**
- * Whenever anything on the page is painted, Chromium copies each 2D canvas that is visible, touched or not. A bitmap it
- * does not copy: one stands in for a canvas that stays the same.
+ * Whenever anything on the page is painted, Chromium copies each visible 2D canvas, changed or not. It does not copy
+ * bitmaps, so a bitmap replaces a canvas that stays the same.
  */
 export type CanvasSnapshotter = {
   /** Call when the canvas is unchanged since the last frame. */
@@ -35,7 +35,7 @@ export function snapshotterOf(canvas: HTMLCanvasElement): CanvasSnapshotter {
   return {
     rests() {
       rested += 1;
-      // Without a bitmap the canvas stays where it is.
+      // If the bitmap cannot be made, the canvas stays in use.
       if (rested === FRAMES) freeze().catch(() => {});
     },
     thaw() {

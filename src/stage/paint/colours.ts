@@ -1,10 +1,10 @@
 import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
 import { watchTokens } from '../../base/ui/tokens.ts';
 
-/** The tokens that the canvas needs, as colours that it understands. */
+/** The design tokens that the canvas needs, resolved to plain colours. */
 export type Colours = {
   readonly hues: { readonly [hue in MessageGlyph['hue']]: string };
-  /** What is drawn on a mark of this hue. */
+  /** The foreground colour on a mark of each hue. */
   readonly on: { readonly [hue in MessageGlyph['hue']]: string };
   readonly sheet: string;
   readonly ink: string;

@@ -1,4 +1,4 @@
-/** What the stage needs once something is cut: loaded with the first cut that is to be seen. */
+/** The layers that draw cuts. This module loads with the first visible cut. */
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import { mountCracks, type CrackLayer } from './cracks.ts';
 import { pointAt, type Box, type Size } from '../layout/geometry.ts';
@@ -8,7 +8,7 @@ import type { Scene } from '../scene/scene.ts';
 import { islandNotes, ownPart, pillOn, splitter, type Splits } from '../scene/split.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 
-/** The cuts of one stage: where the sheet cracks, and what is written about it. */
+/** The cuts of one stage: the cracks in the sheet, and their labels. */
 export type Cuts = {
   readonly find: ReturnType<typeof splitter>;
   readonly cracks: CrackLayer;
@@ -24,7 +24,7 @@ export function mountCuts(links: SVGSVGElement): Cuts {
 /** The maximum number of labels on cuts; more would hide the cuts themselves. */
 const PILLS_MAX = 3;
 
-/** The labels of cuts that are to be seen: the newest where there is room, and always that of the selected link. */
+/** The labels of the visible cuts: the newest if there is room, and always that of the selected link. */
 function pillsOf(
   frame: Frame,
   session: SessionState,

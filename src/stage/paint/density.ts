@@ -1,4 +1,4 @@
-/** Packets too many to tell apart: each link is as broad as it is busy, in the hue that most of its packets have. */
+/** For too many packets to draw singly: each link's width shows its traffic, in the hue of most of its packets. */
 import { select } from 'd3-selection';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import type { MessageGlyph } from '../../../workers/core/model/presentation/appearance.ts';
@@ -21,7 +21,7 @@ type Carried = Pick<PacketInFlight, 'message' | 'process'> & { readonly flight: 
 
 export type Density = {
   /**
-   * Takes up the traffic of a frame. @returns whether the canvas shows it already
+   * Updates the bands to a frame's traffic. @returns whether the canvas already shows them
    * @param lifted links that are being dragged
    * @param alone nothing else is to be painted
    */
@@ -44,7 +44,7 @@ export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): 
   const snapshotter = snapshotterOf(canvas);
   const drawMoving = mountMovingBands(moving);
   let bands: readonly DensityBand[] = [];
-  /** In which colours the canvas shows these bands and nothing else. */
+  /** The colours in which the canvas shows only these bands; null if it shows something else. */
   let shown: Colours | null = null;
   return {
     rests(flights, scene, colours, lifted, alone) {
@@ -70,7 +70,7 @@ export function mountDensity(canvas: HTMLCanvasElement, moving: SVGSVGElement): 
   };
 }
 
-/** One for each link that carries anything, in the order of the scene. */
+/** A band for each link that carries traffic, in the order of the scene. */
 export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>): readonly DensityBand[] {
   const busy = new Map<LinkId, { hue: DensityBand['hue']; lead: number; count: number }>();
   for (const { flight, message, process } of flights) {
@@ -94,7 +94,7 @@ export function bandsOf(flights: readonly Carried[], scene: Pick<Scene, 'links'>
   return bands;
 }
 
-/** Whether both give the same picture. */
+/** Whether two lists of bands give the same picture. */
 export function areAlike(some: readonly DensityBand[], others: readonly DensityBand[]): boolean {
   return (
     some.length === others.length &&
@@ -108,7 +108,7 @@ export function areAlike(some: readonly DensityBand[], others: readonly DensityB
 function paintBands(context: CanvasRenderingContext2D, bands: readonly DensityBand[], colours: Colours): void {
   context.globalAlpha = ALPHA;
   context.lineCap = 'butt';
-  // One stroke a link: a single path of a thousand broad lines that cross each other takes seconds to fill.
+  // One stroke per link: a single path of a thousand broad lines that cross each other takes seconds to fill.
   for (const { curve, hue, width } of bands) {
     context.strokeStyle = colours.hues[hue];
     context.lineWidth = width;

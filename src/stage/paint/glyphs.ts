@@ -6,7 +6,7 @@ import { weakCache } from '../../base/util/weak-cache.ts';
 
 const carriedBy = weakCache<readonly Version[]>();
 
-/** The versions that a message carries; kept with the message, which never changes. */
+/** The versions that a message carries. Cached per message, since messages are immutable. */
 export function carriedOf(process: string, message: Json): readonly Version[] {
   if (typeof message !== 'object' || message === null) return [];
   return carriedBy(message, () => appearanceOf(process)?.versionsIn?.(message) ?? []);

@@ -4,21 +4,21 @@ import { LABELLED_MAX, TALL_HEIGHT } from '../layout/detail.ts';
 import type { Size } from '../layout/geometry.ts';
 import type { SearchView } from '../scene/search-view.ts';
 
-/** Below this width (px) the edges are narrow. */
+/** Below this stage width (px) the margins are narrow. */
 const ROOMY_WIDTH = 560;
 /**
- * Half of a stage beside an open drawer is lower than this (px): nodes stand between chips and tools, and nearer to the
- * edges.
+ * A half stage beside an open drawer is less tall than this (px). Its nodes go between chips and tools, and nearer to
+ * the edges.
  */
 const LOW_HEIGHT = 320;
-/** A stage above an open drawer on a laptop is lower than this (px): its margins would take half of it. */
+/** A stage above an open drawer on a laptop is less tall than this (px): the usual margins would take half of it. */
 const SHORT_HEIGHT = 420;
 const PHONE_WIDTH = 430;
-/** One run on a phone has at least this height, each of two less (px). */
+/** On a phone, a single run's stage is at least this tall, and each of two stages is less (px). */
 const PHONE_HEIGHT = 280;
-/** Beside a disc stand its role, its log and a few words (px). */
+/** The room beside a disc for its role, its log and a short text (px). */
 const BLOCK_ROOM = 200;
-/** The key in the lower left corner, and the margin of a region beside it (px). */
+/** The room for the legend in the lower left corner, and the margin of a region beside it (px). */
 const KEY_ROOM = 284;
 
 /** Whether a stage, such as half of one above a drawer, has no room for roles and logs beside its discs. */
@@ -30,21 +30,21 @@ export function hasRegions({ nodes }: Scene): boolean {
   return nodes.some(({ spec }) => spec.region !== undefined);
 }
 
-/** Whether many nodes, each linked to each, stand on an oval with their labels around it. */
+/** Whether the network is a large full mesh on an oval, with its labels around it. */
 export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
   return length > SOME && length <= LABELLED_MAX && 2 * links.length === length * (length - 1);
 }
 
 /** The margins for nodes that have only a one-word label beside them. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
-  // Each of two runs on a phone has a chip below its name, and no key.
+  // Each of two runs on a phone has a chip below its name, and no legend.
   if (!hasDiscs && width <= PHONE_WIDTH && height < PHONE_HEIGHT) return { top: 80, right: 30, bottom: 34, left: 26 };
-  // Half of a wide stage has a key of two lines.
+  // Half of a wide stage has a two-line legend.
   if (!hasDiscs) return { top: 68, right: 30, bottom: width < ROOMY_WIDTH ? 46 : 68, left: 26 };
-  // Each of two runs side by side has its name above its chips, and a key of two lines.
+  // Each of two side-by-side runs has its name above its chips, and a two-line legend.
   if (height >= TALL_HEIGHT) return { top: 112, right: 56, bottom: 76, left: 56 };
   if (width > PHONE_WIDTH && height >= PHONE_HEIGHT) return { top: 88, right: 44, bottom: 72, left: 44 };
-  // On a phone the tools are as large as a finger, and a disc in the corner stands below them.
+  // On a phone the tools are finger-sized, and a disc in the corner must stay below them.
   return width < ROOMY_WIDTH && height >= PHONE_HEIGHT
     ? { top: 88, right: 44, bottom: 54, left: 44 }
     : { top: 66, right: 44, bottom: 62, left: 44 };
@@ -57,10 +57,7 @@ function laneInsets({ band }: Lanes, { width }: Size): Insets {
     : { top: 72, right: 158, bottom: 52, left: 70 };
 }
 
-/**
- * The room that a fitted network leaves at the edges of its stage: for chips, tools, the key and what is written beside
- * nodes.
- */
+/** The margins that a fitted network leaves on its stage: for chips, tools, the legend and the nodes' labels. */
 export function insetsOf(scene: Scene, size: Size, search: SearchView | null): Insets {
   const narrow = size.width < ROOMY_WIDTH;
   if (scene.lanes) return laneInsets(scene.lanes, size);
@@ -75,7 +72,7 @@ export function insetsOf(scene: Scene, size: Size, search: SearchView | null): I
   return plainInsets(scene, size);
 }
 
-/** A region's name stands above its nodes. */
+/** The margins with regions, whose names are above their nodes. */
 function regionInsets({ width, height }: Size): Insets {
   const narrow = width < ROOMY_WIDTH;
   const side = narrow ? 38 : Math.min(BLOCK_ROOM + 30, width / 5);

@@ -19,21 +19,18 @@ const PRICED_MAX = 60;
 /** Up to this many links show their costs even on a phone. */
 const PRICED_ALWAYS = 10;
 
-/** All words on the sheet, and where they stand. */
+/** All labels on the sheet, and their positions. */
 export type Labels = {
   readonly words: ReadonlyMap<NodeId, NodeWords>;
   readonly places: ReadonlyMap<NodeId, LabelOffset & { readonly box?: Box }>;
-  /** How often the words of a node had to be shortened to find room. */
+  /** How many times each node's label was shortened to fit. */
   readonly shortened: ReadonlyMap<NodeId, number>;
   readonly costs: readonly LinkText[];
   /** The areas occupied by nodes, texts and cracks. */
   readonly obstacles: Obstacles;
 };
 
-/**
- * Writes the words anew when they, or what they stand beside, have changed. They keep clear of what is `taken`, and of
- * where the sheet is `cracked`.
- */
+/** Places the labels again when they or their marks have changed. They avoid the `taken` and the `cracked` areas. */
 export function labelPlacer(
   appearance: Appearance,
 ): (
@@ -84,7 +81,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
       loss > 0 ? `${Math.round(loss * 100)}%` : '',
     ];
-    // The link shows through the halo of a middle dot, which would make a range of "4 · 20 ms".
+    // Separate with a bar: the link shows through a middle dot's halo, so "4 · 20 ms" would read as a range.
     const text = parts.filter((part) => part !== '').join(' | ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
@@ -106,8 +103,8 @@ function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Pr
 }
 
 /**
- * `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` where the directions differ. The default goes without saying,
- * except among regions: there a link without a label would seem to have that of a long link which crosses it.
+ * `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` if the directions differ. The default is omitted, except among
+ * regions: there an unlabelled link would seem to have the label of a long link that crosses it.
  */
 function latencyText(directions: readonly LinkDirection[], hasRegions: boolean): string {
   if (!hasRegions && directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
@@ -163,7 +160,7 @@ function write(
     })),
     { boxes: [...boxes, ...written], segments: [], ...room },
   );
-  // A cost without room is left out: the link's name and the inspector have it.
+  // A cost that does not fit is omitted: the link's accessible name and the inspector have it.
   const costs = priced.flatMap((price, at) =>
     isLegible(spots[at]!, scene, [...written, ...spots.slice(0, at)], room)
       ? [{ ...price, size, place: spots[at]! }]
@@ -182,8 +179,8 @@ function write(
 const ROUNDS_MAX = 8;
 
 /**
- * Places the words beside their nodes, and again with shorter ones as long as some lie on a node or on other words.
- * @param first nodes that choose before the others, as the selected one does, and keep their labels in any case
+ * Places the labels beside their nodes, and repeats with shorter ones while any overlaps a node or another label.
+ * @param first nodes that are placed first, such as the selected one, and that always keep their labels
  */
 function placeWords(
   scene: Scene,
@@ -194,7 +191,7 @@ function placeWords(
 ) {
   const shortened = new Map<NodeId, number>();
   const rank = (id: NodeId): number => Number(id === selected || first.includes(id));
-  // Among blocks, "Down" stands outside too: the inner side of a dead node is where its lost packets lie.
+  // Among blocks, "Down" goes on the outer side too: a dead node's lost packets lie on its inner side.
   const hasBlocks = [...words.values()].some(({ block }) => block);
   const nodes = scene.nodes.map(({ box }) => box);
   for (let round = 1; ; round++) {
@@ -238,7 +235,7 @@ function outward(node: NodeMark, { nodes }: Scene): 'left' | 'right' {
   return node.box.x < middle ? 'left' : 'right';
 }
 
-/** Only nodes that are looked at, or take part in the step, have words: above them, over whatever is there. */
+/** Labels only the hovered, focused or selected nodes and those of the step: above them, ignoring overlaps. */
 function writeFew(
   scene: Scene,
   words: ReadonlyMap<NodeId, NodeWords>,

@@ -9,7 +9,7 @@ import {
   type LabelOffset,
 } from '../layout/geometry.ts';
 
-/** What a text should keep clear of. */
+/** The obstacles that a label should avoid. */
 export type Obstacles = {
   readonly boxes: readonly Box[];
   readonly segments: readonly (readonly [Point, Point])[];
@@ -21,11 +21,11 @@ export type Obstacles = {
 const LINE = 15;
 const BASELINE = 4;
 
-/** How bad a rectangle is as a place for text: what it covers, and how far it leaves the stage. */
+/** The penalty of a rectangle as a label's position: for the obstacles it covers, and for leaving the stage. */
 function badness(box: Box, { boxes, segments, width, height }: Obstacles): number {
   let bad = 0;
   for (const other of boxes) bad += overlap(box, other) * 0.8;
-  // A link through several lines, such as a log, spoils more than one that crosses a word.
+  // A link through several lines of text, such as a log, is worse than one through a single word.
   const lines = Math.max(1, (2 * box.halfHeight) / LINE);
   for (const [a, b] of segments) bad += lengthInside(box, a, b) * lines;
   const outside =
@@ -72,7 +72,7 @@ function candidatesBeside(node: Box, textWidth: number, side: Side): readonly Ca
   ];
 }
 
-/** Several lines that stand beside a node as one. `lower`: how far their middle lies below the node's (px). */
+/** A block of several lines beside a node. `lower`: the offset of its middle below the node's (px). */
 export type BlockSize = {
   readonly width: number;
   readonly halfHeight: number;
@@ -90,7 +90,7 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, f
       box: { x: node.x + dx + shift, y: node.y + dy + lower, halfWidth: width / 2 + 2, halfHeight },
     };
   };
-  // An outline around several nodes passes between them and their blocks.
+  // Leave room for an outline around several nodes to pass between the nodes and their blocks.
   const side = node.halfWidth + 14;
   const sides = [at(side, 0, 'start'), at(-side, 0, 'end')];
   const away = node.halfHeight + halfHeight;
@@ -106,14 +106,14 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, f
   ];
 }
 
-/** Whether a text would be taken for that of one of the other nodes, being clearly nearer to it than to its own. */
+/** Whether a label is clearly nearer to another node than to its own, and so would be misread. */
 export function isAstray(text: Box, own: Box, others: readonly Box[]): boolean {
   return others.some((other) => distance(other, text) < 0.9 * distance(own, text));
 }
 
 /**
- * Finds each text a place beside its node, one after the other; each becomes an obstacle to the next. `others` are the
- * nodes that it should not seem to belong to.
+ * Places each label beside its node in turn; each becomes an obstacle to the next. `others` are the nodes that it
+ * should not seem to belong to.
  */
 export function placeBeside(
   texts: readonly {
@@ -135,7 +135,7 @@ export function placeBeside(
   });
 }
 
-/** Finds each text a place on its curve, near the middle; where the curve is too short for it, beside. `others` are the other curves. */
+/** Places each label near the middle of its curve, or beside a curve that is too short. `others`: the other curves. */
 export function placeOn(
   texts: readonly {
     readonly curve: Curve;
@@ -167,7 +167,7 @@ export function placeOn(
   });
 }
 
-/** Finds a box of this size a place around a point, below it if possible, and farther off where all is taken. */
+/** Places a box of this size near a point: below it if possible, and farther off if all near positions are taken. */
 export function placeAround(
   point: Point,
   size: { readonly width: number; readonly height: number },

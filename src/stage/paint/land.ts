@@ -13,7 +13,7 @@ const BEYOND = 1;
 /**
  * The outline of the land under a map of these places, as one SVG path in layout units. The atlas is loaded when the
  * first map is shown; its outline is projected in slices.
- * @returns gives the work up.
+ * @returns a function that cancels the work
  */
 export function drawLand(places: readonly GeographicPosition[], draw: (path: string) => void): () => void {
   let stop = (): void => {};
@@ -32,7 +32,7 @@ export function drawLand(places: readonly GeographicPosition[], draw: (path: str
   };
 }
 
-/** The projection of the map that `mapFor` puts places on. */
+/** The D3 projection that matches `mapFor`. */
 export function projectionFor(places: readonly GeographicPosition[]): GeoProjection {
   const points: MultiPoint = {
     type: 'MultiPoint',
@@ -57,7 +57,7 @@ function projectionOf(flattening: Flattening): GeoProjection {
 
 let loading: Promise<readonly Polygon[]> | null = null;
 
-/** The atlas is data, not script: it comes beside the page and is read once. */
+/** The atlas is a data file, not a script. It is fetched separately, and parsed once. */
 function loadPolygons(): Promise<readonly Polygon[]> {
   loading ??= fetch(atlasAddress).then(async ({ body }) =>
     polygonsOf(await new Response(body?.pipeThrough(new DecompressionStream('gzip'))).json()),
@@ -135,10 +135,7 @@ function nearness(projection: GeoProjection): (place: Position) => boolean {
     latitude >= south && latitude <= north && fromMiddle(longitude) >= west && fromMiddle(longitude) <= east;
 }
 
-/**
- * A ring with all its points near the sheet, and few of the others: those are clipped away in the end, but cost as
- * much.
- */
+/** Keeps all of a ring's points near the sheet, and few of the others, which would cost as much only to be clipped. */
 function thinned(ring: readonly Position[], isNear: (place: Position) => boolean): Position[] {
   if (ring.length < 4 * THIN) return [...ring];
   return ring.filter((place, at) => at % THIN === 0 || at === ring.length - 1 || isNear(place));

@@ -2,7 +2,7 @@ import type { Box, Size } from '../layout/geometry.ts';
 import { HEAD_ROW, type Detail } from '../layout/detail.ts';
 
 export type Layers = {
-  /** Holds all layers: moved as a whole while the camera is on its way. */
+  /** The container of all layers, moved as a whole while the camera moves. */
   readonly all: HTMLElement;
   readonly land: SVGPathElement;
   readonly links: SVGSVGElement;
@@ -14,10 +14,10 @@ export type Layers = {
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** Browsers draw nothing that is further than this from what can be seen (px). */
+/** Browsers draw nothing that is farther than this from the viewport (px). */
 const FAR = 10_000;
 
-/** Land, links, nodes, packets: stacked, so that what moves does not paint what stands still. */
+/** Builds stacked layers for land, links, nodes and packets, so that moving marks do not repaint static ones. */
 export function buildLayers(root: HTMLElement): Layers {
   const all = document.createElement('div');
   all.className = 'sheetlayers';
@@ -58,16 +58,16 @@ function ground(): SVGRectElement {
   return rect;
 }
 
-/** The tools, which begin where the head ends, and the head if it takes more than the one row that `coveredBy` knows. */
+/** The areas covered by the tools, and by the head if it takes more than the one row that `coveredBy` allows for. */
 export function coveredByHead({ width, height }: Size, stage: Size): readonly Box[] {
   const tools = { x: (width + stage.width) / 2, y: 28, halfWidth: (stage.width - width) / 2, halfHeight: 24 };
   const head = { x: width / 2, y: height / 2, halfWidth: width / 2, halfHeight: height / 2 };
   return [...(width > 0 && width < stage.width ? [tools] : []), ...(height > HEAD_ROW ? [head] : [])];
 }
 
-/** Where chips and tools lie over the stage: words keep clear of them. */
+/** The areas that chips and tools cover, which labels avoid. */
 export function coveredBy({ width, height }: Size, detail: Detail): readonly Box[] {
-  // Each of two runs above each other has its name before its chips, which then fill the row.
+  // Each of two stacked runs has its name before its chips, which then fill the row.
   if (width > 4 * height) return [{ x: width / 2, y: 22, halfWidth: width / 2, halfHeight: 16 }];
   if (detail === 'full') {
     return [

@@ -10,7 +10,7 @@ type Holds = (view: View, node: NodeSpec) => boolean;
 
 /** An overlay that only some protocols use, loaded when a node first has content for it. */
 export class LazyLayer {
-  /** Whether any node has had something in it. */
+  /** Whether any node has had content for the layer. */
   wanted = false;
   private nodes: Frame['nodes'] = [];
   private layer: DrawnLayer | null = null;

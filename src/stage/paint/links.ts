@@ -38,10 +38,9 @@ type Written = {
 export type LinkLayer = {
   join(scene: Scene, count: number): void;
   /**
-   * @param inSheet links that are cut by a crack of the whole sheet, which is drawn elsewhere, and where it crosses
-   *   them.
-   * @param touched the only marks that can look otherwise than before; null: all
-   * @param deadline when the time for what the camera has moved is up
+   * @param inSheet the links cut by a crack of the whole sheet, which is drawn elsewhere, and where it crosses them
+   * @param touched the only marks that may have changed; null: all
+   * @param deadline the end of the time budget for redrawing marks that the camera has moved
    */
   draw(
     scene: Scene,
@@ -58,7 +57,7 @@ export type LinkLayer = {
 /** The links per node from which a network counts as dense: its lines would hide the packets. */
 const DENSE = 8;
 
-/** The drawing of a crack about (0, 0), across a link that lies level. */
+/** The path of a crack around (0, 0), across a horizontal link. */
 const CRACK = 'M-3-32L9-12 1 1 10 16 0 34-6 17-9 3-6-11z';
 const CRACK_EDGE = 'M-3-32L-6-11-9 3-6 17 0 34';
 const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
@@ -125,7 +124,7 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
         .attr('x', (item) => item.place.x.toFixed(1))
         .attr('y', (item) => (item.place.y + item.size * 0.36).toFixed(1))
         .style('font-size', (item) => `${item.size}px`)
-        // What is written large needs a wider rim to stand out from its line.
+        // Larger text needs a wider halo to stand out from its line.
         .style('stroke-width', (item) => `${Math.max(4, item.size * 0.6)}px`)
         .text((item) => item.text);
     },
@@ -226,7 +225,7 @@ function drawArrow(element: SVGGElement, { spec, curve }: LinkMark, scale: numbe
 /** A folded link keeps a stub of this length at each end (px). */
 const STUB = 26;
 
-/** Two stubs, and between them a trace that the style brings out when somebody points at the link or cuts links. */
+/** Draws two stubs, and between them a trace that CSS reveals on hover or while the user cuts links. */
 function drawFolded(element: SVGGElement, curve: Curve): void {
   const share = Math.min(0.5, STUB / (lengthOf(curve) || 1));
   const group = select(element);
@@ -247,7 +246,7 @@ function gapOf(curve: Curve, at: number, half: number): Gap {
   return { start: Math.max(0.02, at - share), end: Math.min(0.98, at + share) };
 }
 
-/** A short bar across the end of what is left of a link. */
+/** A short bar across the end of a cut link's stub. */
 function looseEnd(curve: Curve, fraction: number): string {
   const angle = angleAt(curve, fraction) + Math.PI / 2;
   const middle = pointAt(curve, fraction);

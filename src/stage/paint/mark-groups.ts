@@ -9,7 +9,7 @@ type MarkGroup<Mark> = {
   readonly element: SVGGElement;
   elements: SVGGElement[];
   marks: readonly Mark[];
-  /** Where the camera stood when they were drawn. */
+  /** The camera's transform when the group was drawn. */
   camera: Transform;
 };
 
@@ -30,7 +30,7 @@ export class MarkGroups<Mark extends { readonly spec: { readonly id: string } }>
     this.create = create;
   }
 
-  /** Makes elements for these marks, and keeps those that are there. */
+  /** Creates the missing elements for these marks, and keeps the existing ones. */
   join(marks: readonly Mark[], { camera }: Scene): void {
     const count = Math.max(1, Math.ceil(marks.length / SIZE));
     while (this.list.length < count) {
@@ -51,9 +51,9 @@ export class MarkGroups<Mark extends { readonly spec: { readonly id: string } }>
   }
 
   /**
-   * Draws each mark; those that the camera has moved until the time is up, and at least one group of them.
-   * @param touched the only marks that can look otherwise than before, by their ids; null: all of them
-   * @param until on the clock of `performance.now`
+   * Draws the marks. Those that the camera has moved are drawn until the time is up, at least one group of them.
+   * @param touched the ids of the only marks that may have changed; null: all
+   * @param until the deadline, on the clock of `performance.now`
    */
   draw(
     { camera }: Scene,
@@ -82,7 +82,7 @@ export class MarkGroups<Mark extends { readonly spec: { readonly id: string } }>
     }
   }
 
-  /** Whether some marks wait to be drawn anew. */
+  /** Whether some marks are still waiting to be redrawn. */
   get late(): boolean {
     return this.list.some(({ camera }) => camera !== this.camera);
   }

@@ -22,9 +22,9 @@ export type NodeLayer = {
   /** Draws the first `count` nodes of the scene; called again when the set of nodes changes. */
   join(scene: Scene, count: number): void;
   /**
-   * @param worded those that have words beside them
-   * @param touched the only marks that can look otherwise than before; null: all
-   * @param until when the time for what the camera has moved is up
+   * @param worded the nodes that have labels beside them
+   * @param touched the only marks that may have changed; null: all
+   * @param until the end of the time budget for redrawing marks that the camera has moved
    */
   draw(
     scene: Scene,
@@ -130,8 +130,8 @@ function write(
 }
 
 /**
- * A mere dot is placed by its centre: the browser goes through every element with a transform in each frame in which
- * anything is painted.
+ * A plain dot is positioned by its centre, without a transform: the browser visits every transformed element in each
+ * frame that paints anything.
  */
 function put(element: SVGGElement, box: Box): void {
   const [x, y] = [box.x.toFixed(1), box.y.toFixed(1)];
@@ -197,11 +197,11 @@ function diamond(radius: number): string {
   return `M0 ${-radius}L${radius} 0 0 ${radius} ${-radius} 0z`;
 }
 
-/** Discs from these radii on have room for larger letters, and for a second line (px). */
+/** The least disc radii for a larger font, and for a second line (px). */
 const LARGE = 30;
 const MIDDLE = 20;
 
-/** In a box the label stands at its beginning; from this height on in normal letters (px). */
+/** A box's label is left-aligned with these insets. `high` is the least box height for the normal font (px). */
 const BOX_LABEL = { beside: 11, besideNarrow: 7, wide: 70, high: 20, low: 11.5 };
 
 function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark, badge: string): void {

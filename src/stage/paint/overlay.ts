@@ -8,29 +8,29 @@ import { endsOf } from '../scene/link-appearance.ts';
 import type { PacketPlace } from './packets.ts';
 import type { LinkMark } from '../scene/scene.ts';
 
-/** A cut's label, and where the crack is that it belongs to. */
+/** A cut's label, and the position of its crack. */
 export type Pill = {
   readonly group: CutGroup;
   readonly link: LinkMark;
   readonly at: Point;
-  /** Its own place on a crack of the sheet. */
+  /** The label's box, if it has a fixed position on a crack of the sheet. */
   readonly box: Box | null;
 };
 
-/** What lies above the drawing: labels of cuts, the tip, the pen, the one real button for a packet. */
+/** The layer above the drawing: labels of cuts, the tooltip, the pen's stroke, and the one real button for a packet. */
 export type Overlay = {
-  /** The button that stands for the packet being pointed at, focused or held. */
+  /** The button that represents the hovered, focused or held packet. */
   readonly packetButton: HTMLButtonElement;
-  /** Takes the focus when a person leaves the stage by Esc; Tab goes on from there. */
+  /** Takes the focus when the user leaves the stage by Esc; Tab goes on from there. */
   readonly exit: HTMLElement;
-  /** @returns the place of the one on a crack of the sheet, if there is one. */
+  /** @returns the box of the label on a crack of the sheet, if there is one */
   drawPills(pills: readonly Pill[], obstacles: Obstacles): Box | null;
   /** The container of the notes on each partition's share of the voters. */
   readonly islands: HTMLElement;
   drawPacketButton(place: PacketPlace | null, name: string, focused: boolean): void;
-  /** Two lines beside the pointer; null hides them. */
+  /** Shows a two-line tooltip beside the pointer; null hides it. */
   tip(at: Point | null, first?: string, second?: string): void;
-  /** The stroke of the pen, and the links that part under it. */
+  /** Draws the pen's stroke, and the gaps in the links that it crosses. */
   pen(stroke: readonly Point[], crossed: readonly (readonly [LinkMark, number])[]): void;
   /** A link that is being drawn from a node. */
   wire(from: Point | null, to?: Point): void;
@@ -74,7 +74,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
         boxes.push(box);
         return { pill, box };
       });
-      // A label beside its cut may lie on a link that is whole.
+      // Draw a line from each label to its cut, since the label may lie on an intact link.
       pointers.attr('d', placed.map(pointerOf).join(''));
       drawPills(pills.node() as HTMLElement, placed, heal);
       return placed.find(({ pill }) => pill.box !== null)?.box ?? null;
@@ -116,7 +116,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
   };
 }
 
-/** Labels keep so far from the edge (px). */
+/** The least distance of labels from the edge (px). */
 const EDGE = 4;
 
 /** Half of the gap that opens under the pen (px). */
@@ -147,7 +147,7 @@ function endsPath(link: LinkMark, fraction: number): string {
     .join('');
 }
 
-/** A label of which nothing lies beyond the edge of the stage. */
+/** Shifts a label's box to lie fully within the stage. */
 function inside(box: Box, { width, height }: Pick<Obstacles, 'width' | 'height'>): Box {
   const within = (middle: number, half: number, end: number): number =>
     Math.max(half + EDGE, Math.min(end - half - EDGE, middle));

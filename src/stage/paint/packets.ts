@@ -40,17 +40,17 @@ export type PacketLayer = {
 const TORN_MAX = 80;
 export type PacketOptions = {
   readonly selected: PacketId | null;
-  /** Nothing travels: a thin line tells where each packet comes from (reduced motion). */
+  /** Reduced motion: packets do not move, and a thin line shows where each comes from. */
   readonly still: boolean;
   /** Finds the view of a node's process, which shows whether a message is redundant there. */
   readonly viewOf: (node: NodeId, process: string) => View | undefined;
-  /** Held by the pointer, wherever its link is. */
+  /** The packet held by the pointer, drawn there instead of on its link. */
   readonly held: { readonly packet: PacketId; readonly at: Point } | null;
   /** Links that are being dragged. */
   readonly lifted: ReadonlySet<LinkId>;
   /** The packets that match the filter; all others are dimmed. Null without a filter. */
   readonly matching: ReadonlySet<PacketId> | null;
-  /** The words on links, which trails and bars pass behind. */
+  /** The labels on links, which trails and bars pass behind. */
   readonly texts: readonly { readonly place: Box }[];
 };
 
@@ -62,8 +62,8 @@ const BAR_MIN = 2;
 
 /** @param moving the layer of links that are being dragged */
 export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, redraw: () => void): PacketLayer {
-  // Kept in plain memory: a few hundred small shapes are drawn there at once, while a graphics card emulated in
-  // software takes a hundred times as long.
+  // A software canvas: it draws a few hundred small shapes at once, whereas a GPU that is emulated in software takes a
+  // hundred times as long.
   const context = canvas.getContext('2d', { willReadFrequently: true });
   let places: PacketPlace[] = [];
   let size = { width: 0, height: 0, ratio: 1 };
@@ -91,7 +91,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       blank = alone && frame.flights.length === 0;
       if (dense) loading ??= loadDensity();
       else density?.leave();
-      // The browser copies a canvas that was touched, even one that shows the same afterwards.
+      // Leave an unchanged canvas alone: the browser copies one that was drawn on, even with the same result.
       if (
         !context ||
         (blank && wasBlank) ||
@@ -179,7 +179,7 @@ function onCurve(link: LinkMark, from: NodeId, fraction: number, radius: number)
   return line && line.at !== from ? along * line.until : along;
 }
 
-/** Where a packet is that has come so far on its hop. */
+/** The position of a packet at a fraction of its hop. */
 export function placeOfHop(link: LinkMark, from: NodeId, fraction: number, radius: number): Point {
   return placeOn(link, from, onCurve(link, from, fraction, radius));
 }
@@ -187,7 +187,7 @@ export function placeOfHop(link: LinkMark, from: NodeId, fraction: number, radiu
 /** The number of points that approximate a path along a curved link. */
 const WAY_STEPS = 40;
 
-/** The way along a link from one part of a hop to another, ending where the packet is drawn. */
+/** The path along a link between two fractions of a hop, ending where the packet is drawn. */
 function wayOf(
   link: LinkMark,
   from: NodeId,
@@ -285,7 +285,7 @@ function shifter(scene: Scene): Shifter {
   const spread = scene.links.length === 1 && !scene.lanes ? burstSpreader(2 * scene.glyphRadius) : null;
   return ({ link, from }, isQueued, isBar, travelled) => {
     if (!isQueued) return spread && !isBar ? spread(from, travelled) : { back: 0, aside: 0 };
-    // In line for the transmitter: one behind the other, beside the link's beginning.
+    // Packets in the transmit queue are drawn one behind the other, beside the link's start.
     const line = `${link} ${from}`;
     const before = waitingAt.get(line) ?? 0;
     waitingAt.set(line, before + 1);
@@ -297,7 +297,7 @@ function shifter(scene: Scene): Shifter {
   };
 }
 
-/** Among more links than these it takes too long to look for the freer side of each. */
+/** With more links than this, finding the freer side of each takes too long. */
 const SIDES_MAX = 60;
 
 /** Beyond this many packets in a transmit queue, the glyphs overlap. */
@@ -317,12 +317,12 @@ function drawnAt(packet: PacketId, { x, y }: Point, tail: Point, length: number)
   return length > BAR_MIN ? { packet, x, y, tail } : { packet, x, y };
 }
 
-/** Whether a packet is the copy of another one: its name then ends in two numbers. */
+/** Whether a packet is a duplicate, whose id ends in two numbers. */
 export function isCopy(packet: PacketId): boolean {
   return /\.\d+\.\d+$/.test(packet);
 }
 
-/** The two halves of a torn glyph: what is kept of it, how it is moved and turned. */
+/** The two halves of a torn glyph: each one's clip area, offset and rotation. */
 const halves = [
   {
     edge: [

@@ -19,7 +19,7 @@ export function painterOf(
   let stopped = false;
   let callOff: (() => void) | null = null;
   const wait = (): void => callOff?.();
-  // Not by a timer: several portions would be drawn before a slow frame, which then has to lay out and paint them all.
+  // Not by a timer: several batches would be drawn before a slow frame, which must then lay out and paint them all.
   const whileLate = (work: () => void): void => {
     wait();
     callOff = picture.isLate ? player.inNextFrame(work) : null;
@@ -35,7 +35,7 @@ export function painterOf(
       drawing = true;
       draw();
       drawing = false;
-      // The next frame has enough to do with what was drawn just now.
+      // Skip a frame, since the next one is busy painting the marks that were just drawn.
       whileLate(() => whileLate(catchUp));
     },
     wait,

@@ -8,15 +8,15 @@ import type { Point } from '../layout/geometry.ts';
 import type { DrawnLayer } from './lazy-layer.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** Between the outline and the discs that it surrounds (px): that of a quorum passes between a disc and its words. */
+/** The gap between an outline and its discs (px). A quorum's outline passes between a disc and its label. */
 const MARGIN = { group: 18, quorum: 6 };
 /** Between the outline and its name (px). */
 const NAME_GAP = 6;
-/** Chips lie over the stage down to here: a name there stands so much lower, inside its outline (px). */
+/** Chips cover the stage down to here. A name in that area moves down this far, into its outline (px). */
 const CHIPS = 50;
 const INSIDE = 24;
 
-/** `name`: what is written beside the outline. */
+/** `name`: the label beside the outline. */
 type Quorum = {
   readonly of: string;
   readonly members: readonly NodeId[];
@@ -47,7 +47,7 @@ function groupsIn(frame: Frame): readonly Quorum[] {
   return [...members].map(([name, nodes]) => ({ of: name, members: nodes, name }));
 }
 
-/** Where the name of a group stands: above its topmost node, the left one of several. */
+/** The position of a group's name: above its topmost node, the leftmost of several. */
 function nameAt(places: readonly Point[], distance: number): Point {
   const top = places.reduce((best, place) =>
     place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best,
@@ -56,7 +56,7 @@ function nameAt(places: readonly Point[], distance: number): Point {
   return { x: top.x, y: above < CHIPS ? above + INSIDE : above };
 }
 
-/** A closed line at this distance around some places: straight beside them, round at the corners. */
+/** A closed outline at this distance around some points, with straight sides and round corners. */
 export function outlineAround(places: readonly Point[], distance: number): string {
   const points = places.map(({ x, y }): [number, number] => [x, y]);
   const hull = polygonHull(points) ?? points;

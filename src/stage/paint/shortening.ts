@@ -29,7 +29,7 @@ export function isLegible(text: Box, { nodes }: Scene, others: readonly Box[], {
   );
 }
 
-/** A label that is not written in its node goes last. */
+/** Shortens a node's text by one stage. A label that is not inside its node is dropped last. */
 function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeWords | null {
   if (block && !block.isTight && !block.table) return { text, value, block: { ...block, isTight: true } };
   if (!inside && value) return { text, value: '', block: null };
@@ -37,7 +37,7 @@ function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeW
   return text && value ? { text: '', value, block } : null;
 }
 
-/** @param times how often the words of each node are shortened */
+/** @param times how many times to shorten each node's text */
 export function shortenAll(
   scene: Scene,
   words: ReadonlyMap<NodeId, NodeWords>,

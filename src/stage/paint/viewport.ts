@@ -11,7 +11,7 @@ export type Viewport = {
   readonly stop: () => void;
 };
 
-/** Keeps what is drawn in step with the camera and with the size of the stage. */
+/** Keeps the drawing in sync with the camera and with the size of the stage. */
 export function mountViewport(
   root: HTMLElement,
   arrangement: Arrangement,

@@ -11,17 +11,17 @@ import { findTable, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { SearchView } from './search-view.ts';
 
-/** Letters that fit into the discs of a column, where these are not many. */
+/** The number of letters that fit into a column's discs, if the discs are few. */
 const SHORT_LABEL = 4;
-/** Smaller discs stand so close that there is no room for labels between them (px). */
+/** Discs smaller than this are too close for labels between them (px). */
 const CROWDED = 11;
 /** The maximum length of a badge beside a label on a small stage (letters). */
 const SHORT_BADGE = 5;
 
-/** What a node's words are, before it is known where there is room for them. */
+/** A node's text, before it is placed. */
 export type NodeWords = { readonly text: string; readonly value: string; readonly block: Block | null };
 
-/** Finds what is written beside nodes. */
+/** Computes the text beside each node. */
 export class AccessibleNames {
   private readonly appearance: Appearance;
   private readonly blocks = new Map<NodeId, { readonly at: NodeAt; readonly key: string; readonly block: Block }>();
@@ -30,7 +30,7 @@ export class AccessibleNames {
     this.appearance = appearance;
   }
 
-  /** The words beside a node, if any are to be seen. */
+  /** The text beside a node, if any is visible. */
   of(node: NodeMark, detail: Detail): NodeWords | null {
     const { id } = node.spec;
     const at = this.appearance.nodeAt(id);
@@ -45,7 +45,7 @@ export class AccessibleNames {
     const { id, label, name } = node.spec;
     const distance = this.appearance.search?.distance(id) ?? this.appearance.distanceTo(id);
     const role = strikingRole(this.appearance.nodeAt(id));
-    // A small disc has no room for its log, so its role is all that tells it from the others.
+    // A small disc has no room for its log, so only its role distinguishes it.
     const isDisc = node.outline === 'disc';
     const badge = isDisc ? role : (this.appearance.badgeOf(id) ?? role);
     const value = joinDistanceAndBadge(distance, badge ?? '');
@@ -63,8 +63,8 @@ export class AccessibleNames {
   }
 
   /**
-   * A node's text in lanes. A box shows only its queue, other nodes their status. A label that does not fit inside
-   * stands beside the node; a short one only while the node has the user's attention.
+   * A node's text in lanes. A box shows only its queue, other nodes their status. A label that does not fit inside goes
+   * beside the node; a short one only while the node is hovered, focused or selected.
    */
   private inLane(node: NodeMark, at: NodeAt | undefined, detail: Detail): NodeWords | null {
     const { id, label } = node.spec;
@@ -105,7 +105,7 @@ export class AccessibleNames {
     return shown || value ? { text: shown, value, block: null } : null;
   }
 
-  /** The same object until something in it changes. */
+  /** A node's block, memoised until its content changes. */
   private blockOf(at: NodeAt, painter: BlockPainter): Block {
     const { id } = at.spec;
     const weak = this.appearance.isPowerless(id);
@@ -130,13 +130,13 @@ function strikingRole(at: NodeAt | undefined): string | undefined {
   return role && role.appearance.look !== 'open' ? roleText(role.name) : undefined;
 }
 
-/** A node that has its distance written in it. */
+/** The text beside a node that shows its distance inside. */
 function onFace(id: NodeId, search: SearchView): NodeWords | null {
   const text = search.tag(id);
   return text ? { text, value: '', block: null } : null;
 }
 
-/** What stays of a badge where the distance has no room. */
+/** A badge if it is a short word, otherwise empty. Used where the distance has no room. */
 function shortWord(badge = ''): string {
   return badge.length <= SHORT_BADGE && /^\p{L}/u.test(badge) ? badge : '';
 }

@@ -17,21 +17,21 @@ export type Attention = {
   readonly hover: Selection | null;
   /** The keyboard focus. */
   readonly focus: Selection | null;
-  /** Links that the thing being pointed at would cut. */
+  /** The links that the hovered action would cut. */
   readonly preview: ReadonlySet<LinkId>;
   /** The nodes involved in the current violation; null without a violation. */
   readonly culprits: ReadonlySet<NodeId> | null;
-  /** What happens on the lanes; null where there are none. */
+  /** The state of the lanes; null without lanes. */
   readonly lanes: LaneView | null;
   /** The search that is drawn over the network; null where there is none. */
   readonly search: SearchView | null;
-  /** The node of the latest step, which wears an outline under reduced motion. */
+  /** The node of the latest step, which is outlined under reduced motion. */
   readonly outlined: NodeId | null;
-  /** In a network that somebody has drawn or written, links say their latency. */
+  /** Whether links show their latency, as in a network that the user has drawn or written. */
   readonly showsLatency?: boolean;
-  /** The first caption uses names, so a node with room for one word shows its name until somebody acts. */
+  /** The first caption uses names, so a node with room for one word shows its name until the user acts. */
   readonly prefersNames?: boolean | undefined;
-  /** The playhead stands still, so there is time to find the nodes that a caption names. */
+  /** Playback is paused, so the user has time to look for the nodes that a caption names. */
   readonly isPaused?: boolean;
 };
 
@@ -58,7 +58,7 @@ const nobody: Attention = {
 /** The run's state and the user's attention, indexed by id. The appearance of each node and link derives from it. */
 export class Appearance {
   attention: Attention = nobody;
-  /** Null until it is loaded: discs have no words till then. */
+  /** Null until its module has loaded; discs have no text until then. */
   blockPainter: BlockPainter | null = null;
   /** Incremented by a change that affects all nodes, so that every node's appearance is computed again. */
   epoch = 0;
@@ -105,7 +105,7 @@ export class Appearance {
     // With a packet selected, the panels are its sender's, but the user has not chosen that node's tree.
     const panels = selection?.kind === 'packet' ? noPanels : frame.panels;
     if (this.tree?.panels !== panels) {
-      // A search that is drawn over the whole network tells more than a tree.
+      // A search that is drawn over the whole network takes precedence over a tree.
       const tree = attention.search ? null : treeOf(panels);
       this.tree = {
         panels,
@@ -185,13 +185,13 @@ export class Appearance {
     return { selected: isOf(selection, kind, id), focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
   }
 
-  /** The ids of what is selected, pointed at or has the keyboard. */
+  /** The ids of the selected, hovered and focused items. */
   get lookedAt(): readonly string[] {
     const { selection, focus, hover } = this.attention;
     return [selection, hover, focus].flatMap((each) => (each ? [each.id] : []));
   }
 
-  /** The ids that have a label even where there is no room for all: what is looked at, and the nodes of a paused step. */
+  /** The ids that are labelled even where not all labels fit: `lookedAt`, and the nodes of a paused step. */
   get named(): readonly string[] {
     const event = this.attention.isPaused ? this.frame?.current : null;
     if (!event) return this.lookedAt;

@@ -8,9 +8,9 @@ export type Block = {
   readonly strip: Strip | null;
   readonly table: readonly TableColumn[] | null;
   readonly says: string;
-  /** Measures and draws it. The first screen has no discs, so this code is loaded with the first one. */
+  /** Measures and draws the block. The first screen has no discs, so this code loads with the first disc. */
   readonly painter: BlockPainter;
-  /** Where room is scarce, the block takes only the width of what it holds just now. */
+  /** Where room is scarce, the block takes only the width of its current content. */
   readonly isTight?: true;
 };
 

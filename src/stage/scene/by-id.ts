@@ -1,7 +1,4 @@
-/**
- * The nodes or the links of one frame after another, by id. Of thousands, only a few differ from those of the frame
- * before.
- */
+/** Indexes the nodes or links of successive frames by id. Of thousands, only a few differ from the previous frame. */
 export class ById<Item extends { readonly spec: { readonly id: string } }> {
   private list: readonly Item[] = [];
   private readonly items = new Map<string, Item>();
@@ -10,7 +7,7 @@ export class ById<Item extends { readonly spec: { readonly id: string } }> {
     return this.items.get(id);
   }
 
-  /** @returns those that are new or have changed */
+  /** @returns the items that are new or have changed */
   update(list: readonly Item[]): readonly Item[] {
     const before = this.list;
     if (list === before) return [];

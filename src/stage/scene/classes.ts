@@ -1,4 +1,4 @@
-/** Class names: those given, and those of the flags that hold. */
+/** Joins class names: the given strings, and the names of the flags that are true. */
 export function classes(...parts: readonly (string | { readonly [name: string]: boolean })[]): string {
   return parts
     .flatMap((part) =>

@@ -1,6 +1,6 @@
 import { distance, lengthInside, type Box, type Point } from '../layout/geometry.ts';
 
-/** A crack in the sheet: its middle line, from where it comes in to where it goes out, and how it is drawn. */
+/** A crack in the sheet: its centre line from end to end, and its paths. */
 export type SheetCrack = {
   readonly line: readonly Point[];
   /** The paths of the gap, of its two edges, and of the dotted line that marks an intervention. */
@@ -15,12 +15,12 @@ export type CrackRoom = { readonly width: number; readonly height: number; reado
 
 /** Half the width of the gap (px). */
 const HALF_WIDTH = 7.25;
-/** How far a crack that divides nothing goes on beyond its last link (px). */
+/** How far a crack that does not divide the sheet extends beyond its last link (px). */
 const BEYOND = 34;
 /** A crack's zigzag: the length and the depth of a tooth (px). */
 const TOOTH = 72;
 const TOOTH_DEPTH = 11;
-/** How far beyond the stage a crack goes that divides it (px). */
+/** How far a dividing crack extends beyond the stage (px). */
 export const OUTSIDE = 10;
 /** A crack keeps this far from nodes (px). */
 const CLEAR = 6;
@@ -54,17 +54,14 @@ export function sheetCrack(cuts: readonly Point[], through: boolean, room: Crack
 /** The narrowest that a crack is drawn (px). */
 const HALF_WIDTH_MIN = 4;
 
-/**
- * A crack on a way that is given, through the sheet from left to right. `room`: how far it is from frames where it is
- * nearest (px).
- */
+/** A crack along a given path, through the sheet from left to right. `room`: its least distance from frames (px). */
 export function crackOn(way: readonly Point[], room: number): SheetCrack {
   const half = Math.min(HALF_WIDTH, Math.max(HALF_WIDTH_MIN, room - 2));
   const line = jagged(way, Math.max(1.5, Math.min(TOOTH_DEPTH, room - half)));
   return { line, through: true, ...drawn(line, { x: 1, y: 0 }, true, half) };
 }
 
-/** The direction in which places lie one after the other, downwards or to the right. */
+/** The main direction along which the points lie, pointing down or right. */
 function axisOf(points: readonly Point[]): Point {
   const x = points.reduce((sum, point) => sum + point.x, 0) / points.length;
   const y = points.reduce((sum, point) => sum + point.y, 0) / points.length;
@@ -84,9 +81,7 @@ function lengthOfWay(points: readonly Point[]): number {
   return points.slice(1).reduce((sum, point, at) => sum + distance(points[at] ?? point, point), 0);
 }
 
-/**
- * Where a crack that goes on from a place leaves the stage: straight on, or turned aside by a node that is in the way.
- */
+/** The point where a crack leaves the stage when extended from `from`: straight on, or deflected by a node. */
 function wayOut(from: Point, direction: Point, room: CrackRoom): Point | null {
   for (const turn of [0, 10, -10, 20, -20, 32, -32, 45, -45, 60, -60]) {
     const angle = (turn * Math.PI) / 180;
@@ -178,7 +173,7 @@ function pathThrough(points: readonly Point[]): string {
   return points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
 }
 
-/** Boxes along a crack, for words to keep clear of. */
+/** Boxes along a crack, for labels to avoid. */
 export function boxesAlong({ line }: SheetCrack): readonly Box[] {
   return line.slice(1).flatMap((point, at) => {
     const before = line[at] ?? point;

@@ -13,7 +13,7 @@ export function cutPosition(fraction: number): number {
   return Math.round(Math.min(1 - CUT_INSET, Math.max(CUT_INSET, fraction)) * 1000) / 1000;
 }
 
-/** What a stroke of the pen does: one cut, or a partition that is undone in one step. */
+/** The intervention for a stroke of the pen: one cut, or a partition that is undone in one step. */
 export function strokeAction(crossed: ReadonlyMap<LinkId, number>): Intervention | null {
   const cuts: Cut[] = [...crossed].map(([link, fraction]) => ({ link, position: cutPosition(fraction) }));
   const [first] = cuts;
@@ -31,7 +31,7 @@ export function linksBetween(frame: Frame, side: ReadonlySet<NodeId>): readonly 
 /** Links that were cut by one action, and when. */
 export type CutGroup = { readonly key: string; readonly time: Nanoseconds | null; readonly links: readonly LinkId[] };
 
-/** The cuts that can be seen, by the intervention that made them; the newest first. */
+/** The visible cuts, grouped by the intervention that made them; the newest first. */
 export function cutGroups(frame: Frame, branch: BranchInfo | undefined): readonly CutGroup[] {
   const past = (branch?.interventions ?? []).filter(({ at }) => at.time <= frame.playhead.time).toReversed();
   const groups = new Map<string, { time: Nanoseconds | null; links: LinkId[] }>();
@@ -51,7 +51,7 @@ function cutsLink(action: Intervention, link: LinkId): boolean {
   return action.kind === 'partition' && action.cuts.some((cut) => cut.link === link);
 }
 
-/** Heals what one action has cut. */
+/** The intervention that restores a group's links. */
 export function healAction({ links }: CutGroup): Intervention | null {
   const [first] = links;
   if (first === undefined) return null;

@@ -2,20 +2,20 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 
 /** What the legend and other text around the stage need to know about the drawing. */
 export type StageDescription = {
-  /** Whether anything spreads through the network by versions. */
+  /** Whether versioned items spread through the network. */
   readonly spreads: boolean;
   /** The root of the tree that is drawn heavy. */
   readonly root: NodeId | null;
   readonly empty: boolean;
-  /** Whether a majority of some nodes decides. */
+  /** Whether the nodes form a cluster that decides by majority. */
   readonly cluster: boolean;
   /** Whether a search is drawn step by step. */
   readonly searches: boolean;
   /** Whether the gossip overlay is in use. */
   readonly hasGossip: boolean;
-  /** Whether nodes point at each other. */
+  /** Whether there are arrows between nodes. */
   readonly hasArrows: boolean;
-  /** Whether nodes stand in columns, with lanes between them. */
+  /** Whether nodes are laid out in columns, with lanes between them. */
   readonly hasLanes: boolean;
 };
 

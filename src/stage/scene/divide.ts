@@ -10,9 +10,9 @@ const DIRECTIONS = 36;
 const FAR = 4000;
 
 /**
- * Where links are cut that lead from one side to the other, when the sides were chosen and no line was drawn: on the
- * straight line that keeps farthest from the nodes of both sides, so that one crack goes through all of them. Where
- * there is no such line, each in its middle.
+ * Positions the cuts of links between two sides that were chosen without drawing a line. They go on the straight line
+ * that is farthest from the nodes of both sides, so that one crack goes through all of them. If there is no such line,
+ * each link is cut in its middle.
  */
 export function dividingCuts(links: readonly LinkId[], side: ReadonlySet<NodeId>, scene: Scene): readonly Cut[] {
   const line = dividingLine(
@@ -26,7 +26,7 @@ export function dividingCuts(links: readonly LinkId[], side: ReadonlySet<NodeId>
   });
 }
 
-/** The straight line between two sets of places that keeps farthest from both; null where none keeps them apart. */
+/** The straight line between two sets of points that is farthest from both; null if no line separates them. */
 export function dividingLine(some: readonly Point[], others: readonly Point[]): readonly [Point, Point] | null {
   if (some.length === 0 || others.length === 0) return null;
   let widest = 0;

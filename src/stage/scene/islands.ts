@@ -8,14 +8,14 @@ import { linkJoinsEnds, connectedComponents } from '../../run/frames/connection.
 export type Island = {
   /** In the order of the network. */
   readonly voters: readonly NodeId[];
-  /** How many of them are running. */
+  /** The number of these voters that are running. */
   readonly up: number;
   /** For each group of `Voters`: how many of its members run here, and its size. */
   readonly shares: readonly { readonly has: number; readonly of: number }[];
   readonly majority: boolean;
 };
 
-/** Groups of voters, of each of which a majority has to agree: one, or two while the voters are being replaced. */
+/** The groups of voters that each need a majority: one, or two during a change of membership. */
 export type Voters = readonly (readonly NodeId[])[];
 
 /** The partitions of a cluster's voters. */
@@ -29,7 +29,7 @@ export type Islands = {
   readonly of: ReadonlyMap<NodeId, Island>;
 };
 
-/** The network as far as islands depend on it. */
+/** The parts of the network that islands depend on. */
 type Ground = {
   readonly nodes: readonly NodeId[];
   /** Whether the node forwards packets, as opposed to an end such as a client. */

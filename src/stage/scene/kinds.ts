@@ -1,4 +1,4 @@
-/** What kind of node each is drawn as, also before anything runs on it. */
+/** The kind that each node is drawn as, even before its processes have started. */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -43,7 +43,7 @@ export function kindsOf(nodes: readonly NodeAt[], known: Kinds, chunk: EventChun
   );
 }
 
-/** Gives the marks of these nodes their kinds. @returns whether one of them has got another. */
+/** Sets the kinds of these nodes' marks. @returns whether any kind has changed */
 export function giveKinds(
   scene: Scene,
   nodes: readonly NodeAt[],
@@ -54,7 +54,7 @@ export function giveKinds(
   let changed = false;
   for (const at of nodes) {
     const mark = scene.node(at.spec.id);
-    // A machine that is down, or has not started yet, looks like what it will be.
+    // A machine that is down, or has not started yet, is drawn as the kind that it will have.
     const kind = hasStarted(at, scenario)
       ? kindOfNode(at.processes)
       : mark?.kind === plainNode

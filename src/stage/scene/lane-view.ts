@@ -3,28 +3,28 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Box, Point } from '../layout/geometry.ts';
 
-/** What a lane was in its balancer's last choice; `out`: its server gets nothing now. */
+/** A lane's role in its balancer's last choice; `out`: its server currently gets no requests. */
 export type LaneRole = 'pick' | 'cand' | 'out';
 
-/** Where nodes stand on a stage, and how they and their links are drawn there. */
+/** The nodes' positions on a stage, and how they and their links are drawn there. */
 export type LaneLayout = {
   /** In px of that stage. */
   readonly positions: ReadonlyMap<NodeId, Point>;
-  /** Where words beside the drawing stand (px): their left edge, the first lane, the middle of all lanes. */
+  /** The position of the text beside the drawing (px): its left edge, the first lane, and the middle of all lanes. */
   readonly words: { readonly left: number; readonly top: number; readonly middle: number };
   readonly lanes: Lanes;
 };
 
 /** The lanes of one stage, as the scene needs them; `lanes/` implements the type. */
 export type LaneView = {
-  /** Reads a frame: where the queues end, and what the balancers have chosen. */
+  /** Updates the queues' ends and the balancers' choices from a frame. */
   update(frame: Frame, scene: Scene): void;
   /** Draws the queues and the servers' work of the last `update`, on a stage of this width (px). */
   draw(width: number): void;
   /** The areas that labels have to avoid, besides nodes and links. */
   covered(scene: Scene): readonly Box[];
   roleOf(link: LinkMark): LaneRole | null;
-  /** Nodes stand in rows below a line of tickets. */
+  /** Whether the nodes are in rows below a queue of tickets. */
   readonly hasBand: boolean;
   /** A server's weight, and why it gets no requests; empty if neither applies. */
   description(node: NodeId): string;

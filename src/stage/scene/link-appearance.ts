@@ -8,24 +8,24 @@ import type { Appearance } from './appearance.ts';
 import type { LinkMark } from './scene.ts';
 import type { LaneRole } from './lane-view.ts';
 
-/** How a link looks just now. */
+/** A link's current appearance. */
 export type LinkAppearance = {
   readonly className: string;
-  /** Its accessible name. */
+  /** The link's accessible name. */
   readonly name: string;
-  /** Where it is cut, as a fraction from its first end; null where it is whole. */
+  /** The position of the cut, as a fraction from the link's first end; null if the link is intact. */
   readonly cut: number | null;
-  /** Only what enters at this end is cut; null where both directions are. */
+  /** The index of the end whose outgoing direction alone is cut; null if both directions are. */
   readonly oneWay: 0 | 1 | null;
   readonly selected: boolean;
   readonly focused: boolean;
-  /** Only its ends stand out: it leads around other nodes, and would cross their links. */
+  /** Whether only its ends stand out, since it leads around other nodes and would cross their links. */
   readonly folded: boolean;
   /** Whether the crack is animated, because the user has just cut the link. */
   readonly opening: boolean;
 };
 
-/** What a link's look follows from. */
+/** The inputs of a link's appearance. */
 type LinkFacts = {
   readonly state: LinkState | undefined;
   readonly selected: boolean;
@@ -48,7 +48,7 @@ function sameFacts(a: LinkFacts, b: LinkFacts): boolean {
   return true;
 }
 
-/** Finds how links look, besides their places. What has not changed is the same object as before. */
+/** Computes the links' appearances, apart from their positions. Unchanged ones keep their identity. */
 export class LinkAppearances {
   private readonly appearance: Appearance;
   private readonly known = new Map<
@@ -103,7 +103,7 @@ export class LinkAppearances {
       ends,
     } = link;
     const { appearance } = this;
-    // Only a link straight to a server says anything of a connection: one to a router may carry it.
+    // Only a direct link to a server shows whether a connection uses it: a link to a router may carry any.
     const isConnection = ends.some(({ outline }) => outline === 'frame')
       ? appearance.isConnection(link.spec)
       : undefined;

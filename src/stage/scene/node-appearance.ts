@@ -16,16 +16,16 @@ import type { LabelOffset } from '../layout/geometry.ts';
 import type { Clock } from '../../../workers/core/model/clock.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** How a node looks just now. */
+/** A node's current appearance. */
 export type NodeAppearance = {
   readonly className: string;
-  /** Its accessible name. */
+  /** The node's accessible name. */
   readonly name: string;
   readonly selected: boolean;
   readonly focused: boolean;
   /** Written under the label, inside the outline. */
   readonly badge: string;
-  /** Written beside the node; null where there is no room for words. */
+  /** The text beside the node; null if there is no room for it. */
   readonly beside: {
     readonly text: string;
     readonly value: string;
@@ -33,12 +33,12 @@ export type NodeAppearance = {
     readonly place: LabelOffset;
   } | null;
   readonly role: RoleAppearance['look'] | null;
-  /** A timer that runs out around it, and the clock by which it runs where that is not virtual time. */
+  /** The timer drawn as a ring around the node, and its clock if that is not virtual time. */
   readonly ring: Ring | null;
   readonly clock: Clock | null;
 };
 
-/** What one node's look depends on, besides what all depend on (`epoch`). */
+/** The inputs of one node's appearance, besides those that all nodes share (`epoch`). */
 type NodeInputs = {
   readonly at: NodeAt | undefined;
   readonly fresh: boolean;
@@ -78,10 +78,10 @@ type NodeFacts = {
   readonly term: string | null;
   readonly says: string;
   readonly line: string;
-  /** Its table and its arrows, in words. */
+  /** The node's table and arrows, as text. */
   readonly drawn: readonly string[];
   readonly out: string;
-  /** Its standing in a search: as class names, and in words. */
+  /** The node's status in a search: as class names, and as text. */
   readonly search: string;
   readonly searched: string;
   readonly badge: string;
@@ -94,7 +94,7 @@ function sameInputs(a: NodeInputs, b: NodeInputs): boolean {
   return true;
 }
 
-/** Finds how nodes look, besides their places. What has not changed is the same object as before. */
+/** Computes the nodes' appearances, apart from their positions. Unchanged ones keep their identity. */
 export class NodeAppearances {
   private readonly appearance: Appearance;
   private readonly versions: VersionSpread;
@@ -229,7 +229,7 @@ export class NodeAppearances {
   }
 }
 
-/** What a node does, in the words of its protocol where the page has them. */
+/** A node's role, by its protocol's name for it if there is a text. */
 function roleName({ role, kind }: NodeFacts): string {
   return role === '' ? translate(runtimeKey(kind)) : roleText(role).toLowerCase();
 }

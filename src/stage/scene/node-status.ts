@@ -18,7 +18,7 @@ export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNam
   return translate('stage.node.clock', { speed: formatPercent(1 + clock.drift / 1_000_000) });
 }
 
-/** A heading of a table or the name of an arrow, in its author's words. */
+/** Translates a table's heading or an arrow's name, if its author has given a text. */
 export function translateWord(word: string): string {
   return translateOr(`word.${word}`, word);
 }

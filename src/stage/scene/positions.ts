@@ -6,32 +6,29 @@ import type { LaneLayout } from './lane-view.ts';
 /** Where the nodes of one run are drawn. Positions belong to the page: they never change a run. */
 export type Sheet = {
   readonly positions: Map<NodeId, Point>;
-  /** The places that its map was made for; null where it has none. */
+  /** The geographic positions that the map was fitted to; null without a map. */
   places: readonly GeographicPosition[] | null;
-  /** How much taller than true the map is drawn. */
+  /** The vertical stretch factor of the map. */
   stretch: number;
-  /** The lanes that were laid out for a stage; they follow its size as long as nobody has moved anything. */
+  /** The lanes laid out for a stage. They follow its size until the user moves a node. */
   lanes: LaneLayout | null;
   moved: boolean;
   /** The layout has been given the proportions of a stage. */
   fillsStage: boolean;
-  /** Puts nodes that have been laid out back to where a person had put them. */
+  /** Moves nodes back to the user's positions after a layout. */
   restore(): void;
   /**
    * Moves a node during a drag. The session is not updated, since that would notify all of its subscribers on every
    * pointer move.
    */
   carry(node: NodeId, place: Point): void;
-  /** Puts a node where a person wants it. */
+  /** Moves a node to a position that the user has chosen. */
   put(node: NodeId, place: Point): void;
 };
 
 const sheets = new WeakMap<Session, Sheet>();
 
-/**
- * The sheet of a run: the same for all its branches, and whenever it is drawn again. The session keeps what was put by
- * hand.
- */
+/** A run's sheet, shared by all its branches and kept across remounts. The session stores the user's positions. */
 export function sheetOf(session: Session): Sheet {
   const before = sheets.get(session);
   if (before) return before;
@@ -53,7 +50,7 @@ export function sheetOf(session: Session): Sheet {
     },
     put(node, place) {
       sheet.carry(node, place);
-      // Lanes and regions are laid out for the size of a stage: where one node of them was moved, all stay as they are.
+      // Lanes and regions are laid out for a stage's size, so moving one node pins all of them.
       const placed = sheet.lanes || sheet.fillsStage ? [...positions] : [[node, place] as const];
       store.setState((state) => ({
         positions: {

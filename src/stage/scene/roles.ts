@@ -46,7 +46,7 @@ export function roleText(role: string): string {
 /** The remaining fraction at which a timer is shown as about to expire. */
 const HOT = 0.15;
 
-/** How much of a timer is left, 1 to 0. */
+/** The remaining fraction of a timer, from 1 to 0. */
 export function remaining({ from, until }: Ring, time: Nanoseconds): number {
   return until <= from ? 0 : Math.min(1, Math.max(0, (until - time) / (until - from)));
 }
@@ -55,7 +55,7 @@ export function isHot(ring: Ring, time: Nanoseconds): boolean {
   return remaining(ring, time) <= HOT;
 }
 
-/** The arc of what is left of a timer: it ends at the top, and its beginning runs towards there, clockwise. */
+/** The arc for a timer's remaining time. It ends at the top, and its start moves clockwise towards the top. */
 export function arcPath(radius: number, left: number): string {
   if (left <= 0) return '';
   if (left >= 1) return `M0 ${-radius}A${radius} ${radius} 0 1 1 0 ${radius}A${radius} ${radius} 0 1 1 0 ${-radius}`;
@@ -67,7 +67,7 @@ export function arcPath(radius: number, left: number): string {
 /** The elements of a node that change in every animation frame. */
 export type Moving = { readonly arc: SVGPathElement | null; readonly says: SVGTextElement | null; written: string };
 
-/** Brings a node's ring, and the words about it, to the playhead's time. Nothing is written that is there already. */
+/** Updates a node's ring and its text to the playhead's time. Unchanged values are not written. */
 export function moveRing(moving: Moving, ring: Ring, radius: number, says: string, time: Nanoseconds): void {
   const { arc } = moving;
   const hot = isHot(ring, time);

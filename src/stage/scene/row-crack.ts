@@ -8,9 +8,9 @@ const CORNER = 6;
 type Range = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 
 /**
- * @param isAbove on which side a node is
- * @returns its way from the left edge of the stage to the right one, and how far that is from the nodes where it is
- *   nearest (px); null where the sides do not lie above each other
+ * @param isAbove the side that a node is on
+ * @returns the crack's path from the stage's left edge to its right, and its least distance from the nodes (px); null
+ *   if the sides do not lie one above the other
  */
 export function betweenRows(
   boxes: readonly Box[],

@@ -31,11 +31,11 @@ export type NodeMark = {
   readonly spec: NodeSpec;
   readonly links: LinkMark[];
   kind: NodeKind;
-  /** As it is drawn here: a box without room for a line is a tag. */
+  /** The outline as drawn here: a box without room for a queue becomes a tag. */
   outline: NodeKind['outline'];
   /** In units of the layout. */
   home: Point;
-  /** Its outline in px of the stage; a disc's has room for the ring around it. */
+  /** The node's outline in px of the stage; a disc's includes room for its ring. */
   box: Box;
   round: boolean;
   /** Radius of the disc inside its ring, and whether its label is written in it. */
@@ -47,7 +47,7 @@ export type NodeMark = {
 export type LinkMark = {
   readonly spec: LinkSpec;
   readonly ends: readonly [NodeMark, NodeMark];
-  /** Which of the links between the same two nodes it is, from the middle one: 0 lies straight. */
+  /** The link's index among the parallel links of its two nodes, counted from the middle: 0 is straight. */
   readonly lane: number;
   curve: Curve;
   /** The queue at one end of the link, which covers the end of the curve; null without a queue. */
@@ -59,14 +59,14 @@ export type LinkMark = {
  * departing packets pass above the queue.
  */
 export type LineOnLink = {
-  /** The node at which they wait. */
+  /** The node at which the requests wait. */
   readonly at: NodeId;
   readonly until: number;
   /** How far above the link departing packets pass (px). */
   readonly above: number;
 };
 
-/** How large a node is drawn (px). */
+/** The drawn size of a node (px). */
 export type MarkSize = {
   readonly halfWidth: number;
   readonly halfHeight: number;
@@ -77,21 +77,21 @@ export type MarkSize = {
 
 /** The sizes and link paths of marks in lanes. */
 export type Lanes = {
-  /** Takes the camera's scale. @returns the detail that there is room for. */
+  /** Adopts the camera's scale. @returns the level of detail that fits */
   scaled(scale: number): Detail;
   /** Null for a mark outside the lanes. */
   sizeOf(node: NodeMark): MarkSize | null;
   curveOf(link: LinkMark): Curve | null;
   /** Radius of a message's glyph (px). */
   readonly radius: number;
-  /** Where nodes stand in rows: the line above them. */
+  /** The queue of tickets above the nodes, if they are in rows. */
   readonly band?: TicketRow;
 };
 
 /** Distance between parallel links (px). */
 const LANE = 18;
 
-/** Where everything is: the marks of the drawing, in layout units and in px. */
+/** The geometry of the drawing's marks, in layout units and in px. */
 export class Scene {
   readonly nodes: readonly NodeMark[];
   readonly links: readonly LinkMark[];
@@ -99,9 +99,9 @@ export class Scene {
   private readonly linksById: ReadonlyMap<LinkId, LinkMark>;
   detail: Detail = 'full';
   lanes: Lanes | null = null;
-  /** Sizes of nodes that have more written in them than their labels. */
+  /** The sizes of nodes that show more than their labels inside. */
   faces: { sizeOf(node: NodeMark): MarkSize | null; readonly costSize: number | null } | null = null;
-  /** Where the camera stood when everything was placed. */
+  /** The camera's transform when the marks were last placed. */
   camera = identity;
   private crowd = 0;
 
@@ -135,10 +135,10 @@ export class Scene {
     return this.lanes?.radius ?? glyphRadius(this.detail);
   }
 
-  /** Puts everything where the camera shows it. */
+  /** Positions all marks for a camera transform. */
   place(camera: Transform): void {
     this.camera = camera;
-    // Among tags, which are small, a disc is no larger than it must be.
+    // Among tags, which are small, discs get their smallest size.
     this.crowd = this.nodes.some(({ kind }) => kind.outline === 'tag') ? Infinity : this.nodes.length;
     for (const node of this.nodes) this.placeNode(node, camera);
     for (const link of this.links) link.curve = this.curveOf(link);
@@ -252,7 +252,7 @@ function sizeOf({ outline, kind, spec }: NodeMark, detail: Detail, crowd: number
         };
       }
       if (outline === 'disc') return circle(crowd <= FEW ? 32 : crowd <= SOME ? 26 : 20, RING, true);
-      // A diamond is narrower than a circle where its label stands.
+      // A diamond has less room for its label than a circle.
       return circle(
         Math.min(32, Math.max(17, textWidth(spec.label, 11, true) / 2 + (outline === 'diamond' ? 10 : 3))),
         0,

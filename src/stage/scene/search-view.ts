@@ -11,16 +11,16 @@ export type SearchView = {
   resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
   /** Draws the distances inside the nodes, and the link that is being tried. */
   draw(scene: Scene): void;
-  /** Size of the letters on links, where nodes have their distances written in them (px); null elsewhere. */
+  /** The font size on links while nodes show their distances inside (px); otherwise null. */
   readonly costSize: number | null;
   /** Null where distances have no room in the nodes. */
   sizeOf(node: NodeMark): MarkSize | null;
-  /** How certain a node's distance is: as class names, in words, and in a few of them beside the node. */
+  /** How certain a node's distance is: as class names, as full text, and as short text beside the node. */
   classOfNode(node: NodeId): string;
   description(node: NodeId): string;
   tag(node: NodeId): string;
   distance(node: NodeId): string;
-  /** What the way that was just given up came to: `old path 0 + 5 = 5`; null for other links. */
+  /** The sum of the path that was just replaced: `old path 0 + 5 = 5`; null for other links. */
   sumOf(link: LinkSpec, directions: LinkSpec['directions']): string | null;
   /** Whether the best path to a node ends with this link: finally, so far, or until this step. */
   classOfLink(link: LinkId): 'shortest' | 'best' | 'given-up' | 'trying' | '';

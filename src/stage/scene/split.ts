@@ -20,19 +20,19 @@ import { betweenRows } from './row-crack.ts';
 import type { LinkMark, NodeMark, Scene } from './scene.ts';
 import { cutOf, linkJoinsEnds, connectedComponents } from '../../run/frames/connection.ts';
 
-/** Cuts that one action has made, and the crack that leads through them, where there is a single one. */
+/** The cuts of one action, and the single crack through them, if there is one. */
 export type Split = {
   readonly group: CutGroup;
   readonly crack: SheetCrack | null;
   readonly links: readonly LinkMark[];
 };
 
-/** All that is cut. */
+/** All current cuts. */
 export type Splits = {
   readonly list: readonly Split[];
   /**
-   * Links whose cuts are part of a crack in the sheet: they have none of their own. Where it crosses them, as a
-   * fraction.
+   * The links that a crack of the sheet cuts, with the fraction at which it crosses each. They have no crack of their
+   * own.
    */
   readonly inSheet: ReadonlyMap<LinkId, number>;
   /** The areas that labels must avoid. */
@@ -41,7 +41,7 @@ export type Splits = {
 
 const none: Splits = { list: [], inSheet: new Map(), boxes: [] };
 
-/** Finds the cracks anew when something has been cut, healed or moved. */
+/** Computes the cracks again when something has been cut, healed or moved. */
 export function splitter(): (
   frame: Frame,
   state: Pick<SessionState, 'branches' | 'branch'>,
@@ -54,7 +54,7 @@ export function splitter(): (
   let splits = none;
   return (frame, state, scene, version, appearance, size) => {
     const branch = state.branches.find((each) => each.branch === state.branch);
-    // Islands are found anew at each event, and are nearly always the same.
+    // Compare by content: islands are computed again at each event, and are nearly always the same.
     const apart = appearance.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
     const inputs = [frame.links, branch, scene, version, apart, size];
     if (inputs.every((input, at) => input === seen[at])) return splits;
@@ -122,7 +122,7 @@ function rowCrack(
 }
 
 /**
- * Where a link is open: where it was cut, which is where packets are lost, unless the crack crosses it only elsewhere. A
+ * The position of a link's gap: at its cut, where packets are lost, unless the crack crosses the link only elsewhere. A
  * jagged crack may cross a link several times.
  */
 function placeOn(link: LinkMark, { line }: SheetCrack, frame: Frame): number {
@@ -141,14 +141,14 @@ function crossesWhole({ line }: SheetCrack, frame: Frame, scene: Scene): boolean
   });
 }
 
-/** Where a link is cut in both directions. */
+/** The point at which a link is cut in both directions, if it is. */
 function cutPoint(link: LinkMark, frame: Frame): Point | null {
   const state = frame.links.find(({ spec }) => spec.id === link.spec.id)?.state;
   const cut = state ? cutOf(state) : null;
   return cut?.oneWay === null ? pointAt(link.curve, cut.at) : null;
 }
 
-/** Whether two nodes cannot reach each other: voters by their islands, all others by what is left of the links. */
+/** Whether two nodes cannot reach each other: voters by their islands, all others by the intact links. */
 function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) => boolean {
   const nodes = frame.nodes.map(({ spec }) => spec.id);
   const numbers = connectedComponents(
@@ -162,22 +162,18 @@ function sidesOf(frame: Frame, islands: Islands | null): (a: NodeId, b: NodeId) 
   };
 }
 
-/**
- * Height of the line at the foot of the stage in which a cut's label and the islands' majorities stand (px above the
- * edge).
- */
+/** The height above the stage's lower edge of the row with a cut's label and the islands' notes (px). */
 const FOOT = 37;
-/** A crack that leaves at the side has its label so far from the edge (px). */
+/** The distance of a crack's label from the edge, if the crack leaves at the side (px). */
 const SIDE = 120;
 const PILL = { halfWidth: 75, halfHeight: 13 };
-/** On a small stage it stands above the islands' majorities, and says only how to heal. */
+/** On a small stage the label is above the islands' notes, and only says how to heal. */
 const FOOT_SMALL = 52;
 const PILL_SMALL = { halfWidth: 42, halfHeight: 13 };
 
 /**
- * The place of a cut's label on its crack: at its end, or where something is in the way there, the nearest place that
- * covers least.
- * @param near where several cuts share the crack, this one's own part of it
+ * The position of a cut's label on its crack: at the end, or if that is taken, the nearest position that covers least.
+ * @param near this cut's own part of the crack, if several cuts share it
  */
 export function pillOn(crack: SheetCrack, size: Size, small = false, taken: readonly Box[] = [], near?: Point): Box {
   const first = pillAtEnd(crack, size, small);
@@ -193,7 +189,7 @@ export function pillOn(crack: SheetCrack, size: Size, small = false, taken: read
     .reduce((best, box) => (covered(box) < covered(best) ? box : best));
 }
 
-/** Where several cuts share a crack: the place at which this one crosses a link farthest from the others. */
+/** If several cuts share a crack: the crossing of this cut's links that is farthest from the other cuts. */
 export function ownPart({ list, inSheet }: Splits, rank: number): Point | undefined {
   const own = list[rank]!;
   const placesOf = ({ links }: Split): Point[] =>
@@ -234,7 +230,7 @@ export type IslandNote = IslandCount & {
 /** An island, the number of all voters, and how many of them make a majority. */
 type IslandCount = { readonly island: Island; readonly of: number; readonly majority: number };
 
-/** An island with a leader counts the voters that this leader knows: while members change, the sides differ in them. */
+/** An island with a leader counts the voters that this leader knows, which may differ during a change of membership. */
 export function countIslands(islands: Islands, { nodes, links }: Frame): readonly IslandCount[] {
   const countOf = (island: Island, { voters, majority }: Islands): IslandCount => ({ island, of: voters, majority });
   const led = nodes.flatMap((node) => {
@@ -252,14 +248,14 @@ export function countIslands(islands: Islands, { nodes, links }: Frame): readonl
 /** Room that an island's note takes (px). */
 const NOTE_WIDTH = 196;
 const NOTE_WIDTH_SHORT = { majority: 150, none: 96 };
-/** At the lower right stands the button that opens the drawer (px). */
+/** The room at the lower right for the button that opens the drawer (px). */
 const CORNER = 130;
-/** How much higher a note stands for which there is no room beside the label, and how near to the crack then (px). */
+/** How far a note moves up if it does not fit beside the label, and its distance from the crack then (px). */
 const RISE = 40;
 const RISE_SHORT = 66;
 const NARROW = 32;
 
-/** Frames fill the sheet: there is no room for notes between them. */
+/** Whether the islands get notes. Frames fill the sheet, and leave no room for notes between them. */
 function areTold({ list }: Islands, { nodes }: Scene): boolean {
   return list.length > 1 && nodes.every(({ outline }) => outline !== 'frame');
 }
@@ -305,7 +301,7 @@ export function islandNotes(
       const leftmost = foot.y + 32 > height - key.height ? key.width + roomOf(count) / 2 : 0;
       return note(count, Math.max(foot.x, leftmost), foot.y + 22, 'middle');
     });
-    // Name, chips and tools fill the first row of a small stage: a note that has room only there is left out.
+    // Name, chips and tools fill the first row of a small stage, so a note that fits only there is omitted.
     return sideBySide(below, roomOf, width).filter(({ y }) => !short || y > HEAD_ROW);
   }
   const upright = isUpright(crack);
@@ -316,7 +312,7 @@ export function islandNotes(
   if (!upright) return [note(before, place.x, place.y - 34, 'middle'), note(after, place.x, place.y + 34, 'middle')];
   const y = short ? height - 18 : place.y;
   const x = short ? crossingAt(crack, y) : place.x;
-  // Where there is no room beside the label, it stands above, beside the crack itself.
+  // If there is no room beside the label, the note goes above it, beside the crack itself.
   const higher = Math.min(y - (short ? RISE_SHORT : RISE), height - key.height - 14);
   const beside = (by: number, anchor: 'start' | 'end', fits: boolean): readonly [number, number, 'start' | 'end'] =>
     fits ? [x + by * gap, y, anchor] : [crossingAt(crack, higher) + by * NARROW, higher, anchor];
@@ -326,13 +322,13 @@ export function islandNotes(
   ];
 }
 
-/** Whether a crack that runs sideways has its label so near the key that a note below it would lie on the key. */
+/** Whether a sideways crack has its label so near the legend that a note below the label would cover the legend. */
 function endsAtKey(crack: SheetCrack, pill: Box | null, key: Size, height: number): boolean {
   if (!pill || isUpright(crack)) return false;
   return pill.y > height - key.height - RISE && pill.x < key.width + NOTE_WIDTH / 2;
 }
 
-/** On a low stage all notes are pushed to its foot: where they meet there, they share its width. */
+/** On a short stage all notes are pushed to the bottom. If they overlap there, they share its width. */
 function sideBySide(
   notes: readonly IslandNote[],
   roomOf: (count: IslandCount) => number,
@@ -344,7 +340,7 @@ function sideBySide(
   return notes.toSorted((a, b) => a.x - b.x).map((note, at) => ({ ...note, x: (width * (at + 0.5)) / notes.length }));
 }
 
-/** A note keeps clear of nodes and their words: a little higher or lower than it would stand, if that helps. */
+/** Moves a note slightly up or down, if that keeps it clear of nodes and their labels. */
 function clearOf(box: Box, taken: readonly Box[], height: number): number {
   const free = (y: number): boolean =>
     y > 14 && y < height - 12 && taken.every((other) => overlap({ ...box, y }, other) === 0);
@@ -356,7 +352,7 @@ function isUpright({ line }: SheetCrack): boolean {
   return !first || !last || Math.abs(last.y - first.y) >= Math.abs(last.x - first.x);
 }
 
-/** Where an upright crack is at a height of the stage. */
+/** The x position of an upright crack at a given y. */
 function crossingAt({ line }: SheetCrack, y: number): number {
   const lower = line.findIndex((point) => point.y >= y);
   const [a, b] = [line[lower - 1], line[lower]];
@@ -369,7 +365,7 @@ function middleOf({ voters }: Island, scene: Scene, upright: boolean): number {
   return boxes.reduce((sum, box) => sum + (upright ? box.x : box.y), 0) / (boxes.length || 1);
 }
 
-/** Below the lowest node of an island, in its middle. */
+/** The point below an island's lowest node, centred on the island. */
 function footOf({ voters }: Island, scene: Scene): Point {
   const boxes = voters.flatMap((id) => scene.node(id)?.box ?? []);
   // The middle of a scattered island may lie beside a node of another.

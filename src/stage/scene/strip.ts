@@ -1,4 +1,4 @@
-/** A log in little room: its newest entries as cells, and the earlier ones folded into ranges. */
+/** A compact log: its newest entries as cells, and the earlier ones folded into ranges. */
 import type { Strip } from '../../../workers/core/model/presentation/view.ts';
 import { textWidth } from '../layout/geometry.ts';
 
@@ -19,8 +19,8 @@ const CELL = 13;
 const GAP = { cell: 1, term: 4, range: 5 };
 
 /**
- * The snapshot's end and the commit index divide what is folded, so that each part is compacted, and committed, either
- * wholly or not at all. Each division costs the room of two cells.
+ * The folded entries are split at the snapshot's end and the commit index, so that each range is wholly compacted or
+ * not, and wholly committed or not. Each split costs the room of two cells.
  */
 export function layOutStrip({ length, committed, terms, snapshot }: Strip): readonly StripPart[] {
   const compacted = snapshot?.index ?? 0;

@@ -23,7 +23,7 @@ export function sidesOfStroke(
   return left[0] === nodes[0]?.id ? [left, right] : [right, left];
 }
 
-/** Where a stroke would lead if it went on. */
+/** The point that a stroke would reach if it were extrapolated. */
 function onward(stroke: readonly Point[]): Point | null {
   const last = stroke.at(-1);
   const before = last && stroke.findLast((point) => distance(point, last) >= TREND);

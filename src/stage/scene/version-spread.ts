@@ -2,7 +2,7 @@ import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Version, View } from '../../../workers/core/model/presentation/view.ts';
 
-/** A view lists at most so many versions; a full list says nothing about what is not on it. */
+/** The maximum number of versions in a view. A full list may omit versions that the node has. */
 export const KNOWN_MAX = 64;
 
 /** How many nodes hold which version of one item. */
@@ -26,7 +26,7 @@ export class VersionSpread {
   private readonly seen = new Map<NodeId, NodeAt>();
   private nodes: readonly NodeAt[] = [];
 
-  /** @returns whether anything that spreads has changed. */
+  /** @returns whether any node's versions have changed */
   update(nodes: readonly NodeAt[]): boolean {
     if (nodes === this.nodes) return false;
     let changed = false;
@@ -35,7 +35,7 @@ export class VersionSpread {
       this.seen.set(node.spec.id, node);
       for (const { process } of node.processes) this.spread(process);
       for (const [process, spread] of this.spreads) {
-        // A machine that is down runs nothing, and knows nothing.
+        // A crashed node has no view, and so no versions.
         const view = node.up ? node.processes.find((each) => each.process === process)?.view : undefined;
         if (spread.tell(node.spec.id, view)) changed = true;
       }
@@ -64,27 +64,27 @@ export class VersionSpread {
     return spread;
   }
 
-  /** Whether the node has the newest version of something that others do not have yet. */
+  /** Whether the node has the newest version of an item that other nodes still lack. */
   isFresh(node: NodeId): boolean {
     for (const spread of this.spreads.values()) if (spread.isFresh(node)) return true;
     return false;
   }
 
-  /** Whether anything spreads at all. */
+  /** Whether any versioned item spreads. */
   get spreading(): boolean {
     for (const spread of this.spreads.values()) if (spread.size > 0) return true;
     return false;
   }
 
   /**
-   * How many of the nodes that keep databases have the newest version of everything; null where nothing spreads, or
-   * nobody has anything yet.
+   * How many of the nodes that keep databases have the newest version of every item; null if nothing spreads, or no
+   * node has an item yet.
    */
   agreement(): { readonly agree: number; readonly of: number } | null {
     let of = 0;
     let agree = 0;
     for (const spread of this.spreads.values()) {
-      // Where nobody has anything yet there is nothing to agree on.
+      // While no node has an item, there is nothing to agree on.
       if (!spread.holdsAnything) continue;
       of += spread.size;
       agree += spread.agreeing();
@@ -149,7 +149,7 @@ class Spread {
     }
   }
 
-  /** Finds out which items are news now. */
+  /** Determines which items are news now. */
   judge(): void {
     this.someNews = false;
     for (const tally of this.tallies.values()) {
@@ -162,7 +162,7 @@ class Spread {
 
   isFresh(node: NodeId): boolean {
     const knows = this.someNews ? this.told.get(node)?.knows : undefined;
-    // What was learnt last is most likely news.
+    // The most recently learnt item is the most likely to be news.
     return (
       knows?.findLast(([item, version]) => {
         const tally = this.tallies.get(item);
@@ -171,7 +171,7 @@ class Spread {
     );
   }
 
-  /** How many nodes lack nothing. */
+  /** The number of nodes that have the newest version of every item. */
   agreeing(): number {
     let items = 0;
     for (const tally of this.tallies.values()) if (tally.holders.size > 0) items += 1;
@@ -192,7 +192,7 @@ function isSame(before: readonly Version[], after: readonly Version[]): boolean 
 }
 
 /**
- * Items of which both lists hold the same version. A list changes at its ends: what lies between is met in the same
+ * The items with the same version in both lists. A list changes only at its ends, so the common items are in the same
  * order.
  */
 function inBoth(before: readonly Version[], after: readonly Version[]): ReadonlySet<string> {
@@ -215,7 +215,7 @@ function add(counts: Map<number, number>, version: number, by: number): void {
 
 const versionsOf = new WeakMap<View, ReadonlyMap<string, number>>();
 
-/** What a view knows, by item. Kept with the view, which never changes. */
+/** A view's versions by item. Cached per view, since views are immutable. */
 function known(view: View): ReadonlyMap<string, number> {
   const before = versionsOf.get(view);
   if (before) return before;
@@ -224,7 +224,7 @@ function known(view: View): ReadonlyMap<string, number> {
   return versions;
 }
 
-/** Whether a message tells its receiver nothing: every version that it carries, or a newer one, is there already. */
+/** Whether the receiver already has every version that a message carries, or a newer one. */
 export function isRedundant(carried: readonly Version[], receiver: View | undefined): boolean {
   if (carried.length === 0 || !receiver) return false;
   const has = known(receiver);

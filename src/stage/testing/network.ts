@@ -30,7 +30,7 @@ export function frameOf(nodes: readonly NodeAt[], links: readonly LinkAt[], time
   return { playhead: { event: 0, time }, topology: 0, nodes, links, flights: [], torn: [], current: null, panels: [] };
 }
 
-/** A grid of so many columns and rows. */
+/** A grid network with the given numbers of columns and rows. */
 export function grid(
   columns: number,
   rows: number,
@@ -64,7 +64,7 @@ export function client(id: string): NodeAt {
   return { spec: node(id), up: true, processes: [{ process: 'kv', view: { glyph: 'client', numbers: {} } }] };
 }
 
-/** Everybody linked to everybody. */
+/** The links of a full mesh. */
 export function mesh(ids: readonly string[]): LinkSpec[] {
   return ids.flatMap((a, at) => ids.slice(at + 1).map((b) => link(a, b)));
 }

@@ -16,7 +16,7 @@ import { Decoration, EditorView, keymap, lineNumbers, type DecorationSet } from 
 import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react';
 import { highlighting, theme } from './theme.ts';
 
-/** Words at the end of a line, which are no part of the code. The line takes the colour of the `tone`. */
+/** An annotation at the end of a line, not part of the code. The line takes the colour of the `tone`. */
 export type LineNote = { readonly line: number; readonly text: string; readonly tone: string };
 
 type Props = {
@@ -25,13 +25,13 @@ type Props = {
   readonly code: string;
   /** The language with its completion and keys. Must stay the same object. */
   readonly language: Extension;
-  /** Places are offsets into `code`. */
+  /** `from` and `to` are offsets into `code`. */
   readonly errors: readonly { readonly from: number; readonly to: number; readonly message: string }[];
   /** The lines that these ranges touch are shaded. */
   readonly shaded: readonly (readonly [from: number, to: number])[];
   readonly notes?: readonly LineNote[];
   readonly readOnly?: boolean;
-  /** Called for what a person types, not for a new `code`. */
+  /** Called for the user's edits, not for a new `code` prop. */
   readonly change: (code: string) => void;
 };
 
@@ -125,7 +125,7 @@ export function CodeEditor({
     const editor = view.current!;
     const { doc } = editor.state;
     if (doc.eq(editor.state.toText(code))) return;
-    // The first text is no edit that could be undone.
+    // The initial text must not be undoable.
     const annotations = [fromOutside.of(true), Transaction.addToHistory.of(doc.length > 0)];
     editor.dispatch({ changes: { from: 0, to: doc.length, insert: code }, annotations });
   }, [code]);

@@ -1,4 +1,4 @@
-/** How code looks. Custom properties reach into the editor's shadow root, so both themes follow the page. */
+/** The editor's theme. Custom properties reach into the shadow root, so light and dark follow the page. */
 import { HighlightStyle } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -26,7 +26,7 @@ export const theme = EditorView.theme({
   '.cm-gutters': { background: 'none', border: '0', color: 'var(--ink-3)', fontWeight: 'var(--w-regular)' },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '34px', paddingRight: '8px' },
   '.shaded': { background: 'var(--wash-2)' },
-  // A note takes no room: lines that moved at each step could not be edited.
+  // A note takes no layout space: lines that moved at each step could not be edited.
   '[data-note]': { position: 'relative', overflow: 'clip' },
   '[data-note]::after': {
     content: 'attr(data-note)',

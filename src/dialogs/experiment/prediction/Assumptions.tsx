@@ -5,7 +5,7 @@ import type { Limit } from '../../../../workers/service/contract.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { Switch } from '../../../base/ui/Switch.tsx';
 
-/** The limit of p99 in ms, and the sizes of pools that were typed. */
+/** The user's input: the p99 limit in ms, and the pool sizes. */
 export type Answers = { readonly p99: number; readonly sizes: ReadonlyMap<string, number> };
 
 type Props = {
@@ -17,12 +17,12 @@ type Props = {
   readonly children: ReactNode;
 };
 
-/** Where the model's values come from, with a field for each limit. */
+/** The origin of each of the model's values, with a field for each limit. */
 export function Assumptions({ document, p99, limit, submit, setBlocking, children }: Props): ReactNode {
   const text = useText();
   const [typedP99, setTypedP99] = useState(String(p99));
   const [typed, setTyped] = useState<ReadonlyMap<string, string>>(new Map());
-  // Where no thread waits, there is no such number to ask for.
+  // Omit a pool of requests that has no size: no thread waits there.
   const asked = listPoolSizes(document).filter(({ kind, value }) => kind !== 'requests' || value !== null);
   const givingWay = [limit, limit?.band?.fewest].map((each) => each?.beyond?.bottleneck);
   const send = (): void => {

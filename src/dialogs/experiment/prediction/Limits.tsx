@@ -11,7 +11,7 @@ import { useLanguage, useText } from '../../../base/i18n/text.ts';
 
 type Props = { readonly prediction: Prediction; readonly warnings: readonly Problem[] | undefined };
 
-/** What gives way among the known limits, and what each of the others would need at that load. */
+/** The bottleneck among the known limits, and the size that each other limit would need at that load. */
 export function Limits({ prediction, warnings }: Props): ReactNode {
   const text = useText();
   // This guess can move the limit far.

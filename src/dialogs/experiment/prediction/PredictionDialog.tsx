@@ -53,7 +53,7 @@ async function searchHighestLoad(
   return null;
 }
 
-/** For a model that was fitted to a recording: how well it matches, how much load it takes, and what that rests on. */
+/** For a model fitted to a recording: the quality of the fit, the highest load, and the assumptions behind it. */
 export function PredictionDialog({ session, open, close }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();

@@ -4,7 +4,7 @@
 type Interval = readonly [low: number, high: number];
 
 const RELATION = /([=≠<>≤≥])/;
-/** A number that is no part of a name, an address or a ballot: not `S1`, `10.0.0.1`, `0x1f` or `1:2`. */
+/** Matches a number that is not part of a name, address or ballot: not `S1`, `10.0.0.1`, `0x1f` or `1:2`. */
 const NUMBER = /(?<![\w.:/#-])[−-]?\d+(?:\.\d+)?(?![\w:/-]|\.\d)%?|∞/g;
 
 /** Splits at separators outside parentheses. The separators stay, at the odd indexes. */

@@ -12,7 +12,7 @@ import { huesOf } from '../../../base/ui/hues.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { linePath } from '../../../base/ui/line-path.ts';
 
-/** The time at the end of the axis reaches so far beyond it (px). */
+/** How far the last tick's label extends beyond the axis (px). */
 const HALF_A_TICK = 24;
 /** In a narrower drawing the labels of marks would overlap (px). */
 const EXPLAINED_WIDTH = 560;
@@ -32,7 +32,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const whole = drawnLines(runs, looked);
   const runOf = ({ letter }: DrawnLine): RunChart<'lines'> => runs.find((run) => run.letter === letter)!;
   const nameOf = (each: DrawnLine): string => withRun(runOf(each).run, lineName(each.line, runOf(each).names, text));
-  // Room for the longest name there is, so that the axis stays where it is when another line becomes the highest.
+  // Reserve room for the longest name, so that the axis does not move when another line becomes the highest.
   const names = Math.max(...whole.map((each) => labelWidth(nameOf(each))), 0);
   const most = Math.max(0, ...whole.map(({ line }) => highest(line)));
   // The top tick may be longer than the highest value: 100% above 97%.
@@ -64,7 +64,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     periods.length > 0,
     [bottom, top],
   );
-  // The labels of marks need the room where the names of faint lines would stand.
+  // The labels of marks take the room of the faint lines' names.
   const explained = runs.length === 1 && runs[0]?.chart.marks !== undefined && size.width >= EXPLAINED_WIDTH;
   const labelled = drawn.filter(
     ({ label, line, isHeavy }) => label !== null && line.points.length > 0 && (isHeavy || !explained),
@@ -74,7 +74,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     LABEL_HEIGHT,
     bottom + 4,
   );
-  // Hues tell two runs apart, or else the lines of the one run.
+  // Hues distinguish two runs, or else the lines of a single run.
   const hues = huesOf(runs.length === 1 ? runs[0]!.chart.lines.map(({ name }) => name) : []);
   const hueOf = ({ name }: ChartLine, letter: DrawnLine['letter']): string =>
     hues.has(name) ? `hued ${hues.get(name)}` : hueOfRun(letter);

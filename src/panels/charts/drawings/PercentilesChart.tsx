@@ -9,7 +9,7 @@ import { apart, decades, logScale, percentScale } from '../scales.ts';
 /** The percentiles that are named on the axis, and marked. */
 const named = [50, 75, 90, 95, 99];
 
-/** Without room (px) the axis does not name those that lie close to another. */
+/** The percentiles whose labels are dropped on a narrow axis, since they lie close to others. */
 const CROWDED = [75, 95];
 const ROOMY = 240;
 
@@ -86,7 +86,7 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
   );
 }
 
-/** A's are squares, all others discs. */
+/** A data point: a square for run A, otherwise a disc. */
 export function Mark({ letter, x, y }: { readonly letter: Letter; readonly x: number; readonly y: number }): ReactNode {
   return letter === 'A' ? (
     <rect className="da" x={x - 3} y={y - 3} width={6} height={6} />

@@ -5,12 +5,12 @@ import { useText } from '../../../base/i18n/text.ts';
 import { hueOfRun, logName, ofKind, withRun, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 
-/** A log with the names of its readers below it, and one that is so low that only their marks have room (px). */
+/** The greatest row height, with the readers' names below the log, and the least, with only their marks (px). */
 const ROW_MAX = 46;
 const ROW_MIN = 16;
 const BAR = 10;
 const LINE = 14;
-/** The names of the rows are so much wider than other labels. */
+/** The width factor of the rows' bold names, relative to other labels. */
 const BOLD = 1.12;
 
 type Row = {
@@ -23,7 +23,7 @@ type Row = {
 /** Draws each log as a bar, with the slowest reader's lag outlined and a mark at each reader's offset. */
 export function ReadersChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const text = useText();
-  // The rows of one log stand together, so that a low chart shows both runs.
+  // Group the rows by log, so that a short chart shows both runs.
   const rows = ofKind(group, 'readers')
     .flatMap(({ letter, run, chart }) => chart.logs.map((log): Row => ({ letter, run, chart, log })))
     .toSorted((a, b) => a.chart.logs.indexOf(a.log) - b.chart.logs.indexOf(b.log));
@@ -78,7 +78,7 @@ function Log({
 }: {
   readonly row: Row;
   readonly x: (offset: number) => number;
-  /** How many lines of names have room below it. */
+  /** The number of lines of names that fit below the log. */
   readonly lines: number;
 }): ReactNode {
   const text = useText();
@@ -87,7 +87,7 @@ function Log({
     .flatMap((at, place) => (at === null ? [] : [{ at: Math.max(start, at), reader: chart.readers[place]! }]))
     .toSorted((a, b) => a.at - b.at);
   const isUnknown = known.length === 0 && chart.isIncomplete;
-  // Until a reader has an offset in the log, all of it is still to be read.
+  // Until a reader has an offset in the log, the whole log is unread.
   const unreadFrom = known[0]?.at ?? start;
   const middle = (x(start) + x(end)) / 2;
   return (
@@ -112,7 +112,7 @@ function Log({
         </text>
       ) : null}
       {known.map(({ at, reader }, place) => {
-        // Names point to the middle, where they have room; each has a line of its own.
+        // Names extend towards the middle, where there is room, each on its own line.
         const isLeft = x(at) > middle;
         return (
           <g key={reader}>

@@ -5,7 +5,7 @@ import { hueOfRun, ofKind, type ChartGroup, type RunChart } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 import { valueScale, type Scale } from '../scales.ts';
 
-/** A row is never lower than a line of letters; with a line for each of two runs it is at least so high (px). */
+/** The minimum row height: for one line of text, and for a line for each of two runs (px). */
 const LINE = 12;
 const TWO_LINES = 22;
 /** The distance between two runs' values on one line (px). */
@@ -71,14 +71,14 @@ type RowProps = {
   readonly end: number;
 };
 
-/** One node: a bar a run, with a stroke where it would end by capacity. */
+/** A node's row: a bar for each run, with a tick at the node's share of the capacity. */
 function Row({ runs, node, top, height, isTight, x, end }: RowProps): ReactNode {
   const pitch = Math.min(14, (height - 1) / runs.length);
   const thick = runs.length > 1 ? Math.max(3, pitch - 3) : Math.max(6, Math.min(16, height - 6));
   const first = top + (height - pitch * runs.length) / 2;
   const middle = first + (pitch * runs.length) / 2;
   const capacities = new Set(runs.map(({ chart }) => chart.bars.find((bar) => bar.node === node)?.capacity));
-  // The stroke reaches a little beyond its bars, and never into another row.
+  // The tick extends a little beyond its bars, but never into another row.
   const over = Math.max(0, Math.min(2, (height - pitch * runs.length) / 2 - 1.5));
   const light = (lit: string | null): void => {
     for (const { names } of runs) names.light?.(lit);

@@ -43,7 +43,7 @@ export function TimeAxis({ x, width, session }: Props): ReactNode {
       // After a run's last event the axis stays, and the label waits at its end, short enough for an arrow.
       const label = time > end ? `${formatAmount(time, 'time')} →` : formatNow(time, end);
       if (pill.current) pill.current.textContent = label;
-      // Half a number beside the label would be read as another number.
+      // Hide ticks that the label partly covers, which would read as other numbers.
       for (const tick of axis.current?.children ?? []) {
         tick.classList.toggle(
           'covered',

@@ -9,7 +9,7 @@ import './time-rows.css';
 export type TimeRow = {
   readonly key: string;
   readonly height: number;
-  /** Stands left of the axis, or on both sides. */
+  /** Rendered left of the axis, or on both sides. */
   readonly label: ReactNode;
   /** Grid lines and ticks, which may reach beyond the axis. */
   readonly grid?: ReactNode;
@@ -23,11 +23,11 @@ type Props = {
   readonly summary: string;
   /** Drawn behind all rows. */
   readonly behind?: ReactNode;
-  /** Beyond this time and the playhead nothing is shown. */
+  /** Nothing is drawn after the later of this time and the playhead. */
   readonly knownUntil?: Nanoseconds;
 };
 
-/** Marks at the ends of the axis reach so far beyond it (px). */
+/** How far marks at the ends of the axis may extend beyond it (px). */
 const OVERHANG = 2;
 
 /** Rows on one time axis, with the playhead across them. The future is pale. */

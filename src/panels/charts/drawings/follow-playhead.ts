@@ -3,9 +3,9 @@ import type { Nanoseconds } from '../../../../workers/core/model/time.ts';
 import type { Session } from '../../../run/state/types.ts';
 
 /**
- * Moves an element along a time axis with the playhead, past React. The element needs a layer of its own
- * (`will-change`), so that the drawing below is not painted again.
- * @param placeAt the element's place (px) at a time
+ * Moves an element along a time axis with the playhead, bypassing React. The element needs its own compositor layer
+ * (`will-change`), so that the drawing below is not repainted.
+ * @param placeAt the element's position (px) at a time
  */
 export function useFollower<Element extends HTMLElement>(
   { player }: Session,

@@ -1,4 +1,4 @@
-/** Which of many lines over time are drawn heavy and named. */
+/** Chooses which lines of a time chart are bold and labelled. */
 import type { ChartLine } from '../../../../workers/core/model/presentation/chart.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Letter, RunChart } from '../groups.ts';
@@ -18,7 +18,7 @@ export function highest({ points }: ChartLine): number {
   return points.reduce((most, [, value]) => Math.max(most, value), 0);
 }
 
-/** The line that reached the highest; the last of several, as higher percentiles come after lower ones. */
+/** The line with the highest peak. The last wins a tie, as higher percentiles come after lower ones. */
 export function topLine(lines: readonly ChartLine[]): ChartLine | null {
   return lines.reduce<ChartLine | null>(
     (top, line) => (top === null || highest(line) >= highest(top) ? line : top),

@@ -10,7 +10,7 @@ import { RunLabel } from '../../settings/RunLabel.tsx';
 /** The number of rows that fit into a low drawer. */
 const ROWS = 6;
 
-/** The figures of two runs in one table: their tracks stand too far apart to be compared by eye. */
+/** The figures of two runs in one table: their tracks are too far apart to compare by eye. */
 export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): ReactNode {
   const text = useText();
   const figures = useMeasuresOf(

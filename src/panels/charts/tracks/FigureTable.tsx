@@ -9,7 +9,7 @@ export function formatFigure({ value, unit }: TrackFigure): string {
   return unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit);
 }
 
-/** The numbers of a drawing, by name. */
+/** A table of a drawing's named figures. */
 export function FigureTable({
   figures,
   caption,

@@ -10,14 +10,14 @@ import { runtimeKey } from '../../../base/i18n/keys.ts';
 
 const heights: { readonly [Kind in Lane['kind']]: number } = { values: 54, rate: 40, marks: 18, spans: 26 };
 
-/** How high a lane is drawn (px). */
+/** The height of a lane (px). */
 export function heightOf({ kind }: Lane): number {
   return heights[kind];
 }
 
 type Of<Kind extends Lane['kind']> = Extract<Lane, { readonly kind: Kind }>;
 
-/** The values that a lane has in its stretch of time, from its foot to its top (px); null where it has none. */
+/** The vertical scale of a lane's values in the time window (px); null if the lane has no values. */
 function scaleOf(lane: Lane, x: Scale): Scale | null {
   if (lane.kind === 'values') {
     const seen = lane.marks.filter(([time]) => isIn(x, time)).map(([, value]) => value);
@@ -31,7 +31,7 @@ function scaleOf(lane: Lane, x: Scale): Scale | null {
     : null;
 }
 
-/** The lines behind the marks, with their values before them. */
+/** A lane's grid lines, labelled with their values. */
 export function LaneAxis({ lane, x }: { readonly lane: Lane; readonly x: Scale }): ReactNode {
   const y = scaleOf(lane, x);
   const [left, right] = x.range() as [number, number];
@@ -83,7 +83,7 @@ function placesOf(marks: readonly Timed[], x: Scale, y: (value: number) => numbe
   );
 }
 
-/** Levels may be equal, so their labels stand side by side, each so wide (px). */
+/** The width of a level's label (px). Levels may be equal, so their labels are placed side by side. */
 const LEVEL_WIDTH = 84;
 
 function Values({

@@ -29,19 +29,19 @@ import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
 import './tracks.css';
 
-/** Room for the names of the lanes (px), and below which width there is none beside the drawing. */
+/** The margins of the drawing (px); the left one holds the lanes' names. Below `NARROW` px, no text fits beside it. */
 const [LEFT, RIGHT] = [78, 10];
 const NARROW = 500;
-/** The chart width from which the column of findings widens, and that column's gap to the drawings (px). */
+/** The minimum chart width for a wider column of findings, and that column's gap to the drawings (px). */
 const [ROOMY, GAP] = [860, 24];
 const ZOOM = 2;
 
 const useAhead = windowEndMeasures(lengthOf, 'tracks');
 
-/** What happened when in each run, on one axis of time, and where the time of its packets went. */
+/** Each run's tracks on one time axis, and the breakdown of its packets' delays. */
 export function Tracks({ session }: { readonly session: Session }): ReactNode {
   const runs = useRuns(session);
-  // The length may have been chosen elsewhere.
+  // Subscribe, since another view may change the window's length.
   useStore(drawerWindow(session), ({ lengths }) => lengths.time);
   const stretch = useTimeWindow(session, lengthOf);
   useEffect(() => {

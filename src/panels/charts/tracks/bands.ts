@@ -9,7 +9,7 @@ export type TrackPeriod = {
   readonly isByHand: boolean;
 };
 
-/** The outages of all tracks; what they share is drawn once. */
+/** The outages of all tracks. An outage that several tracks share is drawn once. */
 export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly TrackPeriod[] {
   const actions = new Set(marks.filter(({ kind }) => kind === 'intervention').map(({ time }) => time));
   const bands = new Map<number, TrackPeriod>();

@@ -21,7 +21,7 @@ export function lengthOf(session: Session): Nanoseconds {
   return roundLength(drawerWindow(session).getState().lengths.time ?? usualLength(session));
 }
 
-/** @param factor below 1: closer */
+/** @param factor below 1 zooms in */
 export function zoomBy(session: Session, factor: number): void {
   const { horizon } = session.store.getState().info.scenario;
   const time = Math.min(Math.max(horizon, lengthOf(session)), Math.max(1000, lengthOf(session) * factor));

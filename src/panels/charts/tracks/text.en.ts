@@ -1,4 +1,4 @@
-/** What happened when, on one axis of time, and where the time went. */
+/** Texts of the tracks and of the breakdown of delays. */
 export const texts = {
   'tracks.nothing': 'Nothing has been measured yet. Press play or step forward.',
   'tracks.longer': 'Show a longer time',

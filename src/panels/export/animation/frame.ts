@@ -9,7 +9,7 @@ const WIDTH_MAX = 1280;
 
 const heightOf = (picture: SvgImage): number => picture.height + LINES * LINE_HEIGHT;
 
-/** A canvas for frames like this picture. Video codecs need even sizes. */
+/** Creates a canvas for frames of this picture's size. Video codecs need even sizes. */
 export function canvasFor(picture: SvgImage): CanvasRenderingContext2D {
   const canvas = document.createElement('canvas');
   const scale = Math.min(devicePixelRatio, WIDTH_MAX / picture.width);

@@ -1,7 +1,7 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc';
 import type { Encoder } from './encoder.ts';
 
-/** The index of the pixels that stay as they were. It keeps the file small: most of a picture stands still. */
+/** The palette index for unchanged pixels. It keeps the file small, since most of a picture is static. */
 const UNCHANGED = 255;
 /** GIF's disposal method "leave the frame in place". */
 const KEEP = 1;

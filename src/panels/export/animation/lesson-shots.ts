@@ -8,7 +8,7 @@ import { lessonController } from '../../lessons/controller.ts';
 import { filledText } from '../../lessons/Words.tsx';
 import { framesOf, whenShown, type Shot } from './shots.ts';
 
-/** Seconds in which the run passes to the next step. */
+/** The seconds of playback between two steps. */
 const PASSING = 1.6;
 const CHARACTERS_PER_SECOND = { en: 18, zh: 6 };
 

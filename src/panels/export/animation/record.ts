@@ -20,7 +20,7 @@ async function encoderOf(format: Format, context: CanvasRenderingContext2D): Pro
 }
 
 function pictureNow({ store, player }: Session): SvgImage {
-  // A transition runs on the wall clock, which has nothing to do with the frames.
+  // CSS transitions follow the wall clock, not the exported frames.
   for (const animation of document.getAnimations()) {
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
   }

@@ -8,18 +8,18 @@ import { chooseWeightiest, isCarried, weigh } from '../../caption/choose.ts';
 import { describe } from '../../caption/describe.ts';
 import { sceneOf } from '../../caption/scene.ts';
 
-/** What the page shows now stays for so many seconds. `done` is the share of all shots, 0 to 1. */
+/** The page's current picture is held for `seconds`. `done` is the progress through all shots, 0 to 1. */
 export type Shot = { readonly caption: string; readonly seconds: number; readonly done: number };
 
 export type Range = { readonly from: Playhead; readonly to: Playhead; readonly seconds: number };
 
-/** A caption stays for so many seconds, and longer if it tells a moment of the run. */
+/** The seconds for which a caption stays; longer for a key moment. */
 const READING = 1.5;
 const READING_MOMENT = 3;
-/** The last frame stays, so that a loop has a visible end. */
+/** The seconds for which the last frame is held, so that a loop has a visible end. */
 const LAST = 1.5;
 
-/** Resolves when the page shows where the playhead was sent. */
+/** Resolves when the page has drawn the playhead's new position. */
 export function whenShown({ store }: Session): Promise<void> {
   return new Promise((resolve) => {
     const look = (): void => {
@@ -35,7 +35,7 @@ export function whenShown({ store }: Session): Promise<void> {
 
 type Caption = { readonly text: string; readonly weight: number };
 
-/** The weightiest step from an event to the playhead. */
+/** The caption of the step with the highest weight between event `first` and the playhead. */
 function captionSince(session: Session, first: number): Caption | null {
   const { player, store } = session;
   const [chunk, state] = [player.chunk(), store.getState()];
@@ -64,7 +64,7 @@ export async function* framesOf(session: Session, { from, to, seconds }: Range, 
   }
 }
 
-/** A moment of the run replaces an ordinary caption at once. */
+/** A key moment replaces an ordinary caption at once. */
 function isDue(waiting: Caption, shown: Caption, readFor: number): boolean {
   if (shown.weight >= MOMENT_WEIGHT) return readFor >= READING_MOMENT;
   return waiting.weight >= MOMENT_WEIGHT || readFor >= READING;

@@ -9,7 +9,7 @@ import {
 } from 'mediabunny';
 import type { Encoder } from './encoder.ts';
 
-/** MP4 where the browser encodes H.264, which slides and chats play, and otherwise WebM. Null where it has neither. */
+/** MP4 if the browser encodes H.264, which slides and chat apps play, otherwise WebM. Null if it encodes neither. */
 export async function videoEncoder({ canvas }: CanvasRenderingContext2D): Promise<Encoder | null> {
   const { width, height } = canvas;
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], { width, height });

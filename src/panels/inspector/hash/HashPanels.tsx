@@ -10,12 +10,12 @@ import './hash.css';
 
 type HashPanelProps = { readonly panel: Extract<Panel, { kind: 'hash-ring' | 'hash-table' }> };
 
-/** Shades of `hash.css`. */
+/** The number of shades in `hash.css`. */
 const SHADES = 6;
 
 /**
- * Where keys lie on a hash ring or in a lookup table, and which of them have moved: as a drawing, server by server, and
- * as a table.
+ * The keys' positions on a hash ring or in a lookup table, and which keys have moved: as a drawing, per server, and as
+ * a table.
  */
 export const HashPanel = memo(DrawnPanel);
 
@@ -84,7 +84,7 @@ function serversOf(panel: HashPanelProps['panel']): readonly NodeId[] {
   return [...all].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
 
-/** How many keys a server has, and had. */
+/** A server's number of keys, now and before the last change. */
 function countOf(keys: readonly PlacedKey[], node: NodeId): { readonly has: number; readonly had: number } {
   return {
     has: keys.filter((key) => key.node === node).length,

@@ -7,17 +7,17 @@ import { KeyMark, shadeOf, type ServerShading } from './KeyMark.tsx';
 
 type RingPanel = Extract<Panel, { kind: 'hash-ring' }>;
 
-/** Half the drawing, the ring, and where keys lie: just outside it (px). */
+/** Half the drawing's size, the ring's radius, and the radius of the keys just outside it (px). */
 const HALF = 136;
 const RING = 92;
 const KEYS = 106;
 
-/** Rows of keys, how far apart (px), and how far apart keys in a row are (turns). */
+/** The number of rows of keys, the distance between rows (px), and between keys in a row (turns). */
 const LEVELS = 4;
 const ROW = 8.5;
 const APART = 0.013;
 
-/** With so few points, each is named. */
+/** Up to this many points are labelled. */
 const NAMED_MAX = 24;
 
 /** A hash ring: each arc's owner, and the keys at their hashes. A key belongs to the next point clockwise. */
@@ -52,7 +52,7 @@ export function HashRing({
   );
 }
 
-/** Keys that would cover each other lie in rows, the first nearest to the ring. */
+/** Stacks overlapping keys in rows, the first row nearest to the ring. */
 function levelsOf(keys: readonly PlacedKey[]): readonly { readonly key: PlacedKey; readonly level: number }[] {
   const ends: number[] = [];
   return [...keys]
@@ -65,7 +65,7 @@ function levelsOf(keys: readonly PlacedKey[]): readonly { readonly key: PlacedKe
     });
 }
 
-/** A place on a circle, for a turn from the top clockwise. */
+/** The point on a circle at a fraction of a turn, clockwise from the top. */
 function placeAt(turn: number, radius: number): readonly [x: number, y: number] {
   const angle = 2 * Math.PI * turn;
   return [round(radius * Math.sin(angle)), round(-radius * Math.cos(angle))];
@@ -75,14 +75,14 @@ function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** All arcs of one server: each from the point before to its own. */
+/** The path of a server's arcs, each from the previous point to the server's own. */
 export function arcsOf(points: RingPanel['points'], node: NodeId): string {
   return points
     .map((point, index) => {
       if (point.node !== node) return '';
       const from = points.at(index - 1)!.at;
       const turn = (point.at - from + 1) % 1;
-      // A ring of one point is all its server's: an arc cannot end where it begins.
+      // A single point owns the whole ring, and an SVG arc cannot end where it begins.
       if (points.length === 1) return `M0 ${-RING}A${RING} ${RING} 0 1 1 0 ${RING}A${RING} ${RING} 0 1 1 0 ${-RING}`;
       return `M${placeAt(from, RING).join(' ')}A${RING} ${RING} 0 ${turn > 0.5 ? 1 : 0} 1 ${placeAt(point.at, RING).join(' ')}`;
     })

@@ -10,10 +10,10 @@ type TablePanel = Extract<Panel, { kind: 'hash-table' }>;
 /** Width of the drawing (px). */
 const WIDTH = 288;
 
-/** With so few cells, each is named, and what was before stands above. */
+/** Up to this many cells are labelled, with their previous owners above them. */
 const NAMED_MAX = 12;
 
-/** Cells a line of a large table. */
+/** The number of cells per row in a large table. */
 const COLUMNS = 32;
 
 /** A lookup table: each cell's owner, the cells that changed owner, and their keys. */
@@ -66,7 +66,7 @@ function ManyCells({ panel: { owners, ownersBefore, keys }, shading }: CellsProp
   );
 }
 
-/** A line of cells for now, and one for before; keys hang below theirs. */
+/** One row of cells for the current owners, and one for the previous. Keys hang below their cells. */
 function FewCells({ panel: { owners, ownersBefore, keys }, shading }: CellsProps): ReactNode {
   const text = useText();
   const lines = [
@@ -133,7 +133,7 @@ function NamedCell({
   );
 }
 
-/** Which of so many cells a key lies in. */
+/** The index of a key's cell in a table of `cells` cells. */
 function cellOf({ at }: PlacedKey, cells: number): number {
   // A value divided by the table's size may round to just below the entry's index.
   return Math.min(cells - 1, Math.floor(at * cells + 1e-6));

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 
-/** How a server is told apart: by lightness among six (`hash.css`), and alone while it is pointed at. */
+/** A server's shade, one of six (`hash.css`), and whether the server is highlighted by hovering. */
 export type ServerShading = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
 
 export function shadeOf({ shade, lit }: ServerShading, node: NodeId): string {
@@ -22,7 +22,7 @@ type Props = {
   readonly radius: number;
 };
 
-/** A key at its place: filled where it has moved. */
+/** A key's mark, filled if the key has moved. */
 export function KeyMark({ placed, shading: { lit }, x, y, radius }: Props): ReactNode {
   const { key, node, was } = placed;
   const moved = hasMoved(placed);

@@ -1,4 +1,4 @@
-/** A hash ring and a lookup table, with the keys that lie there. */
+/** Texts of the hash ring and the lookup table. */
 export const texts = {
   'hash.moved': 'moved',
   'hash.stayed': 'not moved',

@@ -8,7 +8,7 @@ import type { Vocabulary } from './vocabulary.ts';
 
 type Offer = IdsUnder<'lesson.editor.offer.'>;
 
-/** The conditions that can be added in a run, each as it begins. One that would name nothing is not offered. */
+/** The conditions that can be added for a run, with their default values. Those without a subject are omitted. */
 function offersIn({ nodes, links, roles, notes, metrics, checks }: Vocabulary): { id: Offer; fact: Fact }[] {
   const [node, link, role, note, name] = [nodes, links, roles, notes, metrics].map((options) => options[0]?.[0]);
   const offers: readonly (readonly [Offer, Fact | '' | false | undefined])[] = [
@@ -30,7 +30,7 @@ type Props = {
   readonly change: (facts: readonly Fact[]) => void;
 };
 
-/** Conditions that must all hold: the goal of a task, or what makes a choice right. */
+/** Conditions that must all hold: a task's goal, or the criterion for a correct choice. */
 export function Conditions({ facts, vocabulary, change }: Props): ReactNode {
   const text = useText();
   const offers = offersIn(vocabulary);

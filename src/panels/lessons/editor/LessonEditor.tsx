@@ -20,10 +20,10 @@ import './editor.css';
 
 const icons = { note: 'pen', question: 'about', task: 'flag' } as const;
 
-/** Without a key moment ahead, a new question plays on for this part of the horizon. */
+/** Without a key moment ahead, a new question plays on for this fraction of the horizon. */
 const REVEAL_SHARE = 0.05;
 
-/** The steps of a run's lesson, beside the stage. What the author does on the stage is part of the lesson's run. */
+/** Edits a lesson's steps, beside the stage. The author's interventions become part of the lesson's run. */
 export function LessonEditor({ session }: { readonly session: Session }): ReactNode {
   const state = useStore(session.store, ({ lesson }) => lesson);
   return state && typeof state.content === 'object' ? (
@@ -31,7 +31,7 @@ export function LessonEditor({ session }: { readonly session: Session }): ReactN
   ) : null;
 }
 
-/** Where the steps stand in the current branch. Typing a text plans nothing anew. */
+/** The steps' positions in the current branch. Editing a text does not recompute them. */
 function usePlan({ simulator, store }: Session, lesson: Lesson): readonly PlannedStep[] {
   const branch = useStore(store, (state) => state.branch);
   const shape = JSON.stringify([branch, lesson.steps], (key, value: unknown) =>
@@ -57,7 +57,7 @@ function usePlan({ simulator, store }: Session, lesson: Lesson): readonly Planne
   return planned.shape === shape ? planned.plan : [];
 }
 
-/** Just after the next key moment of the run. */
+/** The default point for showing an answer: just after the run's next key moment. */
 function revealAfter({ store, player }: Session, { time }: Address): Address {
   const { index, info } = store.getState();
   const next = index?.moments.find(({ event }) => event > player.playhead.event)?.time;

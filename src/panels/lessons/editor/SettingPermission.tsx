@@ -13,7 +13,7 @@ type Props = {
   readonly change: (permission: Allowed) => void;
 };
 
-/** A setting that the learner may change: its component, its label there, and the most that it may be. */
+/** A setting that the learner may change: its component, its label, and its maximum. */
 export function SettingPermission({ permission, settings, change }: Props): ReactNode {
   const text = useText();
   const { name, max } = permission;
@@ -21,7 +21,7 @@ export function SettingPermission({ permission, settings, change }: Props): Reac
   const componentOf = (setting: OfferedSetting | undefined): string =>
     setting?.component ?? text('lesson.editor.whole-run');
   const settingsOf = (component: string) => settings.filter((setting) => componentOf(setting) === component);
-  // A limit belongs to one setting, and does not follow to the next.
+  // A limit belongs to one setting, so it is dropped when another setting is chosen.
   const choose = (other: string): void => change({ kind: 'setting', name: other });
   const limit = (now: number | undefined): void =>
     change({ kind: 'setting', name, ...(now !== undefined && { max: now }) });

@@ -48,7 +48,7 @@ export function TaskFields(props: Props): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, (state) => state.info);
   const { deadline, ...open } = task;
-  // The texts of `missed` belong to the facts as they were.
+  // Drop the texts of `missed`, which were written for the previous conditions.
   const { missed: _missed, ...unexplained } = task;
   return (
     <>
@@ -155,7 +155,7 @@ function trialText({ task, unaided, solved }: Verdicts, hasSolution: boolean, te
   if (hasSolution) return `${text('lesson.editor.trial.failed')} ${problemText(solved.why)}`;
   const needsPreview = task.allow?.some(({ kind }) => kind !== 'action');
   const advice = text(needsPreview ? 'lesson.editor.trial.preview' : 'lesson.editor.trial.open');
-  // A figure that misses its limit helps to choose the limit.
+  // Show the figure that misses its limit, which helps the author choose the limit.
   return unaided.why.key === 'lesson.not-reached' ? advice : `${problemText(unaided.why)} ${advice}`;
 }
 

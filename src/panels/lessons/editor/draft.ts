@@ -33,12 +33,12 @@ export function fixedAt(moment: LessonMoment | undefined): Address | undefined {
   return moment && 'at' in moment ? moment.at : undefined;
 }
 
-/** Where a new step belongs: after the last step that is not later. */
+/** The index for a new step: after the last step at or before its address. */
 export function indexFor(steps: readonly LessonStep[], at: Address): number {
   return 1 + steps.findLastIndex(({ when }) => compareAddresses(fixedAt(when) ?? at, at) <= 0);
 }
 
-/** The step at another moment. A question that moves past its answer takes the answer along. */
+/** Moves a step to another moment. A question that moves past its answer takes the answer along. */
 export function movedTo(step: LessonStep, at: Address): LessonStep {
   const { when, question } = step;
   const [asked, revealed] = [fixedAt(when), fixedAt(question?.reveal)];

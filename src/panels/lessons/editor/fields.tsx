@@ -120,7 +120,7 @@ export function Select({ label, value, options, change }: SelectProps): ReactNod
 
 type AdderProps = Pick<SelectProps, 'label' | 'options'> & { readonly add: (value: string) => void };
 
-/** Adds what is chosen to a list. */
+/** A select that adds the chosen option to a list. */
 export function Adder({ label, options, add }: AdderProps): ReactNode {
   const items = options.map(([id, name]) => ({ id, name, icon: 'plus', onSelect: () => add(id) }) as const);
   const [at, setAt] = useState<{ readonly x: number; readonly y: number } | null>(null);
@@ -150,7 +150,7 @@ type NumberProps = {
   readonly isWhole?: boolean;
 };
 
-/** An empty field is no number. */
+/** A field for an optional number. */
 export function NumberField({ label, value, change, isWhole = false }: NumberProps): ReactNode {
   const text = useText();
   const read = (typed: string): ParseResult<number> => {
@@ -161,7 +161,7 @@ export function NumberField({ label, value, change, isWhole = false }: NumberPro
   return <OptionalField label={label} shown={value === undefined ? '' : String(value)} read={read} change={change} />;
 }
 
-/** A time in nanoseconds, typed with its unit. An empty field is no time. */
+/** A field for an optional duration (ns), typed with its unit. */
 export function DurationField({ label, value, change }: Omit<NumberProps, 'isWhole'>): ReactNode {
   const text = useText();
   const read = (typed: string): ParseResult<number> => {
@@ -181,7 +181,7 @@ type OptionalProps<Value> = {
   readonly change: (value: Value | undefined) => void;
 };
 
-/** An empty field is no value. */
+/** A field whose value is absent while the field is empty. */
 export function OptionalField<Value>({ label, shown, read, change }: OptionalProps<Value>): ReactNode {
   const readOptional = (typed: string): ParseResult<Value | undefined> =>
     typed.trim() === '' ? { value: undefined } : read(typed.trim());

@@ -1,4 +1,4 @@
-/** What the conditions and permissions of a lesson can name in a run. */
+/** The names in a run that a lesson's conditions and permissions can refer to. */
 import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { Parameter, Scenario } from '../../../../workers/core/model/scenario.ts';
@@ -23,7 +23,7 @@ export type Vocabulary = {
 const HEADLINE = ['delayP99Ms', 'delayP50Ms', 'delayMeanMs', 'throughputPerS', 'reliability'];
 const NOTE_NAME_MAX = 90;
 
-/** A note by its sentence, with dots for the values. */
+/** A note's sentence as its name, with an ellipsis for each value. */
 function noteName(key: string, slots: readonly string[], text: Translate): string {
   if (!hasText(`${key}.sentence`)) return key;
   const blanks = Object.fromEntries(slots.map((slot) => [slot, '…']));

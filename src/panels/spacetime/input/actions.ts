@@ -6,12 +6,12 @@ import type { DiagramPoint } from './gestures.ts';
 import type { Arrow } from '../model/piece.ts';
 import { toPlace, toValue, type Plan } from '../model/plan.ts';
 
-/** So far (px) below the last lifeline a packet is dropped. */
+/** Releasing an arrow's head this far below the last lifeline drops the packet (px). */
 const BELOW = 14;
 /** A head that is moved by less (px) springs back. */
 const SPRING = 3;
 
-/** What letting go here would do: later is delayed, below the lifelines is dropped; null: nothing. */
+/** The action of releasing here: a delay if later, a drop if below the lifelines, otherwise null. */
 export function actionAt(arrow: Arrow, place: DiagramPoint, plan: Plan, kind: AxisKind): Intervention | null {
   if (place.across > plan.across.end + BELOW) return { kind: 'drop', packet: arrow.packet };
   if (kind !== 'time' || place.along < toPlace(plan, arrow.endedAt) + SPRING) return null;
@@ -27,7 +27,7 @@ export async function doToPacket(session: Session, arrow: Arrow, action: Interve
   await session.act(action);
 }
 
-/** Resolves when the playhead stands on an event. */
+/** Resolves when the playhead has reached the event. */
 function stand({ player }: Session, event: number): Promise<void> {
   return new Promise((resolve) => {
     const stop = player.onFrame(({ playhead }) => {

@@ -3,24 +3,24 @@ import type { Arrow } from '../model/piece.ts';
 
 export type DiagramPoint = { readonly along: number; readonly across: number };
 
-/** What a pointer can take hold of. */
+/** The targets that a pointer can drag. */
 export type Grip =
   | { readonly kind: 'paper' }
   | { readonly kind: 'time' }
   | { readonly kind: 'arrow'; readonly arrow: Arrow };
 
 export type GestureTarget = {
-  /** A place of the window (px) as a place of the diagram. */
+  /** Converts viewport coordinates (px) to diagram coordinates. */
   placeOf(event: { readonly clientX: number; readonly clientY: number }): DiagramPoint;
   gripAt(place: DiagramPoint, touch: boolean): Grip;
   hover(place: DiagramPoint | null): void;
   click(place: DiagramPoint, touch: boolean): void;
-  /** Moves the paper by so much (px). */
+  /** Pans the diagram (px). */
   pan(along: number, across: number): void;
-  /** Zooms by a factor (below 1: closer) around a place along the axis. */
+  /** Zooms by a factor (below 1 zooms in) around a position along the axis. */
   zoom(factor: number, along: number): void;
   scrub(along: number): void;
-  /** An arrow's head is at this place; null: it was let go where it cannot be. */
+  /** `pull` reports the dragged arrow head's position, and `letGo` its release (null: at no valid position). */
   pull(arrow: Arrow, place: DiagramPoint): void;
   letGo(arrow: Arrow, place: DiagramPoint | null): void;
 };
@@ -28,7 +28,7 @@ export type GestureTarget = {
 /** A press that moves less than this is a click (px). */
 const STILL = 4;
 
-/** @returns removes the listeners. */
+/** @returns a function that removes the listeners */
 export function mountGestures(element: HTMLElement, target: GestureTarget): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal };
@@ -70,7 +70,7 @@ export function mountGestures(element: HTMLElement, target: GestureTarget): () =
   return () => listening.abort();
 }
 
-/** The pointers that are down, and what the first of them has taken hold of. */
+/** Tracks the pressed pointers, and the target that the first one drags. */
 class Hand {
   readonly #target: GestureTarget;
   readonly #fingers = new Map<number, DiagramPoint>();

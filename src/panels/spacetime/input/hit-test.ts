@@ -1,4 +1,4 @@
-/** What lies under a pointer: pure. */
+/** Hit testing in the diagram. Pure. */
 import type { AxisKind } from '../../timeline/axis.ts';
 import { clipped, lineOf } from '../model/arrows.ts';
 import type { Arrow, DiagramPiece } from '../model/piece.ts';
@@ -13,7 +13,7 @@ export type EventHit = {
   readonly across: number;
 };
 
-/** The event nearest to a place, within `reach` px of it; of several at one place the last. */
+/** The event nearest to a point, within `reach` px. The last one wins a tie. */
 export function eventAt(
   pieces: readonly DiagramPiece[],
   kind: AxisKind,
@@ -51,7 +51,7 @@ function laneOfEvent(piece: DiagramPiece, at: number, plan: Plan): number | null
   return node === null || node === undefined ? null : (plan.laneOf.get(node) ?? null);
 }
 
-/** Where an event lies, if its piece is there and its node has a lifeline. */
+/** An event's position, if its piece is loaded and its node has a lifeline. */
 export function placeOfEvent(
   pieces: readonly DiagramPiece[],
   kind: AxisKind,

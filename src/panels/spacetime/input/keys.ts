@@ -2,11 +2,11 @@
 import { preferences } from '../../../base/preferences/preferences.ts';
 
 export type KeyHandlers = {
-  /** To the next lifeline. */
+  /** Moves the focus to the next lifeline. */
   walk(direction: 1 | -1): void;
-  /** To the next event of the lifeline that has the focus. @returns whether one has it. */
+  /** Steps to the focused lifeline's next event. @returns whether a lifeline has the focus */
   step(direction: 1 | -1): boolean;
-  /** Zooms around the playhead by a factor (below 1: closer); null: back to how it was at first. */
+  /** Zooms around the playhead by a factor (below 1 zooms in); null resets the zoom. */
   zoom(factor: number | null): void;
   /** Stops following a node. @returns whether a node was followed */
   release(): boolean;
@@ -14,7 +14,7 @@ export type KeyHandlers = {
 
 const ZOOM_STEP = 1.5;
 
-/** @returns removes the listener: a browser may hold on to the element, and would hold the run with it. */
+/** @returns a function that removes the listener, or a retained element would keep the run in memory */
 export function mountKeys(root: HTMLElement, handlers: KeyHandlers): () => void {
   const listen = (event: KeyboardEvent): void => {
     if (event.metaKey || event.ctrlKey || event.altKey || !press(event, handlers)) return;
@@ -25,7 +25,7 @@ export function mountKeys(root: HTMLElement, handlers: KeyHandlers): () => void 
   return () => root.removeEventListener('keydown', listen);
 }
 
-/** @returns whether it is one of these keys. */
+/** @returns whether the key was handled */
 function press({ key, shiftKey }: KeyboardEvent, handlers: KeyHandlers): boolean {
   switch (key) {
     case 'ArrowDown':

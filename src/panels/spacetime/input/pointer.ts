@@ -10,7 +10,7 @@ import { cursorAt, gripAt, pointedAt, type Pointed } from './pointing.ts';
 import type { Tips } from './tooltips.ts';
 import { remembered, type View, type Viewer } from '../model/view.ts';
 
-/** What a pointer needs of its diagram. */
+/** The part of the diagram that pointer input uses. */
 interface Diagram {
   readonly root: HTMLElement;
   readonly session: Session;
@@ -35,7 +35,7 @@ export class Pointer implements GestureTarget {
     this.#diagram = diagram;
   }
 
-  /** Whether it is on an event or an arrow, or pulls one. */
+  /** Whether the pointer is over an event or an arrow, or is dragging an arrow. */
   get points(): boolean {
     return this.#pointed !== null || this.pulled !== null;
   }
@@ -79,7 +79,7 @@ export class Pointer implements GestureTarget {
             )
           : undefined;
       if (flying) return { ...highlightOfArrow(flying), dims: false };
-      // What breaks a check stands out from all that is unrelated to it.
+      // At a violation, unrelated events are dimmed.
       const wrong = index?.violations.some(({ event }) => event === playhead.event) === true;
       return playing || playhead.event < 0 ? null : highlightOfEvent(view, playhead.event, wrong);
     });

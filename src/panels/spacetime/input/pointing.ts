@@ -6,13 +6,13 @@ import type { Arrow } from '../model/piece.ts';
 import { toPlace } from '../model/plan.ts';
 import type { View } from '../model/view.ts';
 
-/** How near a pointer must be (px): fingers are broad. */
+/** The hit distances (px), larger for touch. */
 const REACH = { event: 10, eventTouch: 22, arrow: 5, arrowTouch: 14, head: 7, playhead: 5, playheadTouch: 18 } as const;
 
-/** So far (px) below the last lifeline the axis begins. */
+/** The distance from the last lifeline to the axis (px). */
 const FOOT = 14;
 
-/** An event or an arrow, and where it was met. */
+/** The event or arrow under the pointer, and where it was hit. */
 export type Pointed = ({ readonly event: number; readonly lane: number } | { readonly arrow: Arrow }) & DiagramPoint;
 
 export function pointedAt(
@@ -31,8 +31,8 @@ export function pointedAt(
 }
 
 /**
- * What a press takes hold of. With a finger arrows are not pulled: there are too many under it, and there is the
- * packet’s menu.
+ * The target that a press drags. Touch does not drag arrows: too many lie under a finger, and the packet’s menu has the
+ * same actions.
  */
 export function gripAt({ plan, kind, arrows, story }: View, place: DiagramPoint, touch: boolean, now: number): Grip {
   const head =

@@ -15,13 +15,13 @@ import type { View } from '../model/view.ts';
 
 export type Tips = {
   point(at: Pointed | null): void;
-  /** What letting an arrow's head go here would do. */
+  /** Shows the action that releasing an arrow's head here would take. */
   pull(arrow: Arrow, place: DiagramPoint, action: Intervention | null): void;
-  /** Covers what is not there yet. */
+  /** Covers the part of the tape that is not loaded yet. */
   draw(view: View): void;
 };
 
-/** Between a tip and what it is about (px). */
+/** The gap between a tooltip and its target (px). */
 const AWAY = 12;
 
 export function mountTips(root: HTMLElement, session: Session): Tips {
@@ -97,7 +97,7 @@ function cover(wait: HTMLElement, { plan, chain }: View, start: number, end: num
   wait.style.transform = `translate(${x.toFixed(0)}px, ${y.toFixed(0)}px) translate(-50%, -50%)`;
 }
 
-/** What happened in an event, if the player has its chunk at hand; otherwise when. */
+/** An event's description if the player has loaded its chunk; otherwise its time. */
 function sentence(session: Session, event: number): string {
   const chunk = session.player.chunk();
   const found = chunk && eventOf(chunk, event);

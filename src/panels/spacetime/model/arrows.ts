@@ -16,7 +16,7 @@ export function endOf(arrow: Arrow, kind: AxisKind): number {
   return kind === 'time' ? arrow.endedAt : arrow.ended;
 }
 
-/** All arrows of which some part lies in a stretch of the axis, in the order of their ends. */
+/** All arrows that overlap a span of the axis, ordered by their ends. */
 export function arrowsInView(pieces: readonly DiagramPiece[], kind: AxisKind, span: Span): readonly Arrow[] {
   const found: Arrow[] = [];
   for (const piece of pieces) {
@@ -34,7 +34,7 @@ export function arrowsInView(pieces: readonly DiagramPiece[], kind: AxisKind, sp
   return found;
 }
 
-/** The line of an arrow: its corners one after the other, along and across (px). */
+/** An arrow's polyline: its vertices as (along, across) pairs (px). */
 export type ArrowLine = {
   readonly points: readonly (readonly [along: number, across: number])[];
   /** The index of the segment during which an intervention holds the packet; −1 if none. */
@@ -44,7 +44,7 @@ export type ArrowLine = {
 /** The gap between a crack and a packet that it stops (px). */
 const BEFORE_CRACK = 6.5;
 
-/** @returns null where one of its ends has no lifeline. */
+/** @returns null if one of the arrow's ends has no lifeline */
 export function lineOf(arrow: Arrow, kind: AxisKind, plan: Plan, cracks: readonly Crack[]): ArrowLine | null {
   const from = plan.laneOf.get(arrow.from);
   const to = plan.laneOf.get(arrow.to);
@@ -69,7 +69,7 @@ export function lineOf(arrow: Arrow, kind: AxisKind, plan: Plan, cracks: readonl
   return { points, held };
 }
 
-/** Where across a packet ended that did not arrive: at the crack that stopped it, or as far as it came. */
+/** The `across` position at which a lost packet ends: at the crack that stopped it, or as far as it got. */
 function acrossAt(
   arrow: Arrow,
   kind: AxisKind,
@@ -91,10 +91,7 @@ function acrossAt(
   return plan.places[from]! + (plan.places[to]! - plan.places[from]!) * arrow.reached;
 }
 
-/**
- * The part of a segment that lies between two places along the axis; null where none does. Dashes beyond the picture
- * cost time.
- */
+/** Clips a segment to a range along the axis; null if nothing remains. Off-screen dashes would cost time to draw. */
 export function clipped(
   a: readonly [number, number],
   b: readonly [number, number],

@@ -1,4 +1,4 @@
-/** Which stretch of the axis is in view: pure. */
+/** Computes the visible span of the axis. Pure. */
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
 import { moved, type AxisKind, type Extent, type Span } from '../../timeline/axis.ts';
 
@@ -6,7 +6,7 @@ import { moved, type AxisKind, type Extent, type Span } from '../../timeline/axi
 const FLIGHT = 42;
 const EVENT = 17;
 
-/** How long a stretch is shown at first (ns, or events) on an axis of `room` px. */
+/** The initial length of the visible span (ns, or events) on an axis of `room` px. */
 export function firstLength(
   kind: AxisKind,
   { topology, horizon }: Pick<Scenario, 'topology' | 'horizon'>,
@@ -25,7 +25,7 @@ const HOME = 0.62;
 const LEFT = 0.22;
 const RIGHT = 0.78;
 
-/** A stretch of this length around a value. */
+/** A span of this length around a value. */
 export function around(value: number, length: number, extent: Extent): Span {
   return moved({ start: value - HOME * length, end: value + (1 - HOME) * length }, extent, 0);
 }

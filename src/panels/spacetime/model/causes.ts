@@ -1,4 +1,4 @@
-/** From an event to the one that caused it, and to those that it caused. */
+/** Navigation from an event to its cause and to its effects. */
 import type { BranchId } from '../../../../workers/service/contract.ts';
 import type { Session } from '../../../run/state/types.ts';
 import type { DiagramPiece } from './piece.ts';
@@ -9,7 +9,7 @@ const LOOK_AHEAD = 32;
 
 const indexes = new WeakMap<DiagramPiece, ReadonlyMap<number, readonly number[]>>();
 
-/** The events of a piece by what caused them. */
+/** A piece's events, indexed by their cause. */
 function effectsIn(piece: DiagramPiece): ReadonlyMap<number, readonly number[]> {
   const before = indexes.get(piece);
   if (before) return before;
@@ -24,7 +24,7 @@ function effectsIn(piece: DiagramPiece): ReadonlyMap<number, readonly number[]> 
   return index;
 }
 
-/** The event that caused this one, if its piece is among these; null where nothing did. */
+/** An event's cause, if its piece is among these; null if it has no cause. */
 export function causeIn(pieces: readonly DiagramPiece[], event: number): number | null {
   const piece = pieces.find(({ first, count }) => event >= first && event < first + count);
   const cause = piece?.causes[event - piece.first] ?? -1;

@@ -1,11 +1,11 @@
-/** Which pieces of the tape a window needs, and which of them is to be asked for next: pure. */
+/** Decides which pieces of the tape a window needs, and which to request next. Pure. */
 import type { AxisKind, Span } from '../../timeline/axis.ts';
 import type { DiagramPiece } from './piece.ts';
 
-/** No more are shown at once: about a quarter of a million events. */
+/** The maximum number of pieces shown at once: about a quarter of a million events. */
 export const PIECES_MAX = 256;
 
-/** A run of pieces without a gap, and the one to ask for next: null where all that the window needs is there. */
+/** Consecutive loaded pieces, and the next one to request: null if the window's pieces are all loaded. */
 export type Chain = {
   readonly pieces: readonly DiagramPiece[];
   readonly wanted: number | null;
@@ -20,8 +20,8 @@ function stretchOf(piece: DiagramPiece, kind: AxisKind): Span {
 }
 
 /**
- * Goes from a piece near the window into it, and from there outwards.
- * @param at gives a piece that is there; @param end is the first number that is known not to exist.
+ * Walks from a piece near the window into the window, and from there outwards.
+ * @param at returns a piece if it is loaded; @param end is the first piece number that is known not to exist.
  */
 export function chainOf(
   window: Span,
@@ -34,7 +34,7 @@ export function chainOf(
   let number = Math.max(0, Math.min(anchor, end - 1));
   let piece = at(number);
   if (!piece) return missing(number);
-  // A window can lie between two events; then the piece before it is the one.
+  // A window can lie between two events; then the piece before the window is used.
   while (stretchOf(piece, kind).end <= window.start && number + 1 < end) {
     piece = at(++number);
     if (!piece) return missing(number);
@@ -74,7 +74,7 @@ function outwards(
   return { pieces, wanted: crowded ? null : wanted, crowded };
 }
 
-/** Which part of the axis a chain tells about. */
+/** The span of the axis that a chain covers. */
 export function stretchOfChain({ pieces }: Chain, kind: AxisKind): Span | null {
   const [first, last] = [pieces[0], pieces.at(-1)];
   if (!first || !last) return null;

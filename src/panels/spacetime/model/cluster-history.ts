@@ -11,7 +11,7 @@ export type LifeSpan = { readonly start: number; readonly end: number; readonly 
 /** A crack between two neighbouring lifelines: between the one numbered `gap` and the next. */
 export type Crack = { readonly gap: number; readonly start: number; readonly end: number };
 
-/** How many nodes were in which term, oldest term first, on a stretch of the axis. */
+/** The number of nodes in each term, oldest term first, during a span of the axis. */
 export type TermSpan = {
   readonly start: number;
   readonly end: number;
@@ -20,7 +20,7 @@ export type TermSpan = {
 
 export type Reign = { readonly node: NodeId; readonly term: number; readonly start: number; readonly end: number };
 
-/** A node took on a role. */
+/** The event at which a node took on a role. */
 export type RoleStart = { readonly node: NodeId; readonly event: number; readonly at: number; readonly life: Life };
 
 export type ClusterHistory = {
@@ -73,7 +73,7 @@ function livesOf(
   return spans;
 }
 
-/** Where neighbouring lifelines are on different sides of what is cut. */
+/** The cracks: where neighbouring lifelines are on different sides of a partition. */
 function cracksOf(pieces: readonly DiagramPiece[], lanes: readonly NodeId[], place: Place): readonly Crack[] {
   const [first] = pieces;
   if (!first) return [];
@@ -109,7 +109,7 @@ function* joining(
   for (const link of links.values()) if (link.joins) yield link;
 }
 
-/** A partition cuts many links in one event: it is looked at once. */
+/** Groups link changes by event, so that a partition that cuts many links is evaluated once. */
 function byEvent(changes: readonly LinkChange[]): readonly (readonly LinkChange[])[] {
   const groups: LinkChange[][] = [];
   for (const change of changes) {

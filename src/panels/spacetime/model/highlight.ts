@@ -1,4 +1,4 @@
-/** What belongs to an event or an arrow: what caused it, and what it caused. Pure. */
+/** The causes and effects to highlight with an event or an arrow. Pure. */
 import { causeIn, effectsAmong } from './causes.ts';
 import type { Arrow } from './piece.ts';
 import type { View } from './view.ts';

@@ -9,7 +9,7 @@ export type ArrowKind = {
   readonly process: string;
   /** The protocol of the drawn message, which may be the payload of another protocol's message. */
   readonly layer: string;
-  /** As its protocol calls it: RequestVote. */
+  /** The protocol's name for the message: RequestVote. */
   readonly name: string;
   readonly glyph: MessageGlyph;
   readonly line: LineStyle;
@@ -26,7 +26,7 @@ export function kindOf(message: Json, process: string): ArrowKind {
   const key = `${process} ${name} ${small}`;
   const before = known.get(key);
   const glyph = glyphOf(message, process);
-  // Other code gives an algorithm's messages other glyphs.
+  // An algorithm's glyphs change when its code does.
   if (before && (before.glyph === glyph || !isAlgorithm(before.layer))) return before;
   const kind: ArrowKind = {
     process,
@@ -40,7 +40,7 @@ export function kindOf(message: Json, process: string): ArrowKind {
   return kind;
 }
 
-/** Line style by kind; what answers is short-dashed and thin, unless its protocol says otherwise. */
+/** The line style of a message kind. Replies are thin and short-dashed, unless their protocol sets a style. */
 function lineOf({ line, hollow }: MessageGlyph): LineStyle {
   if (hollow === true) return 'reply';
   return line ?? 'solid';

@@ -1,7 +1,4 @@
-/**
- * Where each node's lifeline lies: those on one side of a cut stand together, with room for the crack between the
- * sides.
- */
+/** Lays out the lifelines: nodes on the same side of a cut are adjacent, with room for a crack between the sides. */
 import type { AddressedIntervention } from '../../../../workers/core/model/intervention.ts';
 import type { LinkSpec, NodeId, NodeSpec } from '../../../../workers/core/model/topology.ts';
 import { CutLinks, connectedComponents } from '../../../run/frames/connection.ts';
@@ -17,8 +14,8 @@ export type LaneOrder = {
 };
 
 /**
- * Orders the lifelines by the sides of every cut that the branch holds, the first cut first; within a side by region,
- * and then in the order of the network. It follows from the branch alone, so that nothing changes places while one looks.
+ * Orders the lifelines by the sides of each cut in the branch, the first cut first; within a side by region, and then
+ * in the network's order. The order depends only on the branch, so that lifelines never move during playback.
  */
 export function orderLanes(
   specs: readonly Pick<NodeSpec, 'id' | 'region'>[],
@@ -50,13 +47,13 @@ export function orderLanes(
   };
 }
 
-/** A gap with a crack in it is so many times as wide as one without. */
+/** The width of a gap with a crack, relative to a gap without one. */
 const PARTED = 1.45;
 
 export type PlacedLanes = {
   /** Where each lifeline lies, in the order of the lanes (px). */
   readonly places: readonly number[];
-  /** From the first to the last lifeline (px): more than there is room for where there are many. */
+  /** The distance from the first to the last lifeline (px). With many lifelines it exceeds the available room. */
   readonly extent: number;
 };
 
@@ -71,7 +68,7 @@ export function placeLanes(
   const units = parted.reduce((sum, wide) => sum + (wide ? PARTED : 1), 0);
   const gap = units === 0 ? 0 : Math.max(closest, room / units);
   const places: number[] = [];
-  // A single lifeline stands in the middle.
+  // A single lifeline is centred.
   let place = units === 0 ? start + room / 2 : start;
   for (let index = 0; index < count; index++) {
     places.push(place);

@@ -28,13 +28,13 @@ export type Arrow = {
   readonly sent: number;
   /** Infinity if the packet is still in flight at the end of the piece. */
   readonly ended: number;
-  /** When it joined the line for the transmitter, when its first bit left, and when it ended (or is due). */
+  /** When the packet entered the transmit queue, when its first bit left, and when the hop ended (or is due to). */
   readonly queuedAt: Nanoseconds;
   readonly left: Nanoseconds;
   readonly endedAt: Nanoseconds;
-  /** How far it came, from the hop's sender (0) to its receiver (1). */
+  /** The packet's progress, from the hop's sender (0) to its receiver (1). */
   readonly reached: number;
-  /** Why it came no further, or was not taken; null where it arrived or flies. */
+  /** Why the packet was dropped or rejected; null if it arrived or is in flight. */
   readonly lost: DropReason | null;
   /** A hold by the user: its start, its duration (Infinity until released), and its position on the hop. */
   readonly held: { readonly at: Nanoseconds; readonly for: Nanoseconds; readonly where: number } | null;
@@ -48,7 +48,7 @@ export type Life = {
   readonly process: string | null;
   /** Whether the node is the leader of its term. */
   readonly leads: boolean;
-  /** The term that it is in, where its protocol has terms. */
+  /** The node's term, if its protocol has terms. */
   readonly term: number | null;
 };
 
@@ -66,7 +66,7 @@ export type LinkChange = {
   readonly ends: readonly [NodeId, NodeId];
   readonly joins: boolean;
 };
-/** An intervention, with the nodes that it was done to: the ends of the link that it cut or restored. */
+/** An intervention and its target nodes: for a link that was cut or restored, the link's ends. */
 export type Action = {
   readonly event: number;
   readonly time: Nanoseconds;
@@ -86,11 +86,11 @@ export type DiagramPiece = {
   readonly number: number;
   readonly first: number;
   readonly count: number;
-  /** When its first event happens (0 for the first piece), and when the one after its last does (Infinity: never). */
+  /** The time of the first event (0 for the first piece), and of the event after the last (Infinity if none). */
   readonly from: Nanoseconds;
   readonly until: Nanoseconds;
   readonly ended: boolean;
-  /** Per event: when, at which node (null: none), and by which event it was caused (−1: none). */
+  /** Per event: its time, its node (null: none), and its cause (−1: none). */
   readonly times: Float64Array;
   readonly nodes: readonly (NodeId | null)[];
   readonly causes: Int32Array;
@@ -102,7 +102,7 @@ export type DiagramPiece = {
   readonly stops: readonly Stop[];
   readonly lives: ReadonlyMap<NodeId, Life>;
   readonly lifeChanges: readonly LifeChange[];
-  /** Links at the opening: whether they join their ends. */
+  /** The links at the piece's start, and whether each connects its ends. */
   readonly links: ReadonlyMap<LinkId, { readonly ends: readonly [NodeId, NodeId]; readonly joins: boolean }>;
   readonly linkChanges: readonly LinkChange[];
   readonly actions: readonly Action[];
@@ -124,7 +124,7 @@ function sameLife(a: Life, b: Life): boolean {
   return a.up === b.up && a.role === b.role && a.process === b.process && a.term === b.term;
 }
 
-/** Follows nodes and links through a chunk, and writes down what a lifeline or a crack shows. */
+/** Records the changes of nodes and links in a chunk, for the lifelines and cracks. */
 class LifeRecorder {
   readonly lives = new Map<NodeId, Life>();
   readonly lifeChanges: LifeChange[] = [];
@@ -157,7 +157,7 @@ class LifeRecorder {
     this.live(event, node, now.up, processes);
   }
 
-  /** Whom an intervention is done to, as far as it names a node or a link. */
+  /** The nodes that an intervention targets, if it names a node or a link. */
   nodesOf(action: Intervention): readonly NodeId[] {
     if ('link' in action && typeof action.link === 'string') return this.ends.get(action.link) ?? [];
     return 'node' in action && typeof action.node === 'string' ? [action.node] : [];
@@ -291,7 +291,7 @@ function hop(
   };
 }
 
-/** @param length Events of a whole chunk: a shorter one is the last. */
+/** @param length the number of events in a full chunk; a shorter chunk is the last */
 export function pieceOf(chunk: EventChunk, length: number): DiagramPiece {
   const { opening, events } = chunk;
   const first = opening.event + 1;

@@ -32,15 +32,15 @@ export function piecesOf(session: Session): Pieces {
 }
 
 class Pieces {
-  /** Kinds of messages that have been met, in the order in which they were. */
+  /** The message kinds seen so far, in order of appearance. */
   readonly kinds = createStore<readonly ArrowKind[]>(() => []);
   private readonly session: Session;
   private readonly listeners = new Set<() => void>();
-  /** In the order in which they came. */
+  /** The cached pieces, in order of arrival. */
   private readonly pieces = new Map<string, DiagramPiece>();
-  /** For each branch, the first number that is known not to exist. */
+  /** For each branch, the first piece number that is known not to exist. */
   private readonly ends = new Map<BranchId, number>();
-  /** The worker reads one chunk for this at a time. */
+  /** The pending read. Chunks are requested from the worker one at a time. */
   private reading: Promise<unknown> = Promise.resolve();
   private asked = false;
 
@@ -48,7 +48,7 @@ class Pieces {
     this.session = session;
   }
 
-  /** @param changed is called when a piece has come that was missing in a chain. @returns unsubscribes. */
+  /** @param changed called when a piece that a chain lacked has arrived @returns a function that unsubscribes */
   onChange(changed: () => void): () => void {
     this.listeners.add(changed);
     return () => this.listeners.delete(changed);
@@ -61,14 +61,14 @@ class Pieces {
     return chain;
   }
 
-  /** Asks for what is missing in a chain, unless something is asked for already. */
+  /** Requests a chain's missing piece, unless a request is already pending. */
   private async fill(branch: BranchId, number: number): Promise<void> {
     if (this.asked) return;
     this.asked = true;
     try {
       await this.load(branch, number);
     } catch {
-      // A worker that dies is reported by its client; what is drawn stays as it is.
+      // A crash of the worker is reported elsewhere, and the drawing stays as it is.
       return;
     } finally {
       this.asked = false;

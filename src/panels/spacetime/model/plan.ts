@@ -1,5 +1,5 @@
 /**
- * Where everything of the diagram lies (px): along the axis of time and across it. On a phone time runs downwards; then
+ * The diagram's layout (px), in coordinates along the time axis and across it. On a phone time runs downwards; then
  * along is down and across is right, and nothing else changes.
  */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
@@ -10,12 +10,12 @@ export type Plan = {
   readonly vertical: boolean;
   readonly width: number;
   readonly height: number;
-  /** The stretch of the axis in view, and where it lies. */
+  /** The visible span of the axis, and its range in px. */
   readonly span: Span;
   readonly along: Span;
-  /** To where things are drawn beyond the end of the axis. */
+  /** The position along the axis up to which drawing extends, a little beyond the axis's end. */
   readonly edge: number;
-  /** Across: the bar of terms (null: none), the room of the lifelines, and the end of the lines of the axis. */
+  /** Across: the range of the bar of terms (null: none), the range of the lifelines, and the end of the grid lines. */
   readonly bar: Span | null;
   readonly across: Span;
   readonly foot: number;
@@ -38,7 +38,7 @@ export type PlanInput = {
   readonly scroll: number;
 };
 
-/** Lifelines come no closer (px): their names must be told apart. */
+/** The minimum distance between lifelines (px), so that their names stay legible. */
 const CLOSEST = { across: 10, down: 40 } as const;
 
 export function planOf(input: PlanInput): Plan {
@@ -90,7 +90,7 @@ function roomDown(width: number, height: number): Room {
   };
 }
 
-/** Where a value of the axis lies along it (px). */
+/** Converts an axis value to a position along the axis (px). */
 export function toPlace({ span, along }: Pick<Plan, 'span' | 'along'>, value: number): number {
   return along.start + ((value - span.start) / (span.end - span.start)) * (along.end - along.start);
 }

@@ -1,4 +1,4 @@
-/** The bar of terms: how its height is shared, and where there is room to write who leads. Pure. */
+/** Lays out the bar of terms: each term's share of the height, and the labels of the leaders. Pure. */
 import type { Plan } from './plan.ts';
 import { toPlace } from './plan.ts';
 import type { Reign, TermSpan } from './cluster-history.ts';
@@ -19,7 +19,7 @@ export function bandsOf(
   });
 }
 
-/** Where a reign is named: the middle of its term's band, and the room there (px). */
+/** The position of a leader's label: the middle of its term's band, and the room there (px). */
 export type ReignLabel = {
   readonly reign: Reign;
   readonly along: number;
@@ -27,7 +27,7 @@ export type ReignLabel = {
   readonly across: number;
 };
 
-/** A line of text needs so much of the bar (px). */
+/** The band height that a line of text needs (px). */
 const LINE = 12;
 
 /** One label per reign, over the range in which its term's band is thick enough for text. */

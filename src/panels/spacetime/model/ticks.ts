@@ -23,14 +23,14 @@ export function ticksOf(kind: AxisKind, span: Span, length: number, apart: numbe
   });
 }
 
-/** The value under the playhead: fine enough to tell a pixel from the next. */
+/** Formats the playhead's value precisely enough to distinguish adjacent pixels. */
 export function writtenAt(kind: AxisKind, value: number, span: Span, length: number): string {
   return kind === 'events'
     ? formatCount(value)
     : seconds(value, stepFrom((span.end - span.start) / Math.max(1, length)));
 }
 
-/** In seconds, with as many decimals as tell values apart that differ by `step` ns. */
+/** Formats in seconds, with enough decimals to distinguish values `step` ns apart. */
 function seconds(value: number, step: number): string {
   const decimals = Math.min(9, Math.max(0, Math.ceil(-Math.log10(step / SECOND) - 1e-9)));
   return (value / SECOND).toFixed(decimals);

@@ -1,6 +1,5 @@
 /**
- * Everything that the diagram shows at a playhead, from the tape and the stretch in view: what did not change is the
- * same object.
+ * Computes the diagram's view at a playhead, from the tape and the visible span. Unchanged parts keep their identity.
  */
 import type { BranchInfo, EventChunk } from '../../../../workers/service/contract.ts';
 import { findBranch } from '../../../run/state/branches.ts';
@@ -57,7 +56,7 @@ export class Viewer {
   private readonly session: Session;
   /** The length of the axis (px). */
   private room = 1000;
-  /** There are more arrows than are drawn one by one: then the picture moves in strides. */
+  /** Whether there are too many arrows to draw individually. The view then scrolls in larger steps. */
   private crowded = false;
   private camera: { readonly kind: AxisKind; readonly span: Span } | null = null;
   /** The playhead's position when last followed. While it is unchanged, the user's own panning is kept. */
@@ -88,7 +87,7 @@ export class Viewer {
     return { known: extent.known, end: Math.max(extent.end, valueOf(this.kind, this.session.player.playhead)) };
   }
 
-  /** The stretch in view. */
+  /** The visible span. */
   span(): Span {
     const { kind } = this;
     const value = valueOf(kind, this.session.player.playhead);
@@ -105,7 +104,7 @@ export class Viewer {
     return this.camera.span;
   }
 
-  /** Shows another stretch, wherever the playhead is, and remembers how long it is. */
+  /** Shows another span regardless of the playhead, and remembers its length. */
   look(span: Span): void {
     const { kind } = this;
     this.camera = { kind, span };
@@ -147,7 +146,7 @@ export class Viewer {
     return { kind, plan, chain, story, arrows, paper: this.paper, known: stretchOfChain(chain, kind) };
   }
 
-  /** The order of the lifelines: the same object as long as the branch and the network are. */
+  /** The order of the lifelines, memoised by branch and network. */
   private orderOf(frame: Frame, chunk: EventChunk, branch: BranchInfo | undefined): LaneOrder {
     const seen: Inputs = [frame.topology, chunk, branch];
     if (this.order && same(this.order.seen, seen)) return this.order.value;
@@ -164,9 +163,7 @@ export class Viewer {
     return value;
   }
 
-  /**
-   * A piece near the window: the one under the playhead where that is in view, otherwise by what is known of the tape.
-   */
+  /** A piece near the window: the one under the playhead if that is in view, otherwise an estimate from the tape. */
   private anchor(span: Span, { playhead }: Frame): number {
     const { chunkLength, store } = this.session;
     const value = valueOf(this.kind, playhead);

@@ -1,4 +1,4 @@
-/** Arrows on the canvas: what is drawn alike is drawn at once, because canvases are fast with few, long paths. */
+/** Paints arrows, batched by style, because a canvas is fastest with few, long paths. */
 import type { AxisKind } from '../../timeline/axis.ts';
 import { clipped, lineOf } from '../model/arrows.ts';
 import type { SpacetimeColours } from './colours.ts';
@@ -19,7 +19,7 @@ const dashes: { readonly [line in LineStyle]: readonly number[] } = {
 const REPLY_ALPHA = 0.62;
 const SMALL_ALPHA = 0.8;
 
-/** Lines are drawn a little beyond what is seen (px). */
+/** Lines extend this far beyond the viewport (px). */
 const MARGIN = 60;
 
 type Point = readonly [number, number];
@@ -74,7 +74,7 @@ function batchOf(batches: Map<ArrowKind, Batch>, kind: ArrowKind): Batch {
 
 function headOf(tip: Point, from: Point): Batch['heads'][number] {
   const [along, across] = [tip[0] - from[0], tip[1] - from[1]];
-  // A head longer than its arrow would tell nothing.
+  // Shrink the head, so that it is never longer than its arrow.
   return { tip, angle: Math.atan2(across, along), size: Math.min(1, Math.hypot(along, across) / 10) };
 }
 

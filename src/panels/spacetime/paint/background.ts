@@ -1,4 +1,4 @@
-/** What lies below: the axis and the cracks. */
+/** The diagram's background: the axis and the cracks. */
 import type { AxisKind } from '../../timeline/axis.ts';
 import type { SpacetimeColours } from './colours.ts';
 import { crackShape, type Corner } from './crack-shape.ts';
@@ -7,7 +7,7 @@ import { gapPlace, toPlace } from '../model/plan.ts';
 import type { Crack } from '../model/cluster-history.ts';
 import { ticksOf } from '../model/ticks.ts';
 
-/** Ticks come no closer (px). */
+/** The minimum distance between ticks (px). */
 export const TICKS_APART = 96;
 
 function trace(context: CanvasRenderingContext2D, corners: readonly Corner[]): void {

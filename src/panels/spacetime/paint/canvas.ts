@@ -27,7 +27,7 @@ export type Strengths = { readonly future: number; readonly dim: number };
 
 export type DiagramFrame = {
   readonly view: View;
-  /** Where the playhead is on the axis. */
+  /** The playhead's position on the axis. */
   readonly now: number;
   readonly colours: SpacetimeColours;
   readonly strengths: Strengths;
@@ -42,9 +42,9 @@ export type DiagramFrame = {
   readonly hidden: readonly string[];
   readonly selected: PacketId | null;
   readonly lit: Highlight | null;
-  /** The answer to "Why?", the effect first; empty where nobody asks. */
+  /** The answer to "Why?", the effect first; empty while "Why?" is closed. */
   readonly steps: readonly Reason[];
-  /** An arrow whose head is pulled to a place; `action`: letting it go there does something. */
+  /** The arrow whose head is being dragged, and to where. `action`: whether releasing it there has an effect. */
   readonly pulled: { readonly arrow: Arrow; readonly place: DiagramPoint; readonly action: unknown } | null;
 };
 
@@ -98,7 +98,7 @@ export class DiagramPainter {
   }
 
   private penOn(canvas: HTMLCanvasElement, { view, font }: DiagramFrame): Pen | null {
-    // In plain memory, as the packets on the stage: a graphics card emulated in software would take a hundred times as
+    // A software canvas, like the stage's packets: a GPU that is emulated in software would take a hundred times as
     // long.
     const context = canvas.getContext('2d', { willReadFrequently: true });
     return context && { context, plan: view.plan, ratio: this.ratio, font };
@@ -148,7 +148,7 @@ export class DiagramPainter {
     }
   }
 
-  /** Paints what does not move with the playhead, if any of it has changed. */
+  /** Repaints the static drawing, if any of it has changed. */
   private paintPaper(picture: DiagramFrame): void {
     const { view, colours, followed, matching, hidden, selected, strengths, font } = picture;
     const inputs = [view.paper, colours, followed, matching, hidden, selected, strengths, font];
@@ -216,7 +216,7 @@ export class DiagramPainter {
   }
 }
 
-/** Where packets ended in a node without having been on a link. */
+/** The positions of packets that ended in a node without having been on a link. */
 function stopsOf({ chain, kind, plan }: View): readonly (readonly [number, number])[] {
   return chain.pieces.flatMap(({ stops }) =>
     stops.flatMap(({ node, time, event }) => {

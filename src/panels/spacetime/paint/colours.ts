@@ -20,7 +20,7 @@ export const spacetimeTokens = {
   playhead: 'var(--playhead)',
   term: 'var(--order-1)',
   nextTerm: 'var(--order-3)',
-  // As the crack on the stage has it.
+  // The same colour as the stage's crack.
   crackEdge: 'light-dark(oklch(0.3 0.02 260 / 0.16), oklch(0 0 0 / 0.55))',
 } as const;
 

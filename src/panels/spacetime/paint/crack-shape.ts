@@ -10,11 +10,11 @@ export type CrackShape = {
   readonly line: readonly Corner[];
 };
 
-/** Half the width of a crack, and how long it keeps its direction (px). */
+/** Half the width of a crack, and the length of each of its segments (px). */
 const HALF = 4.2;
 const STRIDE = 104;
 
-/** How far its middle wanders, corner by corner (px). */
+/** The offset of the crack's centre line at each corner (px). */
 const WANDER = [0, 1.5, -1, 1, -1.5, 0.8, -1, 1.2, -0.6] as const;
 
 function wander(corner: number): number {
@@ -22,9 +22,9 @@ function wander(corner: number): number {
 }
 
 /**
- * A crack about `across` from `start` to `end` (px along). It opens in a point where something was cut and closes in
- * one where it was healed; what began or ends out of sight runs straight out of it.
- * @param origin where the paper begins (px): the corners keep their places on it. @param view the part that is seen.
+ * A crack centred on `across`, from `start` to `end` (px along). It tapers to a point at the cut and at the repair; an
+ * end that is out of view runs straight off the edge.
+ * @param origin the axis's origin (px), to which the corners are anchored. @param view the visible range.
  */
 export function crackShape(
   start: number,

@@ -21,7 +21,7 @@ export type Density = {
   /** Messages sent and received, by visible lane and then by column, and the greatest count. */
   readonly counts: Uint32Array;
   readonly most: number;
-  /** The hue of most of them, as its place in the list of hues. */
+  /** The most frequent hue of the messages in a lane's column. */
   readonly hue: (lane: number, column: number) => Hue;
   readonly lost: Uint32Array;
 };

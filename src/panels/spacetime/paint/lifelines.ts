@@ -1,4 +1,4 @@
-/** Lifelines by role, the terms above them, and what marks them. */
+/** Paints the lifelines by role, their marks, and the bar of terms above them. */
 import { hasText, translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import type { SpacetimeColours } from './colours.ts';
@@ -18,7 +18,7 @@ function strokeOf({ up, role, process }: Life, colours: SpacetimeColours): Strok
   return { colour: colours[appearance.hue], width: 4.5, dash: appearance.look === 'dashed' ? [5, 3] : [] };
 }
 
-/** A region's band reaches so far beyond its outer lifelines at most (px). */
+/** The most that a region's band extends beyond its outer lifelines (px). */
 const BAND_MARGIN = 10;
 
 /** A named band behind the neighbouring lifelines of each region. */
@@ -65,13 +65,13 @@ export function paintLives({ context, plan }: Pen, { lives }: ClusterHistory, co
   context.lineDashOffset = 0;
 }
 
-/** Names of roles on one lifeline come no closer (px). */
+/** The minimum distance between role names on one lifeline (px). */
 const NAMES_APART = 90;
 
 /** Marks each change of role with a circle, and names the roles that are drawn bold. */
 export function paintRoles(pen: Pen, roles: readonly RoleStart[], colours: SpacetimeColours): void {
   const { plan } = pen;
-  /** Where the last name of each lifeline stands: names do not lie upon each other. */
+  /** The position of each lifeline's last name, to avoid overlaps. */
   const named = new Map<number, number>();
   for (const { node, at, life } of roles) {
     const lane = plan.laneOf.get(node);
@@ -108,7 +108,7 @@ export function paintCircle(
   context.stroke();
 }
 
-/** The bar of terms: how many nodes are in which, the newest on top, and who leads. */
+/** The bar of terms: the number of nodes in each term, the newest on top, and the leader. */
 export function paintTerms(
   pen: Pen,
   { terms, reigns }: ClusterHistory,

@@ -13,7 +13,7 @@ import type { ClusterHistory } from '../model/cluster-history.ts';
 import { ticksOf, writtenAt } from '../model/ticks.ts';
 import type { View } from '../model/view.ts';
 
-/** From each action a dotted line leads to what it was done to. */
+/** Draws a dotted line from each intervention to its target. */
 export function paintActions(
   { context, plan }: Pen,
   { actions, cracks }: ClusterHistory,
@@ -45,9 +45,7 @@ export function paintActions(
   }
 }
 
-/**
- * Where across something was done: at the crack that it opened or closed, at its node, or between the ends of its link.
- */
+/** An intervention's `across` position: the crack that it opened or closed, its node, or the middle of its link. */
 function targetOf(action: Action, along: number, plan: Plan, cracks: ClusterHistory['cracks']): number | null {
   const crack = cracks.find(
     ({ start, end }) => Math.abs(toPlace(plan, start) - along) < 0.5 || Math.abs(toPlace(plan, end) - along) < 0.5,
@@ -105,8 +103,8 @@ export function paintPulled(
 }
 
 /**
- * The values of the axis at its foot, but for those that the playhead covers.
- * @param now where the playhead is on the axis.
+ * Paints the axis's tick labels, except those that the playhead covers.
+ * @param now the playhead's position on the axis
  */
 export function paintValues(pen: Pen, now: number, kind: AxisKind, colours: SpacetimeColours): void {
   const { plan } = pen;
@@ -122,10 +120,10 @@ export function paintValues(pen: Pen, now: number, kind: AxisKind, colours: Spac
 /** The width of the zoom buttons at the left of the axis (px). */
 const BUTTONS = 56;
 
-/** Half the width of what is written at the playhead, at least (px). */
+/** The minimum half-width of the playhead's label (px). */
 const TAG = 25;
 
-/** The playhead, with where it stands written at its foot; nothing where it is out of sight. */
+/** Paints the playhead with its value at the foot, unless it is out of view. */
 export function paintPlayhead(pen: Pen, value: number, kind: AxisKind, colours: SpacetimeColours): void {
   const { context, plan, ratio, font } = pen;
   const { along, edge, vertical, foot, span } = plan;
@@ -142,10 +140,10 @@ export function paintPlayhead(pen: Pen, value: number, kind: AxisKind, colours: 
   context.setTransform(ratio, 0, 0, ratio, 0, 0);
   context.font = `640 ${size}px ${font}`;
   const half = Math.max(TAG, context.measureText(text).width / 2 + 6);
-  // On a phone the buttons stand at its lower right.
+  // On a phone the zoom buttons are at the lower right.
   const aside = place > plan.height - BUTTONS ? 2 * BUTTONS : 8;
   const x = vertical ? plan.width - aside - half : Math.min(plan.width - half - 2, Math.max(half + BUTTONS, place));
-  // At the very beginning it stays below the names.
+  // At the start of the run, keep the label below the lifelines' names.
   const y = vertical ? Math.max(place, along.start + 10) : foot + 10;
   context.fillStyle = colours.ink;
   context.beginPath();
@@ -157,7 +155,7 @@ export function paintPlayhead(pen: Pen, value: number, kind: AxisKind, colours: 
   turn(pen);
 }
 
-/** Which part of the lifelines is in view, where there are more than there is room for. */
+/** Paints a scroll bar if the lifelines overflow. */
 export function paintScroll({ context, plan }: Pen, colours: SpacetimeColours): void {
   const { overflow, across, places, edge } = plan;
   if (overflow === 0) return;

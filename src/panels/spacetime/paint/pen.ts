@@ -8,7 +8,7 @@ export type Pen = {
   readonly font: string;
 };
 
-/** From here on, places are (along, across). */
+/** Sets the canvas's transform, so that coordinates are (along, across). */
 export function turn({ context, plan, ratio }: Pen): void {
   if (plan.vertical) context.setTransform(0, ratio, ratio, 0, 0, 0);
   else context.setTransform(ratio, 0, 0, ratio, 0, 0);

@@ -6,7 +6,7 @@ import { spacetimeTokens } from './colours.ts';
 export type Surface = {
   paint(picture: Omit<DiagramFrame, 'colours' | 'strengths' | 'font'>): void;
   resize(width: number, height: number): void;
-  /** Another language has another font. */
+  /** Reads the font again, since it depends on the language. */
   readFont(): void;
   readonly stop: () => void;
 };

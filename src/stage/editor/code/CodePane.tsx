@@ -31,7 +31,7 @@ export function CodePane({ session }: Props): ReactNode {
   const { typed, served } = useStore(editingOf(session).store);
   const { scenario, codeLines } = useStore(session.store, (state) => state.info);
   const code = typed ?? algorithmCode(scenario) ?? '';
-  // Only an algorithm declares handlers, whose lines are known.
+  // Code without known handler lines is a Maelstrom node: only an algorithm declares handlers.
   const isNode = codeLines === undefined;
   const challenges = useChallenges(session, isNode);
   const file =
@@ -68,7 +68,7 @@ function useChallenges({ simulator }: Session, isNode: boolean): readonly NodeCh
   return challenges;
 }
 
-/** Code without errors becomes the run. */
+/** The code editor. Code without errors replaces the run. */
 function Editor({ session, file, isNode }: Props & { readonly file: string; readonly isNode: boolean }): ReactNode {
   const text = useText();
   const editing = editingOf(session);
@@ -115,7 +115,7 @@ function Editor({ session, file, isNode }: Props & { readonly file: string; read
   );
 }
 
-/** @returns stops listening */
+/** @returns a function that removes the listener */
 function onSaveKey(save: () => void): () => void {
   const listen = (press: KeyboardEvent): void => {
     if (!(press.ctrlKey || press.metaKey) || press.altKey || press.key.toLowerCase() !== 's') return;
@@ -129,8 +129,8 @@ function onSaveKey(save: () => void): () => void {
 type CodeError = { readonly from: number; readonly to: number; readonly message: string };
 
 /**
- * Why the typed code does not run, or else why the run has halted, or the line at which a node has failed.
- * @param running the run's code, while the editor shows that
+ * The errors: why the typed code does not run, or else why the run has halted, or the line at which a node has failed.
+ * @param running the run's code, if the editor shows it unchanged
  */
 function useErrors(session: Session, running: string | null): readonly CodeError[] {
   const text = useText();
@@ -147,7 +147,7 @@ function useErrors(session: Session, running: string | null): readonly CodeError
   }, [problems, halt, failed, running, text]);
 }
 
-/** @param running the run's code, while the editor shows that: the lines of other code mean nothing to the run */
+/** @param running the run's code, if the editor shows it unchanged; otherwise the run's line numbers do not apply */
 function useMarks(session: Session, running: string | null): StepMarks {
   const text = useText();
   const event = useFrame(session)?.current;

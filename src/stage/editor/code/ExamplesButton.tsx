@@ -15,7 +15,7 @@ const exampleOf = ({ id }: Scenario): string => id.replace(/^algorithm-/, '');
 /** Opens a new algorithm. The editor's current code stays among the recent runs. */
 const begin = (example?: string) => () => location.assign(scenarioHash(newAlgorithmId(example)));
 
-/** @param challenges of a node, whose examples are their starting points */
+/** @param challenges the challenges of a Maelstrom node, whose starters serve as its examples */
 export function ExamplesButton({ challenges }: { readonly challenges: readonly NodeChallenge[] | null }): ReactNode {
   const text = useText();
   const language = useLanguage();

@@ -14,7 +14,7 @@ import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { ProtocolDefinition, Self } from '../../../../workers/service/contract.ts';
 
-/** What is inserted for each name; `#{…}` is a place to fill in. The types make both lists complete. */
+/** The snippet for each name; `#{…}` is a placeholder. The types keep both lists complete. */
 const ofSelf: { readonly [name in keyof Self]: string } = {
   id: 'id',
   peers: 'peers',
@@ -72,7 +72,7 @@ function optionsOf(snippets: { readonly [name: string]: string }): CompletionRes
   });
 }
 
-/** Whether a place is directly inside the object that `defineProtocol` is given. */
+/** Whether the cursor is directly inside the object passed to `defineProtocol`. */
 function isInDefinition({ state, pos }: CompletionContext): boolean {
   const node = syntaxTree(state).resolveInner(pos, -1);
   const object = node.name === 'PropertyDefinition' ? node.parent?.parent : node;

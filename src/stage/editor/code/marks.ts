@@ -1,4 +1,4 @@
-/** What the editor shows of the run: the handler of the current step, the lines that sent messages, broken invariants. */
+/** The run's marks in the editor: the current step's handler, the lines that sent messages, violated invariants. */
 import type { RunFacts } from '../../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../../workers/core/model/event.ts';
 import { firstViolations, type Violation } from '../../../../workers/core/model/invariant.ts';

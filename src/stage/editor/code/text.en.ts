@@ -1,4 +1,4 @@
-/** The editor of an algorithm. */
+/** Texts of the code editor. */
 export const texts = {
   'algorithm.code': 'Code',
   'algorithm.edit': 'Edit the code',

@@ -45,7 +45,7 @@ export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
         const end = ends.find(({ region }) => region === start?.region) ?? ends[0];
         if (!start || !end) return null;
         const { path, middle: halfway } = curveBetween(start, end, downward);
-        // Arrows that fan out cross each other's middles, so their figures stand at their ends.
+        // Arrows that fan out cross near their middles, so their figures go at their ends.
         const count = (isOwn: (flow: Flow) => boolean): number =>
           distinct.filter(([, each]) => isOwn(flowOf(each))).length;
         const fansOut =

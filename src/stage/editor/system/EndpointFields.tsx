@@ -113,7 +113,7 @@ export function EndpointFields({ editing, form, part }: Props): ReactNode {
   );
 }
 
-/** Each endpoint of the parts that clients call has a share of their requests. A change of one scales the others. */
+/** The share of the clients' requests for each endpoint that they call. Changing one share scales the others. */
 export function MixFields({ editing, form: { document, kinds }, part }: Props): ReactNode {
   const text = useText();
   const given = partsOf(document).get(part) ?? {};

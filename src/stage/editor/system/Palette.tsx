@@ -18,7 +18,7 @@ import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 
 const REGION = 'region';
-/** The types of what is dragged: a kind from the palette, or a part of the sheet. */
+/** The drag-and-drop data types: a kind from the palette, or a part of the sheet. */
 export const DRAGGED_KIND = 'application/x-netsplit-kind';
 export const DRAGGED_PART = 'application/x-netsplit-part';
 
@@ -28,7 +28,7 @@ export const DRAGGED_PART = 'application/x-netsplit-part';
  */
 export function add(editing: Editing, kind: string, dropped?: { readonly on: string | undefined }): void {
   editing.change((document, { kinds }) => {
-    // The selection is read when the edits before this one are done.
+    // Read the selection only now, after the earlier edits are done.
     const at = dropped ? dropped.on : editing.store.getState().selected.at(-1);
     const name = freeName(kind, (each) => isTaken(document, each));
     editing.select([name]);

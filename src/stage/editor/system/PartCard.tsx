@@ -37,7 +37,7 @@ function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Tran
   return hasText(key) ? text(key, Object.fromEntries(values)) : null;
 }
 
-/** The most instances of a service that has spare nodes, for its autoscaler or for a rolling update. */
+/** The maximum number of instances of a service that has spare nodes, for its autoscaler or for a rolling update. */
 function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes: number): number | null {
   if (isObject(count)) return Number(count['max']);
   return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;

@@ -18,7 +18,7 @@ import { choiceLabel, settingName } from './names.ts';
 import { isRange, shownValue, typedValue } from './values.ts';
 import { SettingInput } from '../../../base/ui/SettingInput.tsx';
 
-/** Undefined takes a value away, so that its default holds. */
+/** Undefined removes a value, so that its default applies. */
 export type Change = (value: Json | undefined) => void;
 
 type FieldProps<Of = Shape> = {

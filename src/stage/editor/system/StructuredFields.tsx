@@ -1,4 +1,4 @@
-/** The settings that may be more than a number: a time of work, a rate, and the count of instances. */
+/** Fields for settings that may be more than a number: a service time, a rate, and the count of instances. */
 import { use, type ReactNode } from 'react';
 import type { Declarations } from '../../../../workers/service/contract.ts';
 import { readQuantity } from '../../../../workers/core/model/units.ts';
@@ -195,7 +195,7 @@ export function CountFields({
   );
 }
 
-/** The file is chosen under Settings, where every scenario takes its log. */
+/** The field for a request log. Its file is chosen under Settings, as for every scenario. */
 export function LogField({ value, change }: Props): ReactNode {
   const text = useText();
   const open = use(OpenMenuContext);

@@ -71,7 +71,7 @@ export function SystemInspector({ session }: { readonly session: Session }): Rea
   );
 }
 
-/** A phone has no inspector beside the stage, so the settings stand below it. */
+/** A phone has no inspector beside the stage, so the settings go below it. */
 export function PhoneFields({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   return useMedia(PHONE) ? (
@@ -158,7 +158,7 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   );
 }
 
-/** What a part calls and publishes: as arrows, as a mix, or as steps. */
+/** A part's outgoing calls and published messages: as arrows, as a mix, or as steps. */
 function CallSections({ kind, ...ofPart }: Props & { readonly part: string; readonly kind: KindOfPart }): ReactNode {
   const values = partsOf(ofPart.form.document).get(ofPart.part) ?? {};
   const arrows = Object.keys(kind.arrows).filter((arrow) => !hasEndsInSteps(values, arrow));

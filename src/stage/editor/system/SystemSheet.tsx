@@ -19,7 +19,7 @@ import { PartCard } from './PartCard.tsx';
 import { PartIcon } from './PartIcon.tsx';
 import './system.css';
 
-/** Below this scale the words on a card cannot be read: a larger drawing scrolls. */
+/** Below this scale the text on a card is illegible, so a larger drawing scrolls instead. */
 const SCALE_MIN = 0.7;
 
 const heightOf = (box: HTMLElement): number => box.offsetHeight;
@@ -47,7 +47,7 @@ function placesOf({ document, instances }: ShortForm): ReadonlyMap<string, reado
   );
 }
 
-/** What is dropped on a card is connected to it, and what is dropped on a region goes into it. */
+/** A part dropped on a card is connected to it, and a part dropped on a region goes into it. */
 function dropOn(editing: Editing, target: string | undefined): (event: DragEvent) => void {
   return (event) => {
     const [kind, dragged] = [DRAGGED_KIND, DRAGGED_PART].map((type) => event.dataTransfer.getData(type));

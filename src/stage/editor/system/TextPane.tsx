@@ -10,7 +10,7 @@ import type { Session } from '../../../run/state/types.ts';
 import { editingOf } from './editing.ts';
 import './system.css';
 
-/** The scenario in the short form. Text without errors becomes the run. */
+/** The editor of the scenario's short form. Text without errors replaces the run. */
 export function TextPane({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const editing = editingOf(session);

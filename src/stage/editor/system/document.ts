@@ -5,10 +5,10 @@ import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } fro
 
 export type Kinds = readonly KindOfPart[];
 
-/** An arrow as `part` states it. `end` is the other part, and may have a topic: `bus/orders`. */
+/** An arrow as declared by `part`. `end` is the other part, and may have a topic: `bus/orders`. */
 export type Arrow = { readonly part: string; readonly kind: string; readonly end: string };
 
-/** The one-way latency between regions, until somebody sets another. */
+/** The default one-way latency between regions. */
 const BETWEEN_REGIONS = '40ms';
 
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
@@ -20,7 +20,7 @@ export function listOf(value: Json | undefined): readonly Json[] {
 export const namesOf = (value: Json | undefined): readonly string[] =>
   listOf(value).flatMap((item) => (typeof item === 'string' || typeof item === 'number' ? [String(item)] : []));
 
-/** A list as a person writes it: nothing for none, and one item without brackets. */
+/** A list in its shortest form: omitted if empty, and a single item without brackets. */
 const written = (items: readonly string[]): Json | undefined => (items.length > 1 ? items : items[0]);
 
 /** The object with a value at a path of keys; undefined removes the value. */
@@ -84,7 +84,7 @@ export function listEndpointNames(document: JsonObject, name: string, kinds: Kin
   return [];
 }
 
-/** What a part's arrows of one kind can name: other parts, or their endpoints. */
+/** The possible targets of a part's arrows of one kind: other parts, or their endpoints. */
 export function listPossibleEnds(document: JsonObject, part: string, kind: string, kinds: Kinds): readonly string[] {
   const own = kindOf(document, part, kinds);
   return [...partsOf(document).keys()]
@@ -95,7 +95,7 @@ export function listPossibleEnds(document: JsonObject, part: string, kind: strin
     });
 }
 
-/** Gives a part other endpoints. Calls to one that is renamed follow it, and those to one that is gone take the first. */
+/** Replaces a part's endpoints. Calls follow a renamed endpoint, and calls to a removed one go to the first. */
 export function replaceEndpoints(
   document: JsonObject,
   name: string,
@@ -156,7 +156,7 @@ function joinEntry(document: JsonObject, name: string, kinds: Kinds): JsonObject
 
 /**
  * Connects a part that was added by a click. Clients join the entry, a backend after a backend joins its balancer, and
- * any other part stands behind the selected one.
+ * any other part goes downstream of the selected one.
  */
 export function connectAsMeant(
   document: JsonObject,

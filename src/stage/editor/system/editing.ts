@@ -76,14 +76,14 @@ export class Editing {
     this.#timer = setTimeout(() => this.save(), this.#code === undefined ? TYPING : TYPING_CODE);
   }
 
-  /** Reads what has been typed, without waiting for a pause. */
+  /** Parses the typed text at once, without the debounce. */
   save(): void {
     clearTimeout(this.#timer);
     const { typed } = this.store.getState();
     if (typed !== null) this.#enqueue(() => (this.#code === undefined ? this.#read(typed) : this.#readCode(typed)));
   }
 
-  /** Runs the same code in another scenario. What was done to the old run stays with that run. */
+  /** Runs the same code in another scenario. The old run keeps its interventions. */
   runCodeIn(scenario: JsonObject): void {
     this.#enqueue(async () => {
       const code = this.#code;
@@ -138,9 +138,9 @@ export class Editing {
   }
 
   /**
-   * The run begins again, and plays unless somebody has paused it to look at something.
-   * @param rerun keeps the seed, the interventions, and the moment at which somebody has paused
-   * @returns whether the worker has taken the scenario
+   * Restarts the run with a new source, and plays it unless the user has paused it.
+   * @param rerun keeps the seed, the interventions, and the position at which the user has paused
+   * @returns whether the worker has accepted the scenario
    */
   async #apply(source: Source, { rerun = false, keepsText = false } = {}): Promise<boolean> {
     const { player, store } = this.session;
@@ -165,7 +165,7 @@ export class Editing {
     this.store.setState({ form: await this.session.simulator.shortForm(info.run, branch) });
   }
 
-  /** A draft stays with the scenario over which it was typed, where Undo finds it, unless the text is to stay. */
+  /** A draft stays with the scenario that it was typed over, where Undo finds it, unless `#keepsText` is set. */
   #scenarioChanged(now: SessionState, before: SessionState): void {
     const left = currentDraft(before);
     if (this.#keepsText) {
@@ -205,7 +205,7 @@ export function lineRange(code: string, line: number): readonly [from: number, t
   return [to - (lines.at(-1) ?? '').trimStart().length, to];
 }
 
-/** A problem of code at the line that it names; line 0 where it names none. */
+/** Places a problem of the code at the line that it names, or at line 0 if it names none. */
 export function atItsLine({ key, args }: Problem, code: string): PlacedProblem {
   const line = typeof args['line'] === 'number' ? args['line'] : 0;
   const [from, to] = lineRange(code, line);

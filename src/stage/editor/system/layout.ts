@@ -1,8 +1,8 @@
-/** Where the parts stand on the sheet: columns along the way of requests and messages, and one band for each region. */
+/** Lays out the parts on the sheet: columns along the flow of requests and messages, and a band for each region. */
 import type { Point, Size } from '../../layout/geometry.ts';
 
 export const CARD: Size = { width: 152, height: 84 };
-/** A card grows by a line for each of its first endpoints. */
+/** The maximum number of endpoints listed on a card, one line each. */
 export const ENDPOINTS_SHOWN = 4;
 const LINE = 18;
 const PADDING = 14;

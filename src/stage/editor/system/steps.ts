@@ -1,7 +1,7 @@
-/** The steps of a part, and the mix of clients, as the document has them. */
+/** Reads and edits a part's steps, and the clients' mix, in the document. */
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 
-/** Another end for an arrow; undefined removes the arrow. */
+/** Maps an arrow's end to a new one; undefined removes the arrow. */
 export type ChangeEnd = (end: string) => string | undefined;
 
 const listed = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : value ? [value] : []);
@@ -21,7 +21,7 @@ export function withEndpoints(part: JsonObject, endpoints: ReadonlyMap<string, r
   return { ...rest, ...(steps ? { steps } : endpoints.size > 0 && { endpoints: Object.fromEntries(endpoints) }) };
 }
 
-/** A part whose `work`, `calls` and `publishes` are written as steps, which do the same. */
+/** Rewrites a part's `work`, `calls` and `publishes` as equivalent steps. */
 export function withWorkAsSteps(part: JsonObject, usualWork: Json): JsonObject {
   const { work = usualWork, calls, publishes, parallel, callShares, ...rest } = part;
   const shared = listed(calls).map((call, at) => ({
@@ -48,7 +48,7 @@ function changeSteps(steps: readonly Json[], key: 'call' | 'publish', change: Ch
   });
 }
 
-/** Shares that add up to 100% again. @param fixed the end that keeps its share */
+/** Scales the shares to add up to 100% again. @param fixed the end that keeps its share */
 export function balanceMix(percents: ReadonlyMap<string, number>, fixed?: string): JsonObject {
   const kept = percents.get(fixed ?? '') ?? 0;
   const others = [...percents].filter(([end]) => end !== fixed);
@@ -66,7 +66,7 @@ export function readMix(mix: JsonObject): ReadonlyMap<string, number> {
   return new Map(Object.entries(mix).map(([end, share]) => [end, percent(share)]));
 }
 
-/** Whether a part's arrows of one kind stand in its steps or its mix, and not in a list. */
+/** Whether a part's arrows of one kind are declared in its steps or its mix, rather than in a list. */
 export function hasEndsInSteps(part: JsonObject, kind: string): boolean {
   return listEndpoints(part).size > 0
     ? kind === 'calls' || kind === 'publishes'

@@ -1,6 +1,6 @@
 import { texts as partTexts } from '../../../../workers/protocols/systems/parts/text.en.ts';
 
-/** A system of parts: its sheet, its settings and its text. */
+/** Texts of the system editor: its sheet, its settings and its text pane. */
 export const texts = {
   ...partTexts,
   'system.parts': 'Parts',

@@ -22,7 +22,7 @@ export function shownValue(shape: Shape & { readonly default?: Json }, key: stri
 export const countRequests = (log: Json | undefined): number =>
   (typeof log === 'string' ? log.split(';') : listOf(log)).length;
 
-/** A value in a few characters: of a curve its range, and of percentiles or a histogram the first of them. */
+/** A short summary of a value: a curve's range, or the first entry of percentiles or a histogram. */
 export function summariseValue(
   shape: Shape & { readonly default?: Json },
   key: string,
@@ -42,8 +42,8 @@ export function summariseValue(
 }
 
 /**
- * One typed value, as the short form has it and as the full form has it. A bare number has the unit that the field
- * showed: `20` in place of `10ms` is 20 ms.
+ * Parses one typed value into its short form and its full form. A bare number takes the unit that the field showed:
+ * `20` in place of `10ms` is 20 ms.
  */
 export function typedValue(range: Range, key: string, typed: string, shown: string): readonly [Json, Json] {
   if (range.type === 'text' || range.type === 'node') return [typed, typed];

@@ -6,7 +6,7 @@ import { KeyEntry } from '../../legend/KeyEntry.tsx';
 import { translateWord } from '../../scene/node-status.ts';
 import { listArrowKinds } from './arrows.ts';
 
-/** What the arrows between nodes mean. */
+/** The legend of the arrows between nodes. */
 export function ArrowKey({ session }: { readonly session: Session }): ReactNode {
   useText();
   return [...listArrowKinds(useFrame(session) ?? { nodes: [] })].map(([name, kind]) => (

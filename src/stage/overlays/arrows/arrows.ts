@@ -7,16 +7,16 @@ import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { NodeMark } from '../../scene/scene.ts';
 import './arrows.css';
 
-/** `kind` counts the names of arrows in a frame, and chooses the style of the line; a band has no direction. */
+/** `kind` is the index of the arrow's name in a frame, and chooses the line style. A band has no direction. */
 export type Arrow = { readonly from: NodeId; readonly to: NodeId; readonly kind: number | 'band' };
 
 /** The length of an arrow's head, and the farthest that an arrow bows (px). */
 const HEAD = 10;
 const BOW_MAX = 26;
-/** With more arrows for each node, only those of the node that acts or is looked at stand out. */
+/** Above this many arrows per node, only those of the acting, hovered, focused or selected node stand out. */
 const CLEAR_MAX = 2;
 
-/** The kind of arrow that each name stands for. */
+/** Maps each arrow name to its kind. */
 export function listArrowKinds({ nodes }: Pick<Frame, 'nodes'>): ReadonlyMap<string, Arrow['kind']> {
   const kinds = new Map<string, Arrow['kind']>();
   for (const { name, isUndirected } of nodes.flatMap(({ processes }) =>
@@ -27,7 +27,7 @@ export function listArrowKinds({ nodes }: Pick<Frame, 'nodes'>): ReadonlyMap<str
   return kinds;
 }
 
-/** A node that is down points at nothing, and no node at itself. */
+/** A frame's arrows, except those from crashed nodes and from a node to itself. */
 export function listArrows(frame: Pick<Frame, 'nodes'>): readonly Arrow[] {
   const kinds = listArrowKinds(frame);
   return frame.nodes.flatMap(({ spec: { id: from }, up, processes }) =>
@@ -52,7 +52,7 @@ function shapeBand(from: NodeMark, to: NodeMark): string {
   return pathOf(bowedCurve(start, end, 0));
 }
 
-/** @param lookedAt the ids of what is selected, pointed at or focused */
+/** @param lookedAt the ids of the selected, hovered and focused items */
 export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[]): DrawnLayer {
   const layer = select(svg).append('g').attr('aria-hidden', 'true');
   let drawn: readonly unknown[] = [];

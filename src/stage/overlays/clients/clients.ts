@@ -15,7 +15,7 @@ import './clients.css';
 
 type Workload = Scenario['workload'];
 
-/** The stage sets the workload before it draws, and then keeps labels clear of what the tags cover. */
+/** The stage sets `workload` before it draws, and then keeps labels clear of the `covered` areas. */
 export type ClientTags = { workload: Workload; covered: readonly Box[] };
 
 type Write = { readonly time: Nanoseconds; readonly data: string };

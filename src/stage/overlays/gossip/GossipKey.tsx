@@ -17,7 +17,7 @@ function marksIn({ nodes }: Frame): readonly string[] {
   ];
 }
 
-/** What arrows between nodes and rings around them mean. */
+/** The legend of the gossip arrows and rings. */
 export function GossipKey({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const onStage = useOnStage(session, marksIn);

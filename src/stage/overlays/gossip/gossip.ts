@@ -13,7 +13,7 @@ import './gossip.css';
 /** Between a node's outline and the ring around it, and from an arrow's head to the node that it points at (px). */
 const GAP = 5;
 const HEAD = 7;
-/** Radius of a ring that stands at a corner (px). */
+/** The radius of a ring drawn at a box's corner (px). */
 const CORNER = 7;
 
 type Told = { readonly node: NodeId; readonly path: string };
@@ -65,7 +65,7 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
     const mark = scene.node(arc.node);
     if (!mark) return [];
     const { x, y, halfWidth, halfHeight } = mark.box;
-    // Around a box there is no room for a ring: a small one stands at its corner.
+    // A box has no room for a ring around it, so a small one goes at its corner.
     const place = mark.round
       ? { x, y, radius: halfWidth + GAP }
       : { x: x + halfWidth, y: y - halfHeight, radius: CORNER };

@@ -1,17 +1,17 @@
-/** Where each region is drawn: an area that holds its nodes and no others, with room for its name. */
+/** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { anyOverlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
 import { outlineAround } from '../../paint/quorums.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
 
-/** `box`: null where the area is no rectangle. `name`: where the baseline of the region's name begins. */
+/** `box`: null if the area is not a rectangle. `name`: the start of the baseline of the region's name. */
 export type Area = { readonly region: string; readonly path: string; readonly box: Box | null; readonly name: Point };
 
-/** The line with a region's name, and the radius of the corners (px). */
+/** The height of the line with a region's name, and the radius of the corners (px). */
 const REGION_HEAD = 18;
 const CORNER = 8;
-/** Between an area's edge and what it holds, the roomiest first (px). */
+/** The paddings to try between an area's edge and its contents, the largest first (px). */
 const MARGINS = [12, 3];
 
 const cornersOf = ({ x, y, halfWidth, halfHeight }: Box, inset = 0): readonly Point[] =>
@@ -29,8 +29,8 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
 }
 
 /**
- * Rectangles, which also hold the words beside their nodes if there is room. Where rectangles would meet, as after a
- * node was dragged, each area closely follows its nodes.
+ * The areas are rectangles, which include their nodes' labels if there is room. If rectangles would overlap, as after a
+ * node was dragged, each area closely follows its nodes instead.
  */
 export function findAreas(nodes: readonly Member[], wordsAt?: (node: NodeId) => Box | undefined): readonly Area[] {
   const regions = [...new Set(nodes.flatMap(({ region }) => region ?? []))];

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useText } from '../../../base/i18n/text.ts';
 
-/** What the lines of a search mean, at the foot of the stage. */
+/** The legend of a search's lines, at the foot of the stage. */
 export function SearchKey(): ReactNode {
   const text = useText();
   return (

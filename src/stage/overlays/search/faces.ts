@@ -14,8 +14,8 @@ type Face = {
 };
 
 /**
- * Writes each node's label and distance into its box; a distance that was replaced just now stands struck out beside
- * the new one.
+ * Writes each node's label and distance into its box. A distance that was just replaced is shown struck out beside the
+ * new one.
  */
 export function drawFaces(
   layer: Selection<SVGGElement, unknown, null, undefined>,

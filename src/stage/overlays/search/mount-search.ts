@@ -50,7 +50,7 @@ export function mountSearch({
 
 type Words = Pick<SearchView, 'classOfNode' | 'description' | 'tag' | 'distance' | 'sumOf' | 'classOfLink'>;
 
-/** What is said of nodes and links. */
+/** The texts for a search's nodes and links. */
 function wordsOf(search: Search, size: () => FaceSize | null): Words {
   const searched = byNode(search);
   const { tried } = search;
@@ -93,7 +93,7 @@ function wordsOf(search: Search, size: () => FaceSize | null): Words {
   };
 }
 
-/** With their places, from 1, in the order of the search. */
+/** A search's nodes by id, each with its rank in the search, from 1. */
 function byNode({ nodes }: Search): ReadonlyMap<NodeId, SearchedNode & { readonly place: number }> {
   return new Map(nodes.map((node, index) => [node.node, { ...node, place: index + 1 }]));
 }

@@ -1,7 +1,7 @@
 import { anyOverlap, textWidth } from '../../layout/geometry.ts';
 import type { MarkSize, NodeMark } from '../../scene/scene.ts';
 
-/** How large a node is drawn that has its distance written in it (px). */
+/** The size of a node that shows its distance inside (px). */
 export type FaceSize = {
   readonly name: 'large' | 'middle' | 'small';
   readonly halfWidth: number;
@@ -15,19 +15,19 @@ const large: FaceSize = { name: 'large', halfWidth: 50, halfHeight: 30, letters:
 const middle: FaceSize = { name: 'middle', halfWidth: 42, halfHeight: 25, letters: 23, costs: 18 };
 const small: FaceSize = { name: 'small', halfWidth: 26, halfHeight: 16, letters: 17, costs: 14 };
 
-/** From these widths of the stage on there is room for larger letters (px). */
+/** The least stage widths for larger fonts (px). */
 const LARGE_FROM = 1200;
 const MIDDLE_FROM = 700;
-/** More nodes than these have small letters; from the second number on there is no room in them at all. */
+/** Above the first count, nodes use a small font; from the second on, they have no room for distances. */
 const FEW = 12;
 const SOME = 24;
 
-/** Between two nodes there is at least so much of their link to see (px). */
+/** The least visible length of the link between two nodes (px). */
 const APART = 28;
 
 /**
- * The largest at which no node covers another; null where distances have no room in the nodes.
- * @param scale px of a layout unit
+ * The largest size at which no nodes overlap; null if the distances do not fit into the nodes.
+ * @param scale px per layout unit
  */
 export function faceSize(nodes: readonly NodeMark[], scale: number, width: number): FaceSize | null {
   if (nodes.length > SOME || (nodes.length > FEW && width < MIDDLE_FROM)) return null;

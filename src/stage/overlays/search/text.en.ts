@@ -1,4 +1,4 @@
-/** A search for shortest paths, step by step. */
+/** Texts of the step-by-step search for shortest paths. */
 export const texts = {
   'search.settled': 'Settled',
   'search.settled.order': 'in this order',

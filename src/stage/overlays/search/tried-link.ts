@@ -22,7 +22,7 @@ type Group = Selection<SVGGElement, unknown, null, undefined>;
 /** Length of the arrow's head (px), and half its width. */
 const HEAD = { large: [22, 13], middle: [20, 12], small: [14, 8] } as const;
 
-/** Draws the link that is being tried as an arrow, with its sum beside it, and strikes out what is given up for it. */
+/** Draws the link being tried as an arrow with its sum beside it, and strikes out the link that it replaces. */
 export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: FaceSize | null, room: Size): void {
   layer.selectChildren().remove();
   const link = tried && scene.link(tried.link);
@@ -71,7 +71,7 @@ type Part = {
 
 const relations = { taken: '<', equal: '=', refused: '>' } as const;
 
-/** `1 + 3 = 4 < 5`, with what each number is. */
+/** The parts of `1 + 3 = 4 < 5`, each number with its caption. */
 function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: string, to: string): readonly Part[] {
   const isMore = outcome === 'refused' && sum === known ? '≥' : relations[outcome];
   return [
@@ -89,7 +89,7 @@ function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: strin
   ];
 }
 
-/** Letters of the numbers and of the words below them (px). */
+/** The font sizes of the numbers and of their captions (px). */
 const LETTERS = { large: [29, 13], middle: [24, 12], small: [16, 0] } as const;
 
 function layOutSum(parts: readonly Part[], name: FaceSize['name'], link: LinkMark, scene: Scene, room: Size) {
@@ -164,13 +164,13 @@ function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, {
   });
 }
 
-/** Room for the words beside a node, and above or below it (px). */
+/** The room for labels beside a node, and above or below it (px). */
 const WORDS = 115;
 const LINE = 22;
 /** The penalty for lying on another link: more than for covering text, less than for covering a node (px²). */
 const MISLEADING = 15_000;
 
-/** Where on the link, or just beside it, the sum covers least of the nodes. Below the network stands the queue. */
+/** The position on or beside the link at which the sum covers the nodes least. The queue is below the network. */
 function placeOnLink(
   { curve, ends }: LinkMark,
   size: Pick<Box, 'halfWidth' | 'halfHeight'>,
@@ -178,7 +178,7 @@ function placeOnLink(
   { width, height }: Size,
 ): Box {
   const below = size.halfHeight + 12;
-  // Beside a link that is shorter than the sum, it has to pass the nodes and their words as well.
+  // A sum that is longer than its link must also clear the nodes and their labels.
   const past = size.halfHeight + Math.max(...ends.map(({ box }) => box.halfHeight)) + LINE + 2;
   const aside = size.halfWidth + 14;
   const bottom = Math.min(height, Math.max(...scene.nodes.map(({ box }) => box.y + box.halfHeight)) + LINE);
@@ -198,10 +198,10 @@ function placeOnLink(
       y: Math.max(size.halfHeight, Math.min(bottom - size.halfHeight, y + dy)),
     }));
   });
-  // On another link the sum would be read as that link's, above all where it is off its own.
+  // On another link the sum would be read as that link's, especially if it lies off its own.
   const misleading = (place: Box): number =>
     liesOnOtherLink(place, curve, scene) ? MISLEADING * (lengthInside(place, curve.from, curve.to) === 0 ? 2 : 1) : 0;
-  // The few words beside a node are in the way too, though much less than the node itself.
+  // Covering a node's label is penalised too, though much less than covering the node.
   const covered = (place: Box): number =>
     scene.nodes.reduce(
       (sum, { box }) =>
