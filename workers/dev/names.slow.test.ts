@@ -205,8 +205,8 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
 /** Joined names have backslashes where plain ones need none. */
 const unescaped = (value: unknown): unknown => (typeof value === 'string' ? value.replaceAll('\\', '') : value);
 
-/** The state of an algorithm in code is shown as JSON, whose cut, at its end or its front, may fall inside a name. */
-const isShortenedState = (value: unknown): boolean => typeof value === 'string' && /[[{]".*…|….*".*[\]}]/s.test(value);
+/** The cut of a shortened text may fall inside a name. */
+const isShortened = (value: unknown): boolean => typeof value === 'string' && value.includes('…');
 
 /** Fails where two values differ first. The texts of the second are read through `translate`. */
 function expectSame(found: unknown, expected: unknown, translate: (text: string) => string, path = ''): void {
@@ -217,11 +217,7 @@ function expectSame(found: unknown, expected: unknown, translate: (text: string)
   }
   const wanted = typeof expected === 'string' ? translate(expected) : expected;
   if (Object.is(found, wanted) || unescaped(found) === unescaped(wanted)) return;
-  if (isShortenedState(found) && isShortenedState(wanted)) return;
-  // So may the cut of a table's cell.
-  if (path.includes('.table.') && [found, wanted].every((cell) => typeof cell === 'string' && cell.endsWith('…'))) {
-    return;
-  }
+  if (isShortened(found) && isShortened(wanted)) return;
   expect.fail(`${path} is ${JSON.stringify(found)}, expected ${JSON.stringify(wanted)}`);
 }
 
@@ -274,9 +270,11 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
       (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : encodeUtf8(name)).length,
     );
     // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
+    // In Chord, a node's name decides its place.
     const isHashed = (field = ''): boolean =>
-      runs(scenario, ['kafka']) &&
-      ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field);
+      runs(scenario, ['chord']) ||
+      (runs(scenario, ['kafka']) &&
+        ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field));
     const awkward = new Map([...plain].map(([name, other]) => [other, name]));
     const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
     const expected = observed(

@@ -6,6 +6,7 @@ import { trafficOf } from '../../core/kernel/network.ts';
 import type { LinkRecord, NodeRecord } from '../../core/kernel/world.ts';
 import type { SingleFault } from '../../core/model/fault.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
+import { objectIn } from '../../core/model/recorded.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd, type NodeSpec } from '../../core/model/topology.ts';
 import { isSameSequence } from '../../core/util/counts.ts';
@@ -142,7 +143,10 @@ function listRegionLosses(nodes: readonly NodeRecord[]): Listed[] {
 export function listFailures(kernel: Kernel, faults: readonly SingleFault[], duration: Nanoseconds): Listed[] {
   const running = kernel.world.nodes.filter(({ up, removed, isPaused }) => up && !removed && !isPaused);
   const groups = groupNodes(kernel, running);
-  const isTried = (node: NodeRecord): boolean => !isSourceOrDestination(kernel, node);
+  // A Kubernetes Service is a rule on every machine, although the model has a balancer for it.
+  const services = [objectIn(kernel.setup.scenario.source?.document['imported'])['selectors']].flat();
+  const isTried = (node: NodeRecord): boolean =>
+    !isSourceOrDestination(kernel, node) && !services.includes(node.spec.id);
   return [
     ...groups
       .filter(({ items }) => isTried(items[0]!))

@@ -168,3 +168,9 @@ test.each([
   expect([status, out, error.split('\n').length]).toEqual([2, '', 2]);
   expect(error).toContain(sentence);
 });
+
+test('the balancer that stands for a Kubernetes Service is no weak spot', async () => {
+  const imported = `${threeTiers}imported: { from: Kubernetes, selectors: [lb] }`;
+  const { spot } = await find(imported, '--faults', 'crash');
+  expect([spot('crash', 'lb'), spot('crash', 'db')]).toEqual([undefined, expect.any(Object)]);
+});
