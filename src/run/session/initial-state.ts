@@ -1,4 +1,4 @@
-import type { RunInfo } from '../../../workers/service/contract.ts';
+import type { Recorded, RunInfo } from '../../../workers/service/contract.ts';
 import { factsOfBranch } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
 import { hiddenAmong } from '../state/layers.ts';
@@ -8,12 +8,30 @@ import type { SessionState } from '../state/types.ts';
 import { openedBranches } from './restart.ts';
 import type { SessionOptions } from './session.ts';
 
+function recordedIn(source: Source, { recorded }: RunInfo): Recorded | undefined {
+  return recorded && { ...recorded, ...(source.kind === 'recording' && source.own && { own: true }) };
+}
+
+/** What the author of a recording had set on the page; without a recording, the defaults. */
+function savedView(facts: SessionState['info'], recorded: Partial<Recorded> = {}) {
+  const { undone = [], speed, positions = {}, comment = '', hidden } = recorded;
+  return {
+    undone,
+    speed: speed ?? facts.scenario.opening.speed,
+    isAuto: speed === undefined,
+    positions,
+    comment,
+    hidden: hidden ? hiddenAmong(facts, hidden) : (facts.belowSubject ?? []),
+  };
+}
+
+/** Of all recordings only traces have charts. In a low window their waterfall would cover the stage. */
+const firstDrawer = ({ isCapture, charts }: SessionState['info']): SessionState['drawer'] =>
+  isCapture && charts && globalThis.innerHeight >= 700 ? 'charts' : 'closed';
+
 /** The state of a newly opened run: from its recording if it has one, or else from its scenario's opening. */
 export function initialState(source: Source, info: RunInfo, options: SessionOptions): SessionState {
-  const recorded = info.recorded && {
-    ...info.recorded,
-    ...(source.kind === 'recording' && source.own && { own: true }),
-  };
+  const recorded = recordedIn(source, info);
   const branches = openedBranches(info);
   const current = recorded?.branch ?? branches[0]?.branch ?? 0;
   const facts = { ...info, ...factsOfBranch(branches, current) };
@@ -22,23 +40,17 @@ export function initialState(source: Source, info: RunInfo, options: SessionOpti
     info: { ...facts, ...(recorded && { recorded }) },
     branches,
     branch: current,
-    undone: recorded?.undone ?? [],
+    ...savedView(facts, recorded),
     index: null,
     playing: false,
     startsPaused: options.paused ?? false,
-    speed: recorded?.speed ?? facts.scenario.opening.speed,
-    isAuto: recorded?.speed === undefined,
     selection: null,
-    positions: recorded?.positions ?? {},
-    comment: recorded?.comment ?? '',
     lesson: lessonOf(source, recorded),
     drafts,
     ...(currentDraft({ branches, branch: current, drafts }) && { writing: true }),
-    hidden: recorded?.hidden ? hiddenAmong(facts, recorded.hidden) : (facts.belowSubject ?? []),
     hover: null,
     tool: 'select',
-    // Of all recordings only traces have charts. In a low window their waterfall would cover the stage.
-    drawer: options.drawer ?? (facts.isCapture && facts.charts && globalThis.innerHeight >= 700 ? 'charts' : 'closed'),
+    drawer: options.drawer ?? firstDrawer(facts),
     idle: false,
     problem: null,
     stoppedAt: null,

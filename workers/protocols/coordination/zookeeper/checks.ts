@@ -105,7 +105,7 @@ const noOldToken: Invariant<number> = {
   on: ['zookeeper.store'],
   initial: -1,
   step(newest, event, worldView, broken) {
-    const { client = null, token, form } = notesOf(event, 'zookeeper.store')[0]!;
+    const { client, token, form } = notesOf(event, 'zookeeper.store')[0]!;
     if (form === 'refused') return newest;
     if (token >= newest) return token;
     const { fencing } = configOf(zookeeper, worldView, event.node!)!;

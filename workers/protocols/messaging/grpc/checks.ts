@@ -88,7 +88,7 @@ function streamed(name: MetricName, key: 'grpc.send' | 'grpc.handled', sender: '
     initial: emptyTable(),
     step: (counts, event) =>
       notesOf(event, key)
-        .map((args) => args[sender]!)
+        .map((args) => args[sender])
         .reduce((all, node) => tableSet(all, node, (tableGet(all, node) ?? 0) + 1), counts),
     read(counts, worldView) {
       let sum = 0;

@@ -172,7 +172,7 @@ function below(value: Value, event: TapeEvent, key: string, time: Nanoseconds): 
   );
 }
 
-const failed = (row: Row, time: Nanoseconds): Row => ({ ...row, spans: ended(row, time), failed: true });
+const asFailed = (row: Row, time: Nanoseconds): Row => ({ ...row, spans: ended(row, time), failed: true });
 
 function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanoseconds): Row {
   switch (key) {
@@ -195,7 +195,7 @@ function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanose
       return { ...row, stops: args.sent };
     case 'http.unresolved':
     case 'http.broken':
-      return failed(row, time);
+      return asFailed(row, time);
     case 'http.done':
       return {
         ...row,
@@ -266,7 +266,7 @@ export const waterfall: ChartFold<Value> = {
     // A browser that starts again loads the page anew.
     if (event.input.kind === 'start' && event.process === 'http' && node === value.browser) value = waterfall.initial;
     if (downedBy(event).includes(value.browser)) {
-      const rows = value.rows.map((row) => (row.took === null ? failed(row, time) : row));
+      const rows = value.rows.map((row) => (row.took === null ? asFailed(row, time) : row));
       return { ...value, rows };
     }
     for (const effect of effects) {

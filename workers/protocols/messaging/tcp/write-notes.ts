@@ -187,8 +187,9 @@ function noteProgress(
       Object.assign(args, { form: congestion.cubic ? 'cubic' : null } as const),
     );
   }
-  if (!isSlowStart(congestion))
+  if (!isSlowStart(congestion)) {
     return effects.note('tcp.acknowledged', Object.assign(args, { form: 'threshold' } as const));
+  }
   if (window > verdict.window) return effects.note('tcp.acknowledged', args);
   const limit =
     outcome.held === 'window'

@@ -52,7 +52,7 @@ function countChoice(chosen: Chosen, event: TapeEvent): Chosen {
   }
   const choice = preferredChoice(event);
   if (!choice || Number(choice['cost']) <= Number(choice['otherCost'])) return chosen;
-  const way = String(choice['path']);
+  const way = choice.path;
   const times = (tableGet(chosen, way) ?? 0) + 1;
   return times < RETURNS_MAX ? tableSet(chosen, way, times) : null;
 }

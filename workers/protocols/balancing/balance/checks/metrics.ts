@@ -52,10 +52,12 @@ function inSystem(requests: Requests): number {
   return requests.arrived - requests.done - dropped(requests);
 }
 
+const requestNotes = ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten', 'balance.retry'] as const;
+
 function followed(before: Requests, event: TapeEvent): Requests {
   let { arrived, done, drops, retries } = before;
   for (const effect of event.effects) {
-    if (!isNote(effect)) continue;
+    if (!isNote(effect, requestNotes)) continue;
     switch (effect.key) {
       case 'balance.arrive':
         arrived += 1;
@@ -196,7 +198,7 @@ const elapsed = ({ firstAt, lastAt }: Requests): Nanoseconds => (firstAt === nul
 const over = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
 
 const requestsRecord: Fold<Requests> = {
-  on: ['balance.arrive', 'balance.done', 'balance.fail', 'balance.forgotten', 'balance.retry'],
+  on: requestNotes,
   initial: noRequests,
   step: followed,
 };

@@ -56,7 +56,7 @@ export class FailureTracer {
     const origins: Place[] = [];
     let cause: Place | undefined;
     for (const { key, args } of this.#event.effects.filter(isFailure)) {
-      const calls = `calls ${args.part}`;
+      const calls = `calls ${String(args.part)}`;
       if (ATTEMPTS.includes(key)) cause = this.#keep(calls, this.#ofAttempt(key, args));
       else if (UNTRIED.includes(key)) cause = this.#recall(calls)?.place ?? this.#stoppedServer();
       else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#ofOwn(args));
