@@ -2,7 +2,7 @@
 export const texts = {
   'prediction.title': 'Prediction: {scenario}',
   'prediction.comparison': 'Recorded and simulated',
-  'prediction.matches': 'As it was fitted, the model matches its recording, within 20% or within chance.',
+  'prediction.matches': 'The check found no difference from the recording that is both above 20% and beyond chance.',
   'prediction.short': 'The recording has fewer than 100 requests for each endpoint: too few to check the model’s p99.',
   'prediction.misses': 'The model misses its recording by more than 20% at {names}. Do not rely on it there.',
   'prediction.unanswered':

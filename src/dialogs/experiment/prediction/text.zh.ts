@@ -1,7 +1,7 @@
 export const texts = {
   'prediction.title': '预测：{scenario}',
   'prediction.comparison': '记录与模拟的对比',
-  'prediction.matches': '拟合出的模型与记录相差不超过 20%，或在随机波动范围之内。',
+  'prediction.matches': '检验未发现既超过 20%、又无法用随机波动解释的偏差。',
   'prediction.short': '记录中每个接口的请求都不到 100 个，不足以检验模型的 p99。',
   'prediction.misses': '模型在 {names} 上与记录相差超过 20%，这些接口的预测不可靠。',
   'prediction.unanswered':
