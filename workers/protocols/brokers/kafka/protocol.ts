@@ -19,7 +19,18 @@ import type { ConnectionEnded } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
 import { stopBroker } from './broker/stopping.ts';
-import { answeredBy, disconnected, isAsking, learn, look, overdue, refresh, refreshLater } from './clients/client.ts';
+import {
+  answeredBy,
+  askForMetadata,
+  disconnected,
+  isAsking,
+  isSilent,
+  keepRefreshing,
+  learn,
+  overdue,
+  RECONNECT_TIMER,
+  refresh,
+} from './clients/client.ts';
 import { commitFailed, noteCommitted } from './clients/committing.ts';
 import { beginAt, fetchedFrom, fetchMore, newConsumer, seek, withConsumer } from './clients/consumer.ts';
 import { connectionOf, lostBy } from './connections.ts';
@@ -115,8 +126,7 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
 /** An unresponsive broker may be dead, so the client must find the current leaders and coordinator again. */
 function lose(self: Process, rest: ClientState, lost: readonly Pending[]): ClientState {
   if (rest.silent.length === 0) return rest;
-  refreshLater(self);
-  let state = refresh(self, rest);
+  let state = keepRefreshing(self, rest);
   if (state.produces && isTransactional(self)) state = interrupted(self, state, lost);
   if (state.produces) {
     state = failUnansweredBatches(
@@ -128,7 +138,7 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
   if (!state.consumes) return state;
   const { coordinator } = state.consumes;
   if (
-    (coordinator !== null && state.silent.includes(coordinator)) ||
+    (coordinator !== null && isSilent(state, coordinator)) ||
     lost.some(({ request }) => request.kind === 'FindCoordinator')
   ) {
     state = refused(self, commitFailed(state), 'NOT_COORDINATOR');
@@ -138,7 +148,7 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
 
 function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded): ClientState {
   const broker = lostBy(state.lines, news);
-  return broker === null ? state : lose(self, ...disconnected(state, broker));
+  return broker === null ? state : lose(self, ...disconnected(self, state, broker));
 }
 
 function toldByApplication(self: Process, state: ClientState, call: BrokerCall): ClientState {
@@ -185,8 +195,10 @@ function expireAtClient(self: Process, state: ClientState, timer: string): Clien
       return state;
     case 'patience':
       return lose(self, ...overdue(self, state));
+    case 'refresh':
+      return keepRefreshing(self, state);
     default:
-      return look(self, state);
+      return askForMetadata(self, state, timer.slice(RECONNECT_TIMER.length));
   }
 }
 
@@ -200,7 +212,7 @@ function requestAtClient(self: Process, state: ClientState, request: Request): C
 /** A topic in partitions, kept by brokers, and the programs that write and read it. */
 export const kafka: Protocol<Config, State, Message, string, Request> = {
   name: 'kafka',
-  behaviour: 6,
+  behaviour: 7,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: settlingOf,
   size: sizeOf,

@@ -1,7 +1,7 @@
 /** How long a run must go on with only background work before no timeout can change its result. */
 import { DAY, MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { LATE } from './broker/transactions.ts';
-import { RECONNECT } from './clients/client.ts';
+import { RECONNECT_MAX } from './clients/client.ts';
 import { topicSetting } from './topics.ts';
 import type { Config } from './state.ts';
 
@@ -33,5 +33,5 @@ export function settlingOf(config: Config): Nanoseconds {
     ...[config.topic, ...config.topics.map(({ name }) => name)].map((topic) => cleaningOf(config, topic)),
   );
   // After a timeout a client still has to find the new leader or coordinator.
-  return longest * MILLISECOND + 2 * RECONNECT;
+  return longest * MILLISECOND + 2 * RECONNECT_MAX;
 }

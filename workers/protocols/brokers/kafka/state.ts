@@ -306,7 +306,7 @@ export type ClientState = {
   readonly lines: readonly BrokerConnection[];
   readonly pending: readonly Pending[];
   /** Brokers to which the connection was lost. Nothing is sent to them until one has answered again. */
-  readonly silent: readonly NodeId[];
+  readonly silent: readonly { readonly node: NodeId; readonly failures: number }[];
   readonly produces: ProducerState | null;
   readonly consumes: ConsumerState | null;
 };

@@ -154,6 +154,7 @@ export const texts = {
   'kafka.timer.heartbeat.next': 'a heartbeat of {node} to its coordinator is due',
   'kafka.timer.join.next': '{node} tries again to reach the coordinator of its group',
   'kafka.timer.refresh.next': '{node} refreshes its metadata',
+  'kafka.timer.reconnect.next': '{node} tries again to connect to a broker',
   'kafka.timer.patience.next': '{node} checks for requests that have timed out',
   'kafka.timer.beat.next': '{node} checks who the controller is',
   'kafka.timer.lag.next': '{node} looks for followers that are too slow',

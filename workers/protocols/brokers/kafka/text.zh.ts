@@ -140,6 +140,7 @@ export const texts = {
   'kafka.timer.heartbeat.next': '{node} 该向协调者发心跳了',
   'kafka.timer.join.next': '{node} 再次联系消费者组的协调者',
   'kafka.timer.refresh.next': '{node} 刷新元数据',
+  'kafka.timer.reconnect.next': '{node} 尝试重连 broker',
   'kafka.timer.patience.next': '{node} 检查有没有超时的请求',
   'kafka.timer.beat.next': '{node} 查询谁是控制器',
   'kafka.timer.lag.next': '{node} 检查有没有落后太多的跟随者',

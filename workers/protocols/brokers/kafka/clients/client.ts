@@ -1,6 +1,6 @@
 /** Shared by producers and consumers: connections, pending requests, and the cached metadata. */
 import { extended } from '../../../../core/util/json.ts';
-import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { hangUp, nextRequest } from '../connections.ts';
 import { isOf, subscriptionOf } from '../topics.ts';
@@ -40,7 +40,7 @@ export function answeredBy(state: ClientState, id: number): readonly [ClientStat
     {
       ...state,
       pending: state.pending.filter((pending) => pending !== asked),
-      silent: state.silent.includes(asked.to) ? state.silent.filter((node) => node !== asked.to) : state.silent,
+      silent: isSilent(state, asked.to) ? state.silent.filter(({ node }) => node !== asked.to) : state.silent,
     },
     asked,
   ];
@@ -53,7 +53,7 @@ export function overdue(self: Process, before: ClientState): readonly [ClientSta
   const lost: Pending[] = [];
   for (const to of new Set(late.map((each) => each.to))) {
     const first = late.find((each) => each.to === to)!;
-    const [after, gone] = disconnected({ ...state, lines: hangUp(self, state.lines, to) }, to);
+    const [after, gone] = disconnected(self, { ...state, lines: hangUp(self, state.lines, to) }, to);
     self.note('kafka.timeout', {
       node: self.id,
       broker: to,
@@ -70,10 +70,33 @@ export function overdue(self: Process, before: ClientState): readonly [ClientSta
   return [state, lost];
 }
 
-/** Fails the requests that were pending on a lost connection. */
-export function disconnected(state: ClientState, from: NodeId): readonly [ClientState, readonly Pending[]] {
+export function isSilent({ silent }: ClientState, broker: NodeId): boolean {
+  return silent.some(({ node }) => node === broker);
+}
+
+/** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`. */
+const RECONNECT_FIRST = 50 * MILLISECOND;
+export const RECONNECT_MAX = SECOND;
+/** The beginning of a timer's name, which ends with the broker. */
+export const RECONNECT_TIMER = 'reconnect:';
+
+/** The wait doubles with each failure in a row, and varies by 20% (KIP-144; `ClusterConnectionStates`). */
+function reconnectBackoff(self: Process, failures: number): Nanoseconds {
+  const wait = Math.min(RECONNECT_MAX, RECONNECT_FIRST * (1 << Math.min(failures - 1, 10)));
+  const percent = 80 + self.random(41);
+  return Math.min(RECONNECT_MAX, (wait * percent) / 100);
+}
+
+/** Fails the requests that were pending on a lost connection, and plans the next attempt to connect. */
+export function disconnected(
+  self: Process,
+  state: ClientState,
+  from: NodeId,
+): readonly [ClientState, readonly Pending[]] {
   const lost = state.pending.filter(({ to }) => to === from);
-  const silent = state.silent.includes(from) ? state.silent : [...state.silent, from];
+  const failures = (state.silent.find(({ node }) => node === from)?.failures ?? 0) + 1;
+  const silent = [...state.silent.filter(({ node }) => node !== from), { node: from, failures }];
+  self.setTimer(RECONNECT_TIMER + from, reconnectBackoff(self, failures), true);
   return [
     {
       ...state,
@@ -85,14 +108,13 @@ export function disconnected(state: ClientState, from: NodeId): readonly [Client
   ];
 }
 
-/** The broker with the fewest pending requests, preferably a reachable one. Ties are broken at random. */
-export function anyBroker(self: Process, { pending, silent }: ClientState): NodeId | undefined {
+/** The reachable broker with the fewest pending requests. Ties are broken at random. */
+export function anyBroker(self: Process, state: ClientState): NodeId | undefined {
   const { brokers } = self.config;
   const first = brokers.length > 0 ? self.random(brokers.length) : 0;
   const order = brokers.map((_node, at) => brokers[(at + first) % brokers.length]!);
-  const burden = (node: NodeId): number =>
-    pending.filter(({ to }) => to === node).length + (silent.includes(node) ? brokers.length * pending.length + 1 : 0);
-  return order.toSorted((a, b) => burden(a) - burden(b))[0];
+  const burden = (node: NodeId): number => state.pending.filter(({ to }) => to === node).length;
+  return order.filter((node) => !isSilent(state, node)).sort((a, b) => burden(a) - burden(b))[0];
 }
 
 /** A placeholder for the node's id, as in a Kubernetes template. */
@@ -130,29 +152,24 @@ export function refresh(self: Process, state: ClientState): ClientState {
   const node = anyBroker(self, state);
   if (
     node === undefined ||
-    state.pending.some(({ request, to }) => request.kind === 'Metadata' && !state.silent.includes(to))
+    state.pending.some(({ request, to }) => request.kind === 'Metadata' && !isSilent(state, to))
   ) {
     return state;
   }
-  return ask(self, state, node, { kind: 'Metadata', topics: topicsOf(self) });
+  return askForMetadata(self, state, node);
 }
 
-/** How long a client waits before it tries a lost connection again (`reconnect.backoff.max.ms`). */
-export const RECONNECT = SECOND;
+/** Also the first request to a lost broker: the new connection carries nothing else until the response. */
+export function askForMetadata(self: Process, state: ClientState, broker: NodeId): ClientState {
+  return ask(self, state, broker, { kind: 'Metadata', topics: topicsOf(self) });
+}
 
 export function refreshLater(self: Process): void {
-  self.setTimer('refresh', RECONNECT, true);
+  self.setTimer('refresh', RECONNECT_MAX, true);
 }
 
-/**
- * Refreshes the metadata, and probes the lost brokers. A new connection carries nothing else until its first response.
- */
-export function look(self: Process, before: ClientState): ClientState {
-  const lost = before.silent.filter((node) => !before.pending.some(({ to }) => to === node));
-  const state = lost.reduce(
-    (after, node) => ask(self, after, node, { kind: 'Metadata', topics: topicsOf(self) }),
-    before,
-  );
+/** Refreshes the metadata for as long as a broker is lost, because its partitions may get other leaders. */
+export function keepRefreshing(self: Process, state: ClientState): ClientState {
   if (state.silent.length > 0) refreshLater(self);
   return refresh(self, state);
 }
@@ -171,7 +188,7 @@ export function learn(self: Process, state: ClientState, leaders: readonly Leade
 /** A partition's leader, unless it is known to be unreachable. */
 export function reachableLeader(state: ClientState, partition: string): NodeId | null {
   const leader = leaderOf(state, partition)?.leader ?? null;
-  return leader === null || state.silent.includes(leader) ? null : leader;
+  return leader === null || isSilent(state, leader) ? null : leader;
 }
 
 export function leaderOf({ leaders }: ClientState, partition: string): LeaderOf | undefined {

@@ -6,7 +6,7 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { assign } from './assigning.ts';
-import { anyBroker, ask, instanceOf, isAsking, memberOf } from './client.ts';
+import { anyBroker, ask, instanceOf, isAsking, isSilent, memberOf } from './client.ts';
 import { commit } from './committing.ts';
 import { beginAt, letGo, newReading, withConsumer } from './consumer.ts';
 import { subscriptionOf } from '../topics.ts';
@@ -47,7 +47,7 @@ export function findCoordinator(self: Process, state: ClientState): ClientState 
 }
 
 export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
-  return node === null || state.silent.includes(node) ? later(self, state) : withConsumer(state, { coordinator: node });
+  return node === null || isSilent(state, node) ? later(self, state) : withConsumer(state, { coordinator: node });
 }
 
 // ── The steps of `poll` ──

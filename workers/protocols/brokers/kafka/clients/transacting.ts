@@ -4,7 +4,7 @@
  */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { anyBroker, ask, expanded, memberOf } from './client.ts';
+import { anyBroker, ask, expanded, isSilent, memberOf } from './client.ts';
 import { noteCommit, noteCommitted, offsetsDone } from './committing.ts';
 import { forgetWork, withConsumer } from './consumer.ts';
 import { coordinatorPartition } from '../topics.ts';
@@ -71,7 +71,7 @@ function later(self: Process, state: ClientState): ClientState {
 }
 
 export function foundForTransactions(self: Process, state: ClientState, node: NodeId | null): ClientState {
-  if (node !== null && !state.silent.includes(node)) return withProducer(state, { coordinator: node });
+  if (node !== null && !isSilent(state, node)) return withProducer(state, { coordinator: node });
   return later(self, state);
 }
 
@@ -79,7 +79,7 @@ export function foundForTransactions(self: Process, state: ClientState, node: No
 export function interrupted(self: Process, before: ClientState, lost: readonly Pending[]): ClientState {
   const { coordinator } = before.produces!;
   const state =
-    coordinator !== null && before.silent.includes(coordinator) ? withProducer(before, { coordinator: null }) : before;
+    coordinator !== null && isSilent(before, coordinator) ? withProducer(before, { coordinator: null }) : before;
   return lost
     .filter(({ request }) => own.includes(request.kind))
     .reduce((after, { request }) => transacted(self, after, request, 'REQUEST_TIMED_OUT'), state);
