@@ -152,6 +152,28 @@ function isNext(key: string | undefined, other: string | undefined): boolean {
   return key !== undefined && (other === undefined || key <= other);
 }
 
+/** The chunks that only one of two tables has. A shared subtree is skipped whole. */
+function unsharedChunks<Value>(
+  before: readonly Part<Value>[],
+  after: readonly Part<Value>[],
+): [Chunk<Value>[], Chunk<Value>[]] {
+  const old: Part<Value>[] = [];
+  const now: Part<Value>[] = [];
+  let isFlat = true;
+  for (let oldAt = 0, newAt = 0; oldAt < before.length || newAt < after.length;) {
+    if (before[oldAt] === after[newAt]) {
+      oldAt++;
+      newAt++;
+      continue;
+    }
+    const isOld = isNext(before[oldAt]?.keys[0], after[newAt]?.keys[0]);
+    const part = isOld ? before[oldAt++]! : after[newAt++]!;
+    (isOld ? old : now).push(...('chunks' in part ? part.chunks : [part]));
+    isFlat &&= 'values' in part;
+  }
+  return isFlat ? [old as Chunk<Value>[], now as Chunk<Value>[]] : unsharedChunks(old, now);
+}
+
 /**
  * Visits, in ascending order, the keys whose values differ by identity between two tables. A value is undefined if a
  * table lacks the key. Shared chunks are skipped.
@@ -161,17 +183,12 @@ export function tableDifferences<Value>(
   after: Table<Value>,
   visit: (key: string, was: Value | undefined, is: Value | undefined) => void,
 ): void {
-  const [oldChunks, newChunks] = [[...tableChunks(before)], [...tableChunks(after)]];
+  const [oldChunks, newChunks] = unsharedChunks(before.chunks, after.chunks);
   let [oldChunk, oldAt, newChunk, newAt] = [0, 0, 0, 0];
   for (;;) {
     const old = oldChunks[oldChunk];
     const now = newChunks[newChunk];
     if (!old && !now) return;
-    if (old === now && oldAt === 0 && newAt === 0) {
-      oldChunk++;
-      newChunk++;
-      continue;
-    }
     const oldKey = old?.keys[oldAt];
     const newKey = now?.keys[newAt];
     const isOld = isNext(oldKey, newKey);
