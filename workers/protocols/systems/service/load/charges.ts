@@ -15,12 +15,20 @@ export type Charge = Place & { readonly time: Nanoseconds; readonly failed: numb
 export type Charges = {
   readonly byPlace: Table<Charge>;
   readonly sampledAt: Nanoseconds;
+  /** The first event at which the next sample may be taken. */
+  readonly nextEvent: number;
   /** The place where most calls of the last sample were waiting. */
   readonly held: Place | null;
   readonly causes: Causes;
 };
 
-export const noCharges: Charges = { byPlace: emptyTable(), sampledAt: 0, held: null, causes: emptyTable() };
+export const noCharges: Charges = {
+  byPlace: emptyTable(),
+  sampledAt: 0,
+  nextEvent: 0,
+  held: null,
+  causes: emptyTable(),
+};
 
 const CALLS_A_SAMPLE = 8;
 
@@ -56,15 +64,15 @@ export function sample(before: Charges, locator: Locator): Charges {
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
-  return { byPlace, sampledAt: time, held, causes: before.causes };
+  return { ...before, byPlace, sampledAt: time, held };
 }
 
 export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {
-  const isDue = event.time >= before.sampledAt + times.window / SAMPLES_A_WINDOW;
+  const isDue = event.event >= before.nextEvent && event.time >= before.sampledAt + times.window / SAMPLES_A_WINDOW;
   const hasFailed = event.effects.some(isFailure);
   if (!isDue && !hasFailed) return before;
   const locator = new Locator(worldView, event.time, times);
-  const sampled = isDue ? sample(before, locator) : before;
+  const sampled = isDue ? { ...sample(before, locator), nextEvent: event.event + locator.eventsToWait } : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
   const byPlace = tracer.trace().reduce((table, place) => charge(table, place, 0, 1), sampled.byPlace);

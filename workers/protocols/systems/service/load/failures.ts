@@ -14,7 +14,7 @@ import { spanOf } from '../trace.ts';
 import type { Locator, Place } from './locate.ts';
 
 /** The last cause for each node and subject, such as its answers or its calls to one part. */
-export type Causes = Table<{ readonly place: Place; readonly at: Nanoseconds }>;
+export type Causes = Table<{ readonly place: Place; readonly at: Nanoseconds; readonly nextEvent: number }>;
 
 const ATTEMPTS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.bad', 'balance.timeout'];
 /** Notes of calls that were not even attempted, because earlier attempts failed. */
@@ -70,14 +70,16 @@ export class FailureTracer {
   }
 
   #keep(subject: string, place: Place): Place {
-    this.causes = tableSet(this.causes, joinNames([this.#node, subject]), { place, at: this.#event.time });
+    const nextEvent = this.#event.event + this.#locator.eventsToWait;
+    this.causes = tableSet(this.causes, joinNames([this.#node, subject]), { place, at: this.#event.time, nextEvent });
     return place;
   }
 
-  /** A search is linear in the requests in flight, so its result is cached for one sampling interval. */
+  /** A search is linear in the requests in flight, so its result is cached for as long as a sample is. */
   #search(subject: string, find: () => Place): Place {
     const known = this.#recall(subject);
-    if (known && this.#event.time < known.at + this.#locator.interval) return known.place;
+    const { time, event } = this.#event;
+    if (known && (time < known.at + this.#locator.interval || event < known.nextEvent)) return known.place;
     const place = find();
     return this.#keep(subject, place.reason === 'usual' ? (this.#held ?? { ...place, reason: 'slow' }) : place);
   }

@@ -38,6 +38,9 @@ export function partName(worldView: WorldView, node: NodeId): string {
 
 export const SAMPLES_A_WINDOW = 16;
 
+/** How many requests and calls the searches may list for each event of the run. */
+const LISTED_AN_EVENT = 4;
+
 const noContents: Contents = { bySpan: new Map(), workers: [], calls: [] };
 
 /** Valid for one instant only, because it caches the contents of the nodes that it visits. */
@@ -71,6 +74,16 @@ export class Locator {
   contents(node: NodeId): Contents {
     if (!this.#contents.has(node)) this.#contents.set(node, this.#listContents(node));
     return this.#contents.get(node)!;
+  }
+
+  /**
+   * The number of events before the searches so far may be repeated. A search is linear in the requests in flight, so a
+   * large backlog is searched less often, and the cost of an event stays the same.
+   */
+  get eventsToWait(): number {
+    let listed = 0;
+    for (const { bySpan, calls } of this.#contents.values()) listed += bySpan.size + calls.length;
+    return Math.floor(listed / LISTED_AN_EVENT);
   }
 
   #listContents(node: NodeId): Contents {

@@ -1,0 +1,20 @@
+import { expect, test, vi } from 'vitest';
+import { Kernel } from '../../../../core/kernel/kernel.ts';
+import { SECOND } from '../../../../core/model/time.ts';
+import { systemWith } from '../../../../dev/testing/failing-parts.ts';
+import { registry } from '../../../registry.ts';
+import { Locator } from './locate.ts';
+
+test('a hung database is found by listing a few calls an event, however many calls wait', () => {
+  const scenario = systemWith('database', 50, 'pause');
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions, folds: 'metrics' });
+  const contents = vi.spyOn(Locator.prototype, 'contents');
+  while (kernel.step(30 * SECOND));
+  const lists = new Set(contents.mock.results.flatMap((result) => (result.type === 'return' ? [result.value] : [])));
+  contents.mockRestore();
+  const listed = [...lists].reduce((sum, { calls }) => sum + calls.length, 0);
+  const { folds, world } = kernel;
+  expect(listed / world.event).toBeLessThan(10);
+  const { bottleneck } = folds.system(world, 'recent', folds.report(world)!)!;
+  expect(bottleneck).toMatchObject({ name: 'target', reason: 'paused' });
+});
