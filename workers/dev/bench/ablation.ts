@@ -6,19 +6,11 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { registry } from '../../protocols/registry.ts';
 import { system } from './peers/simpy.ts';
-import { race, type Contestant } from './support/measure.ts';
+import { ownCpuTime, race, type Contestant } from './support/measure.ts';
 import { table } from './support/table.ts';
 
 const EVENTS = 10_000;
 const ROUNDS = 21;
-
-/** The CPU time (ns) of a call, with the threads that compile and collect garbage. */
-function ownCpuTime(run: () => void): number {
-  const before = process.cpuUsage();
-  run();
-  const { user, system: ofSystem } = process.cpuUsage(before);
-  return (user + ofSystem) * 1000;
-}
 
 export function benchAblation(): string {
   const { scenario } = readShort(system(4, 1000), registry);

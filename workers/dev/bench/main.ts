@@ -5,6 +5,7 @@ import { benchAblation } from './ablation.ts';
 import { benchBalance } from './balance.ts';
 import { benchBrokers } from './brokers.ts';
 import { benchCoordination } from './coordination.ts';
+import { benchFailures } from './failures.ts';
 import { describeMachine, MACHINE, markedParts, withFigures } from './figures.ts';
 import { benchGrowth } from './growth.ts';
 import { benchBugSwitches, benchClassicBugs, benchCorrectAlgorithms } from './hunt.ts';
@@ -48,6 +49,7 @@ const parts: readonly {
   { name: 'path-vector', title: 'Path-Vector beside Link-State', run: benchPathVector },
   { name: 'release', title: 'Beside an earlier release', run: benchRelease },
   { name: 'growth', title: 'Each protocol at one and ten times the size', run: benchGrowth },
+  { name: 'failures', title: 'Each kind of part dead, hung and cut off', run: benchFailures },
   { name: 'kernel', title: 'Kernel (the bare loop is 1)', run: benchKernel },
   { name: 'raft', title: 'Raft (the bare loop is 1)', run: benchRaft },
   { name: 'balance', title: 'Load balancing', run: benchBalance },

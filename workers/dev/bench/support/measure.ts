@@ -28,6 +28,14 @@ export function time(run: () => void): number {
   return (performance.now() - start) * 1e6;
 }
 
+/** The CPU time (ns) of a call, with the threads that compile and collect garbage. */
+export function ownCpuTime(run: () => void): number {
+  const before = process.cpuUsage();
+  run();
+  const { user, system } = process.cpuUsage(before);
+  return (user + system) * 1000;
+}
+
 /**
  * Times contestants in turn, round by round, after one round that warms up. What the machine does besides in one round
  * slows all of them, so the ratios hold where the times do not.
