@@ -28,15 +28,18 @@ test('an engineer finds the weak spots of a file, watches the worst, asks for th
 
   await button(page, 'Find weak spots').click();
   const list = page.getByRole('region', { name: 'Weak spots' });
-  await expect(list).toContainText(/When api (crashes|hangs), \d+% of requests fail or are late\./, WORK);
-  await expect(list).toContainText('3 without effect');
+  await expect(list).toContainText(
+    /When api (crashes|hangs), \d+% of requests (fail|wait over 1 s|fail or wait over 1 s)\./,
+    WORK,
+  );
+  await expect(list).toContainText('3 not tested');
   await expect(list).toContainText('own events after 0 s are left out');
   await expect(button(page, /^api\b.*Service/i)).toHaveAttribute('data-severity', '3');
   await expect(button(page, /^spare\b.*Service/i)).toHaveAttribute('data-severity', '0');
   await isAccessible(page, '.designcard');
 
   await list.getByRole('button', { name: /^api crashes/ }).click();
-  await expect(answerCard(page)).toContainText(/\d+ more requests fail or hang/, WORK);
+  await expect(answerCard(page)).toContainText(/\d+ of \d+ requests fail.*instead of 0 of/, WORK);
   await button(page, 'Step through it').click();
   await settle(page);
   expect((await now(page)).time).toBe(3e9);

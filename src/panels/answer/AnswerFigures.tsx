@@ -18,18 +18,20 @@ function metricName(name: string): string {
 }
 
 /** At most three figures, each without and with the action. */
-export function AnswerFigures({ answer: { figures, stoppedAt }, headings }: Props): ReactNode {
+export function AnswerFigures({ answer, headings }: Props): ReactNode {
+  const { figures, written, from, until, stoppedAt } = answer;
   const text = useText();
   const language = useLanguage();
   const period = stoppedAt === null ? null : text('answer.until', { time: formatDuration(stoppedAt) });
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
+  const span = text('answer.period', { from: formatDuration(from), until: formatDuration(until) });
   const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
     formatFigure(name, value ?? text('answer.none'));
   return (
     <table className="answerfigures">
       <thead>
         <tr>
-          <th scope="col">{period ?? text('answer.at-end')}</th>
+          <th scope="col">{written ? text('answer.at-end') : span}</th>
           <th scope="col">{headings[0]}</th>
           <th scope="col">{headings[1]}</th>
         </tr>

@@ -1,5 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
-import { splitAnswer, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
+import { slotsOf, splitAnswer, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { Text } from '../../base/i18n/Text.tsx';
@@ -16,15 +16,16 @@ export function AnswerText({ answer: { written, sentences } }: { readonly answer
     const pieces = splitAnswer(textInLanguage(language, written.text));
     return pieces.map((piece, at) => (at % 2 === 0 ? piece : <b key={at}>{written.slots[piece]}</b>));
   }
-  return sentences.map(({ key, args }) => {
+  return sentences.map((sentence, at) => {
+    const { key, args } = sentence;
     const { violation, outcome, before = null } = args;
     const named = {
-      ...args,
+      ...slotsOf(sentence, language),
       ...(typeof violation === 'string' && { violation: violationText(violation, text) }),
       ...(typeof outcome === 'string' && { outcome: outcomeText(outcome), before: outcomeText(String(before)) }),
     };
     return (
-      <Fragment key={key}>
+      <Fragment key={at}>
         <Text id={runtimeKey(key)} args={named} />
         {language === 'en' ? ' ' : null}
       </Fragment>

@@ -8,10 +8,11 @@ import {
   SEEDS_COMPARED,
   type Difference,
 } from '../../../workers/analysis/sweep/report/comparison.ts';
+import { listGroupDifferences } from '../../../workers/analysis/sweep/report/group-differences.ts';
 import { hasOngoingWork } from '../../../workers/core/model/headline.ts';
 import type { BranchId } from '../../../workers/service/contract.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { translateOr, useText } from '../../base/i18n/text.ts';
+import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 import { violationText } from '../../run/checks/violations.ts';
 import type { Session } from '../../run/state/types.ts';
 import { compareOnSeeds, type SeedsCompared } from './compare-on-seeds.ts';
@@ -25,6 +26,7 @@ type Props = {
 /** Compares two branches over several seeds, as `netsplit compare` does for two files. */
 export function SeedComparison({ session, branches: [a, b], names }: Props): ReactNode {
   const text = useText();
+  const language = useLanguage();
   const [{ pairs, problem }, setCompared] = useState<SeedsCompared>({ pairs: [], problem: null });
   useEffect(() => compareOnSeeds(session, [a, b], setCompared), [session, a, b]);
   if (problem) return <p className="seeds">{text(runtimeKey(problem.key), problem.args)}</p>;
@@ -55,22 +57,32 @@ export function SeedComparison({ session, branches: [a, b], names }: Props): Rea
         </tr>
       </thead>
       <tbody>
+        {listGroupDifferences(pairs).map(({ metric, work, harm, ...compared }) => (
+          <Row
+            key={work.en}
+            label={text(`seeds.group.${metric}`, { work: work[language], harm: harm[language] })}
+            metric={metric}
+            compared={compared}
+          />
+        ))}
         {metrics.map((metric) => (
-          <Row key={metric} metric={metric} compared={compareMetric(pairs, metric)} />
+          <Row key={metric} label={labelOf(metric)} metric={metric} compared={compareMetric(pairs, metric)} />
         ))}
       </tbody>
     </table>
   );
 }
 
-type RowProps = { readonly metric: string; readonly compared: Difference };
+const labelOf = (metric: string): string => translateOr(`seeds.${metric}`, translateOr(`metric.${metric}`, metric));
 
-function Row({ metric, compared }: RowProps): ReactNode {
+type RowProps = { readonly label: string; readonly metric: string; readonly compared: Difference };
+
+function Row({ label, metric, compared }: RowProps): ReactNode {
   const text = useText();
   const unclear = text(compared.difference === null ? 'seeds.no-value' : 'seeds.unclear');
   return (
     <tr>
-      <th scope="row">{translateOr(`seeds.${metric}`, translateOr(`metric.${metric}`, metric))}</th>
+      <th scope="row">{label}</th>
       <td className="n">{formatMean(metric, compared.a)}</td>
       <td className="n">{formatMean(metric, compared.b)}</td>
       <td>

@@ -8,6 +8,8 @@ export const texts = {
   'beside.closed': 'Clients wait for answers, so the runs get different requests.',
   'seeds.progress': 'Repeating both with other seeds: {done} of {all}',
   'seeds.mean': 'Mean of {all} seeds',
+  'seeds.group.badShare': 'Share of {work} that {harm}',
+  'seeds.group.delayMeanMs': 'Mean delay of {work}',
   'seeds.difference': 'Difference (95% interval)',
   'seeds.interval': '{difference} ({low} to {high})',
   'seeds.unclear': 'no clear difference',

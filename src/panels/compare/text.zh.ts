@@ -7,6 +7,8 @@ export const texts = {
   'beside.closed': '客户端等到答复才再发，两次运行收到的请求不同。',
   'seeds.progress': '正在换用其他种子重复运行：{done} / {all}',
   'seeds.mean': '{all} 个种子的平均值',
+  'seeds.group.badShare': '{work}{harm}的比例',
+  'seeds.group.delayMeanMs': '{work}的平均时延',
   'seeds.difference': '差值（95% 置信区间）',
   'seeds.interval': '{difference}（{low} 至 {high}）',
   'seeds.unclear': '没有明显差别',

@@ -23,7 +23,6 @@ export function SpotList({ session, weakSpots: { baseline, spots, total } }: Pro
   const [held, hold] = useState<readonly Spot[]>([]);
   const isComplete = spots.length === total;
   const ordered = isComplete ? spots : [...new Set([...held, ...spots])];
-  const harmless = ordered.filter((spot) => severityOf(spot) === 0);
   const row = (spot: Spot): ReactNode => <Row key={spot.id} session={session} spot={spot} sentences={sentences} />;
   return (
     <div className="spotlist" onPointerMove={() => hold(ordered)} onPointerLeave={() => hold([])}>
@@ -31,12 +30,12 @@ export function SpotList({ session, weakSpots: { baseline, spots, total } }: Pro
         {isComplete ? sentences.verdict(spots) : null}
       </p>
       <ol>{ordered.filter((spot) => severityOf(spot) > 0).map(row)}</ol>
-      {harmless.length > 0 ? (
-        <details>
-          <summary>{sentences.harmless(harmless.length)}</summary>
-          <ol>{harmless.map(row)}</ol>
+      {sentences.folded(ordered).map(([heading, folded]) => (
+        <details key={String(folded[0]!.tested)}>
+          <summary>{heading}</summary>
+          <ol>{folded.map(row)}</ol>
         </details>
-      ) : null}
+      ))}
       <p className="notes">{sentences.notes(spots).join(' ')}</p>
     </div>
   );

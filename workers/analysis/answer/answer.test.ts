@@ -5,7 +5,10 @@ import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
+import { BEGINNING, kernelOf } from '../runs/run.ts';
 import { answerSuggestion } from './suggestion.ts';
+import { runBoth } from './two-runs.ts';
+import { judgeWritten } from './written.ts';
 
 const SHOP = `
 parts:
@@ -31,22 +34,28 @@ function answerBuiltin(id: string, suggestion: Suggestion) {
 const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ kind: 'cut', link })) });
 
 describe('any action has an answer', () => {
-  test('the crash of a part that nobody calls changes nothing', () => {
+  test('the crash of a part that nobody calls makes no clear difference', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: spare } }');
-    expect([sentences, figures]).toEqual([[{ key: 'answer.nothing', args: {} }], []]);
+    expect([sentences, figures]).toMatchObject([[{ key: 'answer.work.none', args: { now: '0', before: '0' } }], []]);
   });
 
   test('a dead database fails the requests that the run without it serves', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
     const [failed, done] = figures;
-    expect(sentences).toEqual([{ key: 'answer.failed.more.requests', args: { count: failed!.with } }]);
+    expect(sentences).toMatchObject([
+      { key: 'answer.work.worse', args: { now: String(failed!.with) } },
+      { key: 'answer.outage.lasts' },
+    ]);
     expect(failed!.without).toBe(0);
     expect(Math.abs(Number(failed!.with) - Number(done!.without))).toBeLessThan(5);
   });
 
   test('a slower service is told by its delay, and an overloaded one by its failures', () => {
     const keysAt = (work: string) => answerFile(SHOP, `{ set: { api.work: ${work} } }`).sentences.map(({ key }) => key);
-    expect([keysAt('30ms'), keysAt('400ms')]).toEqual([['answer.delayP50Ms'], ['answer.failed.more.requests']]);
+    expect([keysAt('30ms'), keysAt('400ms')]).toEqual([
+      ['answer.work.delay'],
+      ['answer.work.worse', 'answer.outage.lasts'],
+    ]);
   });
 
   test('a cut is told by the new route, and a split by the missing path', () => {
@@ -69,19 +78,47 @@ describe('any action has an answer', () => {
     expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.leader.none', args: {} });
   });
 
-  test('a delay alone is told by the end of a finite job', () => {
+  test('a finite job that only takes longer is answered with the time of its last message', () => {
     const pause: Suggestion = { at: 1e6, do: [{ kind: 'pause', node: 'n3', for: 3e9 }] };
     expect(answerBuiltin('algorithm-ring-election', pause).sentences).toMatchObject([{ key: 'answer.lastArrivalMs' }]);
   });
 
   test('fewer failures are not the news where fewer requests succeed', () => {
     const failing = SHOP.replace('work: 5ms', 'work: 5ms, errors: 20%');
-    expect(answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences[0]!.key).toBe('answer.done');
+    const keys = answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences.map(({ key }) => key);
+    expect(keys).toContain('answer.work.offered');
+    expect(keys).not.toContain('answer.work.better');
   });
 
   test('a router that is cut off is found in a large network', () => {
     const ring = 'nodes: 40\nlinks: { shape: ring }\nrun: link-state\nuntil: 20s\n';
     expect(answerFile(ring, '{ at: 15s, do: { partition: [n6] } }').sentences[0]!.key).toBe('answer.route.none');
+  });
+
+  test('a dead consumer is the answer, although every request succeeds', () => {
+    const queue = `
+parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, publishes: orders }
+  orders: { is: rabbitmq }
+  billing: { is: service, consumes: orders }
+until: 8s
+`;
+    const { sentences, until } = answerFile(queue, '{ at: 2s, do: { crash: billing } }');
+    const { args, words } = sentences.find(({ key }) => key === 'answer.work.worse')!;
+    expect(words).toMatchObject({ work: { en: 'messages to billing' }, harm: { en: 'wait over 1 s' } });
+    expect([args['now'], until]).toEqual([args['all'], 8e9]);
+  });
+
+  test('a repair is told by the failures that it prevents, and not by a delay', () => {
+    const { sentences } = answerFile(`${SHOP}events: [{ at: 1s, crash: api }]\n`, '{ without: e1 }');
+    expect(sentences).toMatchObject([{ key: 'answer.work.better', args: { now: '0' } }]);
+  });
+
+  test('a comparison outlasts the failover of a broker, after which no message is lost', () => {
+    const { sentences, figures } = answerBuiltin('broker-partitions', { at: 1e9, do: [{ kind: 'crash', node: 'b1' }] });
+    expect(sentences.at(-1)!.key).toBe('answer.outage.ends');
+    expect(figures.map(({ name }) => name)).toEqual(['late', 'done']);
   });
 
   test('a check that fails comes before all else', () => {
@@ -103,7 +140,20 @@ describe('a written answer', () => {
 
   test('gives way to the general one where an expectation is missed', () => {
     const { written, sentences } = slower('answer: Faster., expect: delayP50Ms < before');
-    expect([written, sentences.map(({ key }) => key)]).toEqual([null, ['answer.delayP50Ms']]);
+    expect([written, sentences.map(({ key }) => key)]).toEqual([null, ['answer.work.delay']]);
+  });
+
+  test('needs all of its expectations to hold', () => {
+    expect(slower('answer: x, expect: [delayP50Ms > before, failed > 0]').written).toBeNull();
+  });
+
+  test('is not shown for runs that were cut short', () => {
+    const run = { scenario: expandShort(parse(SHOP), registry).scenario, registry };
+    const writtenAfter = (events: number) => {
+      const runs = runBoth([kernelOf(run, []), kernelOf(run, [])], BEGINNING, { facts: [], figures: [] }, events);
+      return judgeWritten({ answer: 'x' }, finish(runs)).written;
+    };
+    expect([writtenAfter(100), writtenAfter(Infinity)]).toEqual([null, { text: 'x', slots: {} }]);
   });
 
   test('may have spaces around the signs of its expectations', () => {

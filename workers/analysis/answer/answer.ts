@@ -5,7 +5,7 @@ import type { RunDifference } from '../../core/model/presentation/answer.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { tellDifferences } from './differences.ts';
-import { runBoth } from './two-runs.ts';
+import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
 /** The user is waiting, so two long runs are compared over at most this many events in total. */
@@ -28,6 +28,18 @@ export function* answerChange(
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax);
   const { results, written, figures } = judgeWritten(suggestion, runs);
-  const period = { from: runs.from, stoppedAt: runs.isCutShort ? runs.until : null };
-  return { ...period, results, written, ...(written ? { sentences: [], figures } : tellDifferences(runs)) };
+  const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
+  if (written) return { ...period, results, written, sentences: [], figures };
+  const tell = (told: TwoRuns): Answered => ({
+    ...period,
+    until: told.until,
+    results,
+    written,
+    ...tellDifferences(told),
+  });
+  const judged = yield* outlastDeadline(runs);
+  // The kernels cannot go back, so this answer is taken before they run on.
+  const atEnd = tell(judged);
+  const recovered = yield* outlastFailover(judged);
+  return recovered ? tell(recovered) : atEnd;
 }

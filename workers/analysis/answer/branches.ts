@@ -8,8 +8,8 @@ import { firstDifference, type Steps, type Tape } from '../../core/tape/tape.ts'
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { underway } from '../lessons/facts.ts';
-import { BEGINNING, runTo } from '../lessons/moments.ts';
+import { underway } from '../runs/facts.ts';
+import { BEGINNING, runTo } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
 import { addressAfter, countsFromAction } from './suggestion.ts';
 

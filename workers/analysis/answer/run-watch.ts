@@ -12,7 +12,8 @@ import { summariseWork, totalsBetween, type Outcomes } from '../../core/model/wo
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
-import { FactWatch, notesOf, viewsOf } from '../lessons/facts.ts';
+import { FactWatch, notesOf, viewsOf } from '../runs/facts.ts';
+import { listFailedChecks, WorkRecorder } from '../runs/recorder.ts';
 import { pathBetween } from '../paths.ts';
 
 /** The facts and figures to collect during a run. */
@@ -39,6 +40,7 @@ function matchesOf(event: TapeEvent, { count, first, last, slots = {}, sent, nod
 export class RunWatch {
   readonly kernel: Kernel;
   readonly facts: FactWatch;
+  readonly work: WorkRecorder;
   readonly #from: Nanoseconds;
   readonly #workBefore: Outcomes;
   readonly #figures: readonly AnswerFigure[];
@@ -48,6 +50,7 @@ export class RunWatch {
   constructor(kernel: Kernel, from: Nanoseconds, { facts, figures }: Wanted) {
     this.kernel = kernel;
     this.facts = new FactWatch(kernel, facts);
+    this.work = new WorkRecorder(kernel, { from, to: Infinity });
     this.#from = from;
     this.#workBefore = kernel.folds.outcomes(kernel.world);
     this.#figures = figures;
@@ -90,18 +93,11 @@ export class RunWatch {
     const usual = {
       outcome: value === null ? null : this.nameOf(value),
       outageMs: lengths.reduce((sum, length) => sum + length, 0) / MILLISECOND,
-      failedChecks: this.failedChecks().length,
+      failedChecks: listFailedChecks(this.kernel).length,
       ...readFigures(this.kernel, this.kernel.readingTime(until)),
     };
     const wanted = this.#figures.map((figure) => [figure.name, this.#read(figure, usual, until)]);
     return { ...usual, ...Object.fromEntries(wanted) };
-  }
-
-  /** The checks that have failed, or that a lasting fault keeps from holding. */
-  failedChecks(): string[] {
-    const { world, settled, undecided } = this.kernel;
-    const blocked = settled ? undecided.filter(({ why }) => why === 'unrepaired') : [];
-    return [...new Set([...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant))];
   }
 
   /** The views of each node's running processes. */

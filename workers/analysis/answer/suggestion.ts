@@ -8,12 +8,13 @@ import type { Steps } from '../../core/tape/tape.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
-import { resolveAction } from '../lessons/facts.ts';
-import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, runUntil, type LessonRun } from '../lessons/moments.ts';
+import { resolveAction } from '../runs/facts.ts';
+import { runToMoment } from '../runs/moments.ts';
+import { BEGINNING, inOrder, kernelOf, runTo, runUntil, type Runnable } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
 
 /** A run with the suggestion: `added` are its actions, and `interventions` all that happen. */
-type SuggestedRun = LessonRun & {
+type SuggestedRun = Runnable & {
   readonly at: Address;
   readonly added: readonly AddressedIntervention[];
   readonly interventions: readonly AddressedIntervention[];
@@ -26,7 +27,7 @@ function checkKnown(names: readonly string[], known: readonly { readonly id: str
 }
 
 /** @throws InputError where the suggestion does not fit the scenario */
-function* suggestedRun(run: LessonRun, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
+function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
   const { registry } = run;
   const scenario = applySettings(run.scenario, suggestion, registry);
   const { without = [], do: actions = [], select } = suggestion;
@@ -72,7 +73,7 @@ function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Steps<Nanos
 }
 
 /** @param now the time of the playhead @throws InputError where the suggestion does not fit the scenario */
-export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nanoseconds): Steps<PlannedSuggestion> {
+export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<PlannedSuggestion> {
   const suggested = yield* suggestedRun(run, suggestion, now);
   const { at, added } = suggested;
   const { set = {}, bugs, seed, without = [] } = suggestion;
@@ -86,12 +87,12 @@ export function* planSuggestion(run: LessonRun, suggestion: Suggestion, now: Nan
 }
 
 /** The charts are computed too, because they list the streams whose routes an answer describes. */
-function kernelFor({ scenario, registry }: LessonRun, interventions = scenario.interventions): Kernel {
+function kernelFor({ scenario, registry }: Runnable, interventions = scenario.interventions): Kernel {
   return new Kernel({ scenario, registry, seed: scenario.seed, interventions: inOrder(interventions) });
 }
 
 /** The comparison run gets the same actions at the same moment, unless the suggestion is for one run only. */
-function kernelBeside({ scenario, registry }: LessonRun, suggestion: Suggestion, lead: SuggestedRun): Kernel {
+function kernelBeside({ scenario, registry }: Runnable, suggestion: Suggestion, lead: SuggestedRun): Kernel {
   if (suggestion.in) return kernelFor({ scenario, registry });
   return kernelFor({ scenario: applySettings(scenario, suggestion, registry), registry }, lead.interventions);
 }
@@ -101,7 +102,7 @@ function kernelBeside({ scenario, registry }: LessonRun, suggestion: Suggestion,
  * @param now the time at which the button is pressed
  * @throws InputError where the scenario has no suggestion, or one that does not fit
  */
-export function* answerSuggestion({ scenario, registry }: LessonRun, now = 0): Steps<Answered> {
+export function* answerSuggestion({ scenario, registry }: Runnable, now = 0): Steps<Answered> {
   const { suggestion, opening } = scenario;
   if (!suggestion) throw new InputError('suggestion.none');
   const a = { scenario, registry };

@@ -16,7 +16,7 @@ import { lookUp } from '../../core/util/names.ts';
 import { checkExpectation } from '../../io/scenarios/expectations.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import type { Figures } from '../figures.ts';
-import { checkFacts } from '../lessons/names.ts';
+import { checkFacts } from '../runs/fact-names.ts';
 import { ANSWER_FIGURES, type Wanted } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 

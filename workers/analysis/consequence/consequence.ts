@@ -7,6 +7,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/outages.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
+import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import { News } from './news.ts';
 import { RouteFollower } from './rerouting.ts';
 
@@ -27,13 +28,9 @@ function readWork(kernel: Kernel): Reading {
   return { event: world.event - 1, time: world.time, work: folds.report(world, kernel.readingTime())! };
 }
 
-function outagesSince({ work }: Reading, fault: Nanoseconds): readonly RunOutage[] {
-  return work.outages.filter(({ to }) => to === null || to > fault);
-}
-
 /** The outages that end after the fault, merged into one. */
 function outageSince(reading: Reading, fault: Nanoseconds): RunOutage | null {
-  const outages = outagesSince(reading, fault);
+  const outages = outagesSince(reading.work, fault);
   return outages.length === 0 ? null : joinOutages(outages);
 }
 
@@ -69,12 +66,11 @@ function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Ste
     const reading = readWork(kernel);
     readings.push(reading);
     due = event.time + Math.max(MILLISECOND, READING_STEP * (event.time - fault.time));
-    const outage = outageSince(reading, fault.time);
     const { overdueAfter, pending } = reading.work.headline;
     const hanging = pending > 0 ? LIMITS_AWAITED * (overdueAfter ?? 0) : 0;
     const patience = Math.max(world.settling, 2 * folds.subject.window, hanging);
-    const quiet = event.time - Math.max(fault.time, news.lastTime, outage?.to ?? 0);
-    if (quiet > patience && outage?.to !== null && !routes.isBroken) break;
+    const quiet = event.time - Math.max(news.lastTime, recoveredAt(kernel, reading.work, fault.time));
+    if (quiet > patience && !routes.isBroken) break;
   }
   return [...readings, readWork(kernel)];
 }

@@ -13,14 +13,14 @@ import { checkMemory } from '../../io/scenarios/size.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
-import { FactWatch, isTotal } from './facts.ts';
-import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type LessonRun } from './moments.ts';
+import { FactWatch, isTotal } from '../runs/facts.ts';
+import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type Runnable } from '../runs/run.ts';
 import { checkSettings, checkUnchangedSettings } from './settings.ts';
 
 /** Runs a long computation: in slices in the worker, at once on the command line. */
 export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
 
-export type Judging = LessonRun & { readonly catalog: Catalog; readonly perform: Perform };
+export type Judging = Runnable & { readonly catalog: Catalog; readonly perform: Perform };
 
 /** The permitted actions that an intervention uses up. */
 function actionsIn(action: Intervention): readonly Intervention['kind'][] {
@@ -53,7 +53,7 @@ async function registryWithCode(code: string, allow: readonly Permission[], judg
   return [...registry.slice(0, -1), { ...edited, invariants: original.invariants, metrics: original.metrics }];
 }
 
-async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): Promise<LessonRun> {
+async function runOf(attempt: Attempt, { allow = [] }: Task, judging: Judging): Promise<Runnable> {
   const { set, code } = attempt;
   checkSettings(set ?? {}, allow, judging);
   const scenario = set ? applySettings(judging.scenario, { set }, judging.registry) : judging.scenario;
@@ -69,7 +69,7 @@ const isAwaitedNote = (fact: Fact): boolean => fact.kind === 'notes' && !isTotal
  * @returns where the goal is reached; for one decided at the end, where its notes were written, or else the end
  * @throws InputError that says why the attempt does not count
  */
-function* reach(run: LessonRun, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {
+function* reach(run: Runnable, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {
   const { goal, allow, deadline = deadlineAfter(start.at.time, run.scenario) } = task;
   const kernel = kernelOf(run, [...start.interventions, ...attempt.interventions]);
   const { interventions } = kernel.setup;

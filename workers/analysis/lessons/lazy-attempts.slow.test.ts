@@ -11,7 +11,7 @@ import { finish } from '../../dev/testing/small.ts';
 import { course } from '../../protocols/course.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { judgeTask, type Judging } from './judge.ts';
-import { deadlineAfter, kernelOf, placeOf, runTo, runUntil } from './moments.ts';
+import { deadlineAfter, kernelOf, placeOf, runTo, runUntil } from '../runs/run.ts';
 import { planLesson } from './plan.ts';
 
 /** The lazy attempts that solve a task, by lesson and step. Each is a true solution. */

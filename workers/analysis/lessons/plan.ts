@@ -8,9 +8,10 @@ import type { Steps } from '../../core/tape/tape.ts';
 import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { FactWatch, resolveAction } from './facts.ts';
-import { BEGINNING, inOrder, kernelOf, runTo, runToMoment, type LessonRun } from './moments.ts';
-import { checkNames } from './names.ts';
+import { FactWatch, resolveAction } from '../runs/facts.ts';
+import { runToMoment } from '../runs/moments.ts';
+import { BEGINNING, inOrder, kernelOf, runTo, type Runnable } from '../runs/run.ts';
+import { checkNames } from '../runs/fact-names.ts';
 import { settingIn } from './settings.ts';
 
 type Found = Omit<PlannedStep, 'interventions' | 'solution'>;
@@ -18,13 +19,13 @@ type Found = Omit<PlannedStep, 'interventions' | 'solution'>;
 /** The lesson's own run, extended by the actions of its steps. */
 class Rehearsal {
   interventions: readonly AddressedIntervention[];
-  readonly #run: LessonRun;
+  readonly #run: Runnable;
   #kernel: Kernel;
   /** Where the last step has ended, and the latest place of any step. */
   #here: FoundMoment = { event: -1, at: BEGINNING, slots: {} };
   #latest: Address = BEGINNING;
 
-  constructor(run: LessonRun, interventions: readonly AddressedIntervention[]) {
+  constructor(run: Runnable, interventions: readonly AddressedIntervention[]) {
     this.#run = run;
     this.interventions = interventions;
     this.#kernel = kernelOf(run, interventions);
@@ -115,7 +116,7 @@ function firstFrom(addresses: readonly Address[], at: Address, strictly = false)
 }
 
 /** @throws InputError where the lesson's interventions do not fit its scenario */
-export function* planLesson(run: LessonRun, lesson: Lesson): Steps<readonly PlannedStep[]> {
+export function* planLesson(run: Runnable, lesson: Lesson): Steps<readonly PlannedStep[]> {
   const { scenario, registry } = run;
   const given = lesson.interventions ?? scenario.interventions;
   checkInterventions(given, namesOf(scenario, given, registry), 'lesson.interventions');

@@ -9,7 +9,7 @@ import { findParameter } from '../../io/scenarios/settings.ts';
 import { declaring, presentValue } from '../../io/scenarios/short/source.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { shown } from '../../io/text/input-error.ts';
-import type { LessonRun } from './moments.ts';
+import type { Runnable } from '../runs/run.ts';
 
 const linkKeyOf = (name: string): string | undefined => /^links\.(\w+)$/.exec(name)?.[1];
 
@@ -22,7 +22,7 @@ function valuesOfLinks({ links }: Topology, key: string): readonly Json[] {
 }
 
 /** A setting whose default is the value in the lesson's run; null where the run has no single value. */
-export function settingIn({ scenario, registry }: LessonRun, name: string): Parameter {
+export function settingIn({ scenario, registry }: Runnable, name: string): Parameter {
   const parameter = findParameter(declaring(scenario, [name], registry), name);
   if (scenario.parameters.includes(parameter)) return parameter;
   const linkKey = linkKeyOf(name);
@@ -50,7 +50,7 @@ function checkLimit(parameter: Parameter, value: Json, max: number): void {
 const settingsOf = (allow: readonly Permission[]) => allow.filter((permission) => permission.kind === 'setting');
 
 /** @throws InputError for a setting that the task does not allow, or one above its limit */
-export function checkSettings(set: JsonObject, allow: readonly Permission[], run: LessonRun): void {
+export function checkSettings(set: JsonObject, allow: readonly Permission[], run: Runnable): void {
   const allowed = settingsOf(allow);
   const other = Object.keys(set).find((name) => !allowed.some((permission) => permission.name === name));
   if (other !== undefined) throw fileError('lesson.setting', { name: shown(other) });
@@ -64,7 +64,7 @@ export function checkSettings(set: JsonObject, allow: readonly Permission[], run
  * @param run with the learner's settings, since one setting can change another, as `load` does with `rate`
  * @throws InputError for a setting above its limit, or one without a single value in the run
  */
-export function checkUnchangedSettings(set: JsonObject, allow: readonly Permission[], run: LessonRun): void {
+export function checkUnchangedSettings(set: JsonObject, allow: readonly Permission[], run: Runnable): void {
   for (const { name, max } of settingsOf(allow)) {
     if (max === undefined || Object.hasOwn(set, name)) continue;
     const parameter = settingIn(run, name);

@@ -60,14 +60,12 @@ export function writeSpots({ spots }: WeakSpots, sentences: Sentences, text: Tex
   const fold = (summary: string, folded: readonly Spot[]) =>
     folded.length > 0 && markup`<details><summary>${summary}</summary><table>${folded.map(row)}</table></details>`;
   const shown = harmful.filter((spot, at) => at < ROWS_SHOWN || severityOf(spot) === 3);
-  const [smaller, harmless] = [
-    harmful.filter((spot) => !shown.includes(spot)),
-    spots.filter((spot) => !harmful.includes(spot)),
-  ];
+  const smaller = harmful.filter((spot) => !shown.includes(spot));
+  const others = sentences.folded(spots).map(([heading, folded]) => markup`${fold(heading, folded)}`);
   const method = [spots.length > 0 ? text('report.spots.count', { count: spots.length }) : sentences.verdict(spots)];
   return markup`<section class="spots"><h2>${text('report.spots')}</h2><p>${[...method, ...sentences.notes(spots)].join(' ')}</p>
 <table>${shown.map(row)}</table>
-${fold(text('report.spots.more', { count: smaller.length }), smaller)}${fold(sentences.harmless(harmless.length), harmless)}</section>`;
+${fold(text('report.spots.more', { count: smaller.length }), smaller)}${others}</section>`;
 }
 
 export function writeExpectations(

@@ -9,8 +9,9 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts';
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
-import { judgeRun } from '../figures.ts';
+import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import { WorkRecorder } from '../runs/recorder.ts';
 import { CapacityRun, keepsItsLength } from './capacity-run.ts';
 import { isSteady } from './steady-state.ts';
 
@@ -73,6 +74,14 @@ function neededMetrics({ expect = [] }: Scenario, { metrics }: SweepMethod): Pic
   return metrics && !expected.includes('key') ? { metrics: [...metrics, ...expected] } : {};
 }
 
+/** The requested figures of the whole run, among them those of groups. */
+function readAsked(kernel: Kernel, time: Nanoseconds, { metrics = [] }: SweepMethod): Measurement['metrics'] {
+  const figures = Object.entries(readFigures(kernel, time));
+  return Object.fromEntries(
+    figures.flatMap(([name, value]) => (metrics.includes(name) && typeof value !== 'string' ? [[name, value]] : [])),
+  );
+}
+
 function runByMethod(kernel: Kernel, method: SweepMethod) {
   const { scenario } = kernel.setup;
   const usual =
@@ -96,6 +105,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     isUnwatched: true,
     ...neededMetrics(scenario, method),
   });
+  const recorder = method.isCompared && new WorkRecorder(kernel, { from: 0, to: Infinity });
   const { snapshots, end, capacityRun } = runByMethod(kernel, method);
   const violation = kernel.world.violations[0]?.invariant ?? null;
   if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
@@ -115,7 +125,13 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   return {
     ...(load !== undefined && { capacity: { load, until: end.until, unit: kernel.folds.subject.unit } }),
     ...(bottleneck !== undefined && { bottleneck }),
-    metrics: { ...Object.fromEntries(expected), ...kernel.folds.metricValues(kernel.world, last.time), ...headline },
+    ...(recorder && { work: recorder.read(measuredAt(kernel, end)) }),
+    metrics: {
+      ...readAsked(kernel, measuredAt(kernel, end), method),
+      ...Object.fromEntries(expected),
+      ...kernel.folds.metricValues(kernel.world, last.time),
+      ...headline,
+    },
     ...(judged.length > 0 && { missed: judged.filter(({ met }) => !met).map(({ text }) => text) }),
     // Near its capacity a system's delay wanders, which is no sign of overload.
     steady: hasKeptUp && steady === null ? null : (hasKeptUp ?? steady),

@@ -10,28 +10,48 @@ import { objectIn } from '../../core/model/recorded.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { otherEnd, type NodeSpec } from '../../core/model/topology.ts';
 import { isSameSequence } from '../../core/util/counts.ts';
-import { isObject } from '../../core/util/json.ts';
-import { viewsOf } from '../lessons/facts.ts';
-import { slowDown } from './slow-down.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { viewsOf } from '../runs/facts.ts';
 
-export type Actions = { readonly fail: readonly Intervention[]; readonly repair: readonly Intervention[] };
+type Actions = { readonly fail: readonly Intervention[]; readonly repair: readonly Intervention[] };
 
 type Listed = Actions & { readonly failure: Failure };
 
-/** The kinds of nodes that only offer work. */
-const SOURCES = ['client', 'clients', 'test-clients', 'shopper', 'reader', 'producer', 'publisher'];
+const SLOW_FACTOR = 10;
 
 const ROUTERS = ['router', 'network', 'segment'];
 
 const nameOf = ({ name, label }: NodeSpec): string => name ?? label;
 
 /** The failure of a client, or of an end of a stream of probes, says nothing about the design. */
-function isSourceOrDestination({ world }: Kernel, node: NodeRecord): boolean {
-  const isProbed = node.processes.some((index) => {
-    const { name, config } = world.processes[index]!;
-    return name === 'probe' && isObject(config) && [config['from'], config['to']].includes(node.spec.id);
-  });
-  return isProbed || SOURCES.includes(viewsOf(world, node).at(-1)?.glyph ?? '');
+function isExempt({ world, setup }: Kernel, node: NodeRecord): boolean {
+  const processes = node.processes.map((index) => world.processes[index]!);
+  const kind = viewsOf(world, node).at(-1)?.glyph ?? '';
+  return processes.some(
+    ({ entry: { view, trials }, config }) =>
+      lookUp(view.nodes ?? {}, kind)?.offersWork ?? trials?.isExempt?.(objectIn(config), node.spec.id, setup.scenario),
+  );
+}
+
+/** @returns null for a node without work */
+function slowDown({ world }: Kernel, { processes, spec: { id: node } }: NodeRecord): Actions | null {
+  const top = world.processes[processes.at(-1) ?? -1];
+  const [slow, usual] = [SLOW_FACTOR, 1].map((factor) =>
+    top?.entry.trials?.slowDown?.(objectIn(top.config), node, factor),
+  );
+  if (!top || !slow || !usual) return null;
+  const action = { kind: 'configure', node, process: top.name } as const;
+  return { fail: [{ ...action, set: slow }], repair: [{ ...action, set: usual }] };
+}
+
+const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { packets }) => sum + packets, 0);
+
+/** The packets so far on the links of a failure's target and of its equals. */
+export function countPacketsAt({ world }: Kernel, { kind, target, alike }: Failure): number {
+  const namesOf = ({ spec, ends }: LinkRecord) =>
+    kind === 'link' ? [spec.id] : ends.map((end) => world.nodes[end]!.spec[kind === 'region' ? 'region' : 'id']);
+  const links = world.links.filter((link) => namesOf(link).some((name) => name === target || alike.includes(name!)));
+  return links.reduce((sum, link) => sum + packetsOf(link), 0);
 }
 
 /** Randomness and unevenly spread keys make the packet counts of equivalent instances differ by this much. */
@@ -113,7 +133,6 @@ function listCuts({ world }: Kernel, nodeGroups: readonly Equals<NodeRecord>[]):
     const ends = endsOf(link).map((node) => groupOf.get(node)!);
     return JSON.stringify([ends.toSorted(), link.spec.directions[0].cost]);
   };
-  const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { packets }) => sum + packets, 0);
   const isEqual = (a: LinkRecord, b: LinkRecord): boolean => isSimilar(packetsOf(a), packetsOf(b));
   return groupEquals(world.links.filter(isIntact), kindOf, isEqual).map(({ id, items: [first, ...others] }) => {
     const link = first!.spec.id;
@@ -143,10 +162,7 @@ function listRegionLosses(nodes: readonly NodeRecord[]): Listed[] {
 export function listFailures(kernel: Kernel, faults: readonly SingleFault[], duration: Nanoseconds): Listed[] {
   const running = kernel.world.nodes.filter(({ up, removed, isPaused }) => up && !removed && !isPaused);
   const groups = groupNodes(kernel, running);
-  // A Kubernetes Service is a rule on every machine, although the model has a balancer for it.
-  const services = [objectIn(kernel.setup.scenario.source?.document['imported'])['selectors']].flat();
-  const isTried = (node: NodeRecord): boolean =>
-    !isSourceOrDestination(kernel, node) && !services.includes(node.spec.id);
+  const isTried = (node: NodeRecord): boolean => !isExempt(kernel, node);
   return [
     ...groups
       .filter(({ items }) => isTried(items[0]!))

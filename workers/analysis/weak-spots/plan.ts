@@ -1,30 +1,26 @@
 /** Lets a run settle, lists its single failures, and measures the run without any. */
 import type { Baseline, FailureTrial, WeakSpotMethod, WeakSpotPlan } from '../../core/contract/weak-spots.ts';
 import { findEntry } from '../../core/kernel/create.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { hasOngoingWork, type WorkReport } from '../../core/model/headline.ts';
 import { compareAddresses, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import type { PilotRun } from '../../core/model/trials.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { outageStates } from '../../core/model/work/state.ts';
 import { eventId } from '../../io/scenarios/short/events.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import type { Visit } from '../run-to-end.ts';
 import { CapacityRun } from '../sweep/capacity-run.ts';
-import { listFailures } from './failures.ts';
-import {
-  isOfferedSince,
-  listMissed,
-  measurePeriod,
-  outagesSince,
-  runUntil,
-  startKernel,
-  type Period,
-  type Subject,
-} from './period.ts';
-import { FEW_UNITS } from './report/ranking.ts';
+import { FEW_UNITS } from '../runs/effect/effect.ts';
+import type { Period } from '../runs/recorder.ts';
+import { isOfferedSince, outagesSince } from '../runs/recovery.ts';
+import type { Runnable } from '../runs/run.ts';
+import { countPacketsAt, listFailures } from './failures.ts';
+import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 
-/** Caches fill for a quarter of the scenario's length, but at most this long. */
+/** Queues fill for a quarter of the scenario's length, but at most this long. */
 const WARM_UP_MAX = 10 * SECOND;
 /** A run has settled once every group has been served for this long, */
 const SERVED = 2 * SECOND;
@@ -34,8 +30,6 @@ const ROUTES_STABLE = 11 * SECOND;
 const SETTLING_MAX = 30 * SECOND;
 /** The run without a failure goes on for this long after the time of the repair. */
 const AFTERWARDS = 5 * SECOND;
-/** The settings that limit a load to a number of units, unless they are 0. */
-const COUNTS = ['requests', 'messages', 'count'];
 
 function isServing({ headline, groups }: WorkReport): boolean {
   const hasLeader = headline.agreement?.on === 'leader' && headline.agreement.value !== null;
@@ -59,10 +53,10 @@ function settle(kernel: Kernel, horizon: Nanoseconds): { readonly from: Nanoseco
 }
 
 /** A load that stopped after its number of requests would let an overloaded system recover. */
-function listEndlessLoads({ scenario, registry }: Subject): Intervention[] {
+function listEndlessLoads({ scenario, registry }: Runnable): Intervention[] {
   return scenario.processes.flatMap(({ protocol: process, nodes, config }): Intervention[] => {
     const { settings } = findEntry(registry, process);
-    const name = COUNTS.find((each) => config[each] && settings[each]?.default === 0 && !settings[each].fixed);
+    const name = Object.keys(config).find((each) => config[each] && settings[each]?.limitsLoad);
     if (name === undefined) return [];
     const action = { kind: 'configure', process, set: { [name]: 0 } } as const;
     return nodes === 'all' ? [action] : nodes.map((node) => ({ ...action, node }));
@@ -75,6 +69,18 @@ function withActions(before: FailureTrial['interventions'], time: Nanoseconds, a
   const added = actions.map((action, at) => ({ at: { time, done: 0, order: first + at }, do: action }));
   const all = [...before, ...added].sort((a, b) => compareAddresses(a.at, b.at));
   return all.map((each, index): AddressedIntervention => ({ ...each, id: eventId(index) }));
+}
+
+/** How full a cache is, and how many instances a part needs, depend on the load that reaches it, which a pilot run measures. */
+function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']): Intervention[] {
+  const { scenario, registry } = subject;
+  const listActions = (pilot: PilotRun | null): Intervention[] =>
+    protocolsOf(scenario, registry).flatMap(({ trials }) => trials?.warmStart?.(scenario, pilot) ?? []);
+  const guessed = listActions(null);
+  if (guessed.length === 0) return guessed;
+  const kernel = startKernel(subject, withActions(atStart, 0, guessed));
+  const parts = kernel.folds.system(kernel.world, 'whole', runUntil(kernel, WARM_UP_MAX))?.parts ?? [];
+  return listActions({ parts, length: WARM_UP_MAX });
 }
 
 /** A queue that grows is an overload long before its requests are overdue. */
@@ -92,42 +98,53 @@ function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): 
 
 /** @param kernel paused just before the period */
 function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkReport) {
-  const { from, repair } = period;
+  const { from, to: repair } = period;
   const deadline = headline.overdueAfter ?? DEADLINE_MIN;
-  const work = measurePeriod(kernel, period, deadline);
+  const { recorder, offered, delayP99Ms } = runPeriod(kernel, period, deadline);
   const end = repair + Math.max(deadline, AFTERWARDS);
   const outage = describeOutage(kernel, runUntil(kernel, end), from);
-  const goesOn = work.offered > 0 && isOfferedSince(kernel, repair + AFTERWARDS / 2, end);
-  const isByTime = headline.agreement?.on === 'leader' && (!goesOn || work.offered < FEW_UNITS);
+  const goesOn = offered > 0 && isOfferedSince(kernel, repair + AFTERWARDS / 2, end);
+  const isByTime = headline.agreement?.on === 'leader' && (!goesOn || offered < FEW_UNITS);
   if (!outage && !isByTime && !goesOn) {
     throw fileError('weak-spots.no-work', { from: writeDuration(from), to: writeDuration(end) });
   }
   const unit = isByTime ? 'time' : kernel.folds.subject.unit;
-  return { unit, deadline, work, outage, missed: listMissed(kernel, end) } as const;
+  return {
+    unit,
+    deadline,
+    work: recorder.read(end),
+    offered,
+    delayP99Ms,
+    outage,
+    missed: listMissed(kernel, end),
+  } as const;
 }
 
 /** @throws InputError for a run without ongoing work, and where it halts */
-export function planWeakSpots(subject: Subject, { faults, duration }: WeakSpotMethod): WeakSpotPlan {
+export function planWeakSpots(subject: Runnable, { faults, duration }: WeakSpotMethod): WeakSpotPlan {
   const { interventions, horizon } = subject.scenario;
   const kept = interventions.filter(({ at }) => at.time === 0);
-  const atStart = withActions(kept, 0, listEndlessLoads(subject));
-  const kernel = startKernel(subject, atStart, duration);
+  const endless = withActions(kept, 0, listEndlessLoads(subject));
+  const atStart = withActions(endless, 0, listWarmStart(subject, endless));
+  const kernel = startKernel(subject, atStart);
   if (!hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report } = settle(kernel, horizon);
   const failures = listFailures(kernel, faults, duration);
-  const { deadline, work, ...found } = measureBaseline(kernel, { from, repair: from + duration }, report);
+  const packetsBefore = failures.map(({ failure }) => countPacketsAt(kernel, failure));
+  const { deadline, work, ...found } = measureBaseline(kernel, { from, to: from + duration }, report);
   if (!found.outage && failures.length === 0) throw fileError('weak-spots.nothing-to-try', { faults: [...faults] });
   const baseline: Baseline = {
     ...found,
     fromMs: from / MILLISECOND,
     forMs: duration / MILLISECOND,
-    offered: work.offered,
-    delayP99Ms: work.delayP99Ms,
-    isLoadExtended: atStart.length > kept.length,
+    isLoadExtended: endless.length > kept.length,
+    isWarmed: atStart.length > endless.length,
     eventsLeftOut: interventions.length - kept.length,
   };
-  const trials = (found.outage ? [] : failures).map(({ failure, fail, repair }) => ({
+  const shareOfRun = duration / Math.max(duration, kernel.world.time - from);
+  const trials = (found.outage ? [] : failures).map(({ failure, fail, repair }, at) => ({
     failure,
+    isReached: shareOfRun * (countPacketsAt(kernel, failure) - packetsBefore[at]!) >= FEW_UNITS,
     interventions: withActions(withActions(atStart, from, fail), from + duration, repair),
   }));
   return { terms: { baseline, work, deadline }, trials };

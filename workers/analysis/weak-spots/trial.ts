@@ -1,21 +1,20 @@
 /** Tries one failure on a copy of the settled run, and follows the run until it has recovered. */
-import type { Spot, FailureTrial, TrialTerms, WorkDuring } from '../../core/contract/weak-spots.ts';
+import type { Finding } from '../../core/contract/effect.ts';
+import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld, type World } from '../../core/kernel/world.ts';
 import type { RunOutage } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
-import {
-  isOfferedSince,
-  listMissed,
-  measurePeriod,
-  outagesSince,
-  runUntil,
-  startKernel,
-  type Period,
-  type Subject,
-} from './period.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { readFigures, type Figures } from '../figures.ts';
+import { findEffect } from '../runs/effect/effect.ts';
+import type { Period } from '../runs/recorder.ts';
+import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import type { Runnable } from '../runs/run.ts';
+import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
+import { costOf, failedShareOf, isUnserved } from './report/shares.ts';
 
 /** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
 const CALM = 2 * SECOND;
@@ -28,19 +27,19 @@ const FEW_EVENTS = 20_000;
 /** The settled run of the latest trial. A thread gets the trials of one run after each other. */
 let settled: { readonly key: string; readonly world: World } | null = null;
 
-function forkSettled(subject: Subject, { interventions }: FailureTrial, { from, repair }: Period): Kernel {
-  const key = JSON.stringify([subject.scenario, from, repair]);
+function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: Nanoseconds): Kernel {
+  const key = JSON.stringify([subject.scenario, from]);
   if (settled?.key !== key) {
     // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
-    const kernel = startKernel(subject, interventions, repair - from);
+    const kernel = startKernel(subject, interventions);
     runUntil(kernel, from - 1);
     settled = { key, world: kernel.world };
   }
-  return startKernel(subject, interventions, repair - from, copyWorld(settled.world));
+  return startKernel(subject, interventions, copyWorld(settled.world));
 }
 
 /** @param kernel paused one deadline after the repair */
-function awaitRecovery(kernel: Kernel, { from, repair }: Period, { deadline, baseline }: TrialTerms) {
+function awaitRecovery(kernel: Kernel, { from, to: repair }: Period, { deadline }: TrialTerms) {
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.
   const patience = Math.min(PATIENCE_MAX, PATIENCE + kernel.settling);
@@ -48,10 +47,8 @@ function awaitRecovery(kernel: Kernel, { from, repair }: Period, { deadline, bas
   for (let until = repair + Math.ceil(deadline / SECOND) * SECOND; ; until += SECOND) {
     const report = runUntil(kernel, until);
     const outages = outagesSince(report, from);
-    const wellSince = Math.max(repair, ...outages.map(({ to }) => to ?? Infinity));
-    // An outage also ends when the work does, which is no recovery.
-    const isWell = wellSince === repair || baseline.unit === 'time' || isOfferedSince(kernel, wellSince, until);
-    if (isWell && until >= Math.max(repair + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
+    const wellSince = recoveredAt(kernel, report, repair);
+    if (until >= Math.max(repair + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));
     backlogMax = Math.max(backlogMax, backlog);
     const isWorthWaiting = backlog < 0.75 * backlogMax || kernel.world.event < eventsMax;
@@ -59,23 +56,25 @@ function awaitRecovery(kernel: Kernel, { from, repair }: Period, { deadline, bas
   }
 }
 
-function computeFailedShare(work: WorkDuring, usual: WorkDuring): number {
-  if (work.offered === 0) return 1;
-  const expected = (usual.bad * work.offered) / usual.offered;
-  const more = work.bad - expected;
-  return more > 3 * Math.sqrt(expected) ? more / work.offered : 0;
-}
-
 function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
   const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
   return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
 }
 
-/** The p99 of a few hundred requests varies by up to half its distance from the median, and is rounded by 1%. */
-function computeAddedDelay({ delayP99Ms }: WorkDuring, { delayP50Ms, delayP99Ms: usual }: WorkDuring): number {
-  if (delayP99Ms === null || usual === null) return 0;
-  const added = delayP99Ms - usual;
-  return added > Math.max((usual - delayP50Ms!) / 2, 0.02 * usual) ? added : 0;
+/**
+ * The figures by which expectations agree with the table. Over the whole run, work that is answered after the repair
+ * would count as served, and a failure that is shorter than the live metrics' deadline as no outage.
+ */
+function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
+  const lowered = (name: string, cost: number) => {
+    const value = lookUp(whole, name);
+    return typeof value === 'number' ? [[name, Math.min(value, 1 - cost)] as const] : [];
+  };
+  return Object.fromEntries([
+    ...lowered('reliability', failedShareOf(findings)),
+    ...findings.flatMap((finding) => lowered(`${finding.group.name}.reliability`, costOf(finding))),
+    ['outages', whole['outages'] || Number(findings.some(isUnserved))],
+  ]);
 }
 
 function findFirstSince(violations: readonly Violation[], from: Nanoseconds): string | null {
@@ -83,24 +82,31 @@ function findFirstSince(violations: readonly Violation[], from: Nanoseconds): st
 }
 
 /** @throws InputError where the run halts */
-export function tryFailure(subject: Subject, terms: TrialTerms, trial: FailureTrial): Spot {
-  const { unit, fromMs, forMs } = terms.baseline;
-  const period = { from: fromMs * MILLISECOND, repair: (fromMs + forMs) * MILLISECOND };
-  const kernel = forkSettled(subject, trial, period);
-  const work = measurePeriod(kernel, period, terms.deadline);
+export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial): Spot {
+  const { unit, fromMs, forMs, delayP99Ms: usualP99Ms } = terms.baseline;
+  const period = { from: fromMs * MILLISECOND, to: (fromMs + forMs) * MILLISECOND };
+  const kernel = forkSettled(subject, trial, period.from);
+  const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline);
   const { until, outages, recovery } = awaitRecovery(kernel, period, terms);
-  const outageShare = sumOutages(outages, period.from, period.repair) / (period.repair - period.from);
+  const findings = unit === 'time' ? [] : findEffect(terms.work, recorder.read(until)).findings;
+  const harms = findings.filter(({ size }) => size > 0);
+  const isFelt = harms.some(({ group }) => group.kind !== 'background');
+  const outageShare = sumOutages(outages, period.from, period.to) / (period.to - period.from);
+  const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
   return {
     ...trial.failure,
     seed: subject.scenario.seed,
-    failedShare: unit === 'time' ? outageShare : computeFailedShare(work, terms.work),
-    delayP99Ms: work.delayP99Ms,
-    addedDelayMs: computeAddedDelay(work, terms.work),
+    findings,
+    tested: harms.length > 0 || isExercised,
+    growingQueue: harms.length > 0 ? growingQueue : null,
+    failedShare: unit === 'time' ? outageShare : failedShareOf(findings),
+    delayP99Ms,
+    addedDelayMs: isFelt ? Math.max(0, (delayP99Ms ?? 0) - (usualP99Ms ?? Infinity)) : 0,
     recoversAfterMs: recovery === null ? null : recovery / MILLISECOND,
     untilMs: until / MILLISECOND,
     outageMs: sumOutages(outages, period.from, until) / MILLISECOND,
     groups: [...new Set(outages.flatMap(({ groups }) => groups))],
-    missed: listMissed(kernel, until),
+    missed: listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings)),
     violation: findFirstSince(kernel.world.violations, period.from),
     loss: findFirstSince(kernel.world.losses, period.from),
     events: writeEventsLine(trial.interventions, subject.registry),

@@ -29,13 +29,29 @@ test('work that takes 10% longer is found, and the interval holds the true 2 ms'
   expect(metrics.reliability.isClear).toBe(false);
 });
 
-test('a design that fails is told by its reliability, however short its delays are', async () => {
+test('a design that fails is told by its failures, however short its delays are', async () => {
   const dead = file({}, { events: [{ at: '1s', crash: 'api' }], expect: ['reliability > 99%'] });
   const { out, status } = await say(['compare', file({}), dead, '--seeds', '1..3']);
   expect(out).toMatch(
-    /^With .*, reliability is [23]\d(\.\d)?% instead of 100%\.\n.* misses "reliability > 99%" in 3 of 3 seeds\./,
+    /^With .*, [67]\d(\.\d)?% of requests fail, instead of 0%\.\n.* misses "reliability > 99%" in 3 of 3 seeds\./,
   );
   expect(status).toBe(0);
+});
+
+test('an async callee is judged apart from the clients, and --metric takes its figures', async () => {
+  const design = (errors: string) =>
+    file({ api: { ...api, calls: 'mail', async: true }, mail: { is: 'service', errors } });
+  const args = [design('50%'), design('0%'), '--seeds', '1..3'];
+  expect((await compared(...args)).answer).toMatch(/, 0% of requests to mail are lost, instead of [45]\d/);
+  expect((await compared(...args, '--metric', 'mail.reliability')).metrics['mail.reliability'].b).toBe(1);
+  expect((await say(['compare', ...args, '--metric', 'post.reliability'])).error).toContain('mail, users');
+});
+
+test('one line of events that crashes other nodes in each file is remarked on', async () => {
+  const design = (count: number) => file({ api: { ...api, count } }, { events: [{ at: '1s', crash: 'api' }] });
+  const remarksOf = async (count: number) => (await compared(design(1), design(count), '--seeds', '1..2')).remarks;
+  expect(await remarksOf(2)).toContain('The two suffer different failures.');
+  expect(await remarksOf(1)).toEqual([]);
 });
 
 test('files of two lengths both run for the longer time', async () => {

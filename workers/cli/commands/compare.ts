@@ -8,13 +8,16 @@ import {
   type Difference,
   type RunPair,
 } from '../../analysis/sweep/report/comparison.ts';
+import { listGroupDifferences, type GroupDifference } from '../../analysis/sweep/report/group-differences.ts';
 import { readUntil, RUNS_MAX } from '../../analysis/sweep/plan.ts';
 import type { Measurement, SweepMethod } from '../../core/contract/sweep.ts';
 import { headlineSubject } from '../../core/kernel/accounts.ts';
 import { protocolsOf } from '../../core/kernel/folds.ts';
-import { hasOngoingWork, type HeadlineSubject } from '../../core/model/headline.ts';
+import { hasOngoingWork, summaryFields, type HeadlineSubject } from '../../core/model/headline.ts';
 import { writeDuration } from '../../core/model/time.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
+import { shown } from '../../io/text/input-error.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { findScenario } from '../system/input.ts';
@@ -35,6 +38,7 @@ export type CompareOptions = {
 
 type Design = ReturnType<typeof prepared> & { readonly name: string; readonly subject: HeadlineSubject };
 type Differences = readonly (readonly [metric: string, Difference])[];
+type Compared = { readonly groups: readonly GroupDifference[]; readonly differences: Differences };
 
 const LABELS = {
   reliability: 'reliability',
@@ -62,6 +66,31 @@ function remarksOnUnits(a: Design, b: Design): string[] {
   ];
 }
 
+/** `crash: db` kills one server in a design, and both in the design with a replica. */
+function remarksOnEvents(designs: readonly Design[]): string[] {
+  const lines = designs.map(({ scenario, registry }) => writeEventsLine(scenario.interventions, registry));
+  if (lines[0] === lines[1]) return [];
+  return ['The two suffer different failures.', ...designs.map(({ name }, at) => `${name} has ${lines[at]}`)];
+}
+
+const isOfGroup = (metric: string): boolean => summaryFields.some((field) => metric.endsWith(`.${field}`));
+
+/** Groups come into being during a run, so `checkGroups` checks their names afterwards. */
+function readMetrics(asked: readonly string[], designs: readonly Design[]): string[] {
+  const others = asked.filter((metric) => !isOfGroup(metric));
+  return [...new Set([...metricsOf(others, designs), ...asked])];
+}
+
+function checkGroups(metrics: readonly string[], runs: readonly Measurement[]): void {
+  const unknown = metrics.filter(isOfGroup).find((metric) => runs.every((run) => run.work && !(metric in run.metrics)));
+  if (unknown === undefined) return;
+  const known = [...new Set(runs.flatMap(({ work }) => work!.groups.map(({ name }) => name)))];
+  throw new CommandError('--metric names {unknown}, which is no number of these groups: {known}', {
+    unknown: shown(unknown),
+    known,
+  });
+}
+
 async function measurePairs(
   designs: readonly Design[],
   seeds: readonly number[],
@@ -78,8 +107,19 @@ async function measurePairs(
   return seeds.map((_seed, at) => [results[2 * at]!, results[2 * at + 1]!]);
 }
 
-/** The first figure that differs clearly. */
-function answerText([a, b]: readonly string[], differences: Differences): string {
+function groupText({ metric, work, harm, a, b }: GroupDifference): string {
+  const [before, now] = [formatMean(metric, a), formatMean(metric, b)];
+  if (metric === 'badShare') return `${now} of ${work.en} ${harm.en}, instead of ${before}`;
+  return `${work.en} take ${now} on average, instead of ${before}`;
+}
+
+function groupLabel({ metric, work, harm }: GroupDifference): string {
+  return metric === 'badShare' ? `${work.en} that ${harm.en}` : `mean delay of ${work.en}`;
+}
+
+/** The weightiest finding, or else the first figure whose interval shows a difference. */
+function answerText([a, b]: readonly string[], { groups: [weightiest], differences }: Compared): string {
+  if (weightiest) return `With ${b}, ${groupText(weightiest)}.`;
   const told = differences.find(([metric, each]) => isClear(metric, each));
   if (!told) {
     const isMeasured = differences.some(([, { difference }]) => difference !== null);
@@ -108,16 +148,20 @@ function remarksOn(name: string, runs: readonly Measurement[]): string[] {
   );
 }
 
-function reportText(names: readonly string[], differences: Differences, remarks: readonly string[], seeds: string) {
-  const rows = differences.map(([metric, each]) => [
-    labelOf(metric),
+function reportText(names: readonly string[], compared: Compared, remarks: readonly string[], seeds: string) {
+  const labelled = [
+    ...compared.groups.map((each) => [groupLabel(each), each.metric, each] as const),
+    ...compared.differences.map(([metric, each]) => [labelOf(metric), metric, each] as const),
+  ];
+  const rows = labelled.map(([label, metric, each]) => [
+    label,
     formatMean(metric, each.a),
     formatMean(metric, each.b),
     differenceText(metric, each),
   ]);
   const lines = (texts: readonly string[]): string => texts.map((text) => table([text], [])).join('');
   const heading = [`mean of seeds ${seeds}`, ...names, 'difference (95% interval)'];
-  return `${lines([answerText(names, differences), ...remarks])}\n${table(heading, rows)}`;
+  return `${lines([answerText(names, compared), ...remarks])}\n${table(heading, rows)}`;
 }
 
 /** Runs two scenarios on the same seeds, and says how their figures differ. @returns 1 where a run stops with an error */
@@ -136,7 +180,7 @@ export async function compare(
   const designs = [await load(names[0]), await load(names[1])] as const;
   const seeds = readSeeds(options.seeds);
   const isFinite = designs.every(({ subject }) => !hasOngoingWork(subject));
-  const known = options.metric ? metricsOf(options.metric, designs) : isFinite ? null : comparedMetrics;
+  const known = options.metric ? readMetrics(options.metric, designs) : isFinite ? null : comparedMetrics;
   const usual = comparisonMethod(designs[0].scenario, designs[1].scenario);
   const method = {
     ...usual,
@@ -153,6 +197,8 @@ export async function compare(
   if (signal?.aborted) return interruptedStatus(signal);
   const metrics = known ?? listFiniteMetrics(pairs);
   const differences = metrics.map((metric) => [metric, compareMetric(pairs, metric)] as const);
+  checkGroups(metrics, pairs.flat());
+  const compared = { differences, groups: options.metric ? [] : listGroupDifferences(pairs) };
   const remarks = [
     ...remarksOnUnits(...designs),
     ...(method.until === null ? [] : [`Both ran for ${writeDuration(method.until)}.`]),
@@ -162,16 +208,18 @@ export async function compare(
         pairs.map((pair) => pair[side]!),
       ),
     ),
+    ...remarksOnEvents(designs),
   ];
   const document = {
-    answer: answerText(names, differences),
+    answer: answerText(names, compared),
     seeds: seedsOf(options.seeds),
     metrics: Object.fromEntries(
       differences.map(([metric, each]) => [metric, { ...each, isClear: isClear(metric, each) }]),
     ),
+    groups: compared.groups.map(({ work: _work, harm: _harm, ...figures }) => figures),
     remarks,
     warnings,
   };
-  await terminal.write(options.json ? jsonText(document) : reportText(names, differences, remarks, options.seeds));
+  await terminal.write(options.json ? jsonText(document) : reportText(names, compared, remarks, options.seeds));
   return pairs.flat().some(({ halted }) => halted !== null) ? 1 : 0;
 }

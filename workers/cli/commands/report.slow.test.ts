@@ -29,7 +29,7 @@ expect: [reliability >= 99%]`;
   const { status, html } = await writeReport(system, '--faults', 'crash');
   // One worker that needs 10 ms serves at most 100 a second.
   expect(html).toMatch(/It handles about [89]\d(\.\d)? requests a second; api is the limit/);
-  expect(html).toMatch(/When api crashes, (99|100)% of requests fail or are late/);
+  expect(html).toMatch(/When api crashes, (99|100)% of requests fail/);
   expect(html).toContain('is missed in 1 of 1 failures');
   expect(html).toContain('<tr class="marked"><th>api</th>');
   expect(html.match(/<svg/g)).toHaveLength(2);

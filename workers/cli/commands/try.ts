@@ -3,6 +3,7 @@ import { answerSuggestion } from '../../analysis/answer/suggestion.ts';
 import { texts } from '../../analysis/answer/text.en.ts';
 import {
   formatFigure,
+  slotsOf,
   splitAnswer,
   type AnswerSentence,
   type ComparedFigure,
@@ -29,7 +30,8 @@ function searchHint(name: string, { suggestion }: Scenario): string {
 }
 
 /** A sentence without the page's markup. The command line shows a check by its name alone. */
-function sentenceText({ key, args }: AnswerSentence, { topology }: Scenario): string {
+function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string {
+  const [key, args] = [sentence.key, slotsOf(sentence, 'en')];
   const nameOf = (id: unknown): string => {
     const node = topology.nodes.find((each) => each.id === id);
     return node?.name ?? node?.label ?? String(id);
@@ -101,6 +103,7 @@ export async function trySuggestion(
     question: scenario.text.en.try,
     answer: answerText(answered, scenario),
     isWritten: written !== null,
+    until: answered.until,
     stoppedAt,
     figures: answered.figures.map(({ label: _label, ...figure }) => figure),
     expectations: answered.results,

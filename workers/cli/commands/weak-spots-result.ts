@@ -1,7 +1,8 @@
 /** The result of a search for weak spots or of one shard: merging shards, and printing the result. */
 import * as v from 'valibot';
-import { rankSpots, severityOf } from '../../analysis/weak-spots/report/ranking.ts';
+import { rankSpots, sortOut } from '../../analysis/weak-spots/report/ranking.ts';
 import { Sentences } from '../../analysis/weak-spots/report/sentences.ts';
+import { findingKinds, groupKinds } from '../../core/contract/effect.ts';
 import type { Spot, WeakSpots } from '../../core/contract/weak-spots.ts';
 import { singleFaults } from '../../core/model/fault.ts';
 import { headlineUnits } from '../../core/model/headline.ts';
@@ -31,6 +32,18 @@ export type WeakSpotsResult = WeakSpots & {
 
 const texts = list(v.string(), 100_000);
 
+const counts = object({ offered: whole, judged: whole, failed: whole, late: whole, delayMeanMs: v.nullable(amount) });
+
+const finding = object({
+  kind: v.picklist(findingKinds),
+  group: object({ name: v.string(), kind: v.picklist(groupKinds), unit: v.picklist(headlineUnits) }),
+  size: v.number(),
+  lateAfterMs: amount,
+  without: counts,
+  with: counts,
+});
+
+/** The optional fields are missing in the results of 1.0.0. */
 const spot = object({
   id: v.string(),
   fault: v.picklist(singleFaults),
@@ -39,6 +52,9 @@ const spot = object({
   name: v.string(),
   alike: texts,
   seed: whole,
+  findings: v.optional(list(finding, 10_000), []),
+  tested: v.optional(v.boolean(), true),
+  growingQueue: v.optional(v.nullable(v.string()), null),
   failedShare: probability,
   delayP99Ms: v.nullable(amount),
   addedDelayMs: amount,
@@ -70,6 +86,7 @@ const schema = object({
     offered: whole,
     delayP99Ms: v.nullable(amount),
     isLoadExtended: v.boolean(),
+    isWarmed: v.optional(v.boolean(), false),
     eventsLeftOut: whole,
     outage: v.nullable(object({ state: v.picklist(outageStates), bottleneck: v.nullable(v.string()) })),
     missed: texts,
@@ -105,17 +122,14 @@ export function isBroken({ baseline, spots }: WeakSpots): boolean {
 export function describeWeakSpots({ baseline, spots, tried, total }: WeakSpotsResult): string {
   const sentences = new Sentences(baseline, 'en');
   const line = (text: string): string => table([text], []);
-  const isListed = (each: Spot): boolean => severityOf(each) > 0;
-  const [listed, harmless] = [spots.filter(isListed), spots.filter((each) => !isListed(each))];
+  const listed = sortOut(spots).harmful;
   const rows = listed.map((each) => [sentences.failure(each), sentences.effect(each)]);
   const repeat = (each: Spot): string => `${each.events}  # --seed ${each.seed} --until ${each.untilMs / 1000}s`;
-  const names = harmless.map((each) => sentences.failure(each)).join(', ');
+  const names = (some: readonly Spot[]): string => some.map((each) => sentences.failure(each)).join(', ');
+  const others = sentences.folded(spots).map(([heading, folded]) => line(`${heading}: ${names(folded)}`));
   return [
     line(tried < total ? `Only ${tried} of ${total} failures were tried.` : sentences.verdict(spots)),
-    rows.length > 0 &&
-      table(['failure', 'effect'], rows) +
-        (harmless.length > 0 ? line(`${sentences.harmless(harmless.length)}: ${names}`) : ''),
-    rows.length === 0 && harmless.length > 0 && line(`Tried: ${names}`),
+    (rows.length > 0 ? table(['failure', 'effect'], rows) : '') + others.join(''),
     sentences.notes(spots).map(line).join(''),
     rows.length > 0 &&
       line('To see a row again, put its line in the place of the scenario’s events, and give "run" the options:') +

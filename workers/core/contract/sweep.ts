@@ -4,6 +4,7 @@ import type { Prediction } from '../model/prediction.ts';
 import type { Parameter } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { Json, JsonObject } from '../util/json.ts';
+import type { RunRecord } from './effect.ts';
 import type { OpenRequest } from './open.ts';
 
 /** A setting, and its values as they are typed: `a,b,c` or `FROM..TO:STEP`. */
@@ -31,6 +32,8 @@ export type SweepMethod = {
   readonly metrics?: readonly string[];
   /** The run is part of a search for capacity. Without `until` it chooses its own length. */
   readonly isOfCapacity?: boolean;
+  /** The run is compared with another, so each group's work is recorded. */
+  readonly isCompared?: boolean;
 };
 
 /** The inputs of the page's sweep form, as typed. An empty `until` means the scenario's own end time. */
@@ -67,6 +70,8 @@ export type Measurement = {
   readonly bottleneck?: string;
   /** In a search for capacity: the busiest component's load as a fraction of its capacity, and the run's end. */
   readonly capacity?: { readonly load: number; readonly until: Nanoseconds; readonly unit: HeadlineUnit };
+  /** In a comparison: what became of each group's work. */
+  readonly work?: RunRecord;
   /** The first invariant that was violated. */
   readonly violation: string | null;
   /** The reason if the run aborted, for example because a handler threw. An aborted run has no metrics. */

@@ -5,6 +5,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { outageStates } from '../model/work/state.ts';
 import type { SingleFault } from '../model/fault.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
+import type { Finding, RunRecord } from './effect.ts';
 import type { Limit, SweepRun } from './sweep.ts';
 
 export type WeakSpotMethod = { readonly faults: readonly SingleFault[]; readonly duration: Nanoseconds };
@@ -35,6 +36,8 @@ export type Baseline = {
   readonly delayP99Ms: number | null;
   /** The scenario's load would end after a number of requests, and was extended. */
   readonly isLoadExtended: boolean;
+  /** The run starts at its peak load, with filled caches and with autoscalers at their size. */
+  readonly isWarmed: boolean;
   /** The number of the scenario's own events that are left out: all after 0 s. */
   readonly eventsLeftOut: number;
   /** Set if the run has an outage by itself. No failure is tried then. */
@@ -42,39 +45,42 @@ export type Baseline = {
   readonly missed: readonly string[];
 };
 
-/** The work that is offered during a failure. */
-export type WorkDuring = {
-  readonly offered: number;
-  /** The number of units that failed, are overdue, or finished after the deadline. */
-  readonly bad: number;
-  readonly delayP50Ms: number | null;
-  readonly delayP99Ms: number | null;
-};
-
 /** The data that all trials of one seed share. */
 export type TrialTerms = {
   readonly baseline: Baseline;
-  readonly work: WorkDuring;
-  /** How long a unit may wait before it is overdue. */
+  /** The work during the time of the failure, in the run without any. */
+  readonly work: RunRecord;
+  /** The longest time that a unit may wait before it is overdue. */
   readonly deadline: Nanoseconds;
 };
 
 /** A failure, and all interventions of the run that tries it. */
-export type FailureTrial = { readonly failure: Failure; readonly interventions: readonly AddressedIntervention[] };
+export type FailureTrial = {
+  readonly failure: Failure;
+  readonly interventions: readonly AddressedIntervention[];
+  /** Whether enough traffic reaches the target for a failure to show. */
+  readonly isReached: boolean;
+};
 
 export type WeakSpotPlan = { readonly terms: TrialTerms; readonly trials: readonly FailureTrial[] };
 
 export type Spot = Failure & {
   readonly seed: number;
-  /** The fraction of the work offered during the failure that fails or is overdue because of it. */
+  /** What the failure does to each group, the weightiest finding first. */
+  readonly findings: readonly Finding[];
+  /** False if no harm was found, but too little work reached the target or one of the groups. */
+  readonly tested: boolean;
+  /** The part whose queue still grows at the repair. */
+  readonly growingQueue: string | null;
+  /** The share of the work that is bad because of the failure: of all clients, or of a consumer or async callee if higher. */
   readonly failedShare: number;
   readonly delayP99Ms: number | null;
-  /** By how much the failure raises p99; 0 if the rise is within random variation. */
+  /** By how much the failure raises p99; 0 if the clients have no clear finding. */
   readonly addedDelayMs: number;
   /** Counted from the repair; null if the outage lasts until `untilMs`. */
   readonly recoversAfterMs: number | null;
   readonly untilMs: number;
-  /** The length of all outages, and the affected groups. Some, such as consumers, are not in `failedShare`. */
+  /** The length of all outages, and the affected groups. */
   readonly outageMs: number;
   readonly groups: readonly string[];
   /** The expectations that are missed at `untilMs`. */

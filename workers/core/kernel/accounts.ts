@@ -26,6 +26,7 @@ import {
   STARTUP,
   type Account,
   type AccountRules,
+  type WorkListener,
 } from '../model/work/account.ts';
 import { deadlineOf } from '../model/work/judge.ts';
 import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
@@ -40,6 +41,7 @@ import {
 } from '../model/work/reading.ts';
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
+import { tableForEach, tableKeys } from '../util/table.ts';
 import type { ClusterEntry } from './clusters.ts';
 import type { World } from './world.ts';
 
@@ -116,6 +118,8 @@ export class AccountFold implements Fold<Kept> {
   /** Whether this protocol's work counts in this scenario even when a higher layer is measured. */
   readonly countsBelow: boolean;
   readonly isNeededAbove: boolean;
+  /** Hears of each unit that ends. */
+  listener: WorkListener | undefined;
   readonly #scenario: Scenario;
   readonly #rules: AccountRules;
   readonly #present: Present;
@@ -158,8 +162,8 @@ export class AccountFold implements Fold<Kept> {
   }
 
   step(kept: Kept, event: TapeEvent): Kept {
-    this.#countUnheard(kept, event.time - 1);
-    const work = new AccountDraft(kept.account, this.#rules, event.time, event.node);
+    this.#countUnheard(kept, event.time - 1, this.listener);
+    const work = new AccountDraft(kept.account, this.#rules, event.time, event.node, this.listener);
     const { world, worldView } = this.#present();
     work.noteIntervention(event);
     const dropped = world.lastDropped?.event === event.event ? world.lastDropped.packet : null;
@@ -177,11 +181,11 @@ export class AccountFold implements Fold<Kept> {
   }
 
   /** Counts the requests to nodes that are down, up to and including a time. */
-  #countUnheard(kept: Kept, until: Nanoseconds): void {
+  #countUnheard(kept: Kept, until: Nanoseconds, listener?: WorkListener): void {
     let passed = 0;
     for (const request of kept.unheard) {
       if (request.time > until) break;
-      const work = new AccountDraft(kept.account, this.#rules, request.time, request.node);
+      const work = new AccountDraft(kept.account, this.#rules, request.time, request.node, listener);
       this.headline.unheard!(work, request, kept.memory);
       passed++;
     }
@@ -201,6 +205,19 @@ export class AccountFold implements Fold<Kept> {
       else groups.push(group);
     }
     return { ...reading, groups, details };
+  }
+
+  /** Tells a listener of the units that no event has ended by a time. @returns the groups so far */
+  readOpen(shared: Kept, time: Nanoseconds, listener: WorkListener) {
+    const kept = this.copy(shared);
+    this.#countUnheard(kept, time, listener);
+    tableForEach(kept.account.open, ({ group, since, count }) =>
+      listener({ group, how: 'waiting', since, time, count }),
+    );
+    return tableKeys(kept.account.groups).map((group) => {
+      const name = this.#nameOf(group);
+      return { group, name, detail: this.#detailOf(name), terms: this.#rules.terms(group) };
+    });
   }
 
   #detailOf(group: string): Detail | null {

@@ -39,6 +39,7 @@ export function rangeOfSetting(settings: Settings | undefined, name: string): Ra
     least: _least,
     fixed: _fixed,
     isAdded: _isAdded,
+    limitsLoad: _limitsLoad,
     presets: _presets,
     follows: _follows,
     group: _group,

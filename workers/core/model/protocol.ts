@@ -17,6 +17,7 @@ import type { ProcessSpec, Scenario } from './scenario.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
+import type { Trials } from './trials.ts';
 import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
 
 /** A next hop: a neighbour, and the link to it. */
@@ -232,6 +233,7 @@ export interface ProtocolEntry {
    * capacity; null if no settings achieve that.
    */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
+  readonly trials?: Trials;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
   /** Computes `Self.backlog` from a cluster's running processes and a consumer's configuration; null: unknown. */

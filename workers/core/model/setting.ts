@@ -71,6 +71,8 @@ export type Setting = SettingOf<Shape> & {
    * older recordings keep their digests.
    */
   readonly isAdded?: true;
+  /** The setting ends the load after that many units of work, unless it is 0. */
+  readonly limitsLoad?: true;
   /** For a setting that selects a preset: for each choice, the defaults that it gives to other settings. */
   readonly presets?: { readonly [choice: string]: JsonObject };
   /**

@@ -18,7 +18,7 @@ export const workloadSettings = {
   producers: { type: 'node', list: true, default: [], fixed: true },
   consumers: { type: 'node', list: true, default: [], fixed: true },
   /** Messages of each producer; 0: no end. */
-  messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, ...workload },
+  messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, ...workload, limitsLoad: true },
   /** Messages a second of each producer. */
   publishRate: {
     type: 'number',

@@ -36,7 +36,11 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 
 /** Without a warm-up the figures match `run`. Under overload, unequal lengths alone would make runs differ. */
 export function comparisonMethod(a: Scenario, b: Scenario): SweepMethod {
-  return { until: a.horizon === b.horizon ? null : Math.max(a.horizon, b.horizon), warmUp: { share: 0 } };
+  return {
+    until: a.horizon === b.horizon ? null : Math.max(a.horizon, b.horizon),
+    warmUp: { share: 0 },
+    isCompared: true,
+  };
 }
 
 /** A finite job's own metrics, such as its number of messages, say more than the delay of its packets. */
@@ -48,9 +52,12 @@ export function listFiniteMetrics(pairs: readonly RunPair[]): string[] {
 }
 
 /** The paired t interval: the noise that both designs share in a seed cancels out. It takes two pairs or more. */
-export function compareMetric(pairs: readonly RunPair[], metric: string): Difference {
+export function compareFigure(
+  pairs: readonly RunPair[],
+  read: (run: Measurement) => number | null | undefined,
+): Difference {
   const valuesOf = (side: 0 | 1): number[] | null => {
-    const values = pairs.flatMap((pair) => pair[side].metrics[metric] ?? []);
+    const values = pairs.flatMap((pair) => read(pair[side]) ?? []);
     return values.length === pairs.length ? values : null;
   };
   const [a, b] = [valuesOf(0), valuesOf(1)];
@@ -63,9 +70,13 @@ export function compareMetric(pairs: readonly RunPair[], metric: string): Differ
   return { a: mean(a), b: mean(b), difference, low: difference - margin, high: difference + margin };
 }
 
+export function compareMetric(pairs: readonly RunPair[], metric: string): Difference {
+  return compareFigure(pairs, ({ metrics }) => metrics[metric]);
+}
+
 /** Whether the whole interval is beyond `NEGLIGIBLE`. Reliability is compared by failures: 99.9% is far from 99.99%. */
 export function isClear(metric: string, { a, low, high }: Difference): boolean {
   if (a === null || low === null || high === null) return false;
-  const negligible = NEGLIGIBLE * Math.abs(metric === 'reliability' ? 1 - a : a);
+  const negligible = NEGLIGIBLE * Math.abs(metric.endsWith('reliability') ? 1 - a : a);
   return low > negligible || high < -negligible;
 }

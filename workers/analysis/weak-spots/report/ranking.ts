@@ -1,21 +1,36 @@
 /** Ranks weak spots, and rates their severity. */
 import type { Spot } from '../../../core/contract/weak-spots.ts';
 
-/** With fewer units of work, a percentage is mostly noise. */
-export const FEW_UNITS = 20;
-
 /** 0: no effect. 1: delay, or a few failures. 2: many failures, or an outage of some. 3: most work fails. */
 export type Severity = 0 | 1 | 2 | 3;
 
+/** The order of the findings: a broken check, work that is lost for good, an outage that lasts, and then the rest. */
+function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot): number {
+  if (violation !== null) return 3;
+  if (loss !== null || findings.some(({ kind, size }) => kind === 'lost' && size > 0)) return 2;
+  return recoversAfterMs === null ? 1 : 0;
+}
+
 export function severityOf(spot: Spot): Severity {
-  const { failedShare, addedDelayMs, recoversAfterMs, outageMs, violation, loss } = spot;
+  const { failedShare, addedDelayMs, recoversAfterMs, outageMs, violation, findings, growingQueue } = spot;
   if (failedShare > 0.5 || recoversAfterMs === null || violation !== null) return 3;
-  if (failedShare >= 0.1 || loss !== null) return 2;
-  return failedShare + addedDelayMs + outageMs > 0 ? 1 : 0;
+  if (failedShare >= 0.1 || gravityOf(spot) > 0 || growingQueue !== null) return 2;
+  return failedShare + addedDelayMs + outageMs > 0 || findings.some(({ size }) => size > 0) ? 1 : 0;
+}
+
+/** The spots that do harm, those of which nothing can be said, and the others. */
+export function sortOut(spots: readonly Spot[]) {
+  const quiet = spots.filter((spot) => severityOf(spot) === 0);
+  return {
+    harmful: spots.filter((spot) => severityOf(spot) > 0),
+    untested: quiet.filter(({ tested }) => !tested),
+    harmless: quiet.filter(({ tested }) => tested),
+  };
 }
 
 function compareSpots(a: Spot, b: Spot): number {
   return (
+    gravityOf(b) - gravityOf(a) ||
     b.failedShare - a.failedShare ||
     severityOf(b) - severityOf(a) ||
     b.addedDelayMs - a.addedDelayMs ||
@@ -27,24 +42,17 @@ function compareSpots(a: Spot, b: Spot): number {
 /** The worst first. Of a failure that was tried with several seeds, the worst run stays. */
 export function rankSpots(spots: readonly Spot[]): Spot[] {
   const worst = new Map<string, Spot>();
-  const byGravity = (a: Spot, b: Spot): number =>
-    b.missed.length - a.missed.length ||
-    Number(b.violation !== null) - Number(a.violation !== null) ||
-    Number(b.recoversAfterMs === null) - Number(a.recoversAfterMs === null) ||
-    compareSpots(a, b);
+  const byGravity = (a: Spot, b: Spot): number => b.missed.length - a.missed.length || compareSpots(a, b);
   for (const spot of spots.toSorted(byGravity)) if (!worst.has(spot.id)) worst.set(spot.id, spot);
   return [...worst.values()].sort(compareSpots);
 }
 
-/**
- * The spot that a summary names. An outage that outlasts its cause, or a violated invariant, comes before any share. In
- * a near tie, a node is preferred to one of its links.
- */
+/** The spot that a summary names: the first, but in a near tie a node instead of one of its links. */
 export function findWorst(ranked: readonly Spot[]): Spot | undefined {
-  const grave = ranked.filter(({ recoversAfterMs, violation }) => recoversAfterMs === null || violation !== null);
-  const harmful = grave.length > 0 ? grave : ranked.filter((spot) => severityOf(spot) > 0);
+  const { harmful } = sortOut(ranked);
   const [first] = harmful;
-  const isAsBad = ({ failedShare }: Spot): boolean => failedShare > 0.9 * first!.failedShare;
+  const isAsBad = (spot: Spot): boolean =>
+    gravityOf(spot) === gravityOf(first!) && spot.failedShare > 0.9 * first!.failedShare;
   return harmful.find((spot) => spot.kind !== 'link' && isAsBad(spot)) ?? first;
 }
 

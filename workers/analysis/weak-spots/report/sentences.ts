@@ -1,8 +1,12 @@
 /** Weak spots in words. All results are plain text. */
+import type { Finding } from '../../../core/contract/effect.ts';
 import type { Baseline, Failure, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { FEW_UNITS, findWorst } from './ranking.ts';
+import { countBad, FEW_UNITS } from '../../runs/effect/effect.ts';
+import { formatShare, formatTime, nameHarm, nameWork } from '../../runs/effect/words.ts';
+import { findWorst, sortOut } from './ranking.ts';
+import { isUnserved, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -11,26 +15,20 @@ export type Language = keyof InEachLanguage;
 /** A quicker recovery is not worth a mention. */
 const AT_ONCE_MS = 500;
 
-export const formatTime = (milliseconds: number): string => formatFigure('Ms', Number(milliseconds.toPrecision(2)));
-
-/** Shows 0% and 100% only for exactly none and all. */
-export function formatShare(share: number): string {
-  if (share > 0 && share < 0.01) return '<1%';
-  return `${Math.min(share < 1 ? 99 : 100, Math.round(100 * share))}%`;
-}
-
 export class Sentences {
   readonly #text;
+  readonly #language: Language;
   readonly #baseline: Baseline;
 
   constructor(baseline: Baseline, language: Language) {
     this.#text = translator<keyof typeof en>({ en, zh }, language);
+    this.#language = language;
     this.#baseline = baseline;
   }
 
   get #unit(): string {
     const { unit } = this.#baseline;
-    return unit === 'time' ? '' : this.#text(`spots.unit.${unit}`);
+    return unit === 'time' ? '' : nameWork({ name: '', kind: 'headline', unit }, [])[this.#language];
   }
 
   /** `db crashes` */
@@ -39,24 +37,54 @@ export class Sentences {
     return this.#text(`spots.failure.${kind === 'region' ? kind : fault}`, { name: named });
   }
 
-  /** A failure's effects, the gravest first. If work fails, delay and outage are not mentioned. */
-  #effects(spot: Spot, key: 'spots.effect.failed' | 'spots.effect.share'): string[] {
-    const { failedShare, addedDelayMs, outageMs, groups, violation, loss } = spot;
-    const [text, { unit, forMs }] = [this.#text, this.#baseline];
-    const failed =
-      unit === 'time'
-        ? text('spots.effect.time', { time: formatTime(failedShare * forMs) })
-        : text(key, { share: formatShare(failedShare), unit: this.#unit });
+  /** `88% of requests wait over 1 s`. A count that chance may explain is given as a count. */
+  #harms(finding: Finding, { findings }: Spot): string[] {
+    const [text, { kind, size, group, without, with: changed }] = [this.#text, finding];
+    const words = { work: nameWork(group, findings)[this.#language], harm: nameHarm(finding)[this.#language] };
+    const missing = kind === 'missing' ? size : missingOf(finding);
+    const [before, now] = [formatTime(without.delayMeanMs ?? 0), formatTime(changed.delayMeanMs ?? 0)];
+    return [
+      isUnserved(finding) && text('spots.effect.share', { ...words, share: formatShare(size) }),
+      !isUnserved(finding) &&
+        riseOf(finding) > 0 &&
+        text('spots.effect.count', { ...words, count: countBad(changed), all: changed.judged }),
+      missing > 0 && text('spots.effect.missing', { ...words, share: formatShare(missing) }),
+      kind === 'slower' && size > 0 && text('spots.effect.delay', { ...words, before, now }),
+    ].filter((harm) => harm !== false);
+  }
+
+  /** The weightiest harm, and that to the clients if it is another. */
+  #work(spot: Spot): string[] {
+    const [{ findings, failedShare }, { unit, forMs }] = [spot, this.#baseline];
+    if (findings.length === 0 && failedShare > 0) {
+      const slots = { time: formatTime(failedShare * forMs), share: formatShare(failedShare), unit: this.#unit };
+      return [this.#text(unit === 'time' ? 'spots.effect.time' : 'spots.effect.failed', slots)];
+    }
+    const harmful = findings.filter((finding) => finding.size > 0 || riseOf(finding) > 0);
+    const told = new Set([harmful[0], harmful.find(({ group }) => group.kind === 'headline')]);
+    return [...told].flatMap((finding) => (finding ? this.#harms(finding, spot) : []));
+  }
+
+  /** A failure's effects, the gravest first. */
+  #effects(spot: Spot): string[] {
+    const { failedShare, outageMs, groups, violation, loss, growingQueue } = spot;
+    const text = this.#text;
     const outage = { groups: groups.join(', '), time: formatTime(outageMs) };
     return [
       violation !== null && text('spots.effect.violation', { check: violation }),
-      failedShare > 0 && failed,
+      ...this.#work(spot),
       loss !== null && text('spots.effect.loss', { check: loss }),
+      growingQueue !== null && text('spots.effect.queue', { part: growingQueue }),
       failedShare === 0 &&
         outageMs > 0 &&
         text(groups.length > 0 ? 'spots.effect.groups' : 'spots.effect.outage', outage),
-      failedShare < 0.1 && addedDelayMs > 0 && text('spots.effect.delay', { time: formatTime(addedDelayMs) }),
     ].filter((effect) => effect !== false);
+  }
+
+  #withoutHarm({ tested, findings }: Spot): string {
+    const few = findings.find(({ kind }) => kind === 'not-tested');
+    if (tested || !few) return this.#text(tested ? 'spots.effect.none' : 'spots.effect.unreached');
+    return this.#text('spots.effect.few', { work: nameWork(few.group, findings)[this.#language] });
   }
 
   /** How long after the repair the run was watched. */
@@ -72,15 +100,15 @@ export class Sentences {
       : [this.#text('spots.effect.recovers', { time: formatTime(recoversAfterMs) })];
   }
 
-  /** `92% fail or are late; recovers 2 s after the repair` */
+  /** `92% of requests fail; recovers 2 s after the repair` */
   effect(spot: Spot): string {
     const missed = spot.missed.filter((each) => !this.#baseline.missed.includes(each));
     const parts = [
-      ...this.#effects(spot, 'spots.effect.share'),
+      ...this.#effects(spot),
       ...this.#recovery(spot),
       ...(missed.length > 0 ? [this.#text('spots.effect.missed', { missed: missed.join(', ') })] : []),
     ];
-    return parts.join(this.#text('spots.effect.separator')) || this.#text('spots.effect.none');
+    return parts.join(this.#text('spots.effect.separator')) || this.#withoutHarm(spot);
   }
 
   /** The figure that labels a node or a link; empty if there is none. */
@@ -102,16 +130,19 @@ export class Sentences {
       });
     }
     const worst = findWorst(spots);
-    if (!worst) return text('spots.verdict.none');
+    if (!worst) return text(spots.every(({ tested }) => tested) ? 'spots.verdict.none' : 'spots.verdict.untested');
     if (worst.recoversAfterMs === null) {
       return text('spots.verdict.lasts', { failure: this.failure(worst), time: this.#watched(worst) });
     }
-    const [effect = this.effect(worst)] = this.#effects(worst, 'spots.effect.failed');
+    const [effect = this.effect(worst)] = this.#effects(worst);
     return text('spots.verdict.worst', { failure: this.failure(worst), effect });
   }
 
-  harmless(count: number): string {
-    return this.#text('spots.harmless', { count });
+  /** The spots without harm, under their headings. */
+  folded(spots: WeakSpots['spots']): (readonly [heading: string, spots: readonly Spot[]])[] {
+    const sorted = sortOut(spots);
+    const kinds = (['untested', 'harmless'] as const).filter((kind) => sorted[kind].length > 0);
+    return kinds.map((kind) => [this.#text(`spots.${kind}`, { count: sorted[kind].length }), sorted[kind]]);
   }
 
   /** Notes on the method, and caveats about the result. */
@@ -125,6 +156,8 @@ export class Sentences {
     ];
     return [
       ...(outage ? [] : method),
+      sortOut(spots).untested.length > 0 && text('spots.note.untested'),
+      this.#baseline.isWarmed && text('spots.note.warm'),
       this.#baseline.isLoadExtended && text('spots.note.load'),
       eventsLeftOut > 0 && text('spots.note.events'),
       missed.length > 0 && text('spots.note.missed', { missed: missed.join(', ') }),

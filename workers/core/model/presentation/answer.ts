@@ -4,6 +4,7 @@ import type { NoteArgs } from '../event.ts';
 import type { summaryFields } from '../headline.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
+import type { InEachLanguage } from './language.ts';
 import type { LessonText } from './lesson.ts';
 
 /** The number of figures shown beneath an answer. */
@@ -51,7 +52,17 @@ export type ComparedFigure = {
 };
 
 /** A sentence of `workers/analysis/answer/text.en.ts`. */
-export type AnswerSentence = { readonly key: `answer.${string}`; readonly args: NoteArgs };
+export type AnswerSentence = {
+  readonly key: `answer.${string}`;
+  readonly args: NoteArgs;
+  /** The slots whose text depends on the language. */
+  readonly words?: { readonly [slot: string]: InEachLanguage };
+};
+
+export function slotsOf({ args, words = {} }: AnswerSentence, language: keyof InEachLanguage): NoteArgs {
+  const slots = Object.keys(words).sort();
+  return { ...args, ...Object.fromEntries(slots.map((slot) => [slot, words[slot]![language]])) };
+}
 
 export type RunDifference = {
   /** The scenario's own answer, with the text for each of its slots; null if it does not hold in these runs. */
@@ -61,6 +72,8 @@ export type RunDifference = {
   readonly figures: readonly ComparedFigure[];
   /** The time of the action, or 0 for a change that begins the run again. */
   readonly from: Nanoseconds;
+  /** The time up to which the runs are compared. */
+  readonly until: Nanoseconds;
   /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
   readonly stoppedAt: Nanoseconds | null;
 };

@@ -46,6 +46,8 @@ export type NodeKind = {
   readonly weighted?: true;
   /** Nodes of this kind are end hosts, and forward no packets. */
   readonly end?: true;
+  /** Nodes of this kind only offer work, so their failure is no weak spot of a design. */
+  readonly offersWork?: true;
   /**
    * The protocol setting, or the settings, that list the nodes of this kind. Nodes that appear in no such list get the
    * protocol's default kind, which is the kind without a `setting`.

@@ -102,6 +102,17 @@ export function copyAccount({ groups, open, lost, faults, agreement, unavailable
 /** The length of the sliding window, and each group's timing parameters from the scenario. */
 export type AccountRules = { readonly window: Nanoseconds; readonly terms: (group: string) => Terms };
 
+/** What has become of `count` units at `time`. A negative count takes back the failure of units that have turned up. */
+export type UnitsFate = {
+  readonly group: string;
+  readonly how: 'done' | 'failed' | 'waiting';
+  readonly since: Nanoseconds;
+  readonly time: Nanoseconds;
+  readonly count: number;
+};
+
+export type WorkListener = (fate: UnitsFate) => void;
+
 /** The packet that an event has dropped. */
 export type DroppedPacket = {
   readonly id: PacketId;
@@ -138,17 +149,25 @@ export class AccountDraft {
   readonly #rules: AccountRules;
   readonly #now: Nanoseconds;
   readonly #node: NodeId | null;
+  readonly #listener: WorkListener | undefined;
   readonly #drafts: { readonly group: string; readonly draft: TallyDraft }[] = [];
 
   /**
    * @param account made by `copyAccount`
    * @param node the node at which the current event happens
    */
-  constructor(account: Account, rules: AccountRules, now: Nanoseconds, node: NodeId | null = null) {
+  constructor(
+    account: Account,
+    rules: AccountRules,
+    now: Nanoseconds,
+    node: NodeId | null = null,
+    listener?: WorkListener,
+  ) {
     this.#account = account;
     this.#rules = rules;
     this.#now = now;
     this.#node = node;
+    this.#listener = listener;
   }
 
   /** The statistics of every group of clients or consumers, updated to the current time. */
@@ -195,7 +214,8 @@ export class AccountDraft {
     const units = open ?? tableGet(this.#account.lost, key);
     if (!units || units.had.includes(this.#node!)) return;
     if (open) this.#tally(units.group).complete(units, planned);
-    else this.#tally(units.group).revive(units, 1, true);
+    else this.#revive(units, 1, true);
+    this.#tell(units, 'done', 1);
     const table = open ? 'open' : 'lost';
     this.#account[table] =
       units.count === 1
@@ -255,7 +275,7 @@ export class AccountDraft {
     const open = this.#find(key);
     const lost = tableGet(this.#account.lost, key);
     if (open) this.#tally(open.group).passOn(open);
-    else if (lost) this.#tally(lost.group).revive(lost, lost.count, false);
+    else if (lost) this.#revive(lost, lost.count, false);
     this.#account.open = tableRemove(this.#account.open, key);
     this.#account.lost = tableRemove(this.#account.lost, key);
   }
@@ -321,6 +341,7 @@ export class AccountDraft {
     if (!units) return units;
     const count = Math.min(most, units.count);
     this.#tally(units.group).fail(units, count, how);
+    this.#tell(units, 'failed', count);
     const { open, unavailable } = this.#account;
     const last = unavailable.at(-1);
     if (last?.to === null) {
@@ -329,6 +350,15 @@ export class AccountDraft {
     this.#account.open =
       count === units.count ? tableRemove(open, key) : tableSet(open, key, { ...units, count: units.count - count });
     return { ...units, count };
+  }
+
+  #revive(units: OpenUnits, count: number, isDone: boolean): void {
+    this.#tally(units.group).revive(units, count, isDone);
+    this.#tell(units, 'failed', -count);
+  }
+
+  #tell({ group, since }: OpenUnits, how: UnitsFate['how'], count: number): void {
+    this.#listener?.({ group, how, since, time: this.#now, count });
   }
 
   #find(key: string): OpenUnits | undefined {

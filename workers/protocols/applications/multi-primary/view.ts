@@ -6,7 +6,14 @@ import { notes } from './notes.ts';
 export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Multi-primary replication', zh: '多主复制' },
   nodes: {
-    shopper: { name: 'multi-primary.node.client', outline: 'circle', column: 0, end: true, setting: 'clients' },
+    shopper: {
+      name: 'multi-primary.node.client',
+      outline: 'circle',
+      column: 0,
+      end: true,
+      setting: 'clients',
+      offersWork: true,
+    },
     primary: { name: 'multi-primary.node.server', outline: 'frame', column: 1, setting: 'servers' },
   },
   glyphs: {

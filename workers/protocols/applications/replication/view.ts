@@ -8,7 +8,7 @@ export const replicationAppearance: ProtocolAppearance<Message> = {
   nodes: {
     database: { name: 'replication.node.database', outline: 'disc', setting: 'servers' },
     monitor: { name: 'replication.node.monitor', outline: 'tag', setting: 'monitor', end: true },
-    client: { name: 'replication.node.client', outline: 'circle', setting: 'clients', end: true },
+    client: { name: 'replication.node.client', outline: 'circle', setting: 'clients', end: true, offersWork: true },
   },
   glyphs: {
     Write: { shape: 'diamond', hue: 'slate' },

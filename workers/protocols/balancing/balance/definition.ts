@@ -11,6 +11,7 @@ import { balanceRequests, balanceSettings } from './settings.ts';
 import { balanceWarnings } from './warnings.ts';
 import { departureWarnings } from './departures.ts';
 import { balanceSteps } from './steps.ts';
+import { balanceTrials } from './trials.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
@@ -24,6 +25,7 @@ export const balanceDefinition = defineEntry({
   headline: balanceHeadline,
   keyMetric: 'waitMeanMs',
   atLoad: balanceAtLoad,
+  trials: balanceTrials,
   bugs: balanceBugs,
   placements: [balancePlacement],
   warnings: (scenario) => [...balanceWarnings(scenario), ...departureWarnings(scenario, 'balance')],

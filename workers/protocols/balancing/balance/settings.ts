@@ -128,7 +128,7 @@ export const balanceSettings = {
     live: { at: null, step: 'tenth' },
   },
   /** The total number of requests that the clients send; 0: unlimited. */
-  requests: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'first', live: clients },
+  requests: { type: 'integer', default: 0, minimum: 0, maximum: MANY, group: 'first', live: clients, limitsLoad: true },
   /** The servers' speeds, in their order; 1 for a server beyond the list. */
   speeds: {
     type: 'number',

@@ -12,7 +12,7 @@ function isMember({ glyph, numbers }: View): boolean {
 export const kafkaAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Kafka', zh: 'Kafka 分区日志' },
   nodes: {
-    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
+    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers', offersWork: true },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: 'where-low', setting: 'brokers' },
     controller: { name: 'kafka.node.controller', outline: 'tag', column: 0, setting: 'controllers' },
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },

@@ -9,7 +9,7 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   models: 'mosquitto 2.0.20',
   stepsAtNotes: true,
   nodes: {
-    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
+    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers', offersWork: true },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'broker' },
     consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },

@@ -10,7 +10,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   models: ({ version }) => `RabbitMQ ${typeof version === 'string' ? version : '4.2'}`,
   stepsAtNotes: true,
   nodes: {
-    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
+    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers', offersWork: true },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },
     program: { name: 'broker.node.program', outline: 'circle', column: 2 },

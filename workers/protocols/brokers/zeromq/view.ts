@@ -10,7 +10,7 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
   models: 'libzmq 4.3.5',
   stepsAtNotes: true,
   nodes: {
-    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers' },
+    producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers', offersWork: true },
     worker: { name: 'zeromq.node.worker', outline: 'tag', column: 1, setting: 'workers' },
     consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },

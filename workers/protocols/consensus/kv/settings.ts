@@ -30,7 +30,7 @@ export const kvSettings = {
   interval: { type: 'duration', default: 20 * MILLISECOND, minimum: 0, maximum: DAY, bounds: apart },
   start: { type: 'duration', default: 400 * MILLISECOND, maximum: DAY },
   /** The total number of requests of each client; 0: unlimited. */
-  count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000 },
+  count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000, limitsLoad: true },
   keys: { type: 'text', list: true, default: ['x', 'y'] },
   /** The relative weights of the kinds of operation in the workload. */
   gets: { type: 'integer', default: 2, minimum: 0, maximum: 1_000_000 },

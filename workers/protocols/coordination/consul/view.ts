@@ -31,7 +31,7 @@ export const consulAppearance: ProtocolAppearance<Message, Request> = {
   stepsAtNotes: true,
   title: { en: 'Consul', zh: 'Consul 注册中心' },
   nodes: {
-    reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers' },
+    reader: { name: 'consul.node.reader', outline: 'frame', column: 0, setting: 'readers', offersWork: true },
     server: { name: 'consul.node.server', outline: 'frame', column: 1, setting: 'servers' },
     instance: { name: 'consul.node.instance', outline: 'tag', column: 2 },
   },

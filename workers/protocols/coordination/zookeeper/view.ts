@@ -32,7 +32,14 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   title: { en: 'ZooKeeper', zh: 'ZooKeeper' },
   nodes: {
     storage: { name: 'zookeeper.node.storage', outline: 'frame', column: 0, setting: 'storage' },
-    client: { name: 'zookeeper.node.client', outline: 'circle', column: 1, end: true, setting: 'clients' },
+    client: {
+      name: 'zookeeper.node.client',
+      outline: 'circle',
+      column: 1,
+      end: true,
+      setting: 'clients',
+      offersWork: true,
+    },
     server: { name: 'zookeeper.node.server', outline: 'frame', column: 2, setting: ['servers', 'observers'] },
   },
   glyphs: {

@@ -30,7 +30,7 @@ export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   fixedTimers: ['operation', 'limit', 'recovery'],
   nodes: {
     program: { name: 'maelstrom.node.program', outline: 'circle' },
-    'test-clients': { name: 'maelstrom.node.clients', outline: 'tag', setting: 'clients' },
+    'test-clients': { name: 'maelstrom.node.clients', outline: 'tag', setting: 'clients', offersWork: true },
     'test-service': { name: 'maelstrom.node.service', outline: 'tag', setting: 'services' },
   },
   roles: {

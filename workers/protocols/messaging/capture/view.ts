@@ -13,7 +13,7 @@ export const captureAppearance: ProtocolAppearance<Recorded> = {
   title: { en: 'A capture', zh: '抓包记录' },
   recorded: true,
   nodes: {
-    publisher: { name: 'capture.node.host', outline: 'tag', column: 0, setting: 'publishers' },
+    publisher: { name: 'capture.node.host', outline: 'tag', column: 0, setting: 'publishers', offersWork: true },
     broker: { name: 'capture.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },
     consumer: { name: 'capture.node.host', outline: 'circle', column: 2, setting: 'consumers' },
     traced: { name: 'capture.node.service', outline: 'frame', column: 0, setting: 'services' },

@@ -48,7 +48,7 @@ export const patternsSettings = {
   /** Each receiver's topic filter, in order: `*` matches one word, `#` any number. Without a filter: all topics. */
   filters: { type: 'text', list: true, default: [] },
   /** Messages of each sender; 0: no end. */
-  messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
+  messages: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, limitsLoad: true },
   /** Messages a second that each sender has to send. */
   rate: { type: 'number', default: 50, minimum: 0.001, maximum: MANY },
   arrivals: { type: 'text', choices: ['constant', 'poisson'], default: 'constant' },

@@ -4,7 +4,7 @@ import { notes } from './notes.ts';
 
 export const patternsAppearance: ProtocolAppearance<Message> = {
   nodes: {
-    publisher: { name: 'patterns.node.publisher', outline: 'circle', column: 0, setting: 'senders' },
+    publisher: { name: 'patterns.node.publisher', outline: 'circle', column: 0, setting: 'senders', offersWork: true },
     broker: { name: 'patterns.node.broker', outline: 'diamond', column: 1, setting: 'broker' },
     subscriber: { name: 'patterns.node.subscriber', outline: 'box', column: 2, setting: 'receivers' },
     relay: { name: 'patterns.node.relay', outline: 'circle' },

@@ -6,7 +6,7 @@ import { notes } from './notes.ts';
 export const paxosAppearance: ProtocolAppearance<Message, Request> = {
   nodes: {
     disc: { name: 'paxos.node.server', outline: 'disc' },
-    client: { name: 'paxos.node.client', outline: 'circle', end: true, setting: 'clients' },
+    client: { name: 'paxos.node.client', outline: 'circle', end: true, setting: 'clients', offersWork: true },
   },
   glyphs: {
     Prepare: { shape: 'triangle', hue: 'orange', line: 'solid' },

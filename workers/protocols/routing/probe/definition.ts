@@ -16,6 +16,7 @@ export const probeDefinition = defineEntry({
   charts: probeCharts,
   bytes: discardBytes,
   headline: probeHeadline,
+  trials: { isExempt: ({ from, to }, node) => node === from || node === to },
   bugs: [],
   limit: { nodes: 1_000 },
 });

@@ -11,5 +11,5 @@ export const probeSettings = {
   /** Bytes of data in a packet. */
   size: { type: 'integer', default: 1000, minimum: 0, maximum: 10_000_000 },
   /** The total number of packets; 0: unlimited. */
-  count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000 },
+  count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, limitsLoad: true },
 } as const satisfies Settings;

@@ -8,6 +8,7 @@ import { systemLoad } from './load/bottleneck.ts';
 import { service } from './protocol.ts';
 import { rateCharts } from './rate-charts.ts';
 import { serviceRequests, serviceSettings } from './settings.ts';
+import { serviceTrials } from './trials.ts';
 import { serviceWarnings } from './warnings.ts';
 import { waterfallChart } from './waterfall.ts';
 
@@ -25,6 +26,7 @@ export const serviceDefinition = defineEntry({
   hasKeyMetric: hasNodeWithWorkers,
   system: systemLoad,
   warnings: serviceWarnings,
+  trials: serviceTrials,
   bugs: serviceBugs,
   limit: { nodes: 500 },
 });

@@ -12,7 +12,7 @@ import { forgetConnection, receiveMembers, unknownPeer, updateUsableInstances } 
 import { closePools, grantConnection } from './pools.ts';
 import { callEnded, expireLease, finishWork } from './steps.ts';
 import { emptyTable, tableGet, tableKeys, tableRemove } from '../../../core/util/table.ts';
-import { emptyCache } from './cache.ts';
+import { startCache } from './prefill.ts';
 import { fillPool, hedgeCall, retry, settle } from './calls.ts';
 import { makeRequest, planArrival, startClients, wakeUser } from './clients.ts';
 import { nextId } from './ids.ts';
@@ -58,7 +58,7 @@ export function startInstance(self: Process, config: Config, disk: Disk | undefi
     retrying: 0,
     peers: config.calls.map(() => unknownPeer),
     bucket: { level: config.rateBurst, at: self.monotonic },
-    cache: emptyCache,
+    cache: startCache(self),
     load: startLoad(self),
     done: 0,
     failed: 0,

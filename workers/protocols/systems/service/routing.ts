@@ -68,7 +68,7 @@ function findShard(self: Process, instance: Instance, { target, scope }: Call) {
 }
 
 /** FNV-1a, without the low bits, which mix badly. */
-function hashOf(key: string): number {
+export function hashOf(key: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
   return hash >>> 4;

@@ -105,6 +105,15 @@ export const autoscalingFields = {
   scaleDown: { ...scalingPolicies, optional: true },
 } as const;
 
+/** Requests at a `rate` for the keys `PREFIX-1` and so on. */
+const prefillFields = {
+  prefix: { type: 'text' },
+  keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000 },
+  skew: { type: 'number', minimum: 0, maximum: 5 },
+  rate: { type: 'number', minimum: 1 },
+  writes: { type: 'number', minimum: 0, maximum: 1 },
+} as const;
+
 const addedNodes = { type: 'node', list: true, default: [], fixed: true, isAdded: true } as const;
 
 /**
@@ -240,6 +249,8 @@ export const serviceSettings = {
   standby: addedNodes,
 
   ...cacheSettings,
+  /** A cache begins the run as these earlier requests would have left it. After a restart it is empty. */
+  prefill: { type: 'object', fields: prefillFields, default: null, isAdded: true },
 } as const satisfies Settings;
 
 /** The request that a user can make of clients: send one request now. */

@@ -6,7 +6,14 @@ import { notes } from './notes.ts';
 export const serviceAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Services', zh: '服务' },
   nodes: {
-    clients: { name: 'service.node.clients', outline: 'circle', column: 0, end: true, setting: 'clients' },
+    clients: {
+      name: 'service.node.clients',
+      outline: 'circle',
+      column: 0,
+      end: true,
+      setting: 'clients',
+      offersWork: true,
+    },
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, end: true, setting: 'balancers' },
     service: { name: 'service.node.service', outline: 'frame', column: 2, end: true },
     cache: { name: 'service.node.cache', outline: 'frame', column: 3, end: true, setting: 'caches' },

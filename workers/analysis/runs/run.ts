@@ -1,20 +1,19 @@
-/** Runs a kernel to the moments of a lesson. */
-import type { FoundMoment, Place } from '../../core/contract/types.ts';
+/** Starts a kernel, and runs it to a time or an address. */
+import type { Place } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
-import type { LessonMoment, SoughtMoment } from '../../core/model/presentation/lesson.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { fileError } from '../../io/text/file-error.ts';
-import { FactWatch, notesOf } from './facts.ts';
+import type { FactWatch } from './facts.ts';
 
-/** The scenario of a lesson, and its protocols. */
-export type LessonRun = Pick<Setup, 'scenario' | 'registry'>;
+/** A scenario and its protocols. */
+export type Runnable = Pick<Setup, 'scenario' | 'registry'>;
 
-/** Limits an untrusted lesson, so that it ends in reasonable time. */
+/** Limits an untrusted file, so that it ends in reasonable time. */
 const EVENTS_MAX = 2_000_000;
 const PAUSE_EVENTS = 64;
 
@@ -24,7 +23,7 @@ export function inOrder(interventions: readonly AddressedIntervention[]): Addres
   return interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
 }
 
-export function kernelOf({ scenario, registry }: LessonRun, interventions: readonly AddressedIntervention[]): Kernel {
+export function kernelOf({ scenario, registry }: Runnable, interventions: readonly AddressedIntervention[]): Kernel {
   const sorted = inOrder(interventions);
   return new Kernel({ scenario, seed: scenario.seed, registry, interventions: sorted, folds: 'metrics' });
 }
@@ -74,31 +73,4 @@ export function* runTo(kernel: Kernel, at: Address, watch?: FactWatch): Steps<Pl
     });
   }
   return { event: kernel.world.event - 1, at };
-}
-
-function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Steps<FoundMoment | null> {
-  const { note, time = 0, facts = [], after = 0 } = moment;
-  const own = new FactWatch(kernel, facts);
-  let slots: FoundMoment['slots'] | undefined;
-  const isMoment = (event: TapeEvent): boolean => {
-    watch?.see(event);
-    own.see(event);
-    slots = note === undefined ? {} : notesOf(event, { ...moment, note })[0];
-    return event.time >= time && slots !== undefined && (facts.length === 0 || own.allHold(facts));
-  };
-  const deadline = deadlineAfter(Math.max(time, kernel.world.time), kernel.setup.scenario);
-  if (!(yield* runUntil(kernel, deadline, isMoment))) return null;
-  // The displayed time stays before the next event.
-  const shownAt = Math.min(kernel.nextTime ?? Infinity, kernel.world.time + after);
-  return { ...placeOf(kernel, shownAt), slots: slots ?? {} };
-}
-
-/**
- * Runs on to a moment.
- * @param watch sees the events on the way
- * @returns null where the moment does not come
- */
-export function* runToMoment(kernel: Kernel, moment: LessonMoment, watch?: FactWatch): Steps<FoundMoment | null> {
-  if (!('at' in moment)) return yield* seek(kernel, moment, watch);
-  return { ...(yield* runTo(kernel, moment.at, watch)), slots: {} };
 }

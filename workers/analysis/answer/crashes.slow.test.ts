@@ -1,0 +1,53 @@
+/** The oracle is the summary that `netsplit run` prints, of two plain runs. */
+import { expect, test } from 'vitest';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { sampleScenarios } from '../../dev/testing/scenarios.ts';
+import { finish } from '../../dev/testing/small.ts';
+import { registry } from '../../protocols/registry.ts';
+import { summaryOf } from '../run-to-end.ts';
+import { viewsOf } from '../runs/facts.ts';
+import { kernelOf } from '../runs/run.ts';
+import { answerSuggestion } from './suggestion.ts';
+
+function summarise(scenario: Scenario, interventions: AddressedIntervention[], until: number) {
+  const kernel = kernelOf({ scenario, registry }, interventions);
+  while (kernel.step(until));
+  const summary = summaryOf(scenario, kernel, null, { until, events: Infinity, atQuiescence: false });
+  const groups = [summary.headline, ...Object.values(summary.groups)];
+  return { ...summary, bad: Math.max(...groups.map(({ failed, overdue }) => failed + overdue)) };
+}
+
+/** The scenario without its own faults and cut to a few thousand events, and one node of each kind. */
+function prepare(whole: Scenario) {
+  const kernel = kernelOf({ scenario: whole, registry }, []);
+  const { world } = kernel;
+  while (world.event < 4000 && kernel.step(whole.horizon));
+  const kinds = new Map(world.nodes.map((node) => [viewsOf(world, node).at(-1)?.glyph, node.spec.id]));
+  const scenario = { ...whole, interventions: [], horizon: Math.max(1e6, world.time) };
+  return { scenario, nodes: [...kinds.values()], hasWork: kernel.folds.subject.unit !== 'packets' };
+}
+
+test.each(sampleScenarios)('$id: the answer to the crash of each kind of node agrees with the run', (whole) => {
+  const { scenario, nodes, hasWork } = prepare(whole);
+  const time = Math.floor(scenario.horizon / 3);
+  for (const node of nodes) {
+    const crash = { kind: 'crash', node } as const;
+    const asked = { ...scenario, suggestion: { at: time, do: [crash] } };
+    const { sentences, until } = finish(answerSuggestion({ scenario: asked, registry }));
+    const without = summarise(scenario, [], until);
+    const changed = summarise(scenario, [{ id: 'crash', at: { time, done: 0, order: 0 }, do: crash }], until);
+    const says = (pattern: RegExp): boolean => sentences.some(({ key }) => pattern.test(key));
+    const isDown = changed.outages.at(-1)?.to === null;
+    const contradictions = {
+      hidesViolation: changed.violations.length > 0 && without.violations.length === 0 && !says(/check\.fails/),
+      hidesFailures: hasWork && without.bad === 0 && changed.bad >= 10 && !says(/work\.worse/),
+      hidesOutage: isDown && without.outages.length === 0 && says(/work\.|nothing/) && !says(/outage\.lasts/),
+      inventsOutage: says(/outage\.lasts/) && !isDown,
+      inventsRecovery: says(/outage\.ends/) && (isDown || changed.outages.length === 0),
+      inventsGain: says(/work\.better/) && changed.bad > without.bad && !says(/work\.worse/),
+    };
+    const found = Object.entries(contradictions).flatMap(([name, holds]) => (holds ? name : []));
+    expect(found, `${node}: ${JSON.stringify(sentences)}`).toEqual([]);
+  }
+});

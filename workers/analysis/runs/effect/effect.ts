@@ -1,0 +1,161 @@
+/**
+ * The one rule for what a change has done, from the records of the run without it and the run with it.
+ *
+ * 1. Each group is judged alone.
+ * 2. A unit is bad if it fails or is late.
+ * 3. The effect is the change of the bad share, or else of the mean delay, and beside it that of the number of units.
+ *    A change counts only beyond chance.
+ * 4. A broken check weighs most. The findings follow in the order of `findingKinds`, improvements too.
+ * 5. A group with few units and no finding is not tested.
+ */
+import {
+  findingKinds,
+  groupKinds,
+  type Effect,
+  type Finding,
+  type GroupCounts,
+  type GroupRecord,
+  type RunRecord,
+  type UnitsRecord,
+  type WorkGroup,
+} from '../../../core/contract/effect.ts';
+import { countAbove, percentile } from '../../../core/model/histogram.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { DEADLINE_MIN } from '../../../core/model/work/judge.ts';
+import { addUnits, noUnits, varianceOfMean } from './units.ts';
+
+/** A unit is late beyond this multiple of the median delay. A hang would raise a higher percentile, and so hide itself. */
+const TIMES_MEDIAN = 10;
+/** Chance explains a difference of up to this many standard errors. */
+const CHANCE = 2.5;
+/** A time must also change by this factor. */
+const NOTABLE = 1.1;
+/** With fewer units, finding nothing says nothing. */
+export const FEW_UNITS = 20;
+
+type Pair<Each> = readonly [without: Each, changed: Each];
+
+/** A variance of NaN means that there is nothing to compare. */
+const isBeyondChance = (difference: number, variance: number): boolean =>
+  Math.abs(difference) > CHANCE * Math.sqrt(variance);
+
+export const isNotable = (a: number, b: number): boolean => Math.max(a, b) > NOTABLE * Math.min(a, b);
+
+export const countBad = ({ failed, late }: GroupCounts): number => failed + late;
+
+export const badShareOf = (counts: GroupCounts): number => countBad(counts) / Math.max(1, counts.judged);
+
+/** No user learns of the failure of a message or an async call, so it is lost for good. */
+export function isUnawaited({ kind, unit }: WorkGroup): boolean {
+  return kind === 'background' || unit === 'messages' || unit === 'deliveries';
+}
+
+/** Work that the live metrics call overdue is late here too, however slow the median of an overloaded run is. */
+function lateAfter({ units, overdueAfter, isDeadlineStated }: GroupRecord): Nanoseconds {
+  if (isDeadlineStated) return overdueAfter;
+  const median = percentile(units.done, 50) ?? Infinity;
+  return Math.min(overdueAfter, Math.max(DEADLINE_MIN, TIMES_MEDIAN * median));
+}
+
+export function countUnits({ failed, done, waiting, sum }: UnitsRecord, deadline: Nanoseconds): GroupCounts {
+  const overdue = countAbove(waiting, deadline);
+  return {
+    offered: failed + done.count + waiting.count,
+    judged: failed + done.count + overdue,
+    failed,
+    late: countAbove(done, deadline) + overdue,
+    delayMeanMs: done.count === 0 ? null : sum / done.count / MILLISECOND,
+  };
+}
+
+/** A group that only the change has brought is compared with as many good units. */
+function riseOfShare([a, b]: Pair<GroupCounts>, count: (counts: GroupCounts) => number): number {
+  const before = a.judged || b.judged;
+  const pooled = (count(a) + count(b)) / (before + b.judged);
+  const rise = count(b) / b.judged - count(a) / before;
+  return isBeyondChance(rise, pooled * (1 - pooled) * (1 / before + 1 / b.judged)) ? rise : 0;
+}
+
+/** The share of the units that are not even offered, as by users who are stuck, or by a dead producer. */
+export function missingShare([{ offered: a }, { offered: b }]: Pair<GroupCounts>): number {
+  return isBeyondChance(a - b, a + b) ? (a - b) / Math.max(a, b) : 0;
+}
+
+function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
+  const [before, after] = [a.sum / a.done.count, b.sum / b.done.count];
+  const isReal = isNotable(before, after) && isBeyondChance(after - before, varianceOfMean(a) + varianceOfMean(b));
+  return isReal ? (after - before) / MILLISECOND : 0;
+}
+
+function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
+  const deadline = Math.min(lateAfter(a), lateAfter(b));
+  const counts = [countUnits(a.units, deadline), countUnits(b.units, deadline)] as const;
+  const found = (kind: Finding['kind'], size = 0): Finding => ({
+    kind,
+    group,
+    size,
+    lateAfterMs: deadline / MILLISECOND,
+    without: counts[0],
+    with: counts[1],
+  });
+  const lost = isUnawaited(group) ? riseOfShare(counts, ({ failed }) => failed) : 0;
+  const unserved = riseOfShare(counts, countBad);
+  const isLasting = unserved > 0 ? b.isInOutage : a.isInOutage;
+  const candidates = [
+    found('lost', lost),
+    found(isLasting ? 'lasting' : 'unserved', unserved),
+    found('slower', riseOfDelay([a.units, b.units])),
+  ];
+  const clear = [candidates.find(isClear) ?? [], found('missing', missingShare(counts))].flat().filter(isClear);
+  if (clear.length > 0) return clear;
+  return [found(Math.min(counts[0].judged, counts[1].judged) < FEW_UNITS ? 'not-tested' : 'none')];
+}
+
+export const isClear = ({ size }: Finding): boolean => size !== 0;
+
+export const isSameGroup = (a: WorkGroup, b: WorkGroup): boolean => a.name === b.name && a.unit === b.unit;
+
+/** Adds up the records of the same group, such as those of several seeds or brokers. */
+export function joinGroups(all: readonly GroupRecord[]): GroupRecord[] {
+  return all.flatMap((group) => {
+    const same = all.filter((other) => isSameGroup(group, other));
+    return same[0] === group ? { ...group, units: same.map(({ units }) => units).reduce(addUnits) } : [];
+  });
+}
+
+/** Each group of either run, once. The unnamed work is part of every named group, so it needs no finding beside them. */
+function listGroups(all: readonly GroupRecord[]): GroupRecord[] {
+  const isDivided = ({ name, unit }: WorkGroup): boolean =>
+    name === '' && all.some((other) => other.unit === unit && other.name !== '');
+  return joinGroups(all).filter((group) => !isDivided(group));
+}
+
+/** Where no broker has routed anything, a consumer's messages are all in the unnamed group. */
+export function findGroup({ groups }: RunRecord, group: WorkGroup): GroupRecord | undefined {
+  const find = (name: string) => groups.find((each) => isSameGroup(each, { ...group, name }));
+  return find(group.name) ?? find('');
+}
+
+/** Within a kind, the finding that concerns more units weighs more. */
+function byWeight(a: Finding, b: Finding): number {
+  const extent = ({ size, without, with: now }: Finding): number =>
+    Math.abs(size) * Math.max(without.offered, now.offered);
+  return (
+    findingKinds.indexOf(a.kind) - findingKinds.indexOf(b.kind) ||
+    extent(b) - extent(a) ||
+    groupKinds.indexOf(a.group.kind) - groupKinds.indexOf(b.group.kind)
+  );
+}
+
+export function findEffect(without: RunRecord, changed: RunRecord): Effect {
+  const findings = listGroups([...without.groups, ...changed.groups]).flatMap((group) => {
+    const { name, kind, unit } = group;
+    const absent = { ...group, units: noUnits, isInOutage: false };
+    return judgeGroup({ name, kind, unit }, [findGroup(without, group) ?? absent, findGroup(changed, group) ?? absent]);
+  });
+  return {
+    broken: changed.failedChecks.filter((check) => !without.failedChecks.includes(check)),
+    mended: without.failedChecks.filter((check) => !changed.failedChecks.includes(check)),
+    findings: findings.sort(byWeight),
+  };
+}

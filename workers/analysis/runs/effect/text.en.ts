@@ -1,0 +1,21 @@
+/** The words for work, and for what becomes of it. */
+export const texts = {
+  'effect.unit.packets': 'packets',
+  'effect.unit.probes': 'probes',
+  'effect.unit.messages': 'messages',
+  'effect.unit.deliveries': 'deliveries',
+  'effect.unit.requests': 'requests',
+  'effect.unit.writes': 'writes',
+  'effect.unit.entries': 'writes',
+  'effect.unit.proposals': 'proposals',
+  'effect.unit.transactions': 'transactions',
+  'effect.unit.pieces': 'pieces',
+  'effect.unit.batches': 'batches',
+  'effect.from': '{unit} from {group}',
+  'effect.to': '{unit} to {group}',
+  'effect.failed': 'fail',
+  'effect.failed-or-late': 'fail or wait over {time}',
+  'effect.lost': 'are lost',
+  'effect.lost-or-late': 'are lost or wait over {time}',
+  'effect.late': 'wait over {time}',
+} as const;

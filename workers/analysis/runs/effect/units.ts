@@ -1,0 +1,58 @@
+/** Sums up what became of units of work, in bounded memory. */
+import type { UnitsRecord } from '../../../core/contract/effect.ts';
+import { emptyHistogram, mergedHistograms, withSample } from '../../../core/model/histogram.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
+import type { UnitsFate } from '../../../core/model/work/account.ts';
+import type { Mutable } from '../../../core/util/json.ts';
+
+export const noUnits: UnitsRecord = {
+  failed: 0,
+  done: emptyHistogram,
+  waiting: emptyHistogram,
+  sum: 0,
+  squares: 0,
+  steps: 0,
+};
+
+export class UnitsCounter {
+  readonly record: Mutable<UnitsRecord> = { ...noUnits };
+  #lastDelay: Nanoseconds | null = null;
+
+  add({ how, since, time, count }: UnitsFate): void {
+    const { record } = this;
+    const delay = time - since;
+    // A unit that turns up may have been lost before the counting began.
+    if (how === 'failed') record.failed = Math.max(0, record.failed + count);
+    else record[how] = withSample(record[how], delay, count);
+    if (how !== 'done') return;
+    record.sum += count * delay;
+    record.squares += count * delay ** 2;
+    record.steps += (delay - (this.#lastDelay ?? delay)) ** 2;
+    this.#lastDelay = delay;
+  }
+}
+
+export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
+  return {
+    failed: a.failed + b.failed,
+    done: mergedHistograms(a.done, b.done),
+    waiting: mergedHistograms(a.waiting, b.waiting),
+    sum: a.sum + b.sum,
+    squares: a.squares + b.squares,
+    steps: a.steps + b.steps,
+  };
+}
+
+/**
+ * The variance of the mean delay; NaN with fewer than two delays. Neighbours in a queue wait alike, which makes their
+ * mean less certain. Their correlation follows from the steps between them (Durbin and Watson).
+ */
+export function varianceOfMean({ done: { count }, sum, squares, steps }: UnitsRecord): number {
+  if (count < 2) return Number.NaN;
+  const spread = squares - sum ** 2 / count;
+  if (steps === 0 || spread <= 0) return 0;
+  const correlation = Math.max(0, 1 - steps / (2 * spread));
+  const independent = (count * (1 - correlation)) / (1 + correlation);
+  // A queue that only grows has a correlation near 1, and is still more than one sample.
+  return spread / (count - 1) / Math.max(independent, Math.sqrt(count));
+}

@@ -1,0 +1,44 @@
+/** The words with which answers, weak spots and comparisons tell a finding. */
+import type { Finding, WorkGroup } from '../../../core/contract/effect.ts';
+import { formatFigure } from '../../../core/model/presentation/answer.ts';
+import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
+import { isUnawaited } from './effect.ts';
+import { texts as en } from './text.en.ts';
+import { texts as zh } from './text.zh.ts';
+
+type Text = ReturnType<typeof translator<keyof typeof en>>;
+
+function inEachLanguage(write: (text: Text) => string): InEachLanguage {
+  return { en: write(translator({ en, zh }, 'en')), zh: write(translator({ en, zh }, 'zh')) };
+}
+
+export const formatTime = (milliseconds: number): string => formatFigure('Ms', Number(milliseconds.toPrecision(2)));
+
+/** Shows 0% and 100% only for exactly none and all. */
+export function formatShare(share: number): string {
+  if (share > 0 && share < 0.01) return '<1%';
+  return `${Math.min(share < 1 ? 99 : 100, Math.round(100 * share))}%`;
+}
+
+/** `messages to billing`. @param findings those of all groups: a run's only group needs no name */
+export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEachLanguage {
+  const isNamed = group.name !== '' && findings.some((other) => other.group.name !== group.name);
+  const key = group.kind === 'endpoint' || isUnawaited(group) ? 'effect.to' : 'effect.from';
+  return inEachLanguage((text) => {
+    const unit = text(`effect.unit.${group.unit}`);
+    return isNamed ? text(key, { unit, group: group.name }) : unit;
+  });
+}
+
+/** `fail or wait over 1 s`: what becomes of the units that `countHarmed` counts. */
+export function nameHarm({ kind, group, lateAfterMs, without, with: now }: Finding): InEachLanguage {
+  const failed = isUnawaited(group) || group.unit === 'probes' ? 'lost' : 'failed';
+  const hasLate = kind !== 'lost' && without.late + now.late > 0;
+  const late = without.failed + now.failed > 0 ? (`${failed}-or-late` as const) : 'late';
+  return inEachLanguage((text) => text(`effect.${hasLate ? late : failed}`, { time: formatTime(lateAfterMs) }));
+}
+
+export function countHarmed(finding: Finding, run: 'without' | 'with'): number {
+  const { failed, late } = finding[run];
+  return finding.kind === 'lost' ? failed : failed + late;
+}

@@ -1,0 +1,29 @@
+/** The share of the work that a failure costs, from the findings about its groups. */
+import type { Finding } from '../../../core/contract/effect.ts';
+import { badShareOf, countBad, isSameGroup, missingShare } from '../../runs/effect/effect.ts';
+
+export const isUnserved = ({ kind, size }: Finding): boolean =>
+  size > 0 && ['lost', 'lasting', 'unserved'].includes(kind);
+
+/** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
+export function riseOf(finding: Finding): number {
+  const { without, with: changed } = finding;
+  return isUnserved(finding) || countBad(without) === 0 ? Math.max(0, badShareOf(changed) - badShareOf(without)) : 0;
+}
+
+/** A consumer gets no message from a request that has failed, and that request is counted already. */
+export function missingOf({ group, without, with: changed }: Finding): number {
+  return group.kind === 'background' ? 0 : Math.max(0, missingShare([without, changed]));
+}
+
+export const costOf = (finding: Finding): number => missingOf(finding) + (1 - missingOf(finding)) * riseOf(finding);
+
+/** The cost to all clients together, or to a consumer or async callee if that is higher. */
+export function failedShareOf(findings: readonly Finding[]): number {
+  const ofGroups = findings.filter((each) => findings.find(({ group }) => isSameGroup(group, each.group)) === each);
+  const clients = ofGroups.filter(({ group }) => group.kind === 'headline');
+  const offered = clients.reduce((sum, { without }) => sum + without.offered, 0);
+  const bad = clients.reduce((sum, each) => sum + costOf(each) * each.without.offered, 0);
+  const behind = ofGroups.filter(({ group }) => group.kind === 'background');
+  return Math.max(bad / Math.max(1, offered), ...behind.map(costOf));
+}

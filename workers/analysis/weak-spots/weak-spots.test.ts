@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import type { SingleFault } from '../../core/model/fault.ts';
+import type { Invariant } from '../../core/model/invariant.ts';
+import { expandShort } from '../../io/scenarios/short/expand.ts';
+import { registry as builtIn } from '../../protocols/registry.ts';
+import { planWeakSpots } from './plan.ts';
+import { rankSpots } from './report/ranking.ts';
+import { Sentences } from './report/sentences.ts';
+import { tryFailure } from './trial.ts';
+
+function search(file: string, fault: SingleFault, registry = builtIn) {
+  const subject = { scenario: expandShort(parse(file), registry).scenario, registry };
+  const { terms, trials } = planWeakSpots(subject, { faults: [fault], duration: 5e9 });
+  const spot = (target: string) =>
+    tryFailure(
+      subject,
+      terms,
+      trials.find(({ failure }) => failure.target === target)!,
+    );
+  return { spot, trials, baseline: terms.baseline, sentences: new Sentences(terms.baseline, 'en') };
+}
+
+const SHOP = `
+parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, workers: 16, work: 30ms, calls: db }
+  db: { is: database, work: 40ms }
+`;
+
+test('a hung database makes most requests late, and fails the checks, although all are answered in the end', () => {
+  const expected = ['reliability>=99%', 'users.reliability>=99%', 'outages==0'];
+  const hung = search(`${SHOP}expect: ${JSON.stringify(expected)}`, 'pause').spot('db');
+  expect(hung.failedShare).toBeGreaterThan(0.8);
+  expect(hung.missed).toEqual(expected);
+});
+
+test('a slow group does not lend its deadline to a quick one', () => {
+  const neighbour = '  staff: { is: clients, rate: 1/s, calls: reports }\n  reports: { is: service, work: 200ms }';
+  const { spot, sentences } = search(SHOP + neighbour, 'pause');
+  expect(sentences.effect(spot('db'))).toMatch(/^8\d% of requests from users wait over 1 s/);
+});
+
+test('requests that fail anyway are not charged to the failure', () => {
+  const { failedShare, findings } = search(
+    SHOP.replace('10/s', '100/s').replace('40ms', '5ms, errors: 0.5%'),
+    'crash',
+  ).spot('db');
+  const { failed, judged } = findings[0]!.without;
+  expect(failed).toBeGreaterThan(0);
+  expect(failedShare).toBeLessThanOrEqual(1 - failed / judged + 1e-9);
+});
+
+test('lost orders rank above failed requests, and late orders below them', () => {
+  const queue = `
+parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, publishes: bus/orders }
+  bus: { is: rabbitmq }
+  billing: { is: service, consumes: bus/orders, calls: db }
+  db: { is: database }`;
+  const { spot, sentences } = search(queue, 'crash');
+  const ranked = rankSpots(['billing', 'api', 'db'].map(spot));
+  expect(ranked.map(({ target }) => target)).toEqual(['db', 'api', 'billing']);
+  expect(sentences.verdict(ranked)).toBe('When db crashes, 100% of messages to billing are lost.');
+});
+
+test('calls to a dead async callee are lost', () => {
+  const { spot } = search(SHOP.replace('calls: db', 'calls: db, async: true'), 'crash');
+  expect(spot('db').findings[0]).toMatchObject({ kind: 'lost', group: { name: 'db' } });
+});
+
+test('a part that hardly any request reaches is not tested', () => {
+  const { spot, sentences } = search(
+    SHOP.replace('work: 30ms, calls: db', 'steps: [{ call: db, share: 0.01% }]'),
+    'crash',
+  );
+  expect(sentences.folded([spot('db')])).toMatchObject([['1 not tested', [{ tested: false }]]]);
+});
+
+test.each([
+  [4, 'api'],
+  [8, null],
+])('with %i workers on the surviving instance, the growing queue is %s', (workers, part) => {
+  const pair = `
+parts:
+  users: { is: clients, rate: 50/s, calls: lb }
+  lb: { is: balancer, like: nginx, calls: api }
+  api: { is: service, count: 2, workers: ${workers}, work: 100ms }`;
+  expect(search(pair, 'crash').spot('api-1').growingQueue).toBe(part);
+});
+
+test('a violated invariant is reported, and ranks first', () => {
+  const spareRuns: Invariant = {
+    name: 'spare runs',
+    source: 'this test',
+    on: ['intervention'],
+    initial: null,
+    step(value, _event, worldView, broken) {
+      if (!worldView.isUp('spare')) broken({});
+      return value;
+    },
+  };
+  const registry = builtIn.map((entry) => ({ ...entry, invariants: [spareRuns] }));
+  const { spot } = search(`${SHOP}  spare: { is: service }`, 'crash', registry);
+  expect(rankSpots([spot('db'), spot('spare')]).map(({ violation }) => violation)).toEqual(['spare runs', null]);
+});
+
+test('of several seeds, the worst run of a failure stays', () => {
+  const spot = search(SHOP, 'crash').spot('db');
+  const seeds = [0.2, 0.9, 0.5].map((failedShare, seed) => ({ ...spot, failedShare, seed }));
+  expect(rankSpots(seeds)).toEqual([seeds[1]]);
+});
+
+describe('a trial starts', () => {
+  test('at the peak of the load with a full cache, which is empty after its restart', () => {
+    const cached = `
+parts:
+  users: { is: clients, rate: [{ at: 60s, rate: 5/s }, { at: 70s, rate: 50/s }], calls: api, timeout: 1s }
+  api: { is: service, steps: [{ call: redis, timeout: 50ms, otherwise: db }] }
+  redis: { is: cache }
+  db: { is: database, connections: 2, work: 55ms }`;
+    const { spot, baseline } = search(cached, 'crash');
+    expect(baseline.offered).toBeGreaterThan(200);
+    expect(spot('redis').recoversAfterMs).toBeGreaterThan(5000);
+  });
+
+  test('with an autoscaler at ⌈rate × work ÷ workers ÷ target⌉ instances', () => {
+    const scaled = `
+parts:
+  users: { is: clients, rate: 54/s, calls: api }
+  api: { is: service, workers: 2, work: 100ms, count: { min: 1, max: 10, target: 60% } }`;
+    const { trials } = search(scaled, 'crash');
+    expect(trials[0]!.interventions[0]!.do).toMatchObject({ set: { autoscaling: { initial: 5 } } });
+  });
+});

@@ -1,0 +1,67 @@
+/** The effect of a change: what is recorded of the runs without and with it, and what their comparison finds. */
+import type { HeadlineUnit } from '../model/headline.ts';
+import type { Histogram } from '../model/histogram.ts';
+import type { Nanoseconds } from '../model/time.ts';
+
+/** Who has the work: those whom the headline counts, an endpoint that they call, or a consumer or async callee behind them. */
+export const groupKinds = ['headline', 'endpoint', 'background'] as const;
+
+/** `name` is empty where a protocol does not divide its work. */
+export type WorkGroup = {
+  readonly name: string;
+  readonly kind: (typeof groupKinds)[number];
+  readonly unit: HeadlineUnit;
+};
+
+/** What became of some units of work. Its size does not depend on their number. */
+export type UnitsRecord = {
+  readonly failed: number;
+  /** The delays of the units that are done. */
+  readonly done: Histogram;
+  /** How long each of the other units has waited so far. */
+  readonly waiting: Histogram;
+  /** Sums over the units that are done: of the delays, their squares, and the squared steps from each to the next. */
+  readonly sum: number;
+  readonly squares: number;
+  readonly steps: number;
+};
+
+export type GroupRecord = WorkGroup & {
+  readonly units: UnitsRecord;
+  /** The deadline of the live metrics, and whether the scenario states it. */
+  readonly overdueAfter: Nanoseconds;
+  readonly isDeadlineStated: boolean;
+  /** Whether the group has an outage at the end of the run. */
+  readonly isInOutage: boolean;
+};
+
+export type RunRecord = { readonly failedChecks: readonly string[]; readonly groups: readonly GroupRecord[] };
+
+/** One group in one run. `judged` leaves out the offered units that still wait within their deadline. */
+export type GroupCounts = {
+  readonly offered: number;
+  readonly judged: number;
+  readonly failed: number;
+  readonly late: number;
+  readonly delayMeanMs: number | null;
+};
+
+/** The weightiest first. */
+export const findingKinds = ['lost', 'lasting', 'unserved', 'missing', 'slower', 'not-tested', 'none'] as const;
+
+export type Finding = {
+  readonly kind: (typeof findingKinds)[number];
+  readonly group: WorkGroup;
+  /** The change of a share, or for `slower` of the mean delay in ms. Below 0 it is an improvement. */
+  readonly size: number;
+  readonly lateAfterMs: number;
+  readonly without: GroupCounts;
+  readonly with: GroupCounts;
+};
+
+/** The checks that fail in only one run weigh more than any finding. Each group has a finding; the weightiest is first. */
+export type Effect = {
+  readonly broken: readonly string[];
+  readonly mended: readonly string[];
+  readonly findings: readonly Finding[];
+};
