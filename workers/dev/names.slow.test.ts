@@ -5,16 +5,17 @@ import { describe, expect, test } from 'vitest';
 import { CausesReader } from '../analysis/causes/reader.ts';
 import { readRecording } from '../io/recordings/recording.ts';
 import { readScenario } from '../io/scenarios/scenario.ts';
+import { nameWords } from '../core/kernel/draws.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
 import { lookUp } from '../core/util/names.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { builtinScenarios, registry } from '../protocols/registry.ts';
+import { registry } from '../protocols/registry.ts';
 import { recordRun } from '../service/record-run.ts';
 import { Run } from '../service/run.ts';
 import { renamed, type Named } from './testing/renaming.ts';
-import { faultsDuring } from './testing/scenarios.ts';
+import { faultsDuring, testedScenarios } from './testing/scenarios.ts';
 import { eventsOf, finish, setupOf } from './testing/small.ts';
 import { captureOf } from '../io/packets/capture.ts';
 import { encodeUtf8 } from '../wire/kinds/utf8.ts';
@@ -80,7 +81,7 @@ const reserved: { readonly [protocol: string]: { readonly [Kind in Named]?: RegE
 };
 
 const forms = ['pcapng', 'har', 'shiviz'] as const;
-const logs = ['raft', 'multi-paxos', 'viewstamped', 'kafka', 'maelstrom'];
+const sizedAsJson = ['replication', 'raft', 'multi-paxos', 'viewstamped', 'kafka', 'maelstrom'];
 
 const runs = ({ processes }: Scenario, protocols: readonly string[]): boolean =>
   processes.some(({ protocol }) => protocols.includes(protocol));
@@ -146,7 +147,9 @@ function withNames(
   const before = namesIn(scenario);
   return renamed(scenario, registry, (name, named, field) => {
     const kind = named === 'word' && before.node.includes(name) ? 'node' : named;
-    return spell(names[kind][before[kind].indexOf(name)]!, field);
+    // The first number in a node's name is its place on Chord's ring, and its rank in an election.
+    const place = kind === 'node' && runs(scenario, ['chord', 'bully', 'ring-election']) ? `${name}_` : '';
+    return place + spell(names[kind][before[kind].indexOf(name)]!, field);
   });
 }
 
@@ -203,10 +206,17 @@ function observed(scenario: Scenario, original: Scenario): Json[] {
 }
 
 /** Joined names have backslashes where plain ones need none. */
-const unescaped = (value: unknown): unknown => (typeof value === 'string' ? value.replaceAll('\\', '') : value);
+const unescaped = (text: string): string => text.replaceAll('\\', '');
 
-/** The cut of a shortened text may fall inside a name. */
-const isShortened = (value: unknown): boolean => typeof value === 'string' && value.includes('…');
+/** The cut of a shortened text, with what is left of a plain name on either side. */
+const CUT = /(?:Q[A-Z]{0,2}q*)?…(?:[A-Z]{0,2}q+|[A-Z]{1,2}\b)?/;
+
+/** A plain name has a letter for each byte, so a text with plain names is cut no later: all that it shows must be found. */
+function agreesWhereNotCut(found: string, plain: string, translate: (text: string) => string): boolean {
+  if (plain === '…') return found === plain;
+  const parts = plain.split(CUT).map((part) => unescaped(translate(part)).replace(/[$()*+.?[\]^{|}]/g, '\\$&'));
+  return new RegExp(`^${parts.join('.+')}$`, 's').test(unescaped(found));
+}
 
 /** Fails where two values differ first. The texts of the second are read through `translate`. */
 function expectSame(found: unknown, expected: unknown, translate: (text: string) => string, path = ''): void {
@@ -216,8 +226,9 @@ function expectSame(found: unknown, expected: unknown, translate: (text: string)
     if (ours.length === theirs.length) return;
   }
   const wanted = typeof expected === 'string' ? translate(expected) : expected;
-  if (Object.is(found, wanted) || unescaped(found) === unescaped(wanted)) return;
-  if (isShortened(found) && isShortened(wanted)) return;
+  if (Object.is(found, wanted)) return;
+  const areTexts = typeof found === 'string' && typeof expected === 'string';
+  if (areTexts && agreesWhereNotCut(found, expected, translate)) return;
   expect.fail(`${path} is ${JSON.stringify(found)}, expected ${JSON.stringify(wanted)}`);
 }
 
@@ -242,27 +253,41 @@ function checkExports(setup: Setup, events: number): void {
   }
 }
 
-const cases = builtinScenarios.flatMap((scenario, at) =>
-  Array.from({ length: ROUNDS }, (_round, round) => ({
+test.each([
+  ['to 北京, 上海…', 'to QAAqqq, QA…', true],
+  ['…海 and 北京', '…Bqqq and QAAqqq', true],
+  ['to 上海, 上海…', 'to QAAqqq, QA…', false],
+  ['…海 and 上海', '…Bqqq and QAAqqq', false],
+  ['…, 1, …', '…, 2, …', false],
+])('the shortened texts "%s" and "%s" agree: %s', (found, plain, agree) => {
+  expect(agreesWhereNotCut(found, plain, (text) => text.replace('QAAqqq', '北京'))).toBe(agree);
+});
+
+const cases = testedScenarios.flatMap((scenario) => {
+  // From the id, so that a new scenario changes no other one's case.
+  const [seed, set] = nameWords(scenario.id);
+  return Array.from({ length: ROUNDS }, (_round, round) => ({
     id: scenario.id,
     scenario,
-    seed: at + Math.floor(at / 8) + round * 3,
-    set: (at + round) % nameSets.length,
-  })),
-);
+    seed: (seed % 1000) + round * 3,
+    set: (set + round) % nameSets.length,
+  }));
+});
 
 describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, set, seed }) => {
   test('does, judges and shows what it does with plain names', () => {
     const original = disturbed(withoutHashing(scenario), seed);
     // JSON in a log or a message takes more bytes for these characters, and so more time.
     const hasControlPlane = scenario.processes.some(({ config }) => 'controlPlane' in config);
-    const hasJson = runs(scenario, logs) || hasControlPlane || scenario.id.startsWith('algorithm-');
+    const hasJson = runs(scenario, sizedAsJson) || hasControlPlane || scenario.id.startsWith('algorithm-');
     // HTTP escapes what brokers and stores do not, so beside these no plain name has the size of an escaped one.
     const isMixed = runs(scenario, ['service']) && runs(scenario, ['kafka', 'rabbitmq', 'mqtt', 'kv']);
     const usable = isMixed ? nameSets.flat().filter((name) => encodeURIComponent(name) === name) : nameSets[set]!;
+    // LSAs are sent in the order of their keys, in which a leading space is escaped and so sorts elsewhere.
+    const keepsOrder = (name: string): boolean => !runs(scenario, ['link-state']) || !name.startsWith(' ');
     const names = awkwardNames(
       scenario,
-      usable.filter((name) => !hasJson || !/["\\\t\n]/.test(name)),
+      usable.filter(keepsOrder).filter((name) => !hasJson || !/["\\\t\n]/.test(name)),
       seed,
     );
     const plain = plainNames(
@@ -270,19 +295,17 @@ describe.each(cases)('$id with the names of set $set, seed $seed', ({ scenario, 
       (name) => (runs(scenario, ['balance', 'service']) ? encodeURIComponent(name) : encodeUtf8(name)).length,
     );
     // The hash of a key decides its partition, and the names of topics decide the order of their partitions.
-    // In Chord, a node's name decides its place.
     const isHashed = (field = ''): boolean =>
-      runs(scenario, ['chord']) ||
-      (runs(scenario, ['kafka']) &&
-        ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field));
+      runs(scenario, ['kafka']) &&
+      ['messageKeys', 'key', 'group.id', 'topic', 'output', 'name', 'publishes', 'subscribe'].includes(field);
     const awkward = new Map([...plain].map(([name, other]) => [other, name]));
     const translate = (text: string): string => text.replace(/Q[A-Z]{2}q*/g, (name) => awkward.get(name) ?? name);
-    const expected = observed(
-      withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!)),
-      original,
-    );
+    const withPlain = withNames(original, names, (name, field) => (isHashed(field) ? name : plain.get(name)!));
+    const withAwkward = withNames(original, names);
+    expect(namesIn(withPlain).node).not.toEqual(namesIn(withAwkward).node);
+    const expected = observed(withPlain, original);
     expect(expected.length).toBeGreaterThan(EVENTS / 100);
-    expectSame(observed(withNames(original, names), original), expected, translate);
+    expectSame(observed(withAwkward, original), expected, translate);
   });
 
   test('is read from a file, explained, saved, opened again and exported', () => {
