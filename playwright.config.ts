@@ -21,7 +21,8 @@ export default defineConfig({
   // Loading and computing are waited for apart from this: `settle` and `WORK` in e2e/support/person.ts.
   expect: { timeout: 10_000 },
   fullyParallel: true,
-  workers: 2,
+  // A test waits for frames and timers, so two would leave part of two cores idle.
+  workers: 3,
   reporter: [['list'], ['json', { outputFile: 'build/e2e.json' }]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,

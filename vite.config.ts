@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import react from '@vitejs/plugin-react';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -71,6 +72,19 @@ function plainExports(): Plugin {
     transform: {
       filter: { id: /[\\/]workers[\\/].*\.ts$/ },
       handler: (code) => ({ code: `${code}\n${ending}`, map: null }),
+    },
+  };
+}
+
+/** V8 optimises code and collects garbage on other threads, as if a core were idle. In a test run none is. */
+function fewerBackgroundJobs(): Plugin {
+  return {
+    name: 'netsplit:fewer-background-jobs',
+    configureVitest() {
+      // Later versions have other flags, and a cheaper compiler for code that is only warm.
+      if (!process.version.startsWith('v20.')) return;
+      setFlagsFromString('--interrupt-budget=500000');
+      setFlagsFromString('--min-semi-space-size=64 --max-semi-space-size=64 --no-parallel-scavenge');
     },
   };
 }
@@ -169,6 +183,7 @@ export default defineConfig({
   plugins: [
     globsAnew(),
     plainExports(),
+    fewerBackgroundJobs(),
     gzippedFiles(),
     react(),
     prefetch.emit,

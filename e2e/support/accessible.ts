@@ -10,8 +10,13 @@ export async function isAccessible(page: Page, part?: string): Promise<void> {
   if (part !== undefined) await expect(page.locator(part).first()).toBeAttached();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
+    // The builder would send axe's megabyte of source to the page twice for each analysis.
+    const isLoaded = await page.evaluate(() => 'axe' in globalThis);
+    const builder = new AxeBuilder({ page, ...(isLoaded && { axeSource: ';' }) });
+    // Otherwise axe works out a selector for each element that passes.
+    builder.options({ resultTypes: ['violations'] });
     // The page has no frames: their results need not be put together in a window of its own.
-    const axe = new AxeBuilder({ page }).setLegacyMode();
+    const axe = builder.setLegacyMode();
     if (part !== undefined) axe.include(part);
     if (colorScheme === 'dark') axe.withRules('color-contrast');
     const { violations } = await axe.analyze();
