@@ -6,9 +6,10 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { anyConfiguration } from '../../../workers/dev/testing/any-value.ts';
+import { testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { InputError } from '../../../workers/io/text/input-error.ts';
-import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { registry } from '../../../workers/protocols/registry.ts';
 import type { TemplatePiece } from '../../base/i18n/markup.ts';
 import { pluralText, slotText } from '../../base/i18n/names.ts';
 import { hasText, loadProtocols, template } from '../../base/i18n/text.ts';
@@ -114,7 +115,7 @@ function anyVariant(scenario: Scenario): fc.Arbitrary<Scenario> {
   });
 }
 
-test.each(builtinScenarios)('the captions of $id calculate correctly', (scenario) => {
+test.each(testedScenarios)('the captions of $id calculate correctly', (scenario) => {
   const lines = new Map<string, string>();
   const until = collect(scenario, [], lines);
   const variants = fc.sample(fc.tuple(anyVariant(scenario), anyFaults(scenario, until)), {

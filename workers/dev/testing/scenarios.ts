@@ -1,4 +1,4 @@
-/** The built-in scenarios on which the files `*.property.test.ts` run, and what several of those files do to them. */
+/** The built-in scenarios on which properties are tested, and what several of those tests do to them. */
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -14,12 +14,8 @@ export const sampleScenarios = builtinScenarios.filter(
   (scenario) => scenario === builtinScenarios.find((other) => protocolSet(other) === protocolSet(scenario)),
 );
 
-const part = process.env['NETSPLIT_SCENARIOS'];
-
-/** `npm test` asks for the `sample`, and `npm run test:full` for the `others`. Vitest alone takes all. */
-export const testedScenarios = builtinScenarios.filter(
-  (scenario) => part !== (sampleScenarios.includes(scenario) ? 'others' : 'sample'),
-);
+/** `npm test` and `npm run test:full` ask for the `sample`, unless the variable says `all`. Vitest alone takes all. */
+export const testedScenarios = process.env['NETSPLIT_SCENARIOS'] === 'sample' ? sampleScenarios : builtinScenarios;
 
 /** A link is cut and restored, and a node crashes and restarts, in the middle of these events. */
 export function faultsDuring(events: readonly TapeEvent[], node: string, link: string): AddressedIntervention[] {

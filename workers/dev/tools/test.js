@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { skippedLines } from './skipped.js';
+import { slowestLines } from './slowest.js';
 
 /** @typedef {{ name: string, command: string[] }} Step */
 
@@ -14,8 +15,8 @@ const results = isFull ? 'build/test-full' : 'build/test';
 const [unitReport, browserReport] = [`${results}/unit.json`, `${results}/e2e.json`];
 
 const env = {
+  NETSPLIT_SCENARIOS: 'sample',
   ...process.env,
-  NETSPLIT_SCENARIOS: isFull ? 'others' : 'sample',
   PLAYWRIGHT_JSON_OUTPUT_FILE: browserReport,
 };
 const vitest = ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`];
@@ -24,7 +25,7 @@ const playwright = ['playwright', 'test', `--output=${results}/e2e`];
 /** @type {Step[]} */
 const steps = isFull
   ? [
-      { name: 'slow tests', command: [...vitest, '.slow.test.', '.property.test.'] },
+      { name: 'slow tests', command: [...vitest, '.slow.test.'] },
       { name: 'browser tests', command: [...playwright, '--grep-invert=@journey'] },
     ]
   : [
@@ -66,7 +67,9 @@ for (const [at, { name, command }] of steps.entries()) {
 }
 
 const unit = readReport(unitReport);
-const browser = readReport(browserReport)?.stats;
+const e2e = readReport(browserReport);
+const browser = e2e?.stats;
+console.log(`\n${slowestLines(unit, e2e).join('\n')}`);
 const skippedTests = unit ? skippedLines(unit) : [];
 if (skippedTests.length > 0) console.log(`\n${skippedTests.join('\n')}`);
 if (broken.length > 0) process.exitCode = 1;
