@@ -36,13 +36,17 @@ const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ k
 describe('any action has an answer', () => {
   test('the crash of a part that nobody calls makes no clear difference', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: spare } }');
-    expect([sentences, figures]).toMatchObject([[{ key: 'answer.work.none', args: { now: '0', before: '0' } }], []]);
+    expect([sentences, figures]).toMatchObject([
+      [{ key: 'answer.instances.none' }, { key: 'answer.work.none', args: { now: '0', before: '0' } }],
+      [],
+    ]);
   });
 
   test('a dead database fails the requests that the run without it serves', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
     const [failed, done] = figures;
     expect(sentences).toMatchObject([
+      { key: 'answer.instances.none', args: { part: 'db' } },
       { key: 'answer.work.worse', args: { now: String(failed!.with) } },
       { key: 'answer.outage.lasts' },
     ]);
@@ -73,14 +77,17 @@ describe('any action has an answer', () => {
   test('a leader that is cut off is one of two, and a crashed one is replaced', () => {
     const leader = answerFile(RAFT, '{ figures: { name: outcome, label: Leader }, answer: x }').figures[0]!.with;
     const told = (action: string) => answerFile(RAFT, `{ at: 1s, do: ${action} }`).sentences[0];
-    expect(told(`{ partition: [${leader}] }`)).toMatchObject({ key: 'answer.leader.two', args: { before: leader } });
-    expect(told(`{ crash: ${leader} }`)).toMatchObject({ key: 'answer.leader.new', args: { before: leader } });
-    expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.leader.none', args: {} });
+    expect(told(`{ partition: [${leader}] }`)).toMatchObject({ key: 'answer.majority.two', args: { before: leader } });
+    expect(told(`{ crash: ${leader} }`)).toMatchObject({ key: 'answer.majority.new', args: { before: leader } });
+    expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.majority.none', args: {} });
   });
 
   test('a finite job that only takes longer is answered with the time of its last message', () => {
     const pause: Suggestion = { at: 1e6, do: [{ kind: 'pause', node: 'n3', for: 3e9 }] };
-    expect(answerBuiltin('algorithm-ring-election', pause).sentences).toMatchObject([{ key: 'answer.lastArrivalMs' }]);
+    expect(answerBuiltin('algorithm-ring-election', pause).sentences).toMatchObject([
+      { key: 'answer.leader.same' },
+      { key: 'answer.lastArrivalMs' },
+    ]);
   });
 
   test('fewer failures are not the news where fewer requests succeed', () => {
@@ -124,6 +131,23 @@ until: 8s
   test('a check that fails comes before all else', () => {
     const { sentences } = answerBuiltin('algorithm-flooding', { bugs: ['forgets'] });
     expect(sentences[0]).toEqual({ key: 'answer.check.fails', args: { violation: 'each node forwards once' } });
+  });
+});
+
+describe('the answer begins with what the protocol did', () => {
+  const crash = (at: number, ...nodes: string[]): Suggestion => ({
+    at,
+    do: nodes.map((node) => ({ kind: 'crash', node })),
+  });
+
+  test.each<[string, Suggestion, string, object]>([
+    ['routing-textbook', cuts('x-y'), 'distance', { to: 'z', now: 7, before: 4 }],
+    ['raft-election', crash(1e9, 'S2'), 'majority.same', { node: 'S4', count: 4, all: 5 }],
+    ['balance-turns', crash(1e9, 'S3'), 'balancer.servers', { count: 2, all: 3 }],
+    ['paxos-round', crash(0, 'S3'), 'outcome.same', {}],
+    ['coordination-leader', crash(0, 'B', 'C'), 'leader.none', {}],
+  ])('%s after %j: %s', (id, action, key, args) => {
+    expect(answerBuiltin(id, action).sentences[0]).toMatchObject({ key: `answer.${key}`, args });
   });
 });
 

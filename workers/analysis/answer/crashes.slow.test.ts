@@ -9,6 +9,7 @@ import { summaryOf } from '../run-to-end.ts';
 import { viewsOf } from '../runs/facts.ts';
 import { kernelOf } from '../runs/run.ts';
 import { answerSuggestion } from './suggestion.ts';
+import { texts } from './text.en.ts';
 
 function summarise(scenario: Scenario, interventions: AddressedIntervention[], until: number) {
   const kernel = kernelOf({ scenario, registry }, interventions);
@@ -43,6 +44,7 @@ test.each(sampleScenarios)('$id: the answer to the crash of each kind of node ag
       hidesViolation: changed.violations.length > 0 && without.violations.length === 0 && !says(/check\.fails/),
       hidesFailures: hasWork && without.bad === 0 && changed.bad >= 10 && !says(/work\.worse/),
       hidesOutage: isDown && without.outages.length === 0 && says(/work\.|nothing/) && !says(/outage\.lasts/),
+      lacksSentence: sentences.some(({ key }) => !(key in texts || `${key}_one` in texts)),
       inventsOutage: says(/outage\.lasts/) && !isDown,
       inventsRecovery: says(/outage\.ends/) && (isDown || changed.outages.length === 0),
       inventsGain: says(/work\.better/) && changed.bad > without.bad && !says(/work\.worse/),

@@ -3,7 +3,7 @@ import type { Effect } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
-import { tellResult, tellNodes } from './result.ts';
+import { tellResults } from './result.ts';
 import type { TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
@@ -16,8 +16,11 @@ function tellChecks({ broken: [broken], mended: [mended] }: Effect): AnswerSente
 
 /** A finite job has too few units for a mean delay, so its time is that of its last message. */
 function tellEnd({ without, with: changed, until }: TwoRuns): Told {
-  const [before, after] = [without, changed].map((run) => run.report(until).headline.lastDoneAt);
+  const [usual, now] = [without.report(until).headline, changed.report(until).headline];
+  const [before, after] = [usual.lastDoneAt, now.lastDoneAt];
   if (!before || !after || !isNotable(before, after)) return nothing;
+  // A job that breaks off is no quicker.
+  if (after < before && now.done < usual.done) return nothing;
   const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
   const args = { now: formatFigure('Ms', figure.with), before: formatFigure('Ms', figure.without) };
   return { sentences: [{ key: 'answer.lastArrivalMs', args }], figures: [figure] };
@@ -34,7 +37,7 @@ function tellCost(runs: TwoRuns, { findings }: Effect): Told {
 export function tellDifferences(runs: TwoRuns): Told {
   const effect = findEffect(runs.without.work.read(runs.until), runs.with.work.read(runs.until));
   const cost = tellCost(runs, effect);
-  const sentences = [tellChecks(effect), tellResult(runs), ...cost.sentences].filter((each) => each !== null);
+  const sentences = [tellChecks(effect), ...tellResults(runs), ...cost.sentences].filter((each) => each !== null);
   if (sentences.length > 0) return { sentences, figures: cost.figures };
-  return { sentences: [tellNodes(runs) ?? { key: 'answer.nothing', args: {} }], figures: [] };
+  return { sentences: [{ key: 'answer.nothing', args: {} }], figures: [] };
 }

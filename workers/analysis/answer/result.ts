@@ -1,54 +1,52 @@
-/** Says what the protocol did, in its own terms. */
-import { leadersOf } from '../../core/kernel/folds.ts';
+/** Says what the protocols did, in the terms that each declares as its `result`. */
+import { splitIntoClusters, type ClusterEntry } from '../../core/kernel/clusters.ts';
+import { protocolsOf } from '../../core/kernel/folds.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
-import type { NodeId } from '../../core/model/topology.ts';
+import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
+import type { RunEnd } from '../../core/model/result.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { lookUp } from '../../core/util/names.ts';
 import { tellRoutes } from './routes.ts';
-import type { RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
-function tellLeader(runs: TwoRuns, before: NodeId | null, node: NodeId | null): AnswerSentence | null {
-  if (node === before) return null;
-  if (node === null) return { key: 'answer.leader.none', args: {} };
-  if (before === null) return { key: 'answer.leader', args: { node } };
-  return {
-    key: leadersOf(runs.with.kernel.world).includes(before) ? 'answer.leader.two' : 'answer.leader.new',
-    args: { node, before },
-  };
+const RESULTS_SHOWN = 2;
+
+function isSameCluster(a: ClusterEntry, b: ClusterEntry | undefined): boolean {
+  return a.protocol.name === b?.protocol.name && [...(a.nodes ?? [])][0] === [...(b.nodes ?? [])][0];
 }
 
-function tellElected(before: readonly NodeId[], now: readonly NodeId[]): AnswerSentence | null {
-  if (now.join() === before.join()) return null;
-  if (now.length === 1) return { key: 'answer.leader', args: { node: now[0]! } };
-  return now.length === 0
-    ? { key: 'answer.leaders.none', args: {} }
-    : { key: 'answer.leaders', args: { count: now.length } };
+function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd {
+  const { world, worldView, folds } = kernel;
+  const running = world.processes.flatMap(({ name, state, node: at, entry: { view } }) => {
+    const { spec, isPaused } = world.nodes[at]!;
+    const runs = name === entry.protocol.name && state !== undefined && !isPaused;
+    return runs ? { node: spec.id, state, view: view.project(state) } : [];
+  });
+  const own = folds.accounts(world).find(({ account }) => isSameCluster(entry, account.entry));
+  const metric = (name: string) => lookUp(folds.metricValues(world, kernel.readingTime(until)), name) ?? null;
+  return { worldView, running, agreement: own?.kept.account.agreement ?? null, metric };
 }
 
-function tellAgreement(runs: TwoRuns): AnswerSentence | null {
-  const [unchanged, changed] = [runs.without.report(runs.until).headline, runs.with.report(runs.until).headline];
-  const [was, is] = [unchanged.agreement, changed.agreement];
-  if (!is) return tellElected(unchanged.leaders ?? [], changed.leaders ?? []);
-  if (was && was.on !== is.on) return null;
-  const before = was?.value ?? null;
-  if (is.on === 'leader') return tellLeader(runs, before, is.value);
-  if (is.on === 'lock') return is.value === null && was?.value !== null ? { key: 'answer.lock.none', args: {} } : null;
-  if (is.value === before) return null;
-  if (is.value === null) return { key: 'answer.outcome.none', args: {} };
-  return { key: before === null ? 'answer.outcome' : 'answer.outcome.new', args: { outcome: is.value, before } };
+/** The highest first. The leader of a log below a broker would be taken for the leader of a partition. */
+function listTellers({ setup: { scenario, registry } }: Kernel): ClusterEntry[] {
+  const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
+  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+  const isHidden = ({ protocol }: ClusterEntry): boolean => hasLeadersAbove(scenario, protocol.name, appearanceOf);
+  return entries.filter((entry) => entry.result && !isHidden(entry)).reverse();
 }
 
-/** Reports the nodes that are up at the end of both runs, but differ in role, badge or table. */
-export function tellNodes(runs: TwoRuns): AnswerSentence | null {
-  const looksOf = (run: RunWatch) =>
-    [...run.views()].flatMap(([node, views]) => {
-      const look = JSON.stringify(views.map(({ role, badge, table, search }) => [role, badge, table, search?.nodes]));
-      return views.length === 0 ? [] : [[node, look] as const];
-    });
-  const before = new Map(looksOf(runs.without));
-  const nodes = looksOf(runs.with).flatMap(([node, look]) => ((before.get(node) ?? look) === look ? [] : [node]));
-  return nodes.length === 0 ? null : { key: 'answer.nodes', args: { count: nodes.length, node: nodes[0]! } };
-}
-
-export function tellResult(runs: TwoRuns): AnswerSentence | null {
-  return tellAgreement(runs) ?? tellRoutes(runs);
+/** The results that have changed, or else that of the highest protocol, which has held. */
+export function tellResults(runs: TwoRuns): AnswerSentence[] {
+  const results = listTellers(runs.with.kernel).map((entry) => {
+    const [changed, without] = [
+      endOf(runs.with.kernel, entry, runs.until),
+      endOf(runs.without.kernel, entry, runs.until),
+    ];
+    const sentence = entry.result!(changed, without);
+    return { sentence, hasHeld: isSameJson(sentence, entry.result!(without, without)) };
+  });
+  const news = results.flatMap(({ sentence, hasHeld }) => (sentence && !hasHeld ? sentence : []));
+  return news.length > 0 ? news.slice(0, RESULTS_SHOWN) : [results[0]?.sentence ?? tellRoutes(runs) ?? []].flat();
 }

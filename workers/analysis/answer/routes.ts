@@ -3,10 +3,17 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Path } from '../../core/model/consequence.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import { tableGet } from '../../core/util/table.ts';
 import { isAboutRouting, isRouter, isSamePath, pathBetween, samplePairs } from '../paths.ts';
 import type { TwoRuns } from './two-runs.ts';
 
-type Route = { readonly from: NodeId; readonly to: NodeId; readonly before: Path | null; readonly now: Path | null };
+type Route = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly before: Path | null;
+  readonly now: Path | null;
+  readonly costs: readonly (number | null)[];
+};
 
 /** The ends of the links that work in only one of two runs. */
 function nodesAtChange({ worldView: before }: Kernel, { worldView: now }: Kernel): NodeId[] {
@@ -15,36 +22,48 @@ function nodesAtChange({ worldView: before }: Kernel, { worldView: now }: Kernel
   return now.links.filter(differs).flatMap(({ ends }) => ends);
 }
 
-/** The routes that differ: those that carry the scenario's traffic, then those between other routers. */
-function changedRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns): Route[] {
+/** The routes that carry the scenario's traffic, and those between the routers that run in both runs. */
+function listRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns) {
   const streams = kernel.folds.chartReading(kernel.world, kernel.worldView).streams ?? [];
   const runsInBoth = (node: NodeId): boolean => isRouter(kernel, node) && isRouter(unchanged, node);
-  const compare = (pairs: readonly Pick<Route, 'from' | 'to'>[]): Route[] =>
-    pairs
-      .map(({ from, to }) => ({
-        from,
-        to,
-        before: pathBetween(unchanged, from, to),
-        now: pathBetween(kernel, from, to),
-      }))
-      .filter(({ before, now }) => !isSamePath(before, now));
-  const ofTraffic = compare(streams);
-  if (ofTraffic.length > 0) return ofTraffic;
-  return compare(
-    samplePairs(kernel, nodesAtChange(unchanged, kernel)).filter(({ from, to }) => runsInBoth(from) && runsInBoth(to)),
+  const pairs = samplePairs(kernel, nodesAtChange(unchanged, kernel));
+  const compare = ({ from, to }: Pick<Route, 'from' | 'to'>): Route => ({
+    from,
+    to,
+    before: pathBetween(unchanged, from, to),
+    now: pathBetween(kernel, from, to),
+    costs: [unchanged, kernel].map(({ worldView }) => tableGet(worldView.routes(from), to)?.cost ?? null),
+  });
+  return {
+    ofTraffic: streams.map(compare),
+    others: pairs.filter(({ from, to }) => runsInBoth(from) && runsInBoth(to)).map(compare),
+  };
+}
+
+/** A route that is lost or back comes first, then one on other links, then one at another cost. */
+function findChanged(routes: readonly Route[]): Route | undefined {
+  const moved = routes.filter(({ before, now }) => !isSamePath(before, now));
+  return (
+    moved.find(({ now, before }) => !now || !before) ??
+    moved[0] ??
+    routes.find(({ now, costs }) => now && costs[0] !== costs[1])
   );
 }
 
-export function tellRoutes(runs: TwoRuns): AnswerSentence | null {
-  if (!isAboutRouting(runs.with.kernel)) return null;
-  const routes = changedRoutes(runs);
-  const route = routes.find(({ now, before }) => !now || !before) ?? routes[0];
-  if (!route) return null;
-  const { from, to, before, now } = route;
+function tellRoute({ from, to, before, now, costs }: Route): AnswerSentence {
   if (!now) return { key: 'answer.route.none', args: { from, to } };
   if (!before) return { key: 'answer.route.back', args: { from, to } };
+  if (isSamePath(before, now)) return { key: 'answer.distance', args: { from, to, before: costs[0]!, now: costs[1]! } };
   const detour = now.nodes.filter((node) => !before.nodes.includes(node));
   const via = detour[detour.length >> 1];
   if (via !== undefined) return { key: 'answer.route.via', args: { from, to, via } };
   return { key: 'answer.route.other', args: { from, to } };
+}
+
+export function tellRoutes(runs: TwoRuns): AnswerSentence | null {
+  if (!isAboutRouting(runs.with.kernel)) return null;
+  const { ofTraffic, others } = listRoutes(runs);
+  const route = findChanged(ofTraffic) ?? findChanged(others);
+  if (route) return tellRoute(route);
+  return others.length === 0 ? null : { key: 'answer.route.same', args: {} };
 }

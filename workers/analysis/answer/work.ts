@@ -21,6 +21,7 @@ const countInTime = (counts: GroupCounts): number => counts.judged - countBad(co
 
 function sentenceOf(finding: Finding): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
+  if (without.offered + changed.offered === 0) return { key: 'answer.work.idle', args: {} };
   if (kind === 'slower') {
     const args = { now: formatFigure('Ms', changed.delayMeanMs!), before: formatFigure('Ms', without.delayMeanMs!) };
     return { key: 'answer.work.delay', args };
@@ -46,15 +47,16 @@ function chooseClear([first, ...others]: readonly Finding[]): Finding[] {
   if (!first) return [];
   const isHarmBesideGain = ({ size }: Finding): boolean => first.size < 0 && size > 0;
   const second = others.find((other) => isHarmBesideGain(other) || isSameGroup(first.group, other.group));
-  return second ? [first, second] : [first];
+  if (!second) return [first];
+  // Clients that are stuck or dead have one bad unit each, and the news is that they send no more.
+  return second.kind === 'missing' && second.size > 0.5 ? [second, first] : [first, second];
 }
 
-/** Of the tested groups and of the others, the one whose count of bad units has changed most. */
+/** The group whose count of bad units has changed most. If none has, the largest group, and one that was not tested. */
 function chooseUnclear(findings: readonly Finding[]): Finding[] {
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
-  const sorted = findings
-    .filter((each) => each.without.offered + each.with.offered > 0)
-    .sort((a, b) => change(b) - change(a));
+  const sorted = findings.toSorted((a, b) => change(b) - change(a) || b.without.offered - a.without.offered);
+  if (sorted.some(change)) return sorted.slice(0, 1);
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
 

@@ -19,11 +19,11 @@ const arbitrary = fc.record({
   rate: fc.integer({ min: 5, max: 20 }),
   isClosedLoop: fc.boolean(),
   work: fc.integer({ min: 5, max: 50 }),
-  errors: fc.constantFrom(0, 2, 10),
+  errors: fc.constantFrom<number>(0, 2, 10),
 });
 const designs = fc
   .sample(arbitrary, { numRuns: 60, seed: 1 })
-  .map((design) => ({ ...design, count: 2, events: [] as object[] }));
+  .map((design) => ({ ...design, count: 2, events: [] as { at: string; crash: string }[] }));
 
 function recordDesign({ seed, rate, isClosedLoop, work, errors, count, events }: (typeof designs)[number]) {
   const parts = {

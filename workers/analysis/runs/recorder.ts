@@ -13,6 +13,11 @@ export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds };
 
 type Tallied = ReturnType<AccountFold['readOpen']>[number];
 
+/** The accounts whose work counts in a run's state. */
+function judgedAccounts({ folds, world }: Kernel) {
+  return folds.accounts(world).filter(({ account }, at) => at === 0 || account.countsBelow);
+}
+
 /** Counts the units that are under way at some time in a period. */
 function startCounting({ from, to }: Period) {
   const counters = new Map<string, UnitsCounter>();
@@ -48,7 +53,7 @@ export class WorkRecorder {
   constructor(kernel: Kernel, period: Period) {
     this.#kernel = kernel;
     this.#period = period;
-    this.#ended = kernel.folds.judgedAccounts(kernel.world).map(({ account }) => {
+    this.#ended = judgedAccounts(kernel).map(({ account }) => {
       const counting = startCounting(period);
       account.listener = counting.listener;
       return counting;
@@ -57,9 +62,9 @@ export class WorkRecorder {
 
   /** @param time not before the last event, and not after the next */
   read(time: Nanoseconds): RunRecord {
-    const { world, folds } = this.#kernel;
+    const { world, folds, setup } = this.#kernel;
     const lasting = folds.report(world, time)!.periods.filter(({ to }) => to === null);
-    const groups = folds.judgedAccounts(world).flatMap(({ account, kept }, at) => {
+    const groups = judgedAccounts(this.#kernel).flatMap(({ account, kept }, at) => {
       const unit = at === 0 ? folds.subject.unit : account.headline.unit;
       // A protocol's control packets are no work.
       if (unit === 'packets') return [];
@@ -71,6 +76,7 @@ export class WorkRecorder {
           name,
           unit,
           kind: detail === 'share' ? 'endpoint' : isBehind ? 'background' : 'headline',
+          isCallee: account.headline.isCallee?.(setup.scenario, name) ?? detail !== null,
           units: [...tallies.map(this.#ended[at]!.unitsOf), ...tallies.map(open.unitsOf)].reduce(addUnits),
           overdueAfter: deadlineOf(terms),
           isDeadlineStated: terms.overdueAfter !== null,

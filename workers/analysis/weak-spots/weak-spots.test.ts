@@ -94,6 +94,7 @@ test('a violated invariant is reported, and ranks first', () => {
   const spareRuns: Invariant = {
     name: 'spare runs',
     source: 'this test',
+    sense: 'always',
     on: ['intervention'],
     initial: null,
     step(value, _event, worldView, broken) {

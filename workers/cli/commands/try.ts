@@ -38,7 +38,10 @@ function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string 
   };
   const isOne = args['count'] === 1;
   const template = lookUp<string>(texts, key) ?? lookUp<string>(texts, `${key}_${isOne ? 'one' : 'other'}`)!;
-  const nodes = [...template.matchAll(/<n>\{(\w+)/g)].map(([, slot = '']) => [slot, nameOf(args[slot])]);
+  const nodes = [...template.matchAll(/<n>\{(\w+)/g)].map(([, slot = '']) => [
+    slot,
+    [args[slot]].flat().map(nameOf).join(', '),
+  ]);
   const plain = template.replace(/<\/?\w>/g, '').replace(/\{count:(.*?)\|(.*?)\}/g, isOne ? '$1' : '$2');
   const violation = `The check "${String(args['violation'])}" fails`;
   return filled(plain, { ...args, ...Object.fromEntries(nodes), violation });

@@ -36,7 +36,12 @@ const counts = object({ offered: whole, judged: whole, failed: whole, late: whol
 
 const finding = object({
   kind: v.picklist(findingKinds),
-  group: object({ name: v.string(), kind: v.picklist(groupKinds), unit: v.picklist(headlineUnits) }),
+  group: object({
+    name: v.string(),
+    kind: v.picklist(groupKinds),
+    unit: v.picklist(headlineUnits),
+    isCallee: v.boolean(),
+  }),
   size: v.number(),
   lateAfterMs: amount,
   without: counts,

@@ -11,6 +11,8 @@ export type WorkGroup = {
   readonly name: string;
   readonly kind: (typeof groupKinds)[number];
   readonly unit: HeadlineUnit;
+  /** The group is named after where its requests go. */
+  readonly isCallee: boolean;
 };
 
 /** What became of some units of work. Its size does not depend on their number. */

@@ -9,6 +9,7 @@ import type { Headline } from '../model/headline.ts';
 import type { Fold, Invariant, Metric, WorldView } from '../model/invariant.ts';
 import type { ChartFold } from '../model/presentation/chart.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
+import type { RunEnd } from '../model/result.ts';
 import type { ProcessSpec, Scenario } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
@@ -107,6 +108,16 @@ class Cluster {
     return { ...fold, step, read };
   }
 
+  end({ worldView, running, agreement, metric }: RunEnd): RunEnd {
+    const own = running.filter(({ node }) => this.nodes.has(node));
+    return {
+      worldView: this.view(worldView),
+      running: own,
+      agreement,
+      metric: (name) => metric(`${this.name}.${name}`),
+    };
+  }
+
   headline(headline: Headline): Headline {
     const { concerns, needs, startsAtOnce, isUnread, isNeededAbove, groupName } = headline;
     const { scenario } = this;
@@ -184,6 +195,7 @@ export function splitIntoClusters(scenario: Scenario, entries: readonly Protocol
     metrics: entry.metrics.map((metric) => cluster.metric(metric)),
     charts: (entry.charts ?? []).map((chart) => cluster.chart(chart)),
     ...(entry.headline && { headline: cluster.headline(entry.headline) }),
+    ...(entry.result && { result: (changed, without) => entry.result!(cluster.end(changed), cluster.end(without)) }),
     warnings: () => entry.warnings?.(cluster.scenario) ?? [],
   });
   return entries.flatMap((entry) =>

@@ -420,11 +420,9 @@ export class Folds {
     return this.#recorded(world, this.metrics.length + this.charts.length + account) as AccountFold['initial'];
   }
 
-  /** The accounts whose work counts in a run's state, each with its current value. The first is that of the headline. */
-  judgedAccounts(world: World) {
-    return this.#accounts.flatMap((account, index) =>
-      index === 0 || account.countsBelow ? { account, kept: this.#kept(world, index) } : [],
-    );
+  /** Each account with its current value. The first is that of the headline. */
+  accounts(world: World) {
+    return this.#accounts.map((account, index) => ({ account, kept: this.#kept(world, index) }));
   }
 
   #readAccount(world: World, index: number, time: Nanoseconds): ReturnType<AccountFold['read']> {

@@ -95,6 +95,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;
+  /** Whether a group is named after the node that gets its requests, and not after the clients. */
+  readonly isCallee?: (scenario: Scenario, group: string) => boolean;
   /** Why a group is left out of the totals; null if it is not. */
   readonly detailOf?: (scenario: Scenario, group: string) => Detail | null;
   /** The display name of a group of clients or consumers that is measured separately. */

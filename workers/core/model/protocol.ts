@@ -17,6 +17,7 @@ import type { ProcessSpec, Scenario } from './scenario.ts';
 import type { Table } from '../util/table.ts';
 import type { Nanoseconds } from './time.ts';
 import type { LinkId, NodeId, Topology } from './topology.ts';
+import type { ResultTeller } from './result.ts';
 import type { Trials } from './trials.ts';
 import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
 
@@ -233,6 +234,8 @@ export interface ProtocolEntry {
    * capacity; null if no settings achieve that.
    */
   atLoad?(config: JsonObject, load: number): JsonObject | null;
+  /** The sentence with which the answer to a change begins. */
+  readonly result?: ResultTeller;
   readonly trials?: Trials;
   /** For a system of services: the reducer that measures each component's load and finds the bottleneck. */
   readonly system?: SystemFold;
@@ -319,7 +322,8 @@ export interface EntryDefinition<
   State,
   Message,
   Timer extends string,
-> extends Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts' | 'lowerLayers'> {
+> extends Omit<ProtocolEntry, 'protocol' | 'view' | 'bytes' | 'charts' | 'lowerLayers' | 'result'> {
+  readonly result?: NoInfer<ResultTeller<State>>;
   readonly settings: S;
   readonly requests?: R;
   readonly lowerLayers?: (config: NoInfer<ConfigOf<S>>, nodes: readonly NodeId[]) => readonly ProcessSpec[];

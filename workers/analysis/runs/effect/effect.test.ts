@@ -18,7 +18,7 @@ function group({ done = times(100, 10), waiting = [], failed = 0, ...rest }: Giv
     for (const delay of delays) counter.add({ group: '', how, since: 0, time: delay * 1e6, count: 1 });
   }
   const usual = { name: 'users', kind: 'headline', unit: 'requests', overdueAfter: 60e9 } as const;
-  return { ...usual, isDeadlineStated: false, isInOutage: false, units: counter.record, ...rest };
+  return { ...usual, isDeadlineStated: false, isInOutage: false, isCallee: false, units: counter.record, ...rest };
 }
 
 const run = (...groups: Given[]) => ({ failedChecks: [], groups: groups.map(group) });

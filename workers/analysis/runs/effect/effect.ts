@@ -149,9 +149,12 @@ function byWeight(a: Finding, b: Finding): number {
 
 export function findEffect(without: RunRecord, changed: RunRecord): Effect {
   const findings = listGroups([...without.groups, ...changed.groups]).flatMap((group) => {
-    const { name, kind, unit } = group;
+    const { name, kind, unit, isCallee } = group;
     const absent = { ...group, units: noUnits, isInOutage: false };
-    return judgeGroup({ name, kind, unit }, [findGroup(without, group) ?? absent, findGroup(changed, group) ?? absent]);
+    return judgeGroup({ name, kind, unit, isCallee }, [
+      findGroup(without, group) ?? absent,
+      findGroup(changed, group) ?? absent,
+    ]);
   });
   return {
     broken: changed.failedChecks.filter((check) => !without.failedChecks.includes(check)),

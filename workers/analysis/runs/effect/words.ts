@@ -23,7 +23,7 @@ export function formatShare(share: number): string {
 /** `messages to billing`. @param findings those of all groups: a run's only group needs no name */
 export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEachLanguage {
   const isNamed = group.name !== '' && findings.some((other) => other.group.name !== group.name);
-  const key = group.kind === 'endpoint' || isUnawaited(group) ? 'effect.to' : 'effect.from';
+  const key = group.isCallee || isUnawaited(group) ? 'effect.to' : 'effect.from';
   return inEachLanguage((text) => {
     const unit = text(`effect.unit.${group.unit}`);
     return isNamed ? text(key, { unit, group: group.name }) : unit;

@@ -28,7 +28,7 @@ export class Sentences {
 
   get #unit(): string {
     const { unit } = this.#baseline;
-    return unit === 'time' ? '' : nameWork({ name: '', kind: 'headline', unit }, [])[this.#language];
+    return unit === 'time' ? '' : nameWork({ name: '', kind: 'headline', unit, isCallee: false }, [])[this.#language];
   }
 
   /** `db crashes` */

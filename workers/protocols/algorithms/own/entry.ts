@@ -13,6 +13,7 @@ import { protocolOf } from './handlers.ts';
 import type { Program } from './program.ts';
 import { stepsOf } from './steps.ts';
 import { ownAppearance } from './view.ts';
+import { ownResult } from './result.ts';
 
 /** The family of all such algorithms. */
 export const ALGORITHMS = 'algorithm';
@@ -81,6 +82,7 @@ export function entryOf(program: Program): ProtocolEntry {
     ...(program.has.has('request') && { takesAnyRequest: true }),
     keyMetric: metrics[0] ?? 'algorithmMessages',
     resultMetrics: () => metrics.slice(0, 1),
+    result: ownResult,
     bugs: [...bugs].map(([bug, { en }]) => ({ name: bug, rule: en })),
     ...(program.overTcp && { lowerLayers: (_config, nodes) => [overTcp(nodes, name)] }),
     texts: { en: textsIn('en', program), zh: textsIn('zh', program) },

@@ -7,6 +7,7 @@ import { bittorrentView } from './panels.ts';
 import { bittorrent } from './protocol.ts';
 import { bittorrentRequests, bittorrentSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
+import { metricResult } from '../../shared/results.ts';
 
 export const bittorrentDefinition = defineEntry({
   protocol: bittorrent,
@@ -18,6 +19,7 @@ export const bittorrentDefinition = defineEntry({
   charts: bittorrentCharts,
   headline: bittorrentHeadline,
   keyMetric: 'filesComplete',
+  result: metricResult('filesComplete'),
   bugs: bittorrentBugs,
   bytes: bittorrentBytes,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'bittorrent')],

@@ -6,6 +6,7 @@ import { fleetBugs, fleetInvariants, fleetMetrics } from './checks.ts';
 import { fleetView } from './panels.ts';
 import { fleet } from './protocol.ts';
 import { fleetSettings } from './settings.ts';
+import { metricResult } from '../../shared/results.ts';
 
 export const fleetDefinition = defineEntry({
   protocol: fleet,
@@ -16,6 +17,7 @@ export const fleetDefinition = defineEntry({
   charts: fleetCharts,
   headline: fleetHeadline,
   keyMetric: 'readingsDropped',
+  result: metricResult('readingsDropped', 'alarmsLate'),
   bugs: fleetBugs,
   bytes: fleetBytes,
   limit: { nodes: 1_000 },

@@ -6,6 +6,7 @@ import { multiPrimaryBugs, multiPrimaryInvariants, multiPrimaryMetrics } from '.
 import { multiPrimaryView } from './panels.ts';
 import { multiPrimary } from './protocol.ts';
 import { multiPrimarySettings } from './settings.ts';
+import { multiPrimaryResult } from './result.ts';
 
 export const multiPrimaryDefinition = defineEntry({
   protocol: multiPrimary,
@@ -16,6 +17,7 @@ export const multiPrimaryDefinition = defineEntry({
   charts: multiPrimaryCharts,
   headline: multiPrimaryHeadline,
   keyMetric: 'conflicts',
+  result: multiPrimaryResult,
   bugs: multiPrimaryBugs,
   bytes: multiPrimaryBytes,
   limit: { nodes: 50 },

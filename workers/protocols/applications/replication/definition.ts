@@ -6,6 +6,7 @@ import { replicationBugs, replicationInvariants, replicationMetrics } from './ch
 import { replicationView } from './panels.ts';
 import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
+import { replicationResult } from './result.ts';
 
 export const replicationDefinition = defineEntry({
   protocol: replication,
@@ -22,6 +23,7 @@ export const replicationDefinition = defineEntry({
     processes.some(
       ({ protocol, config }) => protocol === replication.name && (config['readFrom'] ?? 'none') !== 'none',
     ),
+  result: replicationResult,
   bugs: replicationBugs,
   limit: { nodes: 500 },
 });

@@ -12,6 +12,7 @@ import { balanceWarnings } from './warnings.ts';
 import { departureWarnings } from './departures.ts';
 import { balanceSteps } from './steps.ts';
 import { balanceTrials } from './trials.ts';
+import { balanceResult } from './result.ts';
 
 export const balanceDefinition = defineEntry({
   protocol: balance,
@@ -26,6 +27,7 @@ export const balanceDefinition = defineEntry({
   keyMetric: 'waitMeanMs',
   atLoad: balanceAtLoad,
   trials: balanceTrials,
+  result: balanceResult,
   bugs: balanceBugs,
   placements: [balancePlacement],
   warnings: (scenario) => [...balanceWarnings(scenario), ...departureWarnings(scenario, 'balance')],

@@ -13,6 +13,7 @@ import { kafkaRequests, kafkaSettings } from './settings.ts';
 import { surpriseMetrics, surpriseWarnings } from './surprises.ts';
 import { kafkaWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
+import { kafkaResult } from './result.ts';
 
 const accounts = accounting(kafkaHoldings);
 
@@ -30,6 +31,7 @@ export const kafkaDefinition = defineEntry({
   headline: accounts.headline,
   keyMetric: 'consumerLag',
   backlog: lagOfGroup,
+  result: kafkaResult,
   bugs: kafkaBugs,
   // By Kafka's defaults a new group waits 3 s, and then skips what was published in the meantime.
   shortDefaults: { 'auto.offset.reset': 'earliest', 'group.initial.rebalance.delay.ms': 100 },

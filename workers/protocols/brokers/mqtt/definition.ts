@@ -10,6 +10,7 @@ import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
+import { metricResult } from '../../shared/results.ts';
 
 /** Where MQTT only carries another protocol, that protocol counts the work, which would otherwise count twice. */
 function hasOwnMessages({ processes }: Scenario): boolean {
@@ -31,6 +32,7 @@ export const mqttDefinition = defineEntry({
   charts: [mqttDeliveries, retainedDeliveries, publishedRate, handledRate],
   headline: { ...mqttAccounting.headline, concerns: hasOwnMessages },
   keyMetric: 'messagesStored',
+  result: metricResult('messagesHandledAgain'),
   bugs: mqttBugs,
   warnings: mqttWarnings,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'mqtt')],

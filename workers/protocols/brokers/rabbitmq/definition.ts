@@ -13,6 +13,7 @@ import { rabbitmqRequests, rabbitmqSettings } from './settings.ts';
 import type { Config, State } from './state.ts';
 import { rabbitmqWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
+import { rabbitmqResult } from './result.ts';
 
 const { metrics, invariant, deliveries, headline } = accounting(rabbitmqHoldings);
 
@@ -35,6 +36,7 @@ export const rabbitmqDefinition = defineEntry({
   headline: { ...headline, isUnread: hasNoConsumer },
   keyMetric: 'messagesStored',
   backlog: queueLength,
+  result: rabbitmqResult,
   bugs: rabbitmqBugs,
   warnings: rabbitmqWarnings,
   lowerLayers: ({ brokers }, nodes) => [

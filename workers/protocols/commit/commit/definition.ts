@@ -8,6 +8,7 @@ import { commitHeadline } from './headline.ts';
 import { commit } from './protocol.ts';
 import { commitPlacement } from './placement.ts';
 import { commitRequests, commitSettings } from './settings.ts';
+import { commitResult } from './result.ts';
 
 export const commitDefinition = defineEntry({
   protocol: commit,
@@ -21,6 +22,7 @@ export const commitDefinition = defineEntry({
   headline: commitHeadline,
   keyMetric: 'decisionMs',
   resultMetrics: () => ['decisionMs', 'commitMessages'],
+  result: commitResult,
   bugs: commitBugs,
   placements: [commitPlacement],
   limit: { nodes: 100 },

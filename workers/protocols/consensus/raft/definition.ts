@@ -1,6 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { logHeadline } from '../../shared/folds/log-headline.ts';
+import { measureLog } from '../../shared/folds/log-headline.ts';
 import { raftBytes } from './bytes.ts';
 import { raftCharts, raftElection } from './charts.ts';
 import { raftBugs, raftInvariants, raftMetrics } from './checks.ts';
@@ -20,7 +20,7 @@ export const raftDefinition = defineEntry({
   metrics: raftMetrics,
   charts: raftCharts,
   bytes: raftBytes,
-  headline: logHeadline({
+  ...measureLog({
     protocol: 'raft',
     words: raftElection,
     refuses: ['raft.propose-refused', 'raft.propose-refused-transfer', 'raft.forward'],

@@ -8,6 +8,7 @@ import { consul } from './protocol.ts';
 import { consulRequests, consulSettings, consulUnsimulated } from './settings.ts';
 import { consulWarnings } from './warnings.ts';
 import { overRaft } from '../../shared/layers/lower-layers.ts';
+import { consulResult } from './result.ts';
 
 export const consulDefinition = defineEntry({
   protocol: consul,
@@ -22,6 +23,7 @@ export const consulDefinition = defineEntry({
   charts: [answerChart, lockChart],
   headline: consulHeadline,
   keyMetric: 'refusedWithoutLeader',
+  result: consulResult,
   bugs: consulBugs,
   lowerLayers: ({ servers }, nodes) => [
     { protocol: 'gossip', nodes, config: { above: 'consul' } },

@@ -6,6 +6,7 @@ import { gossipView } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
 import { gossipRequests, gossipSettings } from './settings.ts';
 import { gossipWarnings } from './warnings.ts';
+import { gossipResult } from './result.ts';
 
 export const gossipDefinition = defineEntry({
   protocol: gossipProtocol,
@@ -18,6 +19,7 @@ export const gossipDefinition = defineEntry({
   metrics: gossipMetrics,
   charts: [accusationChart, rumourCharts],
   keyMetric: 'declaredDead',
+  result: gossipResult,
   bugs: gossipBugs,
   limit: { nodes: 2_000 },
 });

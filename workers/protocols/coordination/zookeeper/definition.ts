@@ -8,6 +8,7 @@ import { zookeeper } from './protocol.ts';
 import { zookeeperRequests, zookeeperSettings, zookeeperUnsimulated } from './settings.ts';
 import { zookeeperWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
+import { zookeeperResult } from './result.ts';
 
 export const zookeeperDefinition = defineEntry({
   protocol: zookeeper,
@@ -22,6 +23,7 @@ export const zookeeperDefinition = defineEntry({
   charts: zookeeperCharts,
   headline: zookeeperHeadline,
   keyMetric: 'sessionsExpired',
+  result: zookeeperResult,
   bugs: zookeeperBugs,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'zookeeper')],
   limit: { nodes: 200 },

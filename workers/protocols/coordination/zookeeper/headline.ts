@@ -45,6 +45,7 @@ function followWrites(work: AccountDraft, { node, input, effects }: ProcessEvent
  */
 export const zookeeperHeadline = timedByNotes({
   unit: 'requests',
+  isCallee: ({ processes }, group) => processes.some(({ config }) => config['storage'] === group),
   notes: {
     'zookeeper.disconnected'(work, { node }) {
       const reconnect = keyOf(node, 'connect');

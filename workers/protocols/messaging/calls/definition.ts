@@ -6,6 +6,7 @@ import { callsBugs, callsInvariants, callsMetrics } from './checks.ts';
 import { callsView } from './panels.ts';
 import { calls } from './protocol.ts';
 import { callsSettings } from './settings.ts';
+import { metricResult } from '../../shared/results.ts';
 
 export const callsDefinition = defineEntry({
   protocol: calls,
@@ -17,6 +18,7 @@ export const callsDefinition = defineEntry({
   charts: callsCharts,
   headline: callsHeadline,
   keyMetric: 'handlersInVain',
+  result: metricResult('handlersInVain'),
   bugs: callsBugs,
   limit: { nodes: 1_000 },
 });

@@ -7,6 +7,7 @@ import { httpView } from './panels.ts';
 import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
+import { httpResult } from './result.ts';
 
 export const httpDefinition = defineEntry({
   protocol: http,
@@ -18,6 +19,7 @@ export const httpDefinition = defineEntry({
   headline: httpHeadline,
   keyMetric: 'pageCompleteMs',
   resultMetrics: () => ['pageCompleteMs'],
+  result: httpResult,
   bugs: httpBugs,
   bytes: httpBytes,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'http')],

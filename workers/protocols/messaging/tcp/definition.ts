@@ -8,6 +8,7 @@ import { tcp } from './protocol.ts';
 import { tcpRequests, tcpSettings } from './settings.ts';
 import { tcpWarnings } from './checks/warnings.ts';
 import { tcpSteps } from './steps.ts';
+import { tcpResult } from './result.ts';
 
 export const tcpDefinition = defineEntry({
   protocol: tcp,
@@ -19,6 +20,7 @@ export const tcpDefinition = defineEntry({
   charts: tcpCharts,
   bytes: tcpBytes,
   keyMetric: 'throughputMbps',
+  result: tcpResult,
   bugs: tcpBugs,
   warnings: tcpWarnings,
   steps: tcpSteps,

@@ -3,6 +3,7 @@ import { discardBytes } from '../../shared/packets/discard.ts';
 import { udpView } from './panels.ts';
 import { udp } from './protocol.ts';
 import { udpSettings } from './settings.ts';
+import { udpResult } from './result.ts';
 
 export const udpDefinition = defineEntry({
   protocol: udp,
@@ -10,6 +11,7 @@ export const udpDefinition = defineEntry({
   settings: udpSettings,
   invariants: [],
   metrics: [],
+  result: udpResult,
   bugs: [],
   bytes: discardBytes,
   limit: { nodes: 1_000 },

@@ -1,7 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
-import { logHeadline } from '../../shared/folds/log-headline.ts';
+import { measureLog } from '../../shared/folds/log-headline.ts';
 import { multiPaxosBytes } from './bytes.ts';
 import { multiPaxosBugs } from './bugs.ts';
 import { multiPaxosCharts, multiPaxosElection } from './charts.ts';
@@ -20,7 +20,7 @@ export const multiPaxosDefinition = defineEntry({
   metrics: multiPaxosMetrics,
   charts: multiPaxosCharts,
   bytes: multiPaxosBytes,
-  headline: logHeadline({
+  ...measureLog({
     protocol: 'multi-paxos',
     words: multiPaxosElection,
     refuses: ['multi-paxos.propose-refused'],

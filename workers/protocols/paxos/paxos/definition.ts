@@ -10,6 +10,7 @@ import { paxosPlacement } from './placement.ts';
 import { paxosRequests, paxosSettings } from './settings.ts';
 import { paxosWarnings } from './warnings.ts';
 import { paxosSteps } from './steps.ts';
+import { paxosResult } from './result.ts';
 
 export const paxosDefinition = defineEntry({
   protocol: paxos,
@@ -23,6 +24,7 @@ export const paxosDefinition = defineEntry({
   headline: paxosHeadline,
   keyMetric: 'ballots',
   resultMetrics: () => ['firstChosenMs', 'paxosMessages'],
+  result: paxosResult,
   bugs: paxosBugs,
   warnings: paxosWarnings,
   placements: [paxosPlacement],

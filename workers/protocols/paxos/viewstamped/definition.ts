@@ -4,7 +4,7 @@ import { defineEntry } from '../../../core/model/protocol.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { timingConflicts } from '../../shared/scenarios/election-timing.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { logHeadline } from '../../shared/folds/log-headline.ts';
+import { measureLog } from '../../shared/folds/log-headline.ts';
 import { viewstampedBugs } from './bugs.ts';
 import { viewstampedBytes } from './bytes.ts';
 import { viewstampedCharts, viewstampedElection } from './charts.ts';
@@ -30,7 +30,7 @@ export const viewstampedDefinition = defineEntry({
   metrics: viewstampedMetrics,
   charts: viewstampedCharts,
   bytes: viewstampedBytes,
-  headline: logHeadline({
+  ...measureLog({
     protocol: 'viewstamped',
     words: viewstampedElection,
     refuses: ['viewstamped.refused'],

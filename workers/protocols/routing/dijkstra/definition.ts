@@ -6,6 +6,7 @@ import { dijkstra } from './protocol.ts';
 import { dijkstraPlacement } from './placement.ts';
 import { dijkstraSettings } from './settings.ts';
 import { dijkstraSteps } from './step-table.ts';
+import { dijkstraResult } from './result.ts';
 
 export const dijkstraDefinition = defineEntry({
   protocol: dijkstra,
@@ -14,6 +15,7 @@ export const dijkstraDefinition = defineEntry({
   invariants: dijkstraInvariants,
   metrics: dijkstraMetrics,
   resultMetrics: () => dijkstraMetrics.map(({ name }) => name),
+  result: dijkstraResult,
   bugs: dijkstraBugs,
   placements: [dijkstraPlacement],
   steps: dijkstraSteps,

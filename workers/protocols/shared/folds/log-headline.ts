@@ -3,6 +3,8 @@ import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
+import type { ResultTeller } from '../../../core/model/result.ts';
+import { nodesInRole } from '../results.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
@@ -35,12 +37,17 @@ type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
 const FIRST_ELECTION_TIMEOUTS = 10;
 
-function hasMajority({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId): boolean {
+/** For each set of voters, how many of them a leader reaches. */
+function countSupport({ protocol, voters }: Cluster, worldView: WorldView, leader: NodeId) {
   const all = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
   const reached = reachableNodes(worldView)(leader);
   const answers = (server: NodeId | null): boolean => reached.has(server!) && !worldView.isPaused(server!);
   const sets = voters?.(worldView, leader) ?? [all];
-  return answers(leader) && sets.every((servers) => 2 * servers.filter(answers).length > servers.length);
+  return sets.map((servers) => ({ count: answers(leader) ? servers.filter(answers).length : 0, all: servers.length }));
+}
+
+function hasMajority(cluster: Cluster, worldView: WorldView, leader: NodeId): boolean {
+  return countSupport(cluster, worldView, leader).every(({ count, all }) => 2 * count > all);
 }
 
 /** A leader that is paused, or cut off from its majority, may not know it, but it serves nobody. */
@@ -119,7 +126,7 @@ function servesStoreClients(protocol: string, { processes }: Scenario): boolean 
 }
 
 /** An entry's latency runs from its proposal to its first application. */
-export function logHeadline(cluster: Cluster): Headline<Memory> {
+function logHeadline(cluster: Cluster): Headline<Memory> {
   const { protocol, words, refuses, reconfigures = [] } = cluster;
   return {
     unit: 'entries',
@@ -135,4 +142,24 @@ export function logHeadline(cluster: Cluster): Headline<Memory> {
       if (isProposal) failIfInVain(work, node, proposer ?? node);
     },
   };
+}
+
+function logResult(cluster: Cluster): ResultTeller {
+  return (changed, without) => {
+    const [node = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
+    if (node === null) return { key: 'answer.majority.none', args: {} };
+    const role = changed.running.find((each) => each.node === node)?.view.role ?? '';
+    const stale = nodesInRole(changed, role).find((other) => other !== node);
+    if (stale !== undefined) return { key: 'answer.majority.two', args: { node, before: stale } };
+    const form = before === null ? 'first' : node === before ? 'same' : 'new';
+    return {
+      key: `answer.majority.${form}`,
+      args: { node, before, ...countSupport(cluster, changed.worldView, node)[0] },
+    };
+  };
+}
+
+/** The live metrics and the result of a replicated log. */
+export function measureLog(cluster: Cluster) {
+  return { headline: logHeadline(cluster), result: logResult(cluster) };
 }

@@ -11,6 +11,7 @@ import { serviceRequests, serviceSettings } from './settings.ts';
 import { serviceTrials } from './trials.ts';
 import { serviceWarnings } from './warnings.ts';
 import { waterfallChart } from './waterfall.ts';
+import { serviceResult } from './result.ts';
 
 export const serviceDefinition = defineEntry({
   protocol: service,
@@ -27,6 +28,7 @@ export const serviceDefinition = defineEntry({
   system: systemLoad,
   warnings: serviceWarnings,
   trials: serviceTrials,
+  result: serviceResult,
   bugs: serviceBugs,
   limit: { nodes: 500 },
 });

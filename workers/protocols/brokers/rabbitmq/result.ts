@@ -1,0 +1,14 @@
+import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import { metricResult, tellHolder } from '../../shared/results.ts';
+import type { State } from './state.ts';
+
+/** The brokers that lead quorum queues. */
+function listLeaders({ running }: RunEnd<State>) {
+  const leads = (state: State): boolean =>
+    state.role === 'broker' && state.leads && state.definitions.queues.some(({ quorum }) => quorum);
+  return running.filter(({ state }) => leads(state)).map(({ node }) => node);
+}
+
+export const rabbitmqResult: ResultTeller<State> = (changed, without) =>
+  tellHolder('leader', listLeaders(changed), listLeaders(without)) ??
+  metricResult('messagesHandledAgain')(changed, without);

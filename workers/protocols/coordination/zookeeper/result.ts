@@ -1,0 +1,17 @@
+import type { ResultTeller } from '../../../core/model/result.ts';
+import { metricResult, nodesInRole, tellHolder } from '../../shared/results.ts';
+
+/** The ensemble's leader if that has changed, and otherwise what the clients use the ensemble for. */
+export const zookeeperResult: ResultTeller = (changed, without) => {
+  const holder = (position: 'leader' | 'lock', ...roles: string[]) =>
+    tellHolder(position, nodesInRole(changed, ...roles), nodesInRole(without, ...roles));
+  const [leaders, before] = [nodesInRole(changed, 'leader'), nodesInRole(without, 'leader')];
+  if (leaders.join() !== before.join()) return holder('leader', 'leader');
+  if (changed.agreement?.value === null) return { key: 'answer.lock.waiting', args: {} };
+  return (
+    holder('leader', 'elected', 'assumes-lead') ??
+    metricResult('sessionsExpired')(changed, without) ??
+    holder('lock', 'has-lock', 'assumes-lock') ??
+    holder('leader', 'leader')
+  );
+};

@@ -1,0 +1,15 @@
+import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import type { State } from './state.ts';
+
+/** The part of each instance that is ready for work. */
+function listInstances({ running }: RunEnd<State>): string[] {
+  return running.flatMap(({ state }) => (state.role !== 'balancer' && state.phase === 'ready' ? state.part : []));
+}
+
+export const serviceResult: ResultTeller<State> = (changed, without) => {
+  const [now, before] = [listInstances(changed), listInstances(without)];
+  const count = (parts: readonly string[], part: string): number => parts.filter((each) => each === part).length;
+  const counts = before.map((part) => ({ part, count: count(now, part), before: count(before, part) }));
+  const [fewest] = counts.filter((each) => each.count !== each.before).sort((a, b) => a.count - b.count);
+  return fewest ? { key: fewest.count === 0 ? 'answer.instances.none' : 'answer.instances', args: fewest } : null;
+};
