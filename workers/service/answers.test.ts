@@ -39,7 +39,7 @@ test('the suggested action gets the written answer, also by hand at another mome
 test('another action gets the general answer', async () => {
   const { act, answer } = await openDuel();
   const answered = await answer(await act(0, 3000, { kind: 'crash', node: 'S1' }));
-  expect(answered).toMatchObject({ isSuggested: false, written: null, sentences: [{ key: 'answer.outcome' }] });
+  expect(answered).toMatchObject({ isSuggested: false, written: null, sentences: [{ key: 'answer.outcome.first' }] });
 });
 
 test('a second action is compared with the run that has the first', async () => {
