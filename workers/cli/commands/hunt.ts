@@ -20,6 +20,7 @@ import { checkOutputs } from '../system/output.ts';
 import { saveRecording } from '../system/save-recording.ts';
 import {
   checkScenarioOrMerge,
+  createContext,
   fingerprintOf,
   inBatches,
   seedsOf,
@@ -119,7 +120,11 @@ async function recordSeed(
 }
 
 async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
-  const { scenario, registry, warnings: ofOptions } = prepared(await findScenario(name, catalog, context), options);
+  const {
+    scenario,
+    registry,
+    warnings: ofOptions,
+  } = prepared(await findScenario(name, catalog, { terminal: context.terminal }), options);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
@@ -240,10 +245,10 @@ export async function hunt(
 ): Promise<number> {
   checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const signal = options.merge ? undefined : terminal.catchInterrupt?.();
+  const context = createContext(terminal, newWorkerPool);
   const result = options.merge
     ? mergedFiles(options.merge, await catalog.registry())
-    : await hunted(name ?? '', options, catalog, { terminal, newWorkerPool, signal });
+    : await hunted(name ?? '', options, catalog, context);
   try {
     if (options.out !== undefined && result.recording) {
       saveRecording(options.out, result.recording, await registryFor(result.recording, catalog));
@@ -254,5 +259,5 @@ export async function hunt(
   }
   if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
   if (result.violations.length > 0 || result.halted.length > 0) return 1;
-  return result.interrupted ? interruptedStatus(signal) : 0;
+  return result.interrupted ? interruptedStatus(context.signal) : 0;
 }

@@ -21,7 +21,7 @@ import { checkOutputs, writeFile } from '../system/output.ts';
 import { CommandError, table, type Terminal } from '../system/terminal.ts';
 import { USUAL_PORT } from './defaults.ts';
 import { prepared } from './prepare.ts';
-import { withWorkerPool, type Context } from './shards.ts';
+import { createContext, withWorkerPool, type Context } from './shards.ts';
 import { isBroken } from './weak-spots-result.ts';
 import { findWeakSpots, type WeakSpotsOptions } from './weak-spots.ts';
 
@@ -61,7 +61,7 @@ export async function report(
   }
   checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
   const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
-  const context = { terminal, newWorkerPool, signal: terminal.catchInterrupt?.() };
+  const context = createContext(terminal, newWorkerPool);
   const weakSpots = await findWeakSpots(loaded, options, context);
   const capacity = isSystem(loaded.scenario) && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
   if (weakSpots.interrupted || capacity === undefined) {

@@ -49,6 +49,21 @@ export type Context = {
   readonly signal: AbortSignal | undefined;
 };
 
+/**
+ * Ctrl+C is caught only from the first use of `signal`, when the threads start. Until then a command reads and plans
+ * synchronously, where Node would not deliver a caught signal, and has no result to save.
+ */
+export function createContext(terminal: Terminal, newWorkerPool: Context['newWorkerPool']): Context {
+  let signal: AbortSignal | undefined;
+  return {
+    terminal,
+    newWorkerPool,
+    get signal() {
+      return (signal ??= terminal.catchInterrupt?.());
+    },
+  };
+}
+
 /** Runs a job on a new worker pool. @returns undefined if the command was interrupted */
 export async function withWorkerPool<Value>(
   { newWorkerPool, signal }: Context,

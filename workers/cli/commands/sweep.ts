@@ -30,6 +30,7 @@ import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
 import { settingsOf } from './prepare.ts';
 import {
   checkScenarioOrMerge,
+  createContext,
   fingerprintOf,
   inBatches,
   seedsOf,
@@ -259,14 +260,10 @@ export async function sweep(
 ): Promise<number> {
   checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
-  const signal = options.merge ? undefined : terminal.catchInterrupt?.();
+  const context = createContext(terminal, newWorkerPool);
   const found = options.merge
     ? mergedFiles(options.merge)
-    : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, {
-        terminal,
-        newWorkerPool,
-        signal,
-      });
+    : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, context);
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
@@ -287,5 +284,5 @@ export async function sweep(
   ) {
     return 1;
   }
-  return result.interrupted ? interruptedStatus(signal) : 0;
+  return result.interrupted ? interruptedStatus(context.signal) : 0;
 }

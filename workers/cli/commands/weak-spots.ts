@@ -11,7 +11,16 @@ import { findScenario } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
 import { prepared } from './prepare.ts';
-import { checkScenarioOrMerge, fingerprintOf, inBatches, seedsOf, shardOf, share, type Context } from './shards.ts';
+import {
+  checkScenarioOrMerge,
+  createContext,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  type Context,
+} from './shards.ts';
 import { checkHeap, warn } from './warnings.ts';
 import { describeWeakSpots, isBroken, mergeWeakSpots, type WeakSpotsResult } from './weak-spots-result.ts';
 
@@ -94,15 +103,13 @@ export async function weakSpots(
 ): Promise<number> {
   checkScenarioOrMerge(name, options.merge);
   const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
-  const signal = loaded ? terminal.catchInterrupt?.() : undefined;
-  const result = loaded
-    ? await findWeakSpots(loaded, options, { terminal, newWorkerPool, signal })
-    : mergeWeakSpots(options.merge!);
+  const context = createContext(terminal, newWorkerPool);
+  const result = loaded ? await findWeakSpots(loaded, options, context) : mergeWeakSpots(options.merge!);
   await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result));
   const { shards, shardCount, interrupted } = result;
   if (!loaded && shards.length < shardCount) {
     terminal.fail(`netsplit: Only ${shards.length} of ${shardCount} shares were merged.`);
   }
   if (isBroken(result)) return 1;
-  return interrupted ? interruptedStatus(signal) : 0;
+  return interrupted ? interruptedStatus(context.signal) : 0;
 }

@@ -63,3 +63,31 @@ test('a run prints how far it came, and leaves an earlier file as it was', slow,
   expect(error).toContain('--events 512 writes the run up to here');
   expect([readFileSync(tape, 'utf8'), readdirSync(path.dirname(tape))]).toEqual(['earlier', ['tape.jsonl']]);
 });
+
+const SYSTEM = `
+parts:
+  users: { is: clients, rate: 5/s, calls: api }
+  api: { is: service }
+`;
+
+// Planning is synchronous, so a caught signal would wait for its end.
+test.each([
+  ['weak-spots --seeds 1..2', /^seed 2 /],
+  ['report --seeds 1..2 --out FILE', /^seed 2 /],
+  ['sweep --vary api.workers=1,2', /^0 of/],
+  ['hunt --seeds 1..2', /^0 of/],
+])('%s leaves Ctrl+C to the system until it has planned', slow, async (line, lastStep) => {
+  const args = line.split(' ').map((word) => (word === 'FILE' ? path.join(temporaryFolder(), 'out.html') : word));
+  const steps: string[] = [];
+  const terminal = {
+    write() {},
+    fail() {},
+    progress: (text: string) => void steps.push(text),
+    catchInterrupt() {
+      steps.push('caught');
+      return AbortSignal.abort(130);
+    },
+  };
+  const status = await netsplit(args.toSpliced(1, 0, temporaryFile('system.yaml', SYSTEM)), terminal, catalog);
+  expect([status, ...steps.slice(-2)]).toEqual([130, expect.stringMatching(lastStep), 'caught']);
+});

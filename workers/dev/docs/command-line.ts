@@ -36,7 +36,7 @@ followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written 
 ## Progress and Ctrl+C
 
 Where standard error is a terminal, long commands show there how far they have come. After Ctrl+C or \`kill\`, these commands say that their
-result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C ends a command at once.
+result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C ends a command at once, and so does the first while the command still reads or plans.
 
 | command | after Ctrl+C |
 | --- | --- |
