@@ -52,6 +52,7 @@ class Cluster {
     return {
       time: whole.time,
       event: whole.event,
+      lastDropped: whole.lastDropped,
       get nodes() {
         return whole.nodes;
       },

@@ -70,6 +70,10 @@ export class KernelWorldView implements WorldView {
     return this.#world.connectionCounts;
   }
 
+  get lastDropped(): Packet | undefined {
+    return this.#world.lastDropped?.packet;
+  }
+
   isUp(node: NodeId): boolean {
     const index = findNode(this.#world, node);
     return index >= 0 && isUp(this.#world, index);

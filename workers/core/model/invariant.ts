@@ -44,6 +44,8 @@ export interface WorldView {
    * kernel.
    */
   readonly connections?: ConnectionCounts;
+  /** The packet that was dropped last. Absent in the model checker too. */
+  readonly lastDropped?: { readonly process: string; readonly message: Json } | undefined;
   /** The state of a process; undefined while the process is not running. */
   state(node: NodeId, process: string): Json | undefined;
   /** What a process would read from its disk if it started now. */

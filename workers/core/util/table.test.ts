@@ -190,3 +190,31 @@ describe('tableFrom', () => {
     expect(changed.chunks.filter((chunk, index) => chunk !== table.chunks[index])).toHaveLength(1);
   });
 });
+
+test('comparing two tables reads no subtree that they share', () => {
+  let table = emptyTable<number>();
+  for (let at = 10_000; at < 15_000; at++) table = tableSet(table, String(at), at);
+  let reads = 0;
+  const watched = new Proxy(table.chunks[2]!, {
+    get(branch, field): unknown {
+      if (field === 'chunks') reads++;
+      return Reflect.get(branch, field);
+    },
+  });
+  const before = { ...table, chunks: table.chunks.with(2, watched) };
+  const changed: string[] = [];
+  tableDifferences(before, tableSet(tableRemove(before, '10000'), '15000', 0), (name) => changed.push(name));
+  expect(['chunks' in watched, changed, reads]).toEqual([true, ['10000', '15000'], 0]);
+});
+
+test('two tables differ in just the key that was set, also when the tree splits or grows a level', () => {
+  let table = emptyTable<number>();
+  const names = Array.from({ length: 4000 }, (_item, at) => String((at * 7919) % 4000));
+  const changed: string[] = [];
+  for (const name of names) {
+    const after = tableSet(table, name, 1);
+    tableDifferences(table, after, (each) => changed.push(each));
+    table = after;
+  }
+  expect(changed).toEqual(names);
+});

@@ -95,7 +95,7 @@ function accounted(holdings: Holdings): Invariant<Audit> {
     initial: { ledger: noLedger, explained: emptyTable(), wait: 0 },
     step(audit, event, worldView, broken) {
       const ledger = record(audit.ledger, event);
-      const isRemoval = mayRemove(holdings, event);
+      const isRemoval = mayRemove(holdings, event, worldView);
       if (audit.wait > 0 && !isRemoval) return { ledger, explained: audit.explained, wait: audit.wait - 1 };
       const { vanished, size } = accountsOf(ledger, holdings, worldView);
       const fresh = unexplained(vanished, audit);

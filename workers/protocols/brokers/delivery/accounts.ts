@@ -60,8 +60,13 @@ export interface Holdings<State = Json, Disk = Json, Message = Json> {
 }
 
 /** Whether an event may remove messages without naming them. */
-export function mayRemove({ removals = [] }: Holdings, { input, effects }: TapeEvent): boolean {
-  if (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) return true;
+export function mayRemove(holdings: Holdings, { input, effects }: TapeEvent, worldView: WorldView): boolean {
+  const { removals = [] } = holdings;
+  if (input.kind === 'drop' && input.reason === 'connection' && removals.includes('drop')) {
+    // Each failed attempt to connect drops a request, which must not cost a search of the whole backlog.
+    const dropped = worldView.lastDropped;
+    return !dropped || (dropped.process === holdings.protocol && holdings.inMessage(dropped.message).length > 0);
+  }
   return effects.some((effect) =>
     isNote(effect) ? removals.includes(effect.key) : effect.kind === 'node' || effect.kind === 'removed-node',
   );

@@ -173,7 +173,10 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
           enterCopies(work, dead, retried, (name) => unroutedGroupOf(name, holdings, observed), was, is),
         );
       }
-      if (mayRemove(holdings, observed.event) || notesOf(observed.event, 'broker.skip').length > 0) {
+      if (
+        mayRemove(holdings, observed.event, observed.worldView) ||
+        notesOf(observed.event, 'broker.skip').length > 0
+      ) {
         const { vanished, skipped } = accountsOf(ledger, holdings, observed.worldView);
         for (const key of [...vanished, ...skipped].flatMap(keysOf)) work.lose(key);
       }

@@ -3,7 +3,7 @@ import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
-import { tableValues } from '../../../core/util/table.ts';
+import { tableLast, tableValues } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { commandsOnDisk } from '../../shared/layers/replicated-log.ts';
 import type { Holding, Holdings } from '../delivery/accounts.ts';
@@ -95,7 +95,7 @@ function inBroker(state: BrokerState, node: NodeId, worldView: WorldView): reado
 
 function inClient({ unsent, unconfirmed, line }: ClientState): readonly Holding[] {
   return [
-    ...[...unsent, ...tableValues(unconfirmed)].map(({ content }) => underWay(content)),
+    ...[...tableValues(unsent), ...tableValues(unconfirmed)].map(({ content }) => underWay(content)),
     ...line.flatMap(inFrame),
   ];
 }
@@ -105,7 +105,7 @@ function meantFor({ origin, number }: CopyName, { effects }: TapeEvent, worldVie
   const [state, config] = [stateOf(rabbitmq, worldView, origin), configOf(rabbitmq, worldView, origin)];
   if (!state || !config || state.role === 'broker') return [];
   const sent = effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message as Message] : []));
-  const content = [state.unsent.at(-1)?.content, ...sent.filter((frame) => frame.kind === 'Publish')].find(
+  const content = [tableLast(state.unsent)?.value.content, ...sent.filter((frame) => frame.kind === 'Publish')].find(
     (each) => each?.number === number,
   );
   return content ? queuesMeantFor(content, config, configOf(rabbitmq, worldView, state.link.broker)) : [];

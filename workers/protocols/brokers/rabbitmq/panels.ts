@@ -174,7 +174,7 @@ function clientPanel({ part, number, unconfirmed, unsent, handled, line }: Clien
   const published = [
     ['rabbitmq.field.published', number],
     ['rabbitmq.field.unconfirmed', unconfirmed.size],
-    ['rabbitmq.field.unsent', unsent.length],
+    ['rabbitmq.field.unsent', unsent.size],
   ] as const;
   const delivered = [
     ['rabbitmq.field.delivered', line.length],

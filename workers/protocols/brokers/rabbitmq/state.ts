@@ -295,9 +295,9 @@ export type ClientState = {
   readonly produced: number;
   /** The number of publications on this channel, which confirms refer to. */
   readonly published: number;
-  /** The publications that are sent but unconfirmed, by tag; and those still to be sent. */
+  /** The publications that are sent but unconfirmed, by tag; and those still to be sent, by number. */
   readonly unconfirmed: Table<Publication>;
-  readonly unsent: readonly Publication[];
+  readonly unsent: Table<Publication>;
   /**
    * Deliveries in order. A consumer works on the first until `until`; a manually driven client keeps them until a
    * request.

@@ -15,8 +15,8 @@ export function delegate(self: Process, state: ClientState, { kind, ref, key }: 
 }
 
 /** Notifies the service of its operations that have ended in this event. */
-export function reportEnded(self: Process, state: ClientState): ClientState {
-  if (state.delegated.length === 0) return state;
+export function reportEnded(self: Process, before: ClientState, state: ClientState): ClientState {
+  if (state.delegated.length === 0 || state.past === before.past) return state;
   const underway = new Set(state.pending.map(({ request }) => request));
   const isOpen = ({ request }: { readonly request: number }): boolean =>
     request > state.requests || underway.has(request);

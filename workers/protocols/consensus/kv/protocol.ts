@@ -36,13 +36,13 @@ export const kv: Protocol<Config, State, Message, Timer, Request> = {
   },
   receive(self, state, from, message) {
     if (state.role === 'server') return receiveAtServer(self, state, from, message);
-    if (state.role === 'client') return reportEnded(self, receiveAtClient(self, state, from, message));
+    if (state.role === 'client') return reportEnded(self, state, receiveAtClient(self, state, from, message));
     passRequest(self, from, message);
     return state;
   },
   afterDiskLoss: (disk) => ((disk as Disk).outlasts ? disk : undefined),
   expire: (self, state, timer) =>
-    state.role === 'client' ? reportEnded(self, expireAtClient(self, state, timer)) : state,
+    state.role === 'client' ? reportEnded(self, state, expireAtClient(self, state, timer)) : state,
   request: (self, state, request) =>
     state.role === 'client' ? requestAtClient(self, state, request.operation) : state,
   told(self, state, layer, data) {

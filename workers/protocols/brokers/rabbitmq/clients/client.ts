@@ -1,5 +1,5 @@
 /** A client's connection: opening it, detecting its failure, and reconnecting. */
-import { emptyTable, tableRemove, tableValues } from '../../../../core/util/table.ts';
+import { emptyTable, tableRemove, tableSet, tableValues } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { isObject } from '../../../../core/util/json.ts';
 import { planPublish } from '../../workload.ts';
@@ -23,7 +23,7 @@ export function startClient(self: Process, { number, produced }: ClientDisk = { 
     produced,
     published: 0,
     unconfirmed: emptyTable(),
-    unsent: [],
+    unsent: emptyTable(),
     line: [],
     begun: 0,
     handled: 0,
@@ -43,7 +43,7 @@ export function stopClient(self: Process, state: ClientState): ClientState {
 
 /** The broker requeues the deliveries that were not begun. */
 export function exitIfDone(self: Process, state: ClientState): ClientState {
-  if (!state.isStopping || state.begun > 0 || state.unsent.length + state.unconfirmed.size > 0) return state;
+  if (!state.isStopping || state.begun > 0 || state.unsent.size + state.unconfirmed.size > 0) return state;
   const closed = state.link.connection === 0 ? state : lostLink(self, state, true);
   self.exit();
   return closed;
@@ -123,10 +123,10 @@ export function followPrefetch(self: Process, state: ClientState): ClientState {
 function lostLink(self: Process, state: ClientState, says: boolean): ClientState {
   if (says) self.tell('tcp', { kind: 'close', peer: state.link.broker, connection: state.link.connection });
   self.setTimer('connect', self.config.networkRecoveryInterval);
-  const unsent = [
-    ...tableValues(state.unconfirmed).map((publication) => ({ ...publication, again: true })),
-    ...state.unsent,
-  ];
+  let { unsent } = state;
+  for (const publication of tableValues(state.unconfirmed)) {
+    unsent = tableSet(unsent, tagKey(publication.content.number), { ...publication, again: true });
+  }
   const { begun } = state;
   for (const { origin, number, queue } of state.line.slice(begun)) {
     const named = { node: self.id, origin, number, group: queue };

@@ -1,6 +1,6 @@
 /** A producer: its schedule of publications, and the resending of unconfirmed ones. */
 import { isObject, type Json } from '../../../../core/util/json.ts';
-import { tableGet, tableKeys, tableRemove, tableSet } from '../../../../core/util/table.ts';
+import { emptyTable, tableGet, tableKeys, tableRemove, tableSet, tableValues } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import { keyed } from '../../delivery/notes.ts';
 import { keyAt, planPublish } from '../../workload.ts';
@@ -31,7 +31,7 @@ export function publish(
     ...(isOpen(state) ? keyed(draft.key) : { form: 'waiting' }),
   });
   self.persist({ number, produced: state.produced } satisfies ClientDisk);
-  const unsent = [...state.unsent, { content, at: self.now, again: false, ...how }];
+  const unsent = tableSet(state.unsent, tagKey(number), { content, at: self.now, again: false, ...how });
   return sendWaiting(self, { ...state, number, unsent }, number);
 }
 
@@ -67,10 +67,10 @@ export function draftOf(config: Config, number: number): Draft {
  * @param fresh the number of a message that is published in this event
  */
 export function sendWaiting(self: Process, state: ClientState, fresh = 0): ClientState {
-  if (!isOpen(state) || state.unsent.length === 0) return state;
+  if (!isOpen(state) || state.unsent.size === 0) return state;
   const { confirms } = self.config;
-  let after: ClientState = { ...state, unsent: [] };
-  for (const publication of state.unsent) {
+  let after: ClientState = { ...state, unsent: emptyTable() };
+  for (const publication of tableValues(state.unsent)) {
     const published = after.published + 1;
     const { content, mandatory, again } = publication;
     if (again) self.note('broker.repeat', { node: self.id, number: content.number, to: state.link.broker });
