@@ -38,9 +38,16 @@ function longestList(value: unknown): number {
   return Math.max(Array.isArray(value) ? value.length : 0, ...Object.values(value).map(longestList));
 }
 
-test.each(['rabbitmq', 'mqtt'])('%s: a producer copies no long list for a message to a dead broker', (kind) => {
-  const { worldView } = runFor(20, systemWith(kind, 20, 'crash'));
-  const longest = longestList(worldView.state('api', kind));
-  expect(longest).toBeGreaterThan(10);
-  expect(longest).toBeLessThanOrEqual(64);
-});
+test.each([
+  ['rabbitmq', 'crash', 'rabbitmq'],
+  ['mqtt', 'crash', 'mqtt'],
+  ['mqtt', 'partition', 'tcp'],
+] as const)(
+  'after a %s %s, the backlog of %s is in no long list, which each message would copy',
+  (kind, fault, layer) => {
+    const { worldView } = runFor(20, systemWith(kind, 20, fault));
+    const longest = longestList(worldView.state('api', layer));
+    expect(longest).toBeGreaterThan(10);
+    expect(longest).toBeLessThanOrEqual(64);
+  },
+);

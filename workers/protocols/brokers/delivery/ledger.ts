@@ -24,7 +24,17 @@ import { diskLostBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { sharedStep } from '../../shared/folds/shared-step.ts';
 import { attemptWith, copyWith, ledgerWith } from './changes.ts';
-import { flownIn, packetBefore, packetWith, type CopyName, type Flown, type Flying } from './in-flight.ts';
+import {
+  flownFrom,
+  flownIn,
+  noneFlying,
+  packetWith,
+  withFlown,
+  withoutFlown,
+  type CopyName,
+  type Flown,
+  type Flying,
+} from './in-flight.ts';
 import { deliveryNotes } from './notes.ts';
 import {
   isAwaited,
@@ -100,7 +110,7 @@ export const noLedger: Ledger = {
   repeated: emptyTable(),
   open: emptyTable(),
   done: emptyTable(),
-  flying: emptyTable(),
+  flying: noneFlying,
   unhandled: emptyTable(),
   hasLostDisk: false,
 };
@@ -137,12 +147,14 @@ export function copyKey({ origin, number, group }: CopyName): string {
 
 export const record = sharedStep((before: Ledger, event): Ledger => {
   const { input } = event;
-  let after = input.kind === 'drop' ? vanished(before, ({ packet }) => packet === input.packet, event.time) : before;
+  let after = input.kind === 'drop' ? vanished(before, flownIn(before.flying, input.packet), event.time) : before;
   after = deadLettered(after, event);
   if (diskLostBy(event) !== null) after = ledgerWith(after, { hasLostDisk: true });
+  let lastSent: PacketId | undefined;
   for (const effect of event.effects) {
-    if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
-    else if (isDeliveryNote(effect)) after = told(after, effect, event);
+    if (effect.kind === 'send') lastSent = effect.packet;
+    else if (effect.kind === 'node' && !effect.up) after = crashed(after, effect.node, event.time);
+    else if (isDeliveryNote(effect)) after = told(after, effect, event, lastSent);
   }
   return after;
 });
@@ -181,12 +193,13 @@ type DeliveryNote = Note<keyof typeof deliveryNotes>;
 
 const isDeliveryNote = (effect: Effect): effect is DeliveryNote => isNote(effect) && effect.key in deliveryNotes;
 
-function told(ledger: Ledger, { key, args }: DeliveryNote, event: TapeEvent): Ledger {
+/** @param lastSent the packet that was sent last before the note */
+function told(ledger: Ledger, { key, args }: DeliveryNote, event: TapeEvent, lastSent: PacketId | undefined): Ledger {
   const { time } = event;
   const { node } = args;
   if (key === 'broker.publish') return published(ledger, args, event);
   if (key === 'broker.send') {
-    return flown(ledger, { origin: node, number: args.number, group: '' }, packetBefore(event, args), event);
+    return flown(ledger, { origin: node, number: args.number, group: '' }, lastSent, event);
   }
   if (key === 'broker.skip') return ledgerWith(ledger, { lost: ledger.lost + args.messages });
   if (key === 'broker.supersede') return superseded(ledger, args);
@@ -290,16 +303,20 @@ function published(ledger: Ledger, args: Notes['broker.publish'], event: TapeEve
 function flown(ledger: Ledger, name: CopyName, packet: PacketId | undefined, { node }: TapeEvent): Ledger {
   return packet === undefined
     ? ledger
-    : ledgerWith(ledger, { flying: tableSet(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })) });
+    : ledgerWith(ledger, {
+        flying: withFlown(ledger.flying, copyKey(name), extended(name, { packet, sender: node! })),
+      });
 }
 
 function landed(ledger: Ledger, name: CopyName): Ledger {
-  return ledger.flying.size === 0 ? ledger : ledgerWith(ledger, { flying: tableRemove(ledger.flying, copyKey(name)) });
+  return ledger.flying.byCopy.size === 0
+    ? ledger
+    : ledgerWith(ledger, { flying: withoutFlown(ledger.flying, copyKey(name)) });
 }
 
 /** Marks the copies in dropped packets as lost. */
-function vanished(ledger: Ledger, isGone: (flown: Flown) => boolean, at: Nanoseconds): Ledger {
-  return flownIn(ledger.flying, isGone).reduce((after, { packet: _packet, sender, ...name }) => {
+function vanished(ledger: Ledger, gone: readonly Flown[], at: Nanoseconds): Ledger {
+  return gone.reduce((after, { packet: _packet, sender, ...name }) => {
     const copy = tableGet(after.open, copyKey(name)) ?? newCopy(name, at);
     return lost(landed(after, name), copy, sender, at, 'unacknowledged');
   }, ledger);
@@ -390,7 +407,7 @@ function crashed(before: Ledger, node: NodeId, at: Nanoseconds): Ledger {
     copy.home === node && copy.lasting ? copyWith(copy, { returned: copy.returned + 1 }) : copy;
   const ledger = vanished(
     { ...before, open: mapped(before.open, back), done: mapped(before.done, back) },
-    ({ sender }) => sender === node,
+    flownFrom(before.flying, node),
     at,
   );
   const touched: Copy[] = [];

@@ -2,6 +2,7 @@
  * A client: it retries until the leader answers (dissertation, sections 6.2 and 6.3), and notes each request and its
  * result.
  */
+import { emptyNumberMap, numberMapSet, numberMapValues } from '../../../core/util/number-map.ts';
 import { appended } from '../../../core/util/list.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -37,10 +38,10 @@ export function startClient(self: Process, config: Config, disk: Disk | undefine
     requests: disk?.requests ?? 0,
     worked: 0,
     pending: [],
-    waiting: [],
+    waiting: emptyNumberMap(),
     known: config.keys.map(() => null),
     past: [],
-    delegated: [],
+    delegated: emptyNumberMap(),
   };
   planNext(self, state, Math.max(0, config.start - self.monotonic));
   return state;
@@ -93,7 +94,7 @@ function draw(self: Process, state: ClientState): Operation {
 /** An operation that a person asks for; it waits for the session where there is none yet. */
 export function requestAtClient(self: Process, state: ClientState, operation: Operation): ClientState {
   if (state.clientId !== null) return begin(self, state, operation, true);
-  const waiting = { ...state, waiting: [...state.waiting, operation] };
+  const waiting = { ...state, waiting: numberMapSet(state.waiting, state.waiting.size, operation) };
   return state.pending.some(isRegistration) ? waiting : register(self, waiting);
 }
 
@@ -317,10 +318,13 @@ function registered(self: Process, state: ClientState, pending: Pending, clientI
   self.note('client.registered', { node: self.id, client: self.id, clientId, server: state.server });
   const alone = settled(self, { ...state, clientId }, pending);
   planNext(self, alone, Math.max(0, self.config.start - self.monotonic));
-  return state.waiting.reduce<ClientState>((current, operation) => begin(self, current, operation, true), {
-    ...alone,
-    waiting: [],
-  });
+  return numberMapValues(state.waiting).reduce<ClientState>(
+    (current, operation) => begin(self, current, operation, true),
+    {
+      ...alone,
+      waiting: emptyNumberMap(),
+    },
+  );
 }
 
 /** Removes a request from the pending ones. */

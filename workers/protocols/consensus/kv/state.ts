@@ -2,6 +2,7 @@
  * A key-value store replicated by Raft, and its clients. The RPCs and their names are those of the dissertation
  * (Ongaro 2014, chapter 6 and Figure 6.1): RegisterClient, ClientRequest, ClientQuery.
  */
+import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -157,13 +158,13 @@ export type ClientState = {
   readonly worked: number;
   readonly pending: readonly Pending[];
   /** Operations of a person that wait for the session. */
-  readonly waiting: readonly Operation[];
+  readonly waiting: NumberMap<Operation>;
   /** The last known value of each workload key, in order, which a compare-and-set uses as its expected value. */
   readonly known: readonly (string | null)[];
   /** The newest operations that have ended, newest last. */
   readonly past: readonly Past[];
-  /** The operations of a service on this node that have not ended (`application.ts`). */
-  readonly delegated: readonly { readonly ref: number; readonly request: number }[];
+  /** By request: the reference of an operation that the service on this node waits for. */
+  readonly delegated: NumberMap<number>;
 };
 
 /** A `relay` is a server whose store is another protocol (`served.ts`). */

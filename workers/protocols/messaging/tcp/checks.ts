@@ -2,11 +2,10 @@
 import { isNote } from '../../../core/model/note.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { Invariant, WorldView } from '../../../core/model/invariant.ts';
-import { appended } from '../../../core/util/list.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { stateOf, configOf, triedBy } from '../../shared/folds/access.ts';
 import { endOf, firstMissing, onSegments, received, sent, withArrival, type Arrivals } from './checks/arrivals.ts';
 import { isOfPeer } from './initial.ts';
@@ -71,31 +70,44 @@ const windowRespected: Invariant<Edges> = {
   },
 };
 
-/** The messages that were handed to TCP and have not arrived, by sender and receiver, in order. */
-type Messages = Table<readonly CarriedMessage[]>;
+/** The messages from one sender to one receiver. `order` is the event in which a message was handed to TCP. */
+type Way = {
+  /** By packet: those that have not arrived. */
+  readonly waiting: Table<{ readonly carried: CarriedMessage; readonly order: number }>;
+  /** By connection: the order of the last one that has arrived. */
+  readonly arrived: Table<number>;
+};
+type Messages = Table<Way>;
+
+const emptyWay: Way = { waiting: emptyTable(), arrived: emptyTable() };
 
 type Broken = Parameters<Invariant['step']>[3];
 
 /** Checks the delivery of a carried message: it was sent, is unchanged, and was not overtaken by a later one. */
 function withDelivery(messages: Messages, { input, node, process }: TapeEvent, broken: Broken): Messages {
   if (input.kind !== 'receive' || input.link !== null) return messages;
-  const way = joinNames([input.from, node!, process!]);
-  const waiting = tableGet(messages, way);
-  if (!waiting) return messages;
-  const at = waiting.findIndex(({ packet }) => packet === input.packet);
-  const carried = waiting[at];
-  if (carried?.message !== input.message && JSON.stringify(carried?.message) !== JSON.stringify(input.message)) {
+  const key = joinNames([input.from, node!, process!]);
+  const way = tableGet(messages, key);
+  if (!way) return messages;
+  const handed = tableGet(way.waiting, input.packet);
+  const connection = String(handed?.carried.connection);
+  if (!handed || handed.order < (tableGet(way.arrived, connection) ?? 0)) {
+    broken({ node, peer: input.from });
+    return messages;
+  }
+  const { message } = handed.carried;
+  if (message !== input.message && JSON.stringify(message) !== JSON.stringify(input.message)) {
     broken({ node, peer: input.from });
   }
-  if (!carried) return messages;
-  // Earlier messages of the same connection were lost with the connection, and must not arrive any more.
-  const rest = waiting.filter((other, place) => place > at || other.connection !== carried.connection);
-  return tableSet(messages, way, rest);
+  const waiting = tableRemove(way.waiting, input.packet);
+  if (waiting.size === 0) return tableSet(messages, key, emptyWay);
+  return tableSet(messages, key, { waiting, arrived: tableSet(way.arrived, connection, handed.order) });
 }
 
-function withMessage(messages: Messages, carried: CarriedMessage): Messages {
-  const way = joinNames([carried.from, carried.to, carried.process]);
-  return tableSet(messages, way, appended(tableGet(messages, way) ?? [], carried));
+function withMessage(messages: Messages, carried: CarriedMessage, order: number): Messages {
+  const key = joinNames([carried.from, carried.to, carried.process]);
+  const { waiting, arrived } = tableGet(messages, key) ?? emptyWay;
+  return tableSet(messages, key, { waiting: tableSet(waiting, carried.packet, { carried, order }), arrived });
 }
 
 /** Whether the text that a program read equals the text that its peer wrote. */
@@ -137,7 +149,7 @@ const readAsWritten: Invariant<Read> = {
     if (input.kind === 'told') {
       const data = input.data as CarriedMessage | SocketCall;
       const isMessage = input.layer !== 'config' && !('kind' in data);
-      return { arrivals, messages: isMessage ? withMessage(messages, data) : messages };
+      return { arrivals, messages: isMessage ? withMessage(messages, data, event.event) : messages };
     }
     const came = received(event);
     if (!came) return value;

@@ -1,6 +1,7 @@
 /** How a connection opens: the three-way handshake (RFC 9293, 3.5). */
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { emptyNumberMap } from '../../../core/util/number-map.ts';
 import { TCP_TIMESTAMPS } from '../../shared/packets/header-sizes.ts';
 import { initialWindowOf } from './congestion/congestion.ts';
 import { freshCubic } from './congestion/cubic.ts';
@@ -45,7 +46,7 @@ function fresh(
       count: 0,
       segmentBytes,
       small: 0,
-      pieces: [],
+      pieces: emptyNumberMap(),
       waitsFor: null,
       at: 0,
       deadline: 0,

@@ -11,6 +11,7 @@ import {
   undoReduction,
 } from './congestion/congestion.ts';
 import { watchSlowStart } from './congestion/cubic.ts';
+import { withoutAcknowledged } from './send-buffer.ts';
 import type { Draft, ConnectionEffects, Range, Segment, Sending, Sent } from './state.ts';
 import { measure, relaxMargin } from './timing.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
@@ -63,9 +64,7 @@ function takeOff(sending: Draft['sending'], ack: number): readonly Sent[] {
   }
   if (count > 0) sending.flight = flight.slice(count);
   sending.una = ack;
-  if (sending.pieces.length > 0 && sending.pieces[0]!.to <= ack) {
-    sending.pieces = sending.pieces.filter(({ to }) => to > ack);
-  }
+  sending.pieces = withoutAcknowledged(sending.pieces, ack);
   return gone;
 }
 

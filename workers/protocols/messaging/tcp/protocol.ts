@@ -12,6 +12,7 @@
  */
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
+import { numberMapValues } from '../../../core/util/number-map.ts';
 import {
   emptyTable,
   tableForEach,
@@ -61,7 +62,7 @@ function isDrained({ sending }: Connection): boolean {
 }
 
 function bufferedIn({ sending, receiving }: Connection): readonly CarriedMessage[] {
-  return [...sending.pieces, ...receiving.pieces].flatMap(({ parcel }) => (parcel ? [parcel] : []));
+  return [...numberMapValues(sending.pieces), ...receiving.pieces].flatMap(({ parcel }) => (parcel ? [parcel] : []));
 }
 
 /** The number of characters kept of the text that a program has read. */
@@ -116,7 +117,7 @@ function tellRoom(self: Process, state: State, { peer, port, peerPort, sending }
 /** Removes a connection. Its undelivered messages are lost. */
 function forget(self: Process, state: State, key: string, { sending, peer }: Connection | Draft): State {
   const after = hangUp(self, state, key, peer, false);
-  for (const { parcel } of sending.pieces) if (parcel) self.abandon(parcel);
+  for (const { parcel } of numberMapValues(sending.pieces)) if (parcel) self.abandon(parcel);
   for (const timer of ['patience', 'acknowledge', 'wait'] as const) self.clearTimer(`${timer}:${key}`);
   return { ...after, connections: tableRemove(after.connections, key) };
 }

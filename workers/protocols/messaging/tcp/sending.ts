@@ -2,6 +2,7 @@
 import { flyingOf, judgeUse, restart } from './congestion/congestion.ts';
 import { countedFrom } from './initial.ts';
 import { acknowledgementIn } from './receiving.ts';
+import { piecesBetween, withPiece } from './send-buffer.ts';
 import type { Connection, Draft, Mutable, ConnectionEffects, Piece, Range, Segment, Sending, Sent } from './state.ts';
 import { timeoutOf } from './timing.ts';
 
@@ -13,8 +14,7 @@ export function dataIn({ written }: Sending, seq: number, end: number): number {
 /** The contents of a byte range. A carried message travels with its last byte. */
 function contentsOf({ pieces }: Sending, seq: number, end: number): readonly Piece[] {
   const contents: Piece[] = [];
-  for (const piece of pieces) {
-    if (piece.to <= seq || piece.from >= end) continue;
+  for (const piece of piecesBetween(pieces, seq, end)) {
     const part: Mutable<Piece> = { from: Math.max(piece.from, seq), to: Math.min(piece.to, end) };
     if (piece.text !== undefined) part.text = piece.text.slice(part.from - piece.from, part.to - piece.from);
     if (piece.packet !== undefined) part.packet = piece.packet;
@@ -49,7 +49,7 @@ export function emit(draft: Draft, effects: ConnectionEffects, seq: number, end:
   if (phase !== 'syn-sent') segment.echo = draft.receiving.echo;
   if (sack) segment.sack = sack;
   if (seq === 0) segment.options = { segmentBytes: effects.config.segmentBytes, sack: draft.sack };
-  if (length > 0 && sending.pieces.length > 0) segment.carries = contentsOf(sending, seq, end);
+  if (length > 0 && sending.pieces.size > 0) segment.carries = contentsOf(sending, seq, end);
   effects.emit(countedFrom(initial, segment), isQuiet(draft));
 }
 
@@ -111,7 +111,7 @@ function joinSmall(sending: Draft['sending'], index: number): void {
     if (!second || first.seq === 0 || first.fate === 'arrived' || second.fate === 'arrived') return;
     if (dataIn(sending, first.seq, second.end) > sending.segmentBytes) return;
     // A receiver identifies the parts of a text by their bounds, so those must not move.
-    if (sending.pieces.some(({ from, to, text }) => text !== undefined && from < first.end && to > first.end)) return;
+    if (piecesBetween(sending.pieces, first.end, first.end).some(({ text }) => text !== undefined)) return;
     sending[second.fate]--;
     sending.flight = sending.flight.toSpliced(index, 2, { ...first, end: second.end });
   }
@@ -202,7 +202,7 @@ export function write({ sending }: Draft, bytes: number, content: Omit<Piece, 'f
   sending.quiet = content.background === true && (sending.quiet || sending.una === from);
   sending.written = from + bytes;
   if (content.text !== undefined || content.parcel) {
-    sending.pieces = [...sending.pieces, { from, to: from + bytes, ...content }];
+    sending.pieces = withPiece(sending.pieces, { from, to: from + bytes, ...content });
   }
 }
 

@@ -1,6 +1,7 @@
 import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { CarriedMessage } from '../../../core/model/packet.ts';
 import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
+import type { NumberMap } from '../../../core/util/number-map.ts';
 import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -105,7 +106,7 @@ export type Sending = {
   readonly segmentBytes: number;
   /** The end of the last segment that was not full. */
   readonly small: number;
-  readonly pieces: readonly Piece[];
+  readonly pieces: SendBuffer;
   readonly waitsFor: SenderTimer | null;
   /** When data was sent last. */
   readonly at: Nanoseconds;
@@ -287,3 +288,6 @@ export interface ConnectionEffects {
   disarm(timer: Timer): void;
   note<Key extends NoteKey>(key: Key, args: Notes[Key]): void;
 }
+
+/** Pieces by consecutive numbers, in the order of the stream. */
+export type SendBuffer = NumberMap<Piece & { readonly number: number }>;
