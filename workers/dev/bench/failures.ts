@@ -8,7 +8,7 @@ import { failingParts, partFaults, systemWith } from '../testing/failing-parts.t
 import { ownCpuTime } from './support/measure.ts';
 import { goal, table, type Cell } from './support/table.ts';
 
-const RATE = 100;
+const RATE = 50;
 const RATIO_MAX = 3;
 /** A cost that is linear in the backlog would grow tenfold. Deeper trees and a larger heap stay below this. */
 const GROWTH_MAX = 2;
