@@ -119,6 +119,20 @@ function PhonePage({ session, reveal }: Props & { readonly reveal: () => void })
 
 const inspectedIn = ({ asked, selection }: SessionState) => asked ?? selection;
 
+/** A new selection raises the drawer over the answer, until there is a new answer to read or a run to watch. */
+function useIsRaised({ store }: Props['session']): boolean {
+  const [isRaised, setRaised] = useState(false);
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        if (now.selection !== before.selection) setRaised(now.selection !== null && !now.lesson);
+        else if (now.branch !== before.branch || (now.playing && !before.playing)) setRaised(false);
+      }),
+    [store],
+  );
+  return isRaised;
+}
+
 /** On a phone the drawer is always there, and the inspector is a tab of it. */
 export function PhonePanel({ session }: Props): ReactNode {
   const text = useText();
@@ -138,13 +152,14 @@ export function PhonePanel({ session }: Props): ReactNode {
   );
   const isInspecting = selection !== null && left !== selection;
   const [tall, setTall] = useState(false);
+  const raised = useIsRaised(session);
   const panel = useRef<HTMLElement>(null);
   // Below the answer only the drawer's tabs may be in view.
   const reveal = (): void => panel.current?.scrollIntoView({ block: 'nearest' });
   // Six names would not fit the row.
   const inspectorTab: Tab<'inspector'> = { id: 'inspector', name: text('inspector.title'), icon: 'select' };
   return (
-    <section ref={panel} className={classes('drawer phonepanel', { tall })} aria-label={text('drawer.title')}>
+    <section ref={panel} className={classes('drawer phonepanel', { tall, raised })} aria-label={text('drawer.title')}>
       <Tabs
         label={text('drawer.title')}
         tabs={[...(selection ? [inspectorTab] : []), ...tabs]}

@@ -29,6 +29,7 @@ function listenToPresses(root: HTMLElement, press: Press, signal: AbortSignal): 
   window.addEventListener('mousemove', (event) => press.holds && event.stopPropagation(), { signal, capture: true });
   window.addEventListener('pointermove', (event) => press.move(event), { signal, capture: true });
   root.addEventListener('pointerup', (event) => press.up(event), { signal });
+  root.addEventListener('touchend', (event) => press.touchEnd(event), { signal, capture: true });
   root.addEventListener('pointercancel', () => press.cancel(), { signal });
   root.addEventListener('dblclick', (event) => press.doubleClick(event), { signal });
   document.addEventListener(

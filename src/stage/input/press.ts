@@ -29,6 +29,8 @@ export class Press {
   #pressed: readonly [Hit, Hit] = [null, null];
   /** The time of the last touch. */
   #touched = -Infinity;
+  /** The last press has opened the menu. */
+  #wasLong = false;
 
   constructor(context: StageContext) {
     this.#context = context;
@@ -46,6 +48,7 @@ export class Press {
   down(event: PointerEvent): void {
     const context = this.#context;
     const finger = isFinger(event);
+    if (event.isPrimary) this.#wasLong = false;
     if (finger) this.#touched = performance.now();
     if (this.#gesture && event.pointerId !== this.#gesture.pointer) this.cancel();
     if (event.button !== 0 || !event.isPrimary || isControl(event.target)) return;
@@ -94,6 +97,11 @@ export class Press {
     does.end(at, moved);
   }
 
+  /** A lifted finger clicks what is under it, which after a long press may be an item of the menu. */
+  touchEnd(event: TouchEvent): void {
+    if (this.#wasLong && event.cancelable) event.preventDefault();
+  }
+
   doubleClick(event: MouseEvent): void {
     // Some browsers also fire `dblclick` for a double tap, which has been handled already.
     if (performance.now() - this.#touched > 2 * LONG_PRESS) this.#twice(event);
@@ -108,6 +116,7 @@ export class Press {
   #long(thing: Hit, at: Point): void {
     if (!this.#gesture || this.#gesture.moved) return;
     this.cancel();
+    this.#wasLong = true;
     navigator.vibrate?.(10);
     this.#context.openMenu(selectionOf(thing), at);
   }
