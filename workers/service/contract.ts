@@ -41,6 +41,7 @@ import type { FailureTrial, ReportRequest, Spot, TrialTerms, WeakSpotPlan } from
 export type * from '../core/contract/types.ts';
 export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
+export { keptBy } from '../core/contract/source-edits.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 
 /** The version of this interface. Raised with every change that an older page or worker would misunderstand. */

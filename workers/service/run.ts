@@ -1,7 +1,7 @@
 /** One run in the worker: its scenario, and its tree of branches, each with its own computed events (its "tape"). */
 import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, RunId, RunInfo } from './contract.ts';
 import { drawn } from '../io/scenarios/drawn.ts';
-import type { Rerun } from '../io/scenarios/rerun.ts';
+import { keptBy } from '../core/contract/source-edits.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols } from '../io/recordings/changed-protocols.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
@@ -128,20 +128,20 @@ export class Run {
     return this.#branches[id];
   }
 
+  /** The branch or its nearest ancestor with a system that runs. A half-built one has no nodes, and so no faults. */
+  lastFinished(branch: Branch): Branch {
+    let found: Branch | undefined = branch;
+    while (found?.tape.setup.scenario.topology.nodes.length === 0) found = this.branch(found.info.parent ?? -1);
+    return found ?? branch;
+  }
+
   /**
    * Creates a branch, and computes it up to the first event that may differ from its parent's.
    * @param registry the protocols of the new branch, if the edit needs others than the parent's
-   * @param again the rebuilt scenario and its interventions, for an edit with `rerun`
    * @throws InputError if an edited message is not valid in its protocol
    */
-  *fork(
-    parent: Branch,
-    edit: BranchEdit,
-    track = untracked,
-    registry = parent.tape.setup.registry,
-    again?: Rerun,
-  ): Steps<BranchInfo> {
-    if (edit.kind === 'draw') return this.#draw(parent, edit, registry, again);
+  *fork(parent: Branch, edit: BranchEdit, track = untracked, registry = parent.tape.setup.registry): Steps<BranchInfo> {
+    if (edit.kind === 'draw') return this.#draw(parent, edit, registry);
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
@@ -167,25 +167,27 @@ export class Run {
 
   /**
    * Creates a branch for an edit of the scenario itself. It is simulated from time 0, and keeps the parent's
-   * interventions unless the scenario's source text was edited.
+   * interventions. An edit of the source lists those that it keeps.
    * @throws InputError if the edited scenario is invalid
    */
-  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry, again?: Rerun): BranchInfo {
+  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry): BranchInfo {
     const { setup } = parent.tape;
-    const scenario = again?.scenario ?? drawn(setup.scenario, edit.do, registry);
+    const kept = keptBy(edit);
+    const scenario = drawn(setup.scenario, edit.do, registry);
     const isNew = edit.do.kind === 'source';
     const interventions = isNew
-      ? (again ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
+      ? (kept ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
       : parent.info.interventions;
     const { seed } = scenario;
     const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
-    const last = again?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
+    const last = kept?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
     const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
     // Editing the source text replaces the run, so stop computing the parent branch in the background.
     if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const from = parent.info.branch;
     const facts = this.#factsOf(tape.setup);
-    const dropped = again?.dropped ? [{ key: 'warning.interventions-dropped', args: { count: again.dropped } }] : [];
+    const count = kept?.dropped.length ?? 0;
+    const dropped = count > 0 ? [{ key: 'warning.interventions-dropped', args: { count } }] : [];
     const info: BranchInfo = {
       branch: this.#branches.length,
       parent: from,

@@ -10,7 +10,7 @@ type Recorded = Pick<Recording, 'scenario' | 'seed' | 'interventions' | 'branche
  * such a branch becomes the root of a new recording.
  */
 function beginsRecording({ edit }: BranchInfo): boolean {
-  return edit?.kind === 'draw' && edit.do.kind === 'source' && (edit.do.rerun ?? algorithmCode(edit.do) !== undefined);
+  return edit?.kind === 'draw' && edit.do.kind === 'source' && algorithmCode(edit.do) !== undefined;
 }
 
 /**

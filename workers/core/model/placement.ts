@@ -99,6 +99,12 @@ export type Placed = Pick<Scenario, 'processes' | 'horizon'> &
     readonly speed: Scenario['opening']['speed'];
   };
 
+/** What a run goes on with after an edit of its source. */
+export type Kept = Pick<Scenario, 'seed' | 'bugs' | 'horizon' | 'interventions'> & {
+  /** The user's interventions whose target is gone, or which would overwrite an edited setting. */
+  readonly dropped: Scenario['interventions'];
+};
+
 /** An edit of the scenario itself. Unlike an intervention, such an edit starts the run again from time 0. */
 export type Drawing =
   | NetworkChange
@@ -107,10 +113,9 @@ export type Drawing =
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
   /**
    * Replaces the scenario and all interventions by those of an edited source document. With `rerun`, the seed and the
-   * user's own interventions are kept. A recording cannot store a `rerun` edit, so it starts from the edited scenario
-   * instead (see `recordedBranches`).
+   * user's own interventions stay: the worker replaces `rerun` by `kept`, which a recording can store.
    */
-  | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true }
+  | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true; readonly kept?: Kept }
   /** Changes settings, as `--set`, `--bug` and `--seed` do. */
   | { readonly kind: 'settings'; readonly set: JsonObject; readonly bugs?: readonly string[]; readonly seed?: number }
   /** Applies `changes` to the network, and sets up a different protocol on it. */

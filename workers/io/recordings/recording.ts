@@ -1,4 +1,5 @@
 import type { BranchId, RecordedBranch, Recording } from '../../core/contract/types.ts';
+import { keptBy } from '../../core/contract/source-edits.ts';
 import { interventionsAfterEdit } from '../../core/tape/tape.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
@@ -162,7 +163,14 @@ function checkBranches(
     }
     scenarios.push(edit.kind === 'draw' ? drawn(begun, edit.do, registry) : begun);
     if (edit.kind === 'draw') {
-      lists.push(edit.do.kind === 'source' ? scenarios.at(-1)!.interventions : before);
+      const edited = scenarios.at(-1)!;
+      const kept = keptBy(edit)?.interventions;
+      if (kept) {
+        const path = `${root}branches[${at}].edit.do.kept.`;
+        assertUniqueIds(kept, path);
+        checkInterventions(kept, namesOf(edited, kept, registry), `${path}interventions`);
+      }
+      lists.push(edit.do.kind === 'source' ? (kept ?? edited.interventions) : before);
       return;
     }
     const { id = '' } = edit;
@@ -225,7 +233,8 @@ export function fromLastSource(recording: Recording, registry: Registry): Record
     return [{ ...made, parent }];
   });
   const scenario = scenarioIn(recording, root, registry);
-  const start = root > 0 && { scenario, seed: scenario.seed, interventions: scenario.interventions };
+  const { interventions } = keptBy(branches[root - 1]?.edit) ?? scenario;
+  const start = root > 0 && { scenario, seed: scenario.seed, interventions };
   return { ...rest, ...start, branches: kept, branch: numbers.get(recording.branch)! };
 }
 

@@ -17,7 +17,11 @@ import { isSameJson } from '../../core/util/canonical.ts';
  * @throws InputError if the edit names something that does not exist, or leaves no valid network
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
-  if (drawing.kind === 'source') return stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
+  if (drawing.kind === 'source') {
+    const edited = stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
+    const { seed, bugs, horizon } = drawing.kept ?? edited;
+    return { ...edited, seed, bugs, horizon };
+  }
   if (drawing.kind === 'settings') return applySettings(scenario, drawing, registry);
   // The callers of a part know its instances, and a call to none would have no meaning.
   if (drawing.kind === 'remove-node' && scenario.source?.document['parts'] !== undefined) {

@@ -1,23 +1,19 @@
-/** Repeats a run after its source was edited, so that a fixed algorithm meets the same faults. */
+/** Repeats a run after its source was edited, so that a fixed algorithm or design meets the same faults. */
 import type { Setup } from '../../core/kernel/world.ts';
-import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import type { Kept } from '../../core/model/placement.ts';
+import { retarget, retargetAmong } from '../../core/model/retarget.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import type { Json } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
 import { bugsOf, checkIntervention, namesOf } from './scenario.ts';
 import { expansionOf } from './short/source.ts';
 
-export type Rerun = {
-  readonly scenario: Scenario;
-  readonly interventions: readonly AddressedIntervention[];
-  /** The number of interventions dropped because their target no longer exists. */
-  readonly dropped: number;
-};
-
 function fits(
   added: AddressedIntervention,
-  before: Rerun['interventions'],
+  before: readonly AddressedIntervention[],
   scenario: Scenario,
   registry: Registry,
 ): boolean {
@@ -30,16 +26,51 @@ function fits(
   }
 }
 
+/** The scenario's own values of the settings that an intervention changes. */
+function overriddenBy(action: Intervention, { processes }: Scenario): Json {
+  if (action.kind !== 'configure') return null;
+  const { process, node, set } = action;
+  const spec = processes.find(
+    ({ protocol, nodes }) => protocol === process && (node === undefined || nodes === 'all' || nodes.includes(node)),
+  );
+  return Object.keys(set).map((key) => spec?.config[key] ?? null);
+}
+
+/** The events of the new source, except that those which the user has removed or replaced in the run stay so. */
+function scriptedEvents(before: Setup, declared: Scenario, after: Scenario): AddressedIntervention[] {
+  // An unedited event on a whole part has other targets once the part has other instances.
+  const isUnedited = isSameJson(declared.source?.document['events'], after.source?.document['events']);
+  return after.interventions.flatMap((event) => {
+    const alike = declared.interventions.filter(
+      (old) => old.at.time === event.at.time && old.do.kind === event.do.kind,
+    );
+    const same = alike.find((old) => isSameJson(retarget(old.do, [declared, after]), event.do));
+    const old = same ?? (isUnedited ? alike[0] : undefined);
+    if (!old) return event;
+    const done = before.interventions.find(({ id }) => id === old.id);
+    if (!done) return [];
+    return same ? { ...event, do: retarget(done.do, [declared, after]) } : event;
+  });
+}
+
 /** The overrides of the old source apply to the new one, unless the edit has changed that very value. */
-export function rerun(before: Setup, after: Scenario, registry: Registry): Rerun {
-  const declared = expansionOf(before.scenario, before.registry)?.scenario ?? after;
+export function rerun(before: Setup, after: Scenario, registry: Registry): Kept {
+  const declared = expansionOf(before.scenario, before.registry)?.scenario ?? before.scenario;
   const kept = <Key extends 'seed' | 'bugs' | 'horizon'>(key: Key): Scenario[Key] =>
     (isSameJson(declared[key], after[key]) ? before.scenario : after)[key];
   const switches = bugsOf(after, registry);
   const bugs = kept('bugs').filter((bug) => switches.includes(bug));
-  const scenario = { ...after, seed: kept('seed'), horizon: kept('horizon'), bugs };
   const added = before.interventions.filter(({ id }) => !declared.interventions.some((own) => own.id === id));
-  const interventions = [...after.interventions];
-  for (const each of added) if (fits(each, interventions, scenario, registry)) interventions.push(each);
-  return { scenario, interventions, dropped: after.interventions.length + added.length - interventions.length };
+  const interventions = scriptedEvents(before, declared, after);
+  const dropped: AddressedIntervention[] = [];
+  for (const each of added) {
+    for (const moved of retargetAmong(each, added, [before.scenario, after])) {
+      const isWrittenDown = after.interventions.some((own) => isSameJson([own.at, own.do], [moved.at, moved.do]));
+      if (isWrittenDown) continue;
+      const undoesEdit = !isSameJson(overriddenBy(each.do, before.scenario), overriddenBy(moved.do, after));
+      if (!undoesEdit && fits(moved, interventions, after, registry)) interventions.push(moved);
+      else dropped.push(each);
+    }
+  }
+  return { seed: kept('seed'), horizon: kept('horizon'), bugs, interventions, dropped };
 }

@@ -133,16 +133,6 @@ const redraw = object({ kind: v.literal('redraw'), changes: changesSchema });
 
 const bugsAndSeed = { bugs: v.exactOptional(list(name, 100)), seed: v.exactOptional(whole) };
 
-/** An edit of a run's initial network. */
-export const drawingSchema = v.variant('kind', [
-  ...changes,
-  redraw,
-  object({ kind: v.literal('source'), source: sourceSchema }),
-  object({ kind: v.literal('settings'), set: jsonObject, ...bugsAndSeed }),
-  object({ kind: v.literal('rename'), node: name, label }),
-  object({ kind: v.literal('run'), runs, changes: changesSchema }),
-]);
-
 export const interventionSchema = v.variant('kind', [
   object({ kind: v.literal('cut'), ...cutEntries }),
   object({ kind: v.literal('restore'), link: name }),
@@ -196,6 +186,24 @@ export const interventionSchema = v.variant('kind', [
 export const addressSchema = object({ time, done: whole, order: whole });
 
 export const interventionsSchema = list(object({ id: name, at: addressSchema, do: interventionSchema }), ENTRIES_MAX);
+
+const kept = object({
+  seed: whole,
+  bugs: list(name, 100),
+  horizon: time,
+  interventions: interventionsSchema,
+  dropped: interventionsSchema,
+});
+
+/** An edit of a run's initial network. */
+export const drawingSchema = v.variant('kind', [
+  ...changes,
+  redraw,
+  object({ kind: v.literal('source'), source: sourceSchema, kept: v.exactOptional(kept) }),
+  object({ kind: v.literal('settings'), set: jsonObject, ...bugsAndSeed }),
+  object({ kind: v.literal('rename'), node: name, label }),
+  object({ kind: v.literal('run'), runs, changes: changesSchema }),
+]);
 
 /** Handwritten interventions: omitted fields follow from the entry's position in the list. */
 export const handWrittenInterventionsSchema = list(

@@ -42,7 +42,7 @@ export const texts = {
   'code.consent':
     'This holds code that you have not agreed to run. Open it as a file or a link to read the code first.',
   'code.several': 'The branches of this recording hold different code; a run can have one algorithm.',
-  'warning.interventions-dropped': 'Interventions that name something which is no longer there were left out: {count}.',
+  'warning.interventions-dropped': 'Interventions whose target is gone or was edited were left out: {count}.',
   'code.beside':
     'The scenario names the file {file}, which is read only where the command line runs or shows this scenario; open that file itself, or write its source under code.',
   'warning.code-impure':

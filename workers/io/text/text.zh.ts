@@ -37,7 +37,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
     '运行已自动停止：保存各节点的输出需要超过 {megabytes} MB 内存。请缩短时限或降低速率；netsplit maelstrom test 没有这项限制。',
   'code.consent': '其中含有你尚未同意运行的代码。请以文件或链接的形式打开，先读一读代码。',
   'code.several': '这份记录的各个分支带着不同的代码；一次运行只能有一个算法。',
-  'warning.interventions-dropped': '有 {count} 项干预的对象已不存在，因此没有保留。',
+  'warning.interventions-dropped': '有 {count} 项干预的对象已被删除或修改，因此没有保留。',
   'code.beside':
     '场景引用了文件 {file}，只有在命令行里直接运行的场景才能这样做；请直接打开那个文件，或把源代码写在 code 下面。',
   'warning.code-impure':

@@ -1,5 +1,6 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { BranchAnswer, BranchInfo, Compared, Simulator } from '../contract.ts';
+import { keptBy } from '../../core/contract/source-edits.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
 import { Tape } from '../../core/tape/tape.ts';
@@ -18,10 +19,17 @@ function untouched(run: Run, branch: Branch): Branch {
   return isNew ? branch : untouched(run, run.branch(parent)!);
 }
 
-/** Drawing a network and writing code are no experiments. */
+/** Drawing a network, writing code and a half-built system are no experiments. */
 function isExperiment({ edit }: BranchInfo, scenario: Scenario): boolean {
   if (edit?.kind !== 'draw') return edit !== null;
+  if (scenario.topology.nodes.length === 0) return false;
   return edit.do.kind === 'settings' || (edit.do.kind === 'source' && algorithmCode(scenario) === undefined);
+}
+
+/** A fault whose target an edit has removed leaves both runs, or the edit would get the credit for its absence. */
+function withoutDropped(tape: Tape, { edit }: BranchInfo): Tape {
+  const dropped = new Set(keptBy(edit)?.dropped.map(({ id }) => id));
+  return dropped.size === 0 ? tape : tape.fork(tape.setup.interventions.filter(({ id }) => !dropped.has(id)));
 }
 
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
@@ -45,9 +53,13 @@ export function answerMethods(service: Service): Pick<Simulator, 'answer'> {
       return [{ tape: Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET)), branch: null, original: scenario }];
     }
     if (parent === null || !isExperiment(branch.info, branch.tape.setup.scenario)) return [];
-    const first = untouched(run, run.branch(parent)!);
+    const last = run.lastFinished(run.branch(parent)!);
+    const first = untouched(run, last);
     const original = first.tape.setup.scenario;
-    return [first, run.branch(parent)!].map(({ tape, info }) => ({ tape, branch: info.branch, original }));
+    return [
+      { tape: first.tape, branch: first.info.branch, original },
+      { tape: withoutDropped(last.tape, branch.info), branch: last.info.branch, original },
+    ];
   }
 
   return {

@@ -27,6 +27,15 @@ function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
   }
 }
 
+/** Works out what an edit with `rerun` keeps. The faults of a half-built system wait until it runs again. */
+async function withKept(edit: BranchEdit, before: Setup, registry: Registry): Promise<BranchEdit> {
+  if (edit.kind !== 'draw' || edit.do.kind !== 'source' || !edit.do.rerun) return edit;
+  const { rerun: _, ...drawing } = edit.do;
+  const after = drawn(before.scenario, drawing, registry);
+  if (after.topology.nodes.length === 0) return { ...edit, do: drawing };
+  return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry) } };
+}
+
 type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
 
 export function editingMethods(service: Service): Pick<Simulator, Method> {
@@ -86,12 +95,9 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       const made = await answerOrProblem(async () => {
         const registry = await registryAfter(edit, setup);
         checkEdit(edit, setup, registry);
-        const repeats = edit.kind === 'draw' && edit.do.kind === 'source' && edit.do.rerun;
-        const again = repeats
-          ? (await loadRerun()).rerun(setup, drawn(setup.scenario, edit.do, registry), registry)
-          : undefined;
+        const resolved = await withKept(edit, found.run.lastFinished(found.branch).tape.setup, registry);
         const track = tasks.stoppable('run');
-        return jobs.finish(Urgency.picture, found.run.fork(found.branch, edit, track, registry, again));
+        return jobs.finish(Urgency.picture, found.run.fork(found.branch, resolved, track, registry));
       });
       if (made.ok) runs.computeAhead(found.run, made.value.branch);
       return made;

@@ -77,7 +77,7 @@ export function PredictionDialog({ session, open, close }: Props): ReactNode {
     };
   }, [session, scenario, limit, hasLimit]);
   const edit = (document: JsonObject): void =>
-    void session.edit({ kind: 'draw', do: { kind: 'source', source: { ...source, document } } });
+    void session.edit({ kind: 'draw', do: { kind: 'source', source: { ...source, document }, rerun: true } });
   const predictAgain = ({ p99, sizes }: Answers): void => {
     setLimit({ p99 });
     if (sizes.size === 0) return;

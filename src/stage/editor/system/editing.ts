@@ -87,7 +87,7 @@ export class Editing {
   runCodeIn(scenario: JsonObject): void {
     this.#enqueue(async () => {
       const code = this.#code;
-      if (code !== undefined) await this.#apply({ document: { ...scenario, code } }, { keepsText: true });
+      if (code !== undefined) await this.#apply({ document: { ...scenario, code } }, { rerun: false, keepsText: true });
     });
   }
 
@@ -102,7 +102,7 @@ export class Editing {
     }
     this.#enqueue(async () => {
       if (JSON.stringify(served.source.document) === JSON.stringify(this.#source?.document)) return;
-      await this.#apply(served.source, { rerun: true });
+      await this.#apply(served.source, { keepsTime: true });
     });
   }
 
@@ -122,7 +122,7 @@ export class Editing {
     const answer = await this.session.simulator.expand(source.document);
     if (isStale()) return;
     this.store.setState({ problems: answer.ok ? [] : [atItsLine(answer.problem, code)] });
-    if (answer.ok && code !== this.#code) await this.#apply(source, { rerun: true, keepsText: true });
+    if (answer.ok && code !== this.#code) await this.#apply(source, { keepsTime: true, keepsText: true });
     if (!isStale() && code === this.#code) this.#keepDraft(null);
   }
 
@@ -139,10 +139,11 @@ export class Editing {
 
   /**
    * Restarts the run with a new source, and plays it unless the user has paused it.
-   * @param rerun keeps the seed, the interventions, and the position at which the user has paused
+   * @param rerun keeps the seed and the interventions
+   * @param keepsTime keeps the position at which the user has paused
    * @returns whether the worker has accepted the scenario
    */
-  async #apply(source: Source, { rerun = false, keepsText = false } = {}): Promise<boolean> {
+  async #apply(source: Source, { rerun = true, keepsTime = false, keepsText = false } = {}): Promise<boolean> {
     const { player, store } = this.session;
     const { playing, startsPaused, index, info } = store.getState();
     const isAtRest = player.playhead.event <= 0 || player.playhead.event >= (index?.events ?? 0) - 1;
@@ -155,7 +156,7 @@ export class Editing {
     await this.#refresh();
     const plays = playing || (!startsPaused && (isAtRest || isAtEnd));
     if (plays && store.getState().info.scenario.processes.length > 0) player.play();
-    else if (rerun) player.seekTime(time);
+    else if (keepsTime) player.seekTime(time);
     return store.getState().info.scenario !== info.scenario;
   }
 

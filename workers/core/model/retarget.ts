@@ -1,0 +1,122 @@
+/** Finds the nodes and links of one design in another, so that both can suffer the same fault. */
+import { isObject, type JsonObject } from '../util/json.ts';
+import type { AddressedIntervention, Cut, Intervention } from './intervention.ts';
+import type { Scenario } from './scenario.ts';
+import type { LinkId, LinkSpec, NodeId } from './topology.ts';
+import { isSameJson } from '../util/canonical.ts';
+
+type Designs = readonly [from: Scenario, to: Scenario];
+
+function partsOf({ source }: Scenario) {
+  const parts = source?.document['parts'];
+  return isObject(parts) ? parts : {};
+}
+
+/** A part's name in the other design. A renamed part has the same definition under a new name. */
+export function retargetPart(name: string, [from, to]: Designs): string | undefined {
+  const [before, after] = [partsOf(from), partsOf(to)];
+  if (Object.hasOwn(after, name)) return name;
+  return Object.keys(after)
+    .sort()
+    .find((other) => !Object.hasOwn(before, other) && isSameJson(before[name], after[other]));
+}
+
+/** The instances of `api` are `api-1`, `api-2` and so on, and a single one is `api`. */
+function partOfNode(node: NodeId, scenario: Scenario): string {
+  const parts = partsOf(scenario);
+  return [node, node.replace(/-\d+$/, '')].find((name) => Object.hasOwn(parts, name)) ?? node;
+}
+
+/** The same instance of the same part. A node without a counterpart keeps its id. */
+export function retargetNode(node: NodeId, designs: Designs): NodeId {
+  const own = partOfNode(node, designs[0]);
+  const part = retargetPart(own, designs);
+  if (part === undefined) return node;
+  const suffix = node.slice(own.length);
+  const ids = suffix === '' || suffix === '-1' ? [part, `${part}-1`] : [part + suffix];
+  return ids.find((id) => designs[1].topology.nodes.some((each) => each.id === id)) ?? node;
+}
+
+const findLink = (link: LinkId, { topology }: Scenario): LinkSpec | undefined =>
+  topology.links.find(({ id }) => id === link);
+
+const areSameEnds = (a: readonly string[], b: readonly string[]): boolean => isSameJson(a.toSorted(), b.toSorted());
+
+function retargetLink(link: LinkId, designs: Designs): LinkId {
+  const [from, to] = designs;
+  if (findLink(link, to)) return link;
+  const ends = findLink(link, from)?.ends.map((end) => retargetNode(end, designs)) ?? [];
+  return to.topology.links.find((each) => areSameEnds(each.ends, ends))?.id ?? link;
+}
+
+function linksBetween(parts: readonly string[], scenario: Scenario): LinkId[] {
+  const partsAt = ({ ends }: LinkSpec): string[] => ends.map((end) => partOfNode(end, scenario));
+  return scenario.topology.links.filter((link) => areSameEnds(partsAt(link), parts)).map(({ id }) => id);
+}
+
+function retargetFields<Target extends JsonObject>(target: Target, designs: Designs): Target {
+  const entries = ['link', 'node', 'from', 'to'].flatMap((key) => {
+    const id = target[key];
+    return typeof id === 'string' ? [[key, (key === 'link' ? retargetLink : retargetNode)(id, designs)]] : [];
+  });
+  return { ...target, ...Object.fromEntries(entries) };
+}
+
+/** Two parts that were cut off from each other stay so, however many instances they have now. */
+function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
+  const [from, to] = designs;
+  const severed = new Set(cuts.flatMap((cut) => (cut.from === undefined ? cut.link : [])));
+  const moved = cuts.flatMap((cut) => {
+    const parts = findLink(cut.link, from)?.ends.map((end) => partOfNode(end, from)) ?? [];
+    if (!linksBetween(parts, from).every((link) => severed.has(link))) return retargetFields(cut, designs);
+    const renamed = parts.map((part) => retargetPart(part, designs) ?? part);
+    return linksBetween(renamed, to).map((link) => ({ ...cut, link }));
+  });
+  const left = new Map(moved.filter(({ link }) => findLink(link, to)).map((cut) => [cut.link, cut]));
+  return left.size > 0 ? [...left.values()] : cuts;
+}
+
+/** An action on one design, as an action on the other. A target that is gone keeps its id, so validation finds it. */
+export function retarget(action: Intervention, designs: Designs): Intervention {
+  const [before, after] = designs.map(partsOf);
+  if (isSameJson(before, after)) return action;
+  if (action.kind === 'partition') return { ...action, cuts: retargetCuts(action.cuts, designs) };
+  if (action.kind !== 'heal') return retargetFields(action, designs);
+  const cuts = action.links.map((link) => ({ link }));
+  return { ...action, links: retargetCuts(cuts, designs).map(({ link }) => link) };
+}
+
+function serversIn(region: string, scenario: Scenario): NodeId[] {
+  return scenario.topology.nodes.flatMap((node) => {
+    const part = partsOf(scenario)[partOfNode(node.id, scenario)];
+    return node.region === region && (isObject(part) ? part['is'] : part) !== 'clients' ? node.id : [];
+  });
+}
+
+/**
+ * One of `all` interventions, as those that stand for it in the other design. What hits all servers of a region at once
+ * is a fault of that region, and hits the servers that are there now.
+ */
+export function retargetAmong(
+  one: AddressedIntervention,
+  all: readonly AddressedIntervention[],
+  designs: Designs,
+): AddressedIntervention[] {
+  const { id, at, do: action } = one;
+  const moved = [{ ...one, do: retarget(action, designs) }];
+  if (action.kind !== 'crash' && action.kind !== 'restart') return moved;
+  const region = designs[0].topology.nodes.find((node) => node.id === action.node)?.region;
+  const [before = [], after = []] = region ? designs.map((design) => serversIn(region, design)) : [];
+  const isHit = (node: NodeId) =>
+    all.some((each) => each.at.time === at.time && isSameJson(each.do, { ...action, node }));
+  const isOfRegion = before.length > 1 && before.includes(action.node) && before.every(isHit);
+  if (!isOfRegion || after.length === 0) return moved;
+  // The last intervention also takes the servers that the region has gained.
+  const index = before.indexOf(action.node);
+  const nodes = after.slice(index, action.node === before.at(-1) ? undefined : index + 1);
+  return nodes.map((node, more) => ({
+    id: more === 0 ? id : `${id}.${more}`,
+    at: { ...at, order: at.order + more },
+    do: { ...action, node },
+  }));
+}

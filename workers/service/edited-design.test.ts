@@ -1,0 +1,137 @@
+// The user's faults stay through an edit of the design.
+import { expect, test } from 'vitest';
+import type { Intervention } from '../core/model/intervention.ts';
+import { SECOND } from '../core/model/time.ts';
+import type { JsonObject } from '../core/util/json.ts';
+import { catalog } from '../protocols/registry.ts';
+import { keptBy, recordedBranches, type Answer, type BranchEdit } from './contract.ts';
+import { createSimulator } from './simulator.ts';
+
+function valueOf<Value>(answer: Answer<Value>): Value {
+  if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
+  return answer.value;
+}
+
+const shop = (api: JsonObject = {}, name = 'api'): JsonObject => ({
+  until: '3s',
+  parts: { users: { is: 'clients', rate: '10/s', calls: name }, [name]: { is: 'service', ...api } },
+});
+const crash = (node: string): Intervention => ({ kind: 'crash', node });
+const partition = (...links: string[]): Intervention => ({ kind: 'partition', cuts: links.map((link) => ({ link })) });
+
+async function open(first: JsonObject) {
+  const simulator = createSimulator(catalog);
+  const info = valueOf(await simulator.open({ scenario: valueOf(await simulator.expand(first)), seed: 7 }));
+  const branches = [...info.branches];
+  const apply = async (edit: BranchEdit) => {
+    branches.push(valueOf(await simulator.branch(info.run, branches.length - 1, edit)));
+    return branches.at(-1)!;
+  };
+  return {
+    ...info,
+    simulator,
+    branches,
+    apply,
+    act: (action: Intervention) => apply({ kind: 'add', at: { time: SECOND, done: 0, order: 0 }, do: action }),
+    edit: (document: JsonObject) => apply({ kind: 'draw', do: { kind: 'source', source: { document }, rerun: true } }),
+    answer: async () => valueOf(await simulator.answer(info.run, branches.length - 1, { kind: 'without' }))!,
+  };
+}
+
+test.each<[string, JsonObject, JsonObject, Intervention, Intervention]>([
+  ['a crash stays with more workers', shop(), shop({ workers: 5 }), crash('api'), crash('api')],
+  ['a crash hits the first of more instances', shop(), shop({ count: 3 }), crash('api'), crash('api-1')],
+  [
+    'a crash hits the first autoscaled instance',
+    shop(),
+    shop({ count: { min: 1, max: 3 } }),
+    crash('api'),
+    crash('api-1'),
+  ],
+  ['a crash hits the only instance left', shop({ count: 3 }), shop(), crash('api-1'), crash('api')],
+  ['a crash follows a new name', shop({ count: 2 }), shop({ count: 2 }, 'web'), crash('api-2'), crash('web-2')],
+  [
+    'a cut follows its ends',
+    shop(),
+    shop({ count: 2 }),
+    { kind: 'cut', link: 'users-api' },
+    { kind: 'cut', link: 'users-api-1' },
+  ],
+  [
+    'a partition of two parts stays whole',
+    shop(),
+    shop({ count: 2 }),
+    partition('users-api'),
+    partition('users-api-1', 'users-api-2'),
+  ],
+  [
+    'a partition of one instance spares new ones',
+    shop({ count: 2 }),
+    shop({ count: 3 }),
+    partition('users-api-2'),
+    partition('users-api-2'),
+  ],
+])('%s', async (_title, before, after, fault, expected) => {
+  const { act, edit } = await open(before);
+  await act(fault);
+  expect((await edit(after)).interventions).toMatchObject([{ at: { time: SECOND }, do: expected }]);
+});
+
+test.each([
+  ['eu', ['api-1', 'api-2', 'api-3']],
+  [
+    ['eu', 'us'],
+    ['api-1', 'api-3'],
+  ],
+])('the loss of the region eu hits, of three instances in %j, %j', async (region, nodes) => {
+  const { act, edit } = await open(shop({ count: 2, region: 'eu' }));
+  await act(crash('api-1'));
+  await act(crash('api-2'));
+  expect((await edit(shop({ count: 3, region }))).interventions.map((each) => each.do)).toEqual(nodes.map(crash));
+});
+
+test('a fault outlasts a half-built system, and the answer compares with the last one that ran', async () => {
+  const { act, edit, answer } = await open(shop());
+  const crashed = await act(crash('api'));
+  expect((await edit(shop({ calls: 'nobody' }))).facts!.scenario.topology.nodes).toEqual([]);
+  expect(await answer()).toBeNull();
+  expect((await edit(shop({ workers: 5 }))).interventions).toEqual(crashed.interventions);
+  expect((await answer()).without).toBe(crashed.branch);
+});
+
+test('a fault whose target is gone is listed, and the edit gets the answer that it has without that fault', async () => {
+  const [faulty, healthy] = [await open(shop({ count: 3 })), await open(shop({ count: 3 }))];
+  await faulty.act(crash('api-3'));
+  expect(keptBy((await faulty.edit(shop({ count: 2 }))).edit)!.dropped).toMatchObject([{ do: crash('api-3') }]);
+  await healthy.edit(shop({ count: 2 }));
+  expect(await faulty.answer()).toEqual({ ...(await healthy.answer()), without: 1 });
+});
+
+test('a setting that was changed during the run stays, until an edit changes that setting', async () => {
+  const { act, edit } = await open(shop());
+  await act({ kind: 'configure', node: 'api', process: 'service', set: { workers: 1 } });
+  expect((await edit(shop({ count: 2 }))).interventions).toMatchObject([{ do: { node: 'api-1' } }]);
+  const kept = keptBy((await edit(shop({ count: 2, workers: 9 }))).edit);
+  expect(kept).toMatchObject({ interventions: [], dropped: [{ do: { kind: 'configure' } }] });
+});
+
+test('an event of the file that was removed from the run stays out, until it is edited', async () => {
+  const events = [{ at: '2s', crash: 'api' }];
+  const { scenario, apply, edit } = await open({ ...shop(), events });
+  await apply({ kind: 'remove', id: scenario.interventions[0]!.id });
+  expect((await edit({ ...shop({ count: 2 }), events })).interventions).toEqual([]);
+  expect((await edit({ ...shop(), events: [{ at: '1s', crash: 'api' }] })).interventions).toHaveLength(1);
+});
+
+test('an edited design opens again with its fault and its seed, with or without the earlier designs', async () => {
+  const { simulator, run, scenario, branches, act, edit } = await open(shop());
+  await act(crash('api'));
+  const { branch, interventions } = await edit(shop({ count: 2 }));
+  const exported = await simulator.export(run, branch, 0);
+  for (const recording of [exported, { ...exported, ...recordedBranches(scenario, branches, branch) }]) {
+    const opened = valueOf(await simulator.openRecording(recording));
+    expect(opened.branches.at(-1)!.interventions).toEqual(interventions);
+    expect(await simulator.digest(opened.run, recording.branch, 60)).toBe(await simulator.digest(run, branch, 60));
+  }
+  expect(exported.seed).toBe(7);
+});
