@@ -118,7 +118,7 @@ test('a setting that is changed in the dialog gets an answer, and the earlier ru
   await page.getByLabel(/^requests per second/).fill('200');
   await button(page, 'Apply and restart').click();
   await expect(sentence(page)).toContainText(/\d/, WORK);
-  await expect(answerCard(page)).toContainText('Changed settings');
+  await expect(answerCard(page)).toContainText(/requests per second.* 100 → 200/);
   await inCard(page, 'See both side by side').click();
   await expect(answerCard(page).getByRole('columnheader')).toContainText([/ 100$/, / 200$/], WORK);
   await expect(run(page, 'B')).toBeVisible();

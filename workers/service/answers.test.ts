@@ -72,3 +72,13 @@ test('the answer about two runs side by side counts from the time that the quest
   const answered = valueOf(await simulator.answer(b.run, 0, { kind: 'beside', run: a.run, branch: 0 }));
   expect(answered!.written!.slots).toEqual({ 'before.backMs': '260 ms', backMs: '3.66 s' });
 });
+
+test('of two questions about a run the later is answered, also if the earlier takes longer to prepare', async () => {
+  const simulator = createSimulator(catalog);
+  const { run, scenario } = valueOf(await simulator.open({ scenario: 'paxos-round' }));
+  const answers = await Promise.all([
+    simulator.answer(run, 0, { kind: 'without', before: scenario }),
+    simulator.answer(run, 0, { kind: 'beside', run, branch: 0 }),
+  ]);
+  expect(answers.map(valueOf)).toMatchObject([null, { without: null }]);
+});

@@ -3,7 +3,7 @@
  * code for files, packets and analyses on first use: it is two thirds of the worker's code, and the first frame needs
  * none of it. Note that a run may be closed while a method awaits such an import.
  */
-import { CONTRACT_VERSION, type Simulator } from './contract.ts';
+import { CONTRACT_VERSION, type RunId, type Simulator } from './contract.ts';
 import { Follower } from './tape-follower.ts';
 import { Jobs } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
@@ -31,6 +31,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
   const operationsFollower = new Follower(async (setup) => new (await import('./analyses.ts')).OperationsReader(setup));
   const trafficFollower = new Follower(async (setup) => new (await import('./packets.ts')).TrafficReader(setup));
   const service: Service = { catalog, jobs, tasks, runs, operationsFollower, trafficFollower };
+  const questions = new Map<RunId, unknown>();
   return {
     ...openingMethods(service),
     ...editingMethods(service),
@@ -41,7 +42,10 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     ...lessonMethods(service),
 
     async answer(...args) {
-      return (await import('./methods/answers.ts')).answerMethods(service).answer(...args);
+      const [run] = args;
+      questions.set(run, args);
+      const isLatest = (): boolean => questions.get(run) === args;
+      return (await import('./methods/answers.ts')).answerMethods(service, isLatest).answer(...args);
     },
 
     async hello(_version, mayRun) {
@@ -59,6 +63,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     },
 
     async close(run) {
+      questions.delete(run);
       jobs.callOff(`${run}/`);
       const tapes = runs.close(run);
       operationsFollower.leave(tapes);

@@ -1,6 +1,6 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { BranchAnswer } from '../../../workers/service/contract.ts';
+import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -42,12 +42,16 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
 /** The run without the action goes to the left. */
 function BesideButton({ session, answer: { without }, compareSettings }: Props): ReactNode {
   const text = useText();
-  const { pair, compareBranch, separate } = use(CompareContext);
-  const compare = (): void => {
+  const { session: open, pair, compareBranch, separate } = use(CompareContext);
+  const compare = async (): Promise<void> => {
     if (without === null) return compareSettings?.();
-    const { branch } = session.store.getState();
+    const { branches, branch } = session.store.getState();
+    const { dropped = [] } = keptBy(findBranch(branches, branch)?.edit) ?? {};
     session.switchBranch(without);
-    void compareBranch(branch);
+    for (const { id } of dropped) await session.edit({ kind: 'remove', id });
+    await compareBranch(branch);
+    // The change stays, also if the second run did not open.
+    if (open && !open.pair && !open.closed) session.switchBranch(branch);
   };
   const keepChanged = (): void => {
     pair?.focus(pair.runs[1]);
@@ -57,7 +61,7 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
     return null;
   }
   return (
-    <button type="button" className="btn" onClick={pair ? keepChanged : compare}>
+    <button type="button" className="btn" onClick={pair ? keepChanged : () => void compare()}>
       <Icon name="beside" />
       {text(pair ? 'answer.single' : 'answer.beside')}
     </button>

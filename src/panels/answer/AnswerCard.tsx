@@ -12,9 +12,9 @@ import { RunLabel } from '../settings/RunLabel.tsx';
 import { AnswerButtons } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
-import { Change } from './Change.tsx';
+import { Change, DroppedFaults } from './Change.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
-import { useBranchAnswer } from './useBranchAnswer.ts';
+import { useActionAnswer, useBranchAnswer } from './useBranchAnswer.ts';
 import './answer.css';
 
 type Props = {
@@ -27,14 +27,24 @@ type Props = {
 export function AnswerCard({ session: focused, compareSettings }: Props): ReactNode {
   const text = useText();
   const runs = useRuns(focused);
-  const { session, answer, isOfPair } = useBranchAnswer(runs);
+  const { session, answer, isOfPair, actedIn } = useBranchAnswer(runs);
   const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
   const question = words[useLanguage()].try;
   const value = answer?.ok ? answer.value : undefined;
   // The question stays until the answer turns out to be about something else.
   const heading = question === '' || value?.isSuggested === false ? text('answer.question') : question;
   const isUnchanged = value === null;
-  const names = useMemo(() => ({ ...sessionNames(session), node: sessionNames(session).long }), [session]);
+  if (actedIn.length > 0) {
+    return (
+      <section
+        className={classes('answercard', { asks: question !== '' })}
+        aria-label={text('answer.title')}
+        tabIndex={-1}
+      >
+        <AnswerInEach runs={runs} actedIn={actedIn} />
+      </section>
+    );
+  }
   return (
     <section
       className={classes('answercard', { asks: question !== '', unchanged: isUnchanged })}
@@ -45,11 +55,8 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
     >
       {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{heading}</h2>}
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
-      <NamesContext value={names}>
-        <p className={value ? 'answer' : 'hint'} aria-live="polite">
-          <Sentence answer={answer} />
-        </p>
-      </NamesContext>
+      {runs.length === 1 ? <DroppedFaults session={session} /> : null}
+      <Paragraph session={session} answer={answer} />
       {value ? <Figures runs={isOfPair ? runs : []} answer={value} /> : null}
       {value ? <AnswerButtons session={session} answer={value} compareSettings={compareSettings} /> : null}
       {suggestion && (isUnchanged || (value && !value.isSuggested && value.without === null && !isOfPair)) ? (
@@ -59,7 +66,56 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   );
 }
 
-function Sentence({ answer }: { readonly answer: Answer<BranchAnswer | null> | undefined }): ReactNode {
+function AnswerInEach({
+  runs,
+  actedIn,
+}: {
+  readonly runs: readonly RunOnPage[];
+  readonly actedIn: readonly Session[];
+}): ReactNode {
+  const text = useText();
+  const answered = runs.filter(({ session }) => actedIn.includes(session));
+  return (
+    <>
+      <h2>{text('answer.question')}</h2>
+      <Change runs={runs} session={actedIn[0]!} answer={null} isOfPair={false} />
+      {answered.map(({ session, letter }) => (
+        <AnswerInRun key={letter} session={session} hasButtons={session === actedIn.at(-1)} />
+      ))}
+    </>
+  );
+}
+
+/** What an action has done to one of two side-by-side runs. */
+function AnswerInRun({ session, hasButtons }: { readonly session: Session; readonly hasButtons: boolean }): ReactNode {
+  const answer = useActionAnswer(session);
+  const value = answer?.ok ? answer.value : undefined;
+  return (
+    <>
+      <div className="answerinrun" aria-busy={answer === undefined}>
+        <RunLabel session={session} />
+        <Paragraph session={session} answer={answer} />
+        {value ? <Figures runs={[]} answer={value} /> : null}
+      </div>
+      {value && hasButtons ? <AnswerButtons session={session} answer={value} compareSettings={undefined} /> : null}
+    </>
+  );
+}
+
+type SentenceProps = { readonly answer: Answer<BranchAnswer | null> | undefined };
+
+function Paragraph({ session, answer }: SentenceProps & { readonly session: Session }): ReactNode {
+  const names = useMemo(() => ({ ...sessionNames(session), node: sessionNames(session).long }), [session]);
+  return (
+    <NamesContext value={names}>
+      <p className={answer?.ok && answer.value ? 'answer' : 'hint'} aria-live="polite">
+        <Sentence answer={answer} />
+      </p>
+    </NamesContext>
+  );
+}
+
+function Sentence({ answer }: SentenceProps): ReactNode {
   const text = useText();
   if (!answer) return text('answer.working');
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);

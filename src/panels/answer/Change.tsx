@@ -1,15 +1,19 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { BranchAnswer } from '../../../workers/service/contract.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { translate, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionText } from '../../run/interventions/sentences.ts';
-import { findBranch } from '../../run/state/branches.ts';
+import { factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
+import { editLabel } from './edit-label.ts';
+import { useScenarioBefore } from './useBranchAnswer.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 import { suggestionLabel } from './suggestion-label.ts';
 
@@ -20,14 +24,28 @@ type Props = {
   readonly isOfPair: boolean;
 };
 
-/** A description of the last change to a run. */
-function lastChange(session: Session): string {
-  const { branches, branch } = session.store.getState();
+/**
+ * A description of the last change to a run.
+ * @param before the scenario from which the settings dialog opened this run
+ */
+function lastChange(session: Session, answer: Props['answer'], before: Scenario | undefined): string {
+  const { branches, branch, info } = session.store.getState();
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
-  if (!edit || edit.kind === 'draw') return translate('answer.settings');
+  if (!edit || edit.kind === 'draw') {
+    const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
+    return editLabel(earlier ?? info.scenario, info.scenario);
+  }
   if (edit.kind !== 'remove') return actionText(edit.do, sessionNames(session));
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
   return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });
+}
+
+/** Names the faults that the last edit could not keep. */
+export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
+  const text = useText();
+  const kept = useStore(session.store, ({ branches, branch }) => keptBy(findBranch(branches, branch)?.edit));
+  const actions = kept?.dropped.map((each) => actionText(each.do, sessionNames(session))).join(' · ');
+  return actions ? <p className="hint">{text('answer.dropped', { actions })}</p> : null;
 }
 
 /** Names the change that the answer is about, with a button to undo it. */
@@ -37,7 +55,12 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const branch = useStore(session.store, (state) => state.branch);
   const { scenario } = runs[0]!.session.store.getState().info;
   const suggestion = answer?.isSuggested ? scenario.suggestion : undefined;
-  const usual = isOfPair ? text('answer.against', { a, b }) : lastChange(session);
+  const before = useScenarioBefore();
+  const other = session.store.getState().info.scenario;
+  const areTwoDesigns =
+    !scenario.opening.beside && !isSameJson(scenario.source?.document['parts'], other.source?.document['parts']);
+  const ofPair = areTwoDesigns ? editLabel(scenario, other) : text('answer.against', { a, b });
+  const usual = isOfPair ? ofPair : lastChange(session, answer, before);
   const suggested =
     suggestion &&
     changesRun(suggestion) &&

@@ -1,12 +1,12 @@
 /** Performs a scenario's suggested action on the page. */
 import type { BranchId } from '../../../workers/service/contract.ts';
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
-import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
+import { sourceBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 
 /** The branch for which the suggestion was written: the scenario as it was opened, or as its text was last edited. */
 export function untouchedBranch({ branches, branch }: SessionState): BranchId {
-  return branchWithAncestors(branches, branch).find(isSourceEdit)?.branch ?? 0;
+  return sourceBranch(branches, branch)?.branch ?? 0;
 }
 
 /**

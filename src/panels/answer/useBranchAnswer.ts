@@ -1,4 +1,4 @@
-import { use, useCallback } from 'react';
+import { use, useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { Answer, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
@@ -15,12 +15,14 @@ export type Asked = {
   readonly answer: Answer<BranchAnswer | null> | undefined;
   /** Whether the answer compares the two side-by-side runs. */
   readonly isOfPair: boolean;
+  /** The side-by-side runs in which the user's own action gets an answer each, in place of `answer`. */
+  readonly actedIn: readonly Session[];
 };
 
 const isUntouched = (state: SessionState): boolean => state.branch === untouchedBranch(state);
 
 /** The scenario that was open before the settings dialog opened this run. */
-function useScenarioBefore(): Scenario | undefined {
+export function useScenarioBefore(): Scenario | undefined {
   const source = use(CompareContext).session?.source;
   return source?.kind === 'scenario' ? source.before : undefined;
 }
@@ -30,6 +32,28 @@ function isWaiting(first: SessionState, second: SessionState): boolean {
   const { suggestion, opening } = first.info.scenario;
   if (!suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
   return !suggestion.compares || changesRun(suggestion) || !first.isAsked;
+}
+
+function useActedIn(): readonly Session[] {
+  const { pair } = use(CompareContext);
+  const subscribe = useCallback(
+    (changed: () => void) => {
+      const stops = pair ? [pair, ...pair.runs].map(({ store }) => store.subscribe(changed)) : [];
+      return () => stops.forEach((stop) => stop());
+    },
+    [pair],
+  );
+  const list = () => pair?.actedIn() ?? [];
+  useSyncExternalStore(subscribe, () => String(list().map(({ number }) => number)));
+  return list();
+}
+
+/** The effect of a run's last action on that run. */
+export function useActionAnswer(session: Session): Asked['answer'] {
+  const run = useStore(session.store, ({ info }) => info.run);
+  const branch = useStore(session.store, (now) => now.branch);
+  const ask = useCallback(() => session.simulator.answer(run, branch, { kind: 'without' }), [session, run, branch]);
+  return useAnswer(session, ask);
 }
 
 /**
@@ -49,7 +73,9 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
     useStore(first.store, (now) => now.branch),
   ];
   useStore(first.store, (now) => now.isAsked);
-  const waits = first !== second && isWaiting(first.store.getState(), second.store.getState());
+  const acted = useActedIn();
+  const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
+  const waits = isOwnAction || (first !== second && isWaiting(first.store.getState(), second.store.getState()));
   const ask = useCallback(async (): Promise<Answer<BranchAnswer | null>> => {
     const without: Compared = { kind: 'without', ...(before && { before }) };
     const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
@@ -57,7 +83,8 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, waits]);
   const answer = useAnswer(session, ask);
   const isUnchanged = waits || (isAboutOneRun && branch === 0 && !before);
-  return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun };
+  const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
+  return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };
 }
 
 const NOTHING = { ok: true, value: null } as const;

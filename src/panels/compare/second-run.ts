@@ -1,5 +1,5 @@
 /** Opens the second of two side-by-side runs, and chooses the settings of both. */
-import type { Answer, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
+import { recordedBranches, type Answer, type BranchId, type OpenRequest } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { withoutSuggestion, type Runs, type Scenario } from '../../../workers/core/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
@@ -25,7 +25,10 @@ export async function openBranchAsSecondRun(session: OpenSession, branch: Branch
   const { run } = store.getState().info;
   const { time } = player.playhead;
   const event = await simulator.locate(run, branch, time);
-  const recording = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
+  const exported = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
+  // An export leaves out earlier designs, but Undo needs them if this run is the one that stays.
+  const { info, branches } = store.getState();
+  const recording = { ...exported, ...recordedBranches(info.scenario, branches, branch) };
   return openRecordedSecondRun(session, { kind: 'recording', recording, own: true });
 }
 

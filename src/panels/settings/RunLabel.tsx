@@ -7,6 +7,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { retarget } from '../../../workers/core/model/retarget.ts';
 import { useSettingsKey } from '../controls/useSettings.ts';
 import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
@@ -18,9 +19,10 @@ export function ownActions(session: Session, other: Session): readonly Intervent
     const { branches, branch } = store.getState();
     return findBranch(branches, branch)?.interventions;
   });
-  const known = new Set(others.map(({ at, do: action }) => JSON.stringify([at, action])));
+  const designs = [other.store.getState().info.scenario, session.store.getState().info.scenario] as const;
+  const known = new Set(others.map(({ at, do: action }) => JSON.stringify([at.time, retarget(action, designs)])));
   return own
-    .filter(({ at, do: action }) => action.kind !== 'configure' && !known.has(JSON.stringify([at, action])))
+    .filter(({ at, do: action }) => action.kind !== 'configure' && !known.has(JSON.stringify([at.time, action])))
     .map((intervention) => intervention.do);
 }
 

@@ -74,9 +74,10 @@ export class RunHistory {
    * Applies an intervention at the playhead. Before the first event, a change of topology edits the initial network
    * instead.
    * @param time if above 0, apply the intervention at this later time
+   * @param staying interventions that the new branch keeps even if they come later
    * @returns where the playhead should go
    */
-  async act(intervention: Intervention, time = 0): Promise<Stop | null> {
+  async act(intervention: Intervention, time = 0, staying: BranchInfo['interventions'] = []): Promise<Stop | null> {
     const { screen, load } = this.options;
     const { branch, playhead } = screen;
     const chunk = screen.chunk();
@@ -85,7 +86,7 @@ export class RunHistory {
     if (drawing) return this.makeBranch(this.trunk(branch), { kind: 'draw', do: drawing });
     const at =
       time > 0 ? { time, done: 0, order: 0 } : await addressAt(chunk, playhead, (event) => load(branch, event));
-    return this.makeBranch(trunkAt(this.state.branches, branch, at), { kind: 'add', at, do: intervention });
+    return this.makeBranch(trunkAt(this.state.branches, branch, at, staying), { kind: 'add', at, do: intervention });
   }
 
   /**

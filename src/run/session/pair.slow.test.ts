@@ -291,3 +291,17 @@ test('a node that is drawn in mid-run joins a cluster: both runs begin again, ea
   ]);
   expect(a.player.playhead.time).toBe(b.player.playhead.time);
 });
+
+test('a second run of an edited design has each of its faults once', async () => {
+  pair.end(a);
+  const edit = (count: number) => {
+    const parts = { users: { is: 'clients', rate: '10/s', calls: 'api' }, api: { is: 'service', count } };
+    return a.edit({ kind: 'draw', do: { kind: 'source', source: { document: { parts } }, rerun: true } });
+  };
+  await edit(1);
+  await a.edit({ kind: 'add', at: { time: MILLISECOND, done: 0, order: 0 }, do: { kind: 'crash', node: 'api' } });
+  await edit(2);
+  const made = await createPair(a, { set: { 'api.workers': 9 } }, { appliesToOneRun });
+  const faults = [{ kind: 'crash', node: 'api-1' }];
+  expect(made.ok && made.value.runs.map(done)).toEqual([faults, faults]);
+});

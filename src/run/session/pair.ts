@@ -1,20 +1,21 @@
 /**
- * Two runs shown side by side in sync, to compare two values of a setting. Changes to that setting apply to one run
- * only. Faults and other changes to the network, the clients or the servers apply to both runs, and are undone and
- * redone as a single action.
+ * Two runs shown side by side in sync, to compare two designs or two values of a setting. Changes to that setting apply
+ * to one run only. Faults and other changes to the network, the clients or the servers apply to both runs, and are
+ * undone and redone as a single action.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Answer, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import type { PacketId } from '../../../workers/core/model/packet.ts';
+import { retarget } from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { findBranch, branchWithAncestors } from '../state/branches.ts';
+import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
+import { counterpartAction, counterpartSelection, scenarioOf } from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import type { OpenSession, PairDelegate } from './session.ts';
 import type { Source } from '../state/source.ts';
 import { currentStop, type Stop } from '../playback/shared-clock.ts';
-import type { Frame, Selection, SessionState } from '../state/types.ts';
+import type { SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
 
 export type PairOptions = {
@@ -36,13 +37,14 @@ export async function createPair(
   other: Pick<OpenRequest, 'set' | 'runs'>,
   options: PairOptions,
 ): Promise<Answer<Pair>> {
-  const { scenario, branches } = session.store.getState().info;
+  const { info, branches, branch } = session.store.getState();
+  const { scenario } = info;
   const { beside: _, ...opening } = scenario.opening;
-  // If the first run came from a recording, its root branch may have interventions that its scenario lacks. Copy those
+  // After a recording or an edit, the first run may begin with interventions that its scenario lacks. Copy those
   // to the second run too, except changes of a setting in which the two runs may differ.
   const own = new Set(scenario.interventions.map(({ id }) => id));
   const interventions =
-    branches[0]?.interventions.filter(
+    sourceBranch(branches, branch)?.interventions.filter(
       ({ id, do: action }) => own.has(id) || !options.appliesToOneRun(action, scenario),
     ) ?? [];
   const request: OpenRequest = { scenario: { ...scenario, opening, interventions }, ...other };
@@ -68,11 +70,10 @@ export async function createPairFrom(
   if (!answer.ok) return answer;
   const second = answer.value;
   const { info, problem } = second.store.getState();
-  // Runs on different networks cannot be compared. The page never writes such a link, but links are untrusted input.
-  if (
-    problem?.key === 'share.unreadable' ||
-    JSON.stringify(info.scenario.topology) !== JSON.stringify(scenario.topology)
-  ) {
+  // Unrelated runs cannot be compared. The page never writes such a link, but links are untrusted input.
+  const isRelated =
+    info.scenario.id === scenario.id || JSON.stringify(info.scenario.topology) === JSON.stringify(scenario.topology);
+  if (problem?.key === 'share.unreadable' || !isRelated) {
     second.close();
     return { ok: false, problem: problem ?? { key: 'share.unreadable', args: {} } };
   }
@@ -92,6 +93,8 @@ export class Pair implements PairDelegate {
    */
   private readonly made: ReadonlyMap<OpenSession, Map<BranchId, number>>;
   private actions = 0;
+  /** The number of actions from before the comparison. */
+  private earlier = 0;
   private stops: readonly (() => void)[] = [];
   private sharing = false;
 
@@ -109,15 +112,17 @@ export class Pair implements PairDelegate {
   async begin(): Promise<void> {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
+    const root = sourceBranch(branches, branch)?.branch ?? 0;
     for (const { branch: made, edit } of branchWithAncestors(branches, branch).reverse()) {
       // Skip edits of the initial network: the second run was opened with the edited scenario.
-      if (edit === null || edit.kind === 'draw') continue;
+      if (edit === null || edit.kind === 'draw' || made < root) continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
       if (edit.kind === 'add' && this.appliesToOneRun(first, edit.do)) continue;
       const stop = await second.history.edit(edit);
       if (stop) this.made.get(second)?.set(stop.branch, number);
     }
+    this.earlier = this.actions;
     this.join();
   }
 
@@ -128,10 +133,11 @@ export class Pair implements PairDelegate {
   recognise(): void {
     const numbers = new Map<string, number>();
     for (const run of this.runs) {
+      const inFirst = (action: Intervention) => retarget(action, [scenarioOf(run), scenarioOf(this.runs[0])]);
       const times = new Map<string, number>();
       for (const { branch, edit } of run.store.getState().branches) {
         if (edit === null) continue;
-        const action = edit.kind === 'add' ? JSON.stringify([edit.at, edit.do]) : JSON.stringify(edit);
+        const action = edit.kind === 'add' ? JSON.stringify([edit.at, inFirst(edit.do)]) : JSON.stringify(edit);
         const time = (times.get(action) ?? 0) + 1;
         times.set(action, time);
         const name = `${time} ${action}`;
@@ -140,13 +146,15 @@ export class Pair implements PairDelegate {
         this.made.get(run)?.set(branch, number);
       }
     }
+    // Two runs that end in different actions are compared for that difference.
+    if (this.lastDone().length < 2) this.earlier = this.actions;
     this.join();
   }
 
   private join(): void {
     const [first, second] = this.runs;
     const { speed, isAuto = false, drawer, tool, selection } = first.store.getState();
-    second.store.setState({ speed, isAuto, drawer, tool, selection });
+    second.store.setState({ speed, isAuto, drawer, tool, selection: counterpartSelection(selection, first, second) });
     if (haveSameLayers(first.store.getState(), second.store.getState())) {
       second.store.setState({ hidden: first.store.getState().hidden ?? [] });
     }
@@ -196,6 +204,16 @@ export class Pair implements PairDelegate {
     if (this.runs.some((run) => isDrawnBefore(run.store.getState(), this.made.get(run)))) return [];
     const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().branch) ?? 0);
     return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
+  }
+
+  /** The runs that the latest action of this comparison has hit. None if it changed a setting that is compared. */
+  actedIn(): readonly OpenSession[] {
+    return this.lastDone().filter((run) => {
+      const { branches, branch } = run.store.getState();
+      const edit = findBranch(branches, branch)?.edit;
+      if (!edit || edit.kind === 'draw' || (this.numberOf(run, branch) ?? 0) <= this.earlier) return false;
+      return edit.kind === 'remove' || !this.appliesToOneRun(run, edit.do);
+    });
   }
 
   /** The runs that the next redo affects. */
@@ -260,7 +278,8 @@ export class Pair implements PairDelegate {
     const { branches, branch } = other.store.getState();
     const wanted = this.common(lead, lead.store.getState().branch);
     if (this.common(other, branch) === wanted) return [other, null];
-    const counterpart = branches.findLast((info) => this.common(other, info.branch) === wanted);
+    const ofDesign = branches.filter((info) => sourceBranch(branches, info.branch) === sourceBranch(branches, branch));
+    const counterpart = ofDesign.findLast((info) => this.common(other, info.branch) === wanted);
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
@@ -284,13 +303,10 @@ export class Pair implements PairDelegate {
 
   /**
    * The action to repeat in the other run. Null if the action changes a setting in which the runs may differ, or
-   * targets a packet that has no counterpart in the other run.
+   * its target has no counterpart in the other run.
    */
   private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
-    if (this.appliesToOneRun(run, action)) return null;
-    if (!('packet' in action)) return action;
-    const packet = counterpartPacket(action.packet, run.player.frame(), this.other(run).player.frame());
-    return packet === null ? null : { ...action, packet };
+    return this.appliesToOneRun(run, action) ? null : counterpartAction(action, run, this.other(run));
   }
 
   private counterpartEdit(run: OpenSession, edit: BranchEdit): BranchEdit | null {
@@ -329,7 +345,7 @@ export class Pair implements PairDelegate {
     if (now.drawer !== before.drawer) other.store.setState({ drawer: now.drawer });
     if (now.tool !== before.tool) other.store.setState({ tool: now.tool });
     if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });
-    if (now.selection !== before.selection) other.select(this.counterpartSelection(run, now.selection));
+    if (now.selection !== before.selection) other.select(counterpartSelection(now.selection, run, other));
     this.sharing = false;
     // The inspector describes the focused run, which has to be the one in which something was selected.
     if (now.selection && now.selection !== before.selection) this.focus(run);
@@ -339,28 +355,9 @@ export class Pair implements PairDelegate {
       this.focus(run);
     }
   }
-
-  private counterpartSelection(run: OpenSession, selection: Selection | null): Selection | null {
-    if (selection?.kind !== 'packet') return selection;
-    const packet = counterpartPacket(selection.id, run.player.frame(), this.other(run).player.frame());
-    return packet === null ? null : { kind: 'packet', id: packet };
-  }
 }
 
 /** Whether the current branch is an edit of the network from before the comparison began. */
 function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<BranchId, number> | undefined): boolean {
   return findBranch(branches, branch)?.edit?.kind === 'draw' && made?.get(branch) === undefined;
-}
-
-/**
- * Finds the packet in the other run's frame (`there`) that carries the same message as `packet`. If several do, prefers
- * the one with the same id.
- */
-function counterpartPacket(packet: PacketId, here: Frame | null, there: Frame | null): PacketId | null {
-  const flight = here?.flights.find((each) => each.packet === packet);
-  if (!flight) return null;
-  const message = JSON.stringify(flight.message);
-  const counterparts =
-    there?.flights.filter((each) => each.process === flight.process && JSON.stringify(each.message) === message) ?? [];
-  return (counterparts.find((each) => each.packet === packet) ?? counterparts[0])?.packet ?? null;
 }

@@ -23,6 +23,7 @@ import { RunHistory } from './history.ts';
 import { initialState } from './initial-state.ts';
 import { watchedNode } from './watched-node.ts';
 import { reopenRun } from './restart.ts';
+import { sourceBranch } from '../state/branches.ts';
 import { turnMove } from '../state/moves.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
@@ -202,7 +203,9 @@ export class OpenSession implements Session {
   async record(intervention: Intervention): Promise<Stop | null> {
     const anew = await restartFor(this, this.runs, intervention);
     if (anew) return this.history.edit(anew);
-    return this.history.act(intervention, await timeOfFault(this, this.runs, intervention));
+    // A fault that an edited design has taken over stays in it, and so it must stay in the run beside it.
+    const staying = this.runs.flatMap(({ state }) => sourceBranch(state.branches, state.branch)?.interventions ?? []);
+    return this.history.act(intervention, await timeOfFault(this, this.runs, intervention), staying);
   }
 
   edit(edit: BranchEdit, alone = false): Promise<void> {

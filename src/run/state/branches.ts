@@ -81,6 +81,12 @@ export function isSourceEdit({ edit }: BranchInfo): boolean {
   return edit?.kind === 'draw' && edit.do.kind === 'source';
 }
 
+/** The branch with the scenario as it was opened, or as its source was last edited. */
+export function sourceBranch(branches: readonly BranchInfo[], branch: BranchId): BranchInfo | undefined {
+  const line = branchWithAncestors(branches, branch);
+  return line.find(isSourceEdit) ?? line.at(-1);
+}
+
 /**
  * The branches to list for the user. Each edit of the initial network also creates a branch, so that it can be undone,
  * but such a branch is listed only if it is the current one or the user has intervened in it.
@@ -99,12 +105,18 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
  * The branch from which to fork for a new action at the position `at`. Walks up from `branch` to the first branch in
  * which the user has no intervention at or after `at`, so the new branch does not inherit those later interventions.
  * The scenario's scripted interventions are ignored.
+ * @param staying further interventions to ignore
  */
-export function trunkAt(branches: readonly BranchInfo[], branch: BranchId, at: Address): BranchId {
+export function trunkAt(
+  branches: readonly BranchInfo[],
+  branch: BranchId,
+  at: Address,
+  staying: BranchInfo['interventions'] = [],
+): BranchId {
   const line = branchWithAncestors(branches, branch);
   // Editing the scenario's source text replaces its scripted interventions, so take them from the latest such edit.
-  const root = line.find(isSourceEdit) ?? line.at(-1);
-  const own = new Set(root?.interventions.map((intervention) => intervention.id));
+  const root = sourceBranch(branches, branch);
+  const own = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
   const trunk = line.find((info) =>
     info.interventions.every((intervention) => own.has(intervention.id) || compareAddresses(intervention.at, at) < 0),
   );

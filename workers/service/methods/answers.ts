@@ -35,7 +35,8 @@ function withoutDropped(tape: Tape, { edit }: BranchInfo): Tape {
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
 type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
 
-export function answerMethods(service: Service): Pick<Simulator, 'answer'> {
+/** @param isLatest false once the run has a newer question. Imports end in any order, and the older must not cancel it. */
+export function answerMethods(service: Service, isLatest: () => boolean): Pick<Simulator, 'answer'> {
   const { jobs, runs } = service;
 
   /** The runs that a branch may be compared with. The last one serves unless the question is about an earlier one. */
@@ -71,6 +72,7 @@ export function answerMethods(service: Service): Pick<Simulator, 'answer'> {
       const baselines = await baselinesOf(run, branch, compared);
       if (baselines.length === 0) return { ok: true, value: null };
       const { answerTapes, findAnswerStart } = await loadAnalyses();
+      if (!isLatest()) return { ok: true, value: null };
       const found = baselines.map(({ tape, original }) => findAnswerStart(original, tape.setup, branch.tape.setup));
       const at = found.findIndex((from) => from !== null);
       const { tape, branch: without, original } = baselines.at(at)!;
