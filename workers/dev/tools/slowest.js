@@ -17,13 +17,13 @@ function durationOf({ specs, suites = [] }) {
 
 /**
  * A heading, and a line for each of the slowest files. A runner that did not start has left no report.
- * @param {{ testResults: { name: string, startTime: number, endTime: number }[] } | undefined} unit Vitest's report
+ * @param {{ testResults: { name: string, duration: number }[] } | undefined} unit Vitest's report
  * @param {{ suites: Suite[] } | undefined} browser Playwright's report
  */
 export function slowestLines(unit, browser) {
-  const unitFiles = (unit?.testResults ?? []).map(({ name, startTime, endTime }) => ({
+  const unitFiles = (unit?.testResults ?? []).map(({ name, duration }) => ({
     file: path.relative('.', name),
-    duration: endTime - startTime,
+    duration,
   }));
   const browserFiles = (browser?.suites ?? []).map((suite) => ({
     file: `e2e/${suite.file}`,

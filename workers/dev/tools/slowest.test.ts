@@ -3,8 +3,8 @@ import { slowestLines } from './slowest.js';
 
 test('the files of both runners are listed by their time, with nested browser tests added up', () => {
   const testResults = [
-    { name: 'quick.ts', startTime: 1000, endTime: 1500 },
-    { name: 'slow.ts', startTime: 1000, endTime: 61_000 },
+    { name: 'quick.ts', duration: 500 },
+    { name: 'slow.ts', duration: 60_000 },
   ];
   const suite = { file: 'draw.spec.ts', specs: [{ tests: [{ results: [{ duration: 2000 }] }] }] };
   expect(slowestLines({ testResults }, { suites: [{ ...suite, suites: [suite] }] })).toEqual([

@@ -19,7 +19,8 @@ const env = {
   ...process.env,
   PLAYWRIGHT_JSON_OUTPUT_FILE: browserReport,
 };
-const vitest = ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${unitReport}`];
+const reporters = ['--reporter=default', '--reporter=./workers/dev/tools/timed-reporter.js'];
+const vitest = ['vitest', 'run', ...reporters, `--outputFile.json=${unitReport}`];
 const playwright = ['playwright', 'test', `--output=${results}/e2e`];
 
 /** @type {Step[]} */
