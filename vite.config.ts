@@ -235,7 +235,7 @@ export default defineConfig({
             { name: 'util', test: /workers[\\/]core[\\/]util[\\/](json|names)\.ts/, priority: 1 },
             {
               name: 'settings',
-              test: /src[\\/]panels[\\/]settings[\\/]live-changes|src[\\/]run[\\/]settings[\\/]compared|[\\/](retarget|recorded-branches)\.ts/,
+              test: /src[\\/]run[\\/]settings[\\/]compared|[\\/](retarget|recorded-branches)\.ts/,
               priority: 1,
             },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },

@@ -152,7 +152,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     const beside = session.store.getState().info.scenario.opening.beside !== undefined || pair !== null;
     settle(
       beside
-        ? (await importWithRetry(() => import('../../panels/compare/second-run.ts'))).rerunRequest(
+        ? (await importWithRetry(() => import('../../panels/compare/rerun-request.ts'))).rerunRequest(
             pair,
             session,
             request,

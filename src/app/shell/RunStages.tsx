@@ -7,6 +7,7 @@ import type { OpenSession } from '../../run/session/session.ts';
 import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import type * as DeferredUi from './deferred-ui.ts';
+import { placeholders } from './placeholders.tsx';
 import { Stage } from './Stage.tsx';
 
 // A run's heading, needed only by some protocols, and for the letters of two side-by-side runs.
@@ -48,6 +49,8 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const { followFaults } = deferredUi;
   useEffect(() => followFaults(run), [followFaults, run]);
   const { hasPolicy = false } = run.store.getState().info;
+  // The heading imports the deferred UI, which must not load before the first picture.
+  const showsHead = (hasPolicy || pair !== null) && deferredUi !== placeholders;
   return (
     <div
       className={classes('runstage', { named: hasPolicy || pair !== null, headed: hasPolicy })}
@@ -57,7 +60,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
       onFocusCapture={focus}
     >
       <Stage key={draft} session={run} deferredUi={deferredUi}>
-        {hasPolicy || pair ? <RunHead session={run} /> : null}
+        {showsHead ? <RunHead session={run} /> : null}
       </Stage>
     </div>
   );

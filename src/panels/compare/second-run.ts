@@ -1,13 +1,11 @@
-/** Opens the second of two side-by-side runs, and chooses the settings of both. */
-import { recordedBranches, type Answer, type BranchId, type OpenRequest } from '../../../workers/service/contract.ts';
+/** Opens the second of two side-by-side runs. */
+import { recordedBranches, type Answer, type BranchId } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
-import { withoutSuggestion, type Runs, type Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Runs } from '../../../workers/core/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
-import { setByHand } from '../settings/live-changes.ts';
-import type { Session } from '../../run/state/types.ts';
-import { comparedParameters, appliesToOneRun, parameterValues } from '../../run/settings/compared.ts';
+import { appliesToOneRun } from '../../run/settings/compared.ts';
 
 /** Opens a second run beside a session, with other parameter values or other protocols on the same network. */
 export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {
@@ -30,60 +28,4 @@ export async function openBranchAsSecondRun(session: OpenSession, branch: Branch
   const { info, branches } = store.getState();
   const recording = { ...exported, ...recordedBranches(info.scenario, branches, branch) };
   return openRecordedSecondRun(session, { kind: 'recording', recording, own: true });
-}
-
-/**
- * The request that runs a scenario again with other settings. Both runs of a pair start again; a single run stays
- * single. The suggestion goes, because its answer was written for the scenario's own two runs.
- */
-export function rerunRequest(pair: Pair | null, run: Session, request: OpenRequest): OpenRequest {
-  const { scenario } = run.store.getState().info;
-  if (!pair) {
-    const { beside: _, ...opening } = scenario.opening;
-    return { ...request, scenario: { ...withoutSuggestion(scenario), bugs: [], opening } };
-  }
-  const [first, second] = pair.runs;
-  const runs = [first, second].map((each) => each.store.getState().info.scenario);
-  return rerunRequestOfPair(
-    [runs[0] ?? scenario, runs[1] ?? scenario],
-    run === first ? 0 : 1,
-    request,
-    setByHand(run === first ? second : first),
-  );
-}
-
-/**
- * Like `rerunRequest`, for the scenarios of two runs: a compared setting changes only in the run that is rerun, and
- * every other setting in both.
- * @param byHand settings changed in the other run during playback; that run keeps the compared ones
- */
-export function rerunRequestOfPair(
-  [first, second]: readonly [Scenario, Scenario],
-  asked: 0 | 1,
-  request: OpenRequest,
-  byHand: JsonObject,
-): OpenRequest {
-  const compared = new Set(comparedParameters(first));
-  const only = (values: JsonObject, which: boolean): JsonObject =>
-    Object.fromEntries(Object.entries(values).filter(([name]) => compared.has(name) === which));
-  const set = request.set ?? {};
-  const common = only(set, false);
-  const own = [parameterValues(first), parameterValues(second)].map((values, at) => ({
-    ...only(values, true),
-    ...only(at === asked ? set : byHand, true),
-  }));
-  const [ofFirst = {}, ofSecond = {}] = own;
-  const beside = Object.fromEntries(
-    Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)),
-  );
-  const changed = Object.fromEntries(
-    Object.entries(ofFirst).filter(
-      ([name, value]) => JSON.stringify(parameterValues(first)[name]) !== JSON.stringify(value),
-    ),
-  );
-  return {
-    ...request,
-    scenario: { ...withoutSuggestion(first), bugs: [], opening: { ...first.opening, beside } },
-    set: { ...common, ...changed },
-  };
 }

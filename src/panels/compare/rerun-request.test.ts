@@ -5,7 +5,7 @@ import { readScenario } from '../../../workers/io/scenarios/scenario.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import { parametersSet } from '../settings/live-changes.ts';
-import { rerunRequestOfPair } from './second-run.ts';
+import { rerunRequestOfPair } from './rerun-request.ts';
 import {
   differingSettings,
   differingParameters,
