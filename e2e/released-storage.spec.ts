@@ -52,10 +52,7 @@ async function expectShown(page: Page, { event, links }: Shown): Promise<void> {
 // A script that is shown as text has no icon.
 test.use({ expectedComplaint: /404/ });
 
-test('2c2a2b5d: a run of every family, a drawing and two files are in the gallery, and open as they were left', async ({
-  page,
-}) => {
-  const snapshot = snapshotsOf('2c2a2b5d')[0]!;
+async function expectAllKept(page: Page, snapshot: Snapshot): Promise<void> {
   await install(page, snapshot);
   const kept = page.getByRole('region', { name: 'Recent' }).getByRole('link');
   await page.goto('./#/');
@@ -76,6 +73,16 @@ test('2c2a2b5d: a run of every family, a drawing and two files are in the galler
       }
     }
   }
+}
+
+test('82bbd4d8: two runs and a system from a file are in the gallery, and open as they were left', async ({ page }) => {
+  await expectAllKept(page, snapshotsOf('82bbd4d8')[0]!);
+});
+
+test('2c2a2b5d: a run of every family, a drawing and two files are in the gallery, and open as they were left', async ({
+  page,
+}) => {
+  await expectAllKept(page, snapshotsOf('2c2a2b5d')[0]!);
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 

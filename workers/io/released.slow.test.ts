@@ -30,6 +30,24 @@ const releases = [
       'application-fast-clock',
     ],
   },
+  {
+    folder: 'release-1.0',
+    revision: expect.any(Number),
+    saved: [
+      'routing-policies-two-outcomes',
+      'balance-round-robin',
+      'raft-small',
+      'paxos-round',
+      'message-chunks',
+      'broker-zeromq-linger',
+      'commit-count',
+      'coordination-session',
+      'application-fast-clock',
+      'system-metastable',
+      'algorithm-lamport-clocks',
+      'maelstrom-lost-message',
+    ],
+  },
 ];
 
 describe.each(releases)('$folder', ({ folder, revision, saved }) => {
