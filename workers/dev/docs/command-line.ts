@@ -10,7 +10,7 @@ The same simulator as the page, without a page. This page is written from the pr
 
 | where | how a command begins |
 | --- | --- |
-| an installed package | \`npx netsplit\` |
+| a global installation, or a script of a project that has the package | \`netsplit\` |
 | a checkout, in any of its folders | \`npm run -s netsplit --\` |
 
 SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File formats](file-formats.md) describes networks, histories and traces.

@@ -16,3 +16,7 @@ test('the documents name no file or folder that does not exist', () => {
   expect(named.length).toBeGreaterThan(50);
   expect(named.filter((each) => !isExample(each.path) && !existsSync(path.join(root, each.path)))).toEqual([]);
 });
+
+test('no document runs `netsplit` by npx, which fetches a stranger’s package where this one is not installed', () => {
+  expect(filesUnder('.', /\.md$/).filter(({ text }) => text.includes('npx netsplit'))).toEqual([]);
+});

@@ -29,7 +29,7 @@ function shortened(command: string): string {
 /** In the order of the documents. Left out: what never ends, takes minutes, or needs Go. */
 export function documentedCommands(): readonly string[] {
   const lines = blocksOf('sh').flatMap(({ text }) => text.split('\n').map((line) => line.replace(/ +#.*/, '').trim()));
-  const commands = lines.map((line) => line.replace(/^npx /, '')).filter((line) => line.startsWith('netsplit '));
+  const commands = lines.filter((line) => line.startsWith('netsplit '));
   return [...new Set(commands.filter((line) => !/^netsplit (serve|bench)|\.wasm/.test(line)).map(shortened))];
 }
 
