@@ -223,3 +223,47 @@ test('a capture of ZooKeeper’s servers reopens with their votes and packets', 
   expect(error).toMatch(/ZooKeeper election \d+.*ZooKeeper quorum \d+/);
   expect(error).not.toContain('malformed');
 });
+
+describe('a slip in an exercise', () => {
+  const dijkstra = (links: string, source = 'A') => `links: ${links}\nrun: { dijkstra: { source: ${source} } }`;
+  const rip = (event: string) =>
+    `links: [[p, q, 3], [q, r, 1], [p, r, 30]]\nrun: distance-vector\nevents: [{ at: 1s, ${event} }]`;
+
+  test.each([
+    [dijkstra('[[A, B, 2], [B, A, 9]]'), ['pair-twice']],
+    [dijkstra('[[A, B, 2], [B, A, 2]]'), []],
+    [dijkstra('[[A, B, 4], [B, C，1], [A, C, 7]]'), ['joined-node']],
+    [dijkstra('[[A, B, 4], [B, C 1], [A, C, 7]]'), ['joined-node']],
+    [dijkstra('[[A, B, 4], [b, C, 1], [B, C, 7]]'), ['similar-node']],
+    [dijkstra('[[A, Denver], [Denvr, C], [Denver, C]]'), ['similar-node']],
+    [dijkstra('[[A, RouterB], [A, RouterC], [A, router1], [A, router2]]'), []],
+    [dijkstra('[[A, B, 4]]', 'S'), ['unlinked-node']],
+    [rip('set-link: [p, q], cost: 40'), ['beyond-infinity']],
+    [rip('cut: [p, q]'), ['beyond-infinity']],
+    [rip('crash: q'), ['beyond-infinity']],
+    [rip('cut: [p, r]'), []],
+  ])('%j warns of %j', async (file, codes) => {
+    expect(JSON.parse((await ran(file, '--json')).out).warnings).toMatchObject(codes.map((code) => ({ code })));
+  });
+});
+
+test('RIP’s changes of routes are those to every destination', async () => {
+  const [table] = await tablesOf('links: [[a, b], [b, c]]\nrun: distance-vector');
+  expect(table!.rows.map(([, router, to]) => `${router}${to}`).toSorted()).toEqual([
+    'ab',
+    'ac',
+    'ba',
+    'bc',
+    'ca',
+    'cb',
+  ]);
+});
+
+test('no row in LaTeX begins with what the line break before it would take as an argument', async () => {
+  const { out } = await ran(
+    'nodes: [P, Q]\nrun: { lamport-clocks: { diagram: { P: [a, "[b]", "*c"] } } }',
+    '--format',
+    'latex',
+  );
+  expect(out).toMatch(/^\{\[\}b\] .*\n\{\*\}c /m);
+});

@@ -25,8 +25,11 @@ const latexSigns = new Map([
   ['′', "$'$"],
 ]);
 
+/** At the start of a row, `[` and `*` would be arguments of the `\\` before them. */
 const latexText = (cell: string): string =>
-  oneLine(cell).replace(/[\\~^|<>→∞′&%$#_{}]/g, (sign) => latexSigns.get(sign) ?? `\\${sign}`);
+  oneLine(cell)
+    .replace(/[\\~^|<>→∞′&%$#_{}]/g, (sign) => latexSigns.get(sign) ?? `\\${sign}`)
+    .replace(/^(\s*)([[*])/, '$1{$2}');
 
 function latex([heading = [], ...rows]: Rows): string {
   const line = (cells: readonly string[]): string => `${cells.map(latexText).join(' & ')} \\\\\n`;

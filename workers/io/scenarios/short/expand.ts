@@ -18,6 +18,7 @@ import { clientsObject, readClients, withClients } from './clients.ts';
 import { readEvents, readWorkload } from './events.ts';
 import { linksObject, pairObject, readLinks } from './links.ts';
 import { completedTest, withDefaultsOfTest } from './maelstrom.ts';
+import { networkWarnings } from './network-warnings.ts';
 import { Names, readNodes, readRegions } from './nodes.ts';
 import { isList, itemsOf, objectOf, omitted, picked, Reader, ShortFormError, type Path } from './reader.ts';
 import { entriesOfRun, readRun, runnablesOf, type Running } from './run.ts';
@@ -76,8 +77,8 @@ export const openingKeys = {
 export const TEXT_KEYS = ['title', 'watch', 'try'] as const;
 const NETWORK_KEYS = ['parts', 'nodes', 'regions', 'links', 'run', 'code', 'clients'];
 const OTHER_KEYS = [
-  ...TEXT_KEYS,
   ...NETWORK_KEYS,
+  ...TEXT_KEYS,
   'events',
   'workload',
   'bugs',
@@ -179,6 +180,9 @@ function readProcesses(
     registry,
   );
   if (!system) return running;
+  // A system is first read with few protocols (`loadShort`), and all that follows looks its protocols up.
+  const absent = system.processes.find((spec) => !registry.some(({ protocol }) => protocol.name === spec.protocol));
+  if (absent) reader.refuse(['parts'], 'scenario.reference', { found: absent.protocol });
   const twice = running.processes.find(({ protocol }) => system.processes.some((own) => own.protocol === protocol));
   if (twice) reader.report(['run'], 'short.run-by-parts', { protocol: twice.protocol });
   const highest = system.processes.at(-1)?.protocol;
@@ -224,6 +228,7 @@ function warningsOf(
       ? [{ key: 'warning.transport-without-parts', args: {} } as const]
       : []),
     ...recordedWarnings(document),
+    ...networkWarnings(document, [...names.ids]),
     ...(isObject(links) && 'between' in links && hasOneRegion
       ? [{ key: 'warning.one-region', args: {} } as const]
       : []),

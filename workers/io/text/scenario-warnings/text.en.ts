@@ -1,6 +1,7 @@
 /** Warnings about a scenario's settings, and about how a file was read. The worker only names them, and does not load this. */
 export const texts = {
-  'warning.parts-idle': '{part} gets no requests: the system has no clients.',
+  'warning.parts-idle':
+    '{part} gets no requests: the system has no clients. Add a part such as “users: { is: clients, rate: 100/s, calls: {part} }”.',
   'warning.parts-unused': '{part} gets no requests: no part calls it or publishes to it.',
   'warning.parts-nothing': '{part} neither calls nor publishes, so its requests go nowhere.',
   'warning.parts-workers':
@@ -83,6 +84,13 @@ export const texts = {
     'The state of {node} cannot arise in Paxos: "accepted" and "value" go together, a ballot has one value, and "promised" is not below "accepted".',
   'warning.no-neighbour':
     '{node} has no link to {neighbour}, so its route or update that names {neighbour} is left out.',
+  'warning.pair-twice':
+    'The link between {from} and {to} is given twice, and only the later one counts. For a cost in each direction, write { ends: [a, b], cost: 2, back: { cost: 9 } }.',
+  'warning.unlinked-node': 'No link has the node “{node}”. Check its spelling, or list all nodes under “nodes”.',
+  'warning.similar-node':
+    '“{node}” and “{meant}” are two nodes. Check their spelling, or list all nodes under “nodes”.',
+  'warning.joined-node':
+    '“{node}” is read as the name of one node. Separate names and costs with a plain comma: [B, C, 1].',
   'warning.above-infinity':
     'A distance of {infinity} or more counts as unreachable, and the scenario has {cost}. The setting "infinity" raises the limit.',
   'warning.late-round': 'A loss in round {round} has no effect, because "rounds" is {rounds}.',

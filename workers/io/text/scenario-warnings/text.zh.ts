@@ -1,7 +1,8 @@
 import type { texts as english } from './text.en.ts';
 
 export const texts: { readonly [key in keyof typeof english]: string } = {
-  'warning.parts-idle': '{part} 收不到请求：系统里没有客户端。',
+  'warning.parts-idle':
+    '{part} 收不到请求：系统里没有客户端。可以加上“users: { is: clients, rate: 100/s, calls: {part} }”。',
   'warning.parts-unused': '{part} 收不到请求：没有组件调用它或向它发布消息。',
   'warning.parts-nothing': '{part} 既不调用也不发布，它的请求没有去处。',
   'warning.parts-workers':
@@ -71,6 +72,11 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.impossible-acceptor':
     'Paxos 不会产生 {node} 这样的状态：accepted 和 value 要同时给出，一个提案编号只对应一个值，promised 不能小于 accepted。',
   'warning.no-neighbour': '{node} 和 {neighbour} 之间没有链路，涉及 {neighbour} 的路由或更新已略去。',
+  'warning.pair-twice':
+    '{from} 和 {to} 之间的链路写了两次，以后一次为准。两个方向开销不同时，请写成 { ends: [a, b], cost: 2, back: { cost: 9 } }。',
+  'warning.unlinked-node': '没有链路连到节点“{node}”。请检查拼写，或在 nodes 中列出所有节点。',
+  'warning.similar-node': '“{node}”和“{meant}”被当成了两个节点。请检查拼写，或在 nodes 中列出所有节点。',
+  'warning.joined-node': '“{node}”被当成了一个节点的名字。名字和开销之间请用半角逗号：[B, C, 1]。',
   'warning.above-infinity': '距离达到 {infinity} 就算不可达，而场景里出现了 {cost}。可用设置项 infinity 提高上限。',
   'warning.late-round': 'rounds 是 {rounds}，所以第 {round} 轮的丢包不起作用。',
   'warning.beyond-infinity':

@@ -7,6 +7,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, Topology } from '../../../core/model/topology.ts';
 import { compareNames, lookUp } from '../../../core/util/names.ts';
+import { workingLinks } from '../../shared/scenarios/working-links.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
 import { NONE, stepWords } from '../../shared/step-words.ts';
 import type { State } from '../examples/bellman-ford.ts';
@@ -126,7 +127,7 @@ const steps: StepRecorderOf = (scenario, nameOf) => {
 function diameterOf({ nodes, links }: Topology): number {
   const indexOf = new Map(nodes.map(({ id }, index) => [id, index]));
   const distances = nodes.map((_node, from) => nodes.map((_other, to) => (from === to ? 0 : Infinity)));
-  for (const { ends, directions } of links) {
+  for (const { ends, directions } of links.filter((link) => link.ends.every((end) => indexOf.has(end)))) {
     for (const side of [0, 1] as const) {
       const [row, to] = [distances[indexOf.get(ends[side])!]!, indexOf.get(ends[1 - side]!)!];
       row[to] = Math.min(row[to]!, directions[side].cost);
@@ -139,11 +140,13 @@ function diameterOf({ nodes, links }: Topology): number {
 }
 
 /** A limit that the scenario does not give must not hide a link or a route. */
-function warnings({ topology, processes, interventions }: Scenario): ProtocolWarning[] {
+function warnings(scenario: Scenario): ProtocolWarning[] {
+  const { topology, processes, interventions } = scenario;
   if (processes.some(({ protocol, config }) => protocol === NAME && 'infinity' in config)) return [];
   const changes = interventions.flatMap(({ do: action }) => (action.kind === 'set-link' ? action.set : []));
   const ways = [...topology.links.flatMap(({ directions }) => directions), ...changes];
-  const longest = topology.nodes.length > NODES_COMPARED_MAX ? 0 : diameterOf(topology);
+  const networks = topology.nodes.length > NODES_COMPARED_MAX ? [] : workingLinks(scenario);
+  const longest = Math.max(0, ...networks.map((links) => diameterOf({ nodes: topology.nodes, links })));
   const cost = ways.reduce((most, way) => Math.max(most, way.cost ?? 0), longest);
   const infinity = settings.infinity.default;
   return cost < infinity ? [] : [{ key: 'warning.above-infinity', args: { cost, infinity } }];

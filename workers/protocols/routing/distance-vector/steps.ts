@@ -3,7 +3,7 @@ import type { StepCell, StepRecorder, StepRecorderOf, StepTable } from '../../..
 import type { NodeId } from '../../../core/model/topology.ts';
 import { compareNames } from '../../../core/util/names.ts';
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
-import { configOf, isEventOf, stateOf } from '../../shared/folds/access.ts';
+import { isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { NONE, stepWords, timeText } from '../../shared/step-words.ts';
 import { distanceVector } from './protocol.ts';
 import type { AdvertisedRoute, Entry, State } from './state.ts';
@@ -86,9 +86,8 @@ function eachChange(nameOf: NameOf): StepRecorder {
       if (!isEventOf(distanceVector, event) || !event.effects.some(({ kind }) => kind === 'routes')) return;
       const { node, time } = event;
       const { entries, routes, previous } = stateOf(distanceVector, worldView, node)!;
-      const { destination } = configOf(distanceVector, worldView, node)!;
       tableForEach(entries, (entry, to) => {
-        if (tableGet(routes, to) === tableGet(previous, to) || (destination !== '' && to !== destination)) return;
+        if (tableGet(routes, to) === tableGet(previous, to)) return;
         rows.push([timeText(time), nameOf(node), nameOf(to), ...routeCells(node, entry, nameOf)]);
       });
     },

@@ -1,5 +1,7 @@
 import type { ProtocolWarning } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import type { LinkSpec } from '../../../core/model/topology.ts';
+import { workingLinks } from '../../shared/scenarios/working-links.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
 import { RouteOracle } from '../route-oracle.ts';
@@ -9,11 +11,11 @@ import { givenTable, routesIn } from './given.ts';
 import type { Request } from './state.ts';
 
 /** Names the first pair of connected routers that get no route, because their distance counts as infinite. */
-function beyondInfinity(scenario: Scenario): ProtocolWarning[] {
+function beyondInfinity(scenario: Scenario, links: readonly LinkSpec[]): ProtocolWarning[] {
   const configs = configsOf(scenario, 'distance-vector', distanceVectorSettings);
   const routers = [...configs.keys()];
   const indexOf = new Map(routers.map((node, index) => [node, index]));
-  const edges = scenario.topology.links.flatMap(({ id, ends, directions }) => {
+  const edges = links.flatMap(({ id, ends, directions }) => {
     const [a, b] = ends.map((end) => indexOf.get(end));
     if (a === undefined || b === undefined) return [];
     return [
@@ -30,6 +32,14 @@ function beyondInfinity(scenario: Scenario): ProtocolWarning[] {
       if (cost < infinity || cost === Infinity) continue;
       return [{ key: 'warning.beyond-infinity', args: { from, to, cost, infinity } }];
     }
+  }
+  return [];
+}
+
+function everBeyondInfinity(scenario: Scenario): ProtocolWarning[] {
+  for (const links of workingLinks(scenario)) {
+    const warnings = beyondInfinity(scenario, links);
+    if (warnings.length > 0) return warnings;
   }
   return [];
 }
@@ -68,5 +78,5 @@ export function distanceVectorWarnings(scenario: Scenario): ProtocolWarning[] {
       conflicts.needs(['triggeredWaitMin', 'triggeredWaitMax'], 'triggeredUpdates', config.triggeredUpdates),
     ];
   });
-  return [...beyondInfinity(scenario), ...unfitGivens(scenario), ...conflicting];
+  return [...everBeyondInfinity(scenario), ...unfitGivens(scenario), ...conflicting];
 }

@@ -1,0 +1,43 @@
+// The built command and the page load only the protocols that a system needs, while unit tests have them all.
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { button, node, openGallery, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+/** A system with every key that looks protocols up. */
+function systemWith(store: object, arrow: string, more: object = {}): string {
+  return JSON.stringify({
+    parts: { visitors: { is: 'clients', rate: '10/s', calls: 'api' }, api: { is: 'service', [arrow]: 'store' }, store },
+    events: [{ at: '1s', configure: 'api', set: { work: '20ms' }, for: '500ms' }],
+    expect: 'done > 0',
+    suggestion: { label: 'Crash', do: { crash: 'store' } },
+    until: '2s',
+    ...more,
+  });
+}
+
+const systems = {
+  shop: readFileSync(new URL('fixtures/shop.yaml', import.meta.url), 'utf8').replace('120s', '2s'),
+  ...Object.fromEntries(['kafka', 'rabbitmq', 'mqtt'].map((is) => [is, systemWith({ is }, 'publishes')])),
+  ...Object.fromEntries(['cache', 'database', 'raft'].map((is) => [is, systemWith({ is, count: 3 }, 'calls')])),
+  tcp: systemWith({ is: 'service' }, 'calls', { transport: 'tcp' }),
+};
+
+for (const [name, text] of Object.entries(systems)) {
+  test(`the system “${name}” runs in the built command, and opens on the page`, async ({ page }, info) => {
+    const file = info.outputPath(`${name}.yaml`);
+    writeFileSync(file, text);
+    const { stdout, stderr } = spawnSync(process.execPath, ['build/netsplit.js', 'run', file, '--json'], {
+      encoding: 'utf8',
+    });
+    expect(stdout, stderr).toContain('"expectations"');
+    expect(JSON.parse(stdout).headline.done).toBeGreaterThan(0);
+
+    await openGallery(page);
+    const chooser = page.waitForEvent('filechooser');
+    await button(page, 'Open a file').click();
+    await (await chooser).setFiles(file);
+    await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+    await expect(node(page, 'visitors')).toBeVisible(WORK);
+  });
+}
