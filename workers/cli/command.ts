@@ -474,6 +474,7 @@ export async function netsplit(
     terminal.fail(
       `netsplit: ${sentence ?? `something failed that should not: ${error instanceof Error ? error.message : String(error)}`}`,
     );
+    if (error instanceof CommandError) for (const line of error.details) terminal.fail(`  ${line}`);
     // A run that halted is not an error in the input's format.
     const stopped = error instanceof InputError && error.key.startsWith('kernel.');
     return sentence === null || stopped ? 1 : 2;

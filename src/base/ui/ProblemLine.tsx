@@ -9,7 +9,7 @@ export function ProblemLine({ problem }: { readonly problem: Problem }): ReactNo
     return (
       <div className="openproblem" role="alert">
         {problem.placed.map(({ key, args, line, column }) => (
-          <p key={`${key} ${line} ${column}`}>
+          <p key={`${key} ${line} ${column} ${JSON.stringify(args)}`}>
             {text(runtimeKey('short.at'), { line, column, error: text(runtimeKey(key), args) })}
           </p>
         ))}

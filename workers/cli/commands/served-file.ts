@@ -77,7 +77,8 @@ export class ServedFile {
       );
       return { file, source: shortened(scenario, await registryFor({ ...scenario, runs: {} }, this.#catalog)) };
     } catch (error) {
-      if (error instanceof InputError || error instanceof CommandError) return { file, error: error.message };
+      if (error instanceof CommandError) return { file, error: [error.message, ...error.details].join('\n') };
+      if (error instanceof InputError) return { file, error: error.message };
       throw error;
     }
   }

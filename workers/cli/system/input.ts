@@ -51,7 +51,8 @@ function inFileError(file: string, error: unknown): unknown {
   // A mistake in an algorithm names its file and line.
   if (error instanceof InputError && 'place' in error.args && error.key.startsWith('code.')) return error;
   if (error instanceof InputError || error instanceof CommandError) {
-    return new CommandError('{file}: {problem}', { file, problem: error.message });
+    const [problem = '', ...details] = error instanceof InputError ? error.lines : [error.message, ...error.details];
+    return new CommandError('{file}: {problem}', { file, problem }, details);
   }
   return error instanceof Error && 'syscall' in error ? fileError(file, error) : error;
 }

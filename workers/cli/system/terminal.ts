@@ -18,8 +18,16 @@ export type Terminal = {
 
 /** An error in a typed command. It needs no texts for the page: only the terminal has commands. */
 export class CommandError extends Error {
-  constructor(sentence: string, args: { readonly [slot: string]: string | number | readonly string[] } = {}) {
+  /** The lines below the message. */
+  readonly details: readonly string[];
+
+  constructor(
+    sentence: string,
+    args: { readonly [slot: string]: string | number | readonly string[] } = {},
+    details: readonly string[] = [],
+  ) {
     super(filled(sentence, args));
+    this.details = details;
     this.name = 'CommandError';
   }
 }

@@ -6,12 +6,23 @@ export function isDefinitions(document: object): boolean {
   return has('rabbit_version', 'rabbitmq_version', 'queues', 'exchanges', 'vhosts') && !has('topology', 'parts', 'run');
 }
 
+/** Compose has none of these keys. */
+const TYPED_SYSTEM =
+  /[\s{,](is|kind|calls|rate|rps|qps|latency|work|threads|workers|instances|count|type(?!: *(bind|volume|tmpfs)))[:：]/m;
+
+/** People also type `services` for the parts of a system, which have no images. */
+function isTypedSystem(text: string): boolean {
+  const hasOwnReplicas = /\breplicas:/.test(text) && !/\bdeploy:/.test(text);
+  return !/\b(image|build|extends)["']?:/.test(text) && (TYPED_SYSTEM.test(text) || hasOwnReplicas);
+}
+
 export function isCompose(text: string): boolean {
+  if (isTypedSystem(text) || /^services:\s*[-[]/m.test(text)) return false;
   return /^["']?services["']?[ \t]*:/m.test(text) && !/^(parts|run)[ \t]*:/m.test(text);
 }
 
 export const isKubernetes = (text: string): boolean =>
-  /^[ \t]{0,4}"?apiVersion"?[ \t]*:/m.test(text) && /^[ \t]{0,4}"?kind"?[ \t]*:/m.test(text);
+  /^[ \t]{0,4}"?apiVersion"?[ \t]*:(?! netsplit)/m.test(text) && /^[ \t]{0,4}"?kind"?[ \t]*:/m.test(text);
 
 const KAFKA_KEY =
   /^[ \t]*(spring\.kafka\.|(bootstrap\.servers|acks|linger\.ms|group\.id|log\.dirs?|num\.partitions|process\.roles|broker\.id)[ \t]*[=:])/m;

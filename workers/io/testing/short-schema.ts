@@ -1,4 +1,5 @@
 /** The JSON Schema of the short form, made of the declarations by which that form is read. */
+import { TEMPORARY_KINDS } from '../scenarios/short/temporary-faults.ts';
 import { ROLLING_RESTART, ROLLING_UPDATE, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
 import { clientKeys } from '../scenarios/short/clients.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -115,7 +116,8 @@ function event(): JsonObject {
   const values = propertiesOf({ ...linkValues, ...clockSettings });
   const ofKinds = Object.entries(eventKinds).map(([kind, { keys }]) => {
     const own = keys.map((key) => [key, (kind === 'damage' ? undefined : values[key]) ?? {}]);
-    return objectOf({ ...common, [kind]: {}, ...Object.fromEntries(own) }, [kind]);
+    const lasts = TEMPORARY_KINDS.includes(kind) && { for: reference('duration') };
+    return objectOf({ ...common, ...lasts, [kind]: {}, ...Object.fromEntries(own) }, [kind]);
   });
   const rolling = objectOf({ ...common, [ROLLING_RESTART]: names, ...propertiesOf(rollingRestartSettings) }, [
     ROLLING_RESTART,

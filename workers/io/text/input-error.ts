@@ -30,6 +30,11 @@ export class InputError extends Error {
     this.args = args;
   }
 
+  /** The message, with a line for each of several errors. */
+  get lines(): readonly string[] {
+    return [this.message];
+  }
+
   get problem(): Problem {
     return { key: this.key, args: this.args };
   }

@@ -1,5 +1,6 @@
 /** Distinguishes the short form of a scenario from other opened files. */
 import { SHORT_KEYS } from './expand.ts';
+import { withPlainPunctuation } from './punctuation.ts';
 
 /** Node-link JSON has `nodes` and `links` too, and the full form has `version` and `topology`. */
 export function isShortDocument(document: object): boolean {
@@ -12,8 +13,12 @@ export function isShortDocument(document: object): boolean {
 
 /** @param start the beginning of the file's text */
 export function isShortText(fileName: string, start: string): boolean {
-  const firstKey = /^(?:\s*(?:#.*|---)\r?\n)*\s*([\w$]+):(?:\s|$)/.exec(start)?.[1];
-  return /\.ya?ml$/i.test(fileName) || SHORT_KEYS.includes(firstKey ?? '');
+  const firstKey = /^(?:\s*(?:#.*|---)\r?\n)*\s*([\w$]+):(?:\s|$)/.exec(withPlainPunctuation(start))?.[1];
+  return (
+    /\.ya?ml$/i.test(fileName) ||
+    SHORT_KEYS.includes(firstKey ?? '') ||
+    /^(parts|services|components)[:：]/m.test(start)
+  );
 }
 
 /** Whether a text is the name of a JavaScript or TypeScript file. */

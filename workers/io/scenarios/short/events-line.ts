@@ -2,7 +2,7 @@ import type { AddressedIntervention } from '../../../core/model/intervention.ts'
 import type { Registry } from '../../../core/model/protocol.ts';
 import { omitted } from './reader.ts';
 import { actionOf, eventsOf } from './shorten.ts';
-import { writeOnOneLine } from './yaml.ts';
+import { writeOnOneLine } from './write.ts';
 
 /** The key `events` of a scenario file, on one line. */
 export function writeEventsLine(interventions: readonly AddressedIntervention[], registry: Registry): string {

@@ -17,6 +17,7 @@ import { directionSettings, linkValues, readEnds, type Links } from './links.ts'
 import { readNode, type Names } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
 import { readNumber, readSettings, readValue } from './values.ts';
+import { TEMPORARY_KINDS, TemporaryFaults } from './temporary-faults.ts';
 import type { PartChanges } from './part-changes.ts';
 
 /** The names that events may refer to. An event that adds a node or a link adds to `names` and `links`. */
@@ -246,7 +247,8 @@ export const eventKinds: { readonly [kind in Intervention['kind']]: Kind } = {
 };
 
 const COMMON_KEYS = ['at', 'id', 'done', 'order'];
-const KINDS = [...Object.keys(eventKinds), ROLLING_RESTART, ROLLING_UPDATE, 'do'];
+const USUAL_KINDS = ['crash', 'restart', 'pause', 'cut', 'partition', 'configure'];
+export const KINDS = [...new Set([...USUAL_KINDS, ...Object.keys(eventKinds), ROLLING_RESTART, ROLLING_UPDATE, 'do'])];
 const isKind = (key: string): key is Intervention['kind'] => Object.hasOwn(eventKinds, key);
 
 /** Registers the nodes and links that a full-form intervention adds, so that later events can name them. */
@@ -268,12 +270,12 @@ export function readActions(given: JsonObject, path: Path, context: Context, bef
   const kind = Object.keys(given).find(isKind);
   const keys = kind === undefined ? KINDS : [kind, ...eventKinds[kind].keys];
   if (Object.keys(given).every((key) => COMMON_KEYS.includes(key))) {
-    reader.report(path, 'short.no-kind', { known: KINDS });
+    reader.report(path, 'short.no-kind', { known: USUAL_KINDS });
   }
   // Beside a misspelt kind, only that kind is reported.
   const strangers = Object.keys(omitted(given, [...COMMON_KEYS, ...keys]));
   for (const key of kind === undefined ? strangers.slice(0, 1) : strangers) {
-    reader.unknownKey([...path, key], [...COMMON_KEYS, ...keys]);
+    reader.unknownKey([...path, key], [...keys, ...COMMON_KEYS]);
   }
   const at = [...path, kind ?? 'do'];
   if (given[kind ?? 'do'] === null) reader.report(at, 'value.missing');
@@ -298,6 +300,30 @@ function readTime(reader: Reader, given: JsonObject, path: Path): number {
 /** The default id of an event. */
 export const eventId = (index: number): string => `e${index + 1}`;
 
+/** What an event does some time `after` its `at`, as an event of its own. `suffix` is added to the id. */
+type Stage = {
+  readonly after: number;
+  readonly suffix: string;
+  readonly write: () => JsonObject;
+  readonly isTemporary?: boolean;
+};
+
+const END = '.end';
+
+function stagesOf(item: JsonObject, path: Path, index: number, context: Context, faults: TemporaryFaults): Stage[] {
+  const plain = ROLLING_UPDATE in item ? readRollingUpdate(item, path, context, index + 1) : item;
+  if (ROLLING_RESTART in plain) {
+    return readRollingRestart(item, path, context).map((stage, at) => ({ ...stage, suffix: `-${at + 1}` }));
+  }
+  const isTemporary = 'for' in plain && TEMPORARY_KINDS.some((kind) => kind in plain);
+  if (!isTemporary) return [{ after: 0, suffix: '', write: () => plain }];
+  const after = readNumber(context.reader, { type: 'duration', minimum: 1 }, plain['for'], [...path, 'for']) ?? 1;
+  return [
+    { after: 0, suffix: '', write: () => omitted(plain, ['for']), isTemporary },
+    { after, suffix: END, write: () => ({ ...picked(plain, ['id']), do: faults.end(path) }) },
+  ];
+}
+
 /** An event on several nodes or links becomes one intervention for each. Those of one instant keep their order. */
 export function readEvents(
   value: Json | undefined,
@@ -306,30 +332,29 @@ export function readEvents(
   const { reader } = context;
   const nextOrder = new Map<number, number>();
   let count = 0;
+  const faults = new TemporaryFaults(context);
   const timed = itemsOf(value, ['events']).flatMap(([item, path], index) => {
     if (!isObject(item)) return reader.report(path, 'short.object', { found: shown(item) }) ?? [];
     const time = readTime(reader, item, path);
-    const plain = ROLLING_UPDATE in item ? readRollingUpdate(item, path, context, index + 1) : item;
-    if (!(ROLLING_RESTART in plain)) return [{ write: () => plain, path, index, time, suffix: '' }];
-    return readRollingRestart(item, path, context).map(({ after, write }, at) => ({
-      write,
+    return stagesOf(item, path, index, context, faults).map((stage) => ({
+      ...stage,
       path,
       index,
-      time: time + after,
-      suffix: `-${at + 1}`,
+      time: time + stage.after,
     }));
   });
-  // Sorted by time, because an event may rely on nodes, links or settings from earlier events.
+  // Sorted by time, because an event may rely on nodes, links or settings from earlier events. A fault may begin at the
+  // instant at which another ends.
   const read = timed
-    .toSorted((a, b) => a.time - b.time)
-    .flatMap(({ write, path, index, time, suffix }) => {
+    .toSorted((a, b) => a.time - b.time || Number(b.suffix === END) - Number(a.suffix === END))
+    .flatMap(({ write, path, index, time, suffix, isTemporary = false }) => {
       const item = write();
       const id =
         (item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '')) + suffix;
       const [done = 0, first = nextOrder.get(time) ?? 0] = ['done', 'order'].map((key) =>
         readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
       );
-      const actions = readActions(item, path, context, count);
+      const actions = faults.begin(item, path, isTemporary, () => readActions(item, path, context, count));
       count += actions.length;
       nextOrder.set(time, first + actions.length);
       return actions.map((action, at) => {

@@ -69,6 +69,21 @@ export class PartChanges {
     );
   }
 
+  /** @returns a function that forgets the changes that are made to this part from now on */
+  remember(name: string): (() => void) | undefined {
+    const part = this.find(name);
+    if (!part) return undefined;
+    const [written, own] = [this.#written.get(name)!, new Map(this.#own)];
+    return () => {
+      this.#parts = this.#parts.with(this.names.indexOf(name), part);
+      this.#written.set(name, written);
+      for (const node of instancesOf(part)) {
+        if (own.has(node)) this.#own.set(node, own.get(node)!);
+        else this.#own.delete(node);
+      }
+    };
+  }
+
   /** The interventions that tell the callers of these instances to stop choosing them, or to go on. */
   drain(nodes: readonly NodeId[], isDraining: boolean): readonly JsonObject[] {
     for (const node of nodes) this.#draining[isDraining ? 'add' : 'delete'](node);

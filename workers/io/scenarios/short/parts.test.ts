@@ -148,7 +148,7 @@ test.each([
     small.replace('calls: api', 'calls: apl'),
     'Line 2, column 32: parts.users.calls is "apl", and the scenario has no such thing (did you mean "api"?).',
   ],
-  [small.replace('service', 'servce'), 'Line 3, column 14: parts.api.is is "servce" (did you mean "service"?)'],
+  [small.replace('service', 'servce'), 'Line 3, column 10: Write “is: service” instead of “is: servce”.'],
   [`${small}  lb: balancer`, 'Line 4, column 7: lb has no servers'],
   [`${small}events: [{ at: 1s, configure: api, set: { count: 3 } }]`, 'api.count cannot be changed while a run plays'],
   [

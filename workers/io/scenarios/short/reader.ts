@@ -53,6 +53,8 @@ export class ShortFormError extends ShortError {
 export const ERRORS_MAX = 100;
 /** The most nodes and links that all names of a document may expand to: `all` alone can mean thousands. */
 export const NAMED_MAX = 2_000_000;
+/** A message names only so many of the keys that an object may have. */
+const KEYS_NAMED = 6;
 
 export class Reader {
   readonly findings: Finding[] = [];
@@ -90,7 +92,9 @@ export class Reader {
       return check(pathName(path));
     } catch (error) {
       if (!(error instanceof InputError) || error instanceof ShortFormError) throw error;
-      this.#add({ path, error });
+      const { key, args } = error;
+      const known = key === 'value.unknown-key' && isList(args['known']) && args['known'].slice(0, KEYS_NAMED);
+      this.#add({ path, error: known ? new ShortError('short.unknown-key', { ...args, known }) : error });
       return undefined;
     }
   }
@@ -109,15 +113,19 @@ export class Reader {
     return picked(object, known);
   }
 
+  /** Like `report`, where the key is wrong and not its value. */
+  reportKey(path: Path, key: ShortProblemKey, args: NoteArgs): undefined {
+    this.#add({ path, atKey: true, error: new ShortError(key, { path: shown(pathName(path)), ...args }) });
+    return undefined;
+  }
+
+  /** @param known the most used first */
   unknownKey(path: Path, known: readonly string[]): undefined {
     const meant = nearest(String(path.at(-1)), known);
-    const name = shown(pathName(path));
-    const error =
-      meant === null
-        ? new ShortError('value.unknown-key', { path: name, known })
-        : new ShortError('value.unknown-key-nearest', { path: name, nearest: meant });
-    this.#add({ path, atKey: true, error });
-    return undefined;
+    if (meant !== null) return this.reportKey(path, 'value.unknown-key-nearest', { nearest: meant });
+    return this.reportKey(path, known.length > 0 ? 'short.unknown-key' : 'hint.remove', {
+      known: known.slice(0, KEYS_NAMED),
+    });
   }
 
   /** A text. YAML reads `1` as a number, which is a name all the same. */

@@ -123,7 +123,7 @@ export function readSettings(
   names: Names | null,
   others: readonly string[] = [],
 ): JsonObject {
-  const fields = reader.fields(given, path, [...others, ...Object.keys(settings)]);
+  const fields = reader.fields(given, path, [...Object.keys(settings), ...others]);
   const entries = Object.entries(fields).flatMap(([key, written]) => {
     if (others.includes(key)) return [];
     const [setting, at] = [settings[key]!, [...path, key]];

@@ -1,8 +1,6 @@
 /** The short form as text. JSON is YAML too. Loaded only when a text is read or written. */
 import {
-  CST,
   Document,
-  Lexer,
   isAlias,
   isCollection,
   isMap,
@@ -30,28 +28,47 @@ import { isOfPartsAlone } from '../unvalidated.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
 import { expandShort, type Expanded } from './expand.ts';
-import { isList, objectOf, ShortFormError, type Finding, type Path } from './reader.ts';
+import { ERRORS_MAX, isList, objectOf, ShortFormError, type Finding, type Path } from './reader.ts';
+import { hintsFor } from './hints/document.ts';
+import { withPlainPunctuation } from './punctuation.ts';
+import { textOf } from './write.ts';
 
-/** More errors than these are counted, and not listed. */
-const LISTED_MAX = 50;
 const LINE_LENGTH = 120;
 
 type Located = { readonly error: InputError; readonly from: number; readonly to: number };
 
 /** The errors of a text, sorted by position. */
 class TextError extends ShortError {
-  readonly #placed: readonly PlacedProblem[];
+  #placed: readonly PlacedProblem[];
+  readonly #lines: readonly string[];
 
   constructor(text: string, errors: readonly Located[], several: ShortProblemKey = 'short.errors') {
     const placeOf = placesIn(text);
-    const listed = errors.toSorted((a, b) => a.from - b.from).slice(0, LISTED_MAX);
+    const listed = errors.toSorted((a, b) => a.from - b.from).slice(0, ERRORS_MAX);
     const sentences = listed.map(
       ({ error, from }) => new ShortError('short.at', { ...placeOf(from), error: error.message }),
     );
     const [only] = errors.length === 1 ? sentences : [];
     const all = { count: errors.length, errors: sentences.map(({ message }) => message).join(' ') };
     super(only?.key ?? several, only?.args ?? all);
+    const heading = new ShortError(several, { ...all, errors: '' }).message.trim();
+    this.#lines = [...(only ? [] : [heading]), ...sentences.map(({ message }) => message)];
     this.#placed = listed.map(({ error: { key, args }, from, to }) => ({ key, args, from, to, ...placeOf(from) }));
+  }
+
+  /** Moves each error's range to the same line of a text that differs in its punctuation. */
+  placedIn(text: string): this {
+    const starts = [0, ...[...`${text}\n`.matchAll(/\n/g)].map(({ index }) => index + 1)];
+    this.#placed = this.#placed.map((problem) => ({
+      ...problem,
+      from: starts[problem.line - 1]!,
+      to: starts[problem.line]! - 1,
+    }));
+    return this;
+  }
+
+  override get lines(): readonly string[] {
+    return this.#lines;
   }
 
   override get problem(): Problem {
@@ -159,28 +176,43 @@ function withPlainSpaces(text: string): string {
   return text.replace(/\r\n?/g, '\n').replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
 }
 
-/** @throws InputError with the line and column of every error */
-export function readShort(written: string, registry: Registry, code?: string): Expanded {
-  const text = withPlainSpaces(written);
-  const { document, value } = parseYaml(text);
-  if (value === null) throw new ShortError('file.empty');
+/** A valid text is read as it is, since a name or a label may have any sign. @throws InputError */
+function readTyped<Result>(written: string, read: (text: string) => Result): Result {
+  const text = withPlainSpaces(checkLength(written));
   try {
-    return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, text);
+    return read(text);
   } catch (error) {
-    if (!(error instanceof ShortFormError)) throw error;
-    throw new TextError(
-      text,
-      error.findings.map((finding) => located(document, text, finding)),
-      error.key,
-    );
+    const plain = withPlainPunctuation(text);
+    if (!(error instanceof InputError) || plain === text) throw error;
+    try {
+      return read(plain);
+    } catch (second) {
+      throw second instanceof TextError ? second.placedIn(text) : second;
+    }
   }
 }
 
+/** @throws InputError with the line and column of every error */
+export function readShort(written: string, registry: Registry, code?: string): Expanded {
+  return readTyped(written, (text) => {
+    const { document, value } = parseYaml(text);
+    if (value === null) throw new ShortError('file.empty');
+    try {
+      return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, text);
+    } catch (error) {
+      if (!(error instanceof ShortFormError)) throw error;
+      const hints = ['short.many-errors', 'value.json'].includes(error.key) ? [] : hintsFor(value, registry);
+      const errors = (hints.length > 0 ? hints : error.findings).map((finding) => located(document, text, finding));
+      throw new TextError(text, errors, hints.length > 0 ? 'short.errors' : error.key);
+    }
+  });
+}
+
 /** Most systems run one protocol. @returns null for one that runs more, or has an error, which may list any protocol */
-async function readServices(text: string, catalog: Catalog): Promise<Expanded | null> {
+async function readServices(value: Json, text: string, catalog: Catalog): Promise<Expanded | null> {
   const [registry] = await Promise.all([catalog.protocols(['service']), catalog.loadShortForm?.()]);
   try {
-    return readShort(text, registry);
+    return expandShort(value, registry, text);
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;
@@ -196,10 +228,13 @@ export async function loadShort(
   catalog: Catalog,
   readBeside?: (name: string) => Promise<string>,
 ): Promise<Expanded> {
-  const { value } = parseYaml(withPlainSpaces(text));
+  const [value, parsed] = readTyped(text, (plain) => [parseYaml(plain).value, plain] as const);
   const written = codeIn(value);
   if (written === undefined) {
-    return (isOfPartsAlone(value) && (await readServices(text, catalog))) || readShort(text, await catalog.registry());
+    return (
+      (isOfPartsAlone(value) && (await readServices(value, parsed, catalog))) ||
+      readShort(text, await catalog.registry())
+    );
   }
   if (isCodeFile(written) && !readBeside) throw new ShortError('code.beside', { file: written });
   const code = isCodeFile(written) ? await readBeside!(written) : written;
@@ -248,19 +283,6 @@ function patch(document: Document, path: Path, before: Json | undefined, after: 
   } else {
     document.setIn(path, nodeOf(document, after, path));
   }
-}
-
-/** The library pads both kinds of brackets or none; people write `{ a: 1 }` and `[a, b]`. */
-function textOf(document: Document, lineWidth: number): string {
-  const marks: readonly string[] = [CST.DOCUMENT, CST.FLOW_END, CST.SCALAR];
-  const tokens = [...new Lexer().lex(document.toString({ lineWidth }))].filter((token) => !marks.includes(token));
-  const isPadding = (at: number): boolean =>
-    tokens[at - 1] === '[' || (tokens[at + 1] === ']' && tokens[at - 1] !== '\n');
-  return tokens.filter((token, at) => token !== ' ' || !isPadding(at)).join('');
-}
-
-export function writeOnOneLine(value: Json): string {
-  return textOf(new Document(value, { flow: true, aliasDuplicateObjects: false }), 0).trimEnd();
 }
 
 function patched(text: string, after: Json): string | null {
