@@ -18,15 +18,15 @@ export type * from './types.ts';
  */
 export async function simulate<State>(
   protocol: types.Runnable<State>,
-  options: types.Options = {},
+  options: types.RunOptions = {},
 ): Promise<types.RunResult<State>> {
-  return (await import('./simulate.ts')).simulate(protocol, options);
+  return (await start(protocol, options)).finish();
 }
 
 /** Creates a simulation that is paused before its first event, so that a test can step through it and inject faults. */
 export async function start<State>(
   protocol: types.Runnable<State>,
-  options: types.Options = {},
+  options: types.RunOptions = {},
 ): Promise<types.Simulation<State>> {
   return (await import('./simulate.ts')).start(protocol, options);
 }

@@ -43,17 +43,40 @@ test('simulate gives the summary of a run, and the states', async () => {
   expect((await simulate(hasty, { nodes: 3, set: { patience: '1ms' } })).violations[0]?.invariant).toBe('one leader');
 });
 
-test('the digest of simulate, which comes from a second run, is that of a run that was stepped', async () => {
+test('the digest of simulate is that of a run that was stepped', async () => {
   const stepped = await start(hasty, { nodes: 3 });
   stepped.step();
   expect((await simulate(hasty, { nodes: 3 })).digest).toBe(stepped.finish().digest);
 });
 
-test('a run that cannot be repeated has no digest', async () => {
-  let leads = false;
-  const result = await simulate(defineProtocol({ ...hasty, expire: (_self, state) => ({ ...state, leads }) }));
-  leads = true;
-  expect(() => result.digest).toThrow('a second run ended differently');
+test('two runs that differ only in a message have different digests, whenever these are read', async () => {
+  let value = 1;
+  const tell = defineProtocol({
+    name: 'tell',
+    start(self) {
+      self.send(self.others[0]!, { kind: 'Tell', value });
+      return {};
+    },
+    receive: (_self, state) => state,
+  });
+  const first = await simulate(tell);
+  value = 2;
+  expect((await simulate(tell)).digest).not.toBe(first.digest);
+});
+
+test('a result is plain data, and `digest: false` changes nothing else in it', async () => {
+  const result = Object.assign(await simulate(hasty), { digest: '' });
+  expect(await simulate(hasty, { digest: false })).toEqual(result);
+});
+
+test('an injected fault with `for` leaves the time as it is, and ends later', async () => {
+  const run = await start(hasty, { nodes: 3 });
+  run.runFor('1s');
+  const { now } = run;
+  run.inject({ crash: 'n1', for: '2s' });
+  expect([run.now, 'n1' in run.states]).toEqual([now, false]);
+  run.runFor('2s');
+  expect(run.states).toHaveProperty('n1');
 });
 
 test('a mistake rejects with its place', async () => {

@@ -7,7 +7,7 @@ import { parseDuration, type Nanoseconds } from '../core/model/time.ts';
 import { Digest } from '../core/tape/digest.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
 import { prepareScenario, type Prepared } from './scenario.ts';
-import type { Options, Runnable, RunResult, Simulation } from './types.ts';
+import type { Runnable, RunOptions, RunResult, Simulation } from './types.ts';
 
 class SteppedRun<State> implements Simulation<State> {
   readonly #prepared: Prepared;
@@ -19,7 +19,7 @@ class SteppedRun<State> implements Simulation<State> {
   readonly #injected: object[] = [];
   #now: Nanoseconds = 0;
 
-  constructor(ready: Prepared, digest: Digest | null = new Digest()) {
+  constructor(ready: Prepared, digest: Digest | null) {
     const { scenario, registry } = ready;
     this.#prepared = ready;
     this.#digest = digest;
@@ -83,7 +83,8 @@ class SteppedRun<State> implements Simulation<State> {
     const added = interventions.filter((each) => each.id.split('.')[0] === id);
     const later = this.#interventions.splice(world.intervention);
     this.#interventions.push(...[...added, ...later].sort((a, b) => compareAddresses(a.at, b.at)));
-    while (this.#interventions.indexOf(added.at(-1)!) >= world.intervention) this.step();
+    const lastDue = added.findLast(({ at }) => at.time === this.now)!;
+    while (this.#interventions.indexOf(lastDue) >= world.intervention) this.step();
   }
 
   finish(): RunResult<State> {
@@ -102,24 +103,9 @@ class SteppedRun<State> implements Simulation<State> {
   }
 }
 
-export async function start<State>(protocol: Runnable<State>, options: Options): Promise<Simulation<State>> {
-  return new SteppedRun(await prepareScenario(protocol, options));
-}
-
-/** The digest takes longer than the run, and few callers read it. So it comes from a second run, on first use. */
-export async function simulate<State>(protocol: Runnable<State>, options: Options): Promise<RunResult<State>> {
-  const prepared = await prepareScenario(protocol, options);
-  const result = new SteppedRun<State>(prepared, null).finish();
-  const endOf = ({ events, time, states }: RunResult<State>): string => JSON.stringify([events, time, states]);
-  let again: RunResult<State> | undefined;
-  return {
-    ...result,
-    get digest() {
-      again ??= new SteppedRun<State>(prepared).finish();
-      if (endOf(again) === endOf(result)) return again.digest;
-      throw new Error(
-        'The run has no digest: a second run ended differently, so a handler depends on more than its input.',
-      );
-    },
-  };
+export async function start<State>(
+  protocol: Runnable<State>,
+  { digest = true, ...options }: RunOptions,
+): Promise<Simulation<State>> {
+  return new SteppedRun(await prepareScenario(protocol, options), digest ? new Digest() : null);
 }

@@ -28,6 +28,11 @@ export type Options = {
   readonly set?: { readonly [setting: string]: unknown };
 };
 
+export type RunOptions = Options & {
+  /** False saves the time of hashing every event. */
+  readonly digest?: boolean;
+};
+
 export type Warning = { readonly code: string; readonly text: string };
 
 export type RunResult<State> = {
@@ -36,7 +41,7 @@ export type RunResult<State> = {
   readonly events: number;
   /** The simulated time at the end of the run, in nanoseconds. */
   readonly time: number;
-  /** A hash of all events. `simulate` computes it on first use, by running again. */
+  /** A hash of all events; empty with the option `digest: false`. */
   readonly digest: string;
   readonly violations: readonly Violation[];
   /** Violations of invariants that the system does not promise to keep with its current settings. */
