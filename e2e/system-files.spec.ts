@@ -1,7 +1,7 @@
 // The built command and the page load only the protocols that a system needs, while unit tests have them all.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { button, node, openGallery, WORK } from './support/person.ts';
+import { button, openGallery, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** A system with every key that looks protocols up. */
@@ -38,6 +38,6 @@ for (const [name, text] of Object.entries(systems)) {
     await button(page, 'Open a file').click();
     await (await chooser).setFiles(file);
     await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-    await expect(node(page, 'visitors')).toBeVisible(WORK);
+    await expect(button(page, /^visitors\b.*Clients/)).toBeVisible(WORK);
   });
 }

@@ -150,7 +150,7 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
   await reload(page);
   await expect(page.getByRole('region', { name: 'Text' }).getByRole('listitem')).toHaveText([
     /^Line 2, column 35: .*did you mean "rate"/,
-    /^Line 4, column 39: .*write 10ms or 10s/,
+    /^Line 4, column 33: Write “work: 10ms”/,
   ]);
   await editor(page).fill(text);
   await part(page, 'api ×3').click();

@@ -59,8 +59,9 @@ function withUsualKeys(event: JsonObject): JsonObject {
 function correctChangedSetting(part: Part, key: string, value: Json): JsonObject {
   const isLoad = part.is === 'clients';
   const factor = key === 'factor' || textOf(value).endsWith('x') ? Number.parseFloat(textOf(value)) : 0;
-  if (factor > 0)
+  if (factor > 0) {
     return isLoad ? { scale: factor } : { work: writeDuration(Math.round(factor * numberOf(part, 'work'))) };
+  }
   const usual = isLoad ? 'rate' : 'work';
   const setting = correctSetting(part.is, ['to', 'by', 'value'].includes(key) ? usual : key, value);
   return Object.keys(setting).length > 0 ? setting : { [key]: value };
@@ -124,8 +125,9 @@ export function correctEvents(hints: Hints, { value, path }: Entry, parts: reado
       hints.say(at, 'hint.no-event', { part: parts.at(-1)!.name });
       continue;
     }
-    if (!isSameJson(event, item))
+    if (!isSameJson(event, item)) {
       hints.say(at, 'hint.event', { lines: [`“${isByTime ? '- ' : ''}${writeOnOneLine(event)}”`] });
+    }
     hints.moved(at, ['events', events.length]);
     events.push(event);
   }

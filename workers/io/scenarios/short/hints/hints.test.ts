@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, parseDocument, type Document } from 'yaml';
 import { builtinScenarios, registry } from '../../../../protocols/registry.ts';
@@ -36,7 +37,7 @@ function follow(document: Document, parts: object, { path, error: { message } }:
   if (message.includes('to the top level')) put([], before);
   else if (/^Write “\w+:”/.test(message)) put(path.slice(0, -1), { [Object.keys(written)[0]!]: before });
   else if (message.startsWith('Write')) put(path.slice(0, -1), written);
-  else expect(message).toMatch(/^Move|leave (it )?out/i);
+  else if (!/^Move|leave (it )?out/i.test(message)) throw new Error(`This does not say what to write: ${message}`);
 }
 
 test.each(readdirSync(new URL('../../../fixtures/typed', import.meta.url)))(
@@ -92,4 +93,22 @@ test.each([
     title: '你好，世界',
     parts: { 用户: { is: 'clients', calls: ['接口'] }, 接口: 'service' },
   });
+});
+
+test('usual words in any arrangement get hints or none, and never make the search fail', () => {
+  const words =
+    'type name calls replicas latency endpoints steps events at for kill slow configure set api db kafka clients links slo 5s constructor';
+  const word = fc.constantFrom(...words.split(' '));
+  const anything = fc.object({
+    key: word,
+    values: [word, fc.constantFrom(null, 0, 3, true, '')],
+    maxDepth: 2,
+    maxKeys: 4,
+  });
+  fc.assert(
+    fc.property(anything, anything, anything, (top, api, event) => {
+      const document = JSON.parse(JSON.stringify({ services: { api, db: 'postgres' }, faults: [event], ...top }));
+      expect(() => hintsFor(document, registry)).not.toThrow();
+    }),
+  );
 });

@@ -49,8 +49,9 @@ function correctEntry(part: TypedPart, entry: Entry, system: System): JsonObject
   if (isKnown && key === 'steps') return { steps: correctSteps(part, value, system) };
   if (isKnown && key === 'endpoints') return correctEndpoints(part, value, system);
   const edges = edgesOfEntry(part, entry, system.parts).map((edge) => correctEdge(edge, system.edges, system.parts));
-  if (edges.length > 0 && part.is === 'clients' && isObject(value) && !Object.values(value).some(isObject))
+  if (edges.length > 0 && part.is === 'clients' && isObject(value) && !Object.values(value).some(isObject)) {
     return { calls: value };
+  }
   const corrected = edges.length > 0 ? arrowsOf(part, edges) : correctSetting(part.is, key, value);
   const isListOfOne = isSameJson([corrected[key] ?? null], value) && Object.keys(corrected).length === 1;
   return isKnown && (isEmpty(corrected) || isListOfOne) ? { [key]: value } : corrected;

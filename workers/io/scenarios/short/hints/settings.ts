@@ -95,8 +95,9 @@ export function correctSetting(is: KindName, key: string, value: Json): JsonObje
   if (is === 'service' && meanings(key, scalingWords).length > 0 && key !== 'cpu' && key !== 'target') {
     return { count: correctCount({ [key]: value }) };
   }
-  if ('work' in settings && key.startsWith('p') && shareOfPercentile(key))
+  if ('work' in settings && key.startsWith('p') && shareOfPercentile(key)) {
     return { work: correctWork({ [key]: value }, key) };
+  }
   const prefix = meanings(key, wrapperWords).length > 0 ? '' : key;
   const inner = Object.entries(isObject(value) ? value : {});
   return Object.assign({}, ...inner.map(([name, given]) => correctSetting(is, prefix + name, given)));

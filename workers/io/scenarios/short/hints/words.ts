@@ -6,12 +6,21 @@ type Words<Word extends string = string> = { readonly [word in Word]: string };
 /** `max_connections`, `maxConnections` and `max-connections` are one word. */
 export const bare = (word: string): string => word.toLowerCase().replace(/[-_. ]/g, '');
 
+const singular = (word: string): string => bare(word).replace(/(?<=...)s$/, '');
+
+/** A system asks for the meanings of each of its keys many times. */
+const spellings = new Map<string, readonly string[]>();
+
+function spellingsOf(line: string): readonly string[] {
+  if (!spellings.has(line)) spellings.set(line, line.split(' ').map(singular));
+  return spellings.get(line)!;
+}
+
 /** The words that a typed one may stand for, in the order of the table. Singular and plural count as the same. */
 export function meanings<Word extends string>(typed: string, words: Words<Word>): Word[] {
-  const singular = (word: string): string => bare(word).replace(/(?<=...)s$/, '');
   const wanted = singular(typed);
   return (Object.keys(words) as Word[]).filter((word) =>
-    [word, ...words[word].split(' ')].some((each) => singular(each) === wanted),
+    [word, words[word]].some((line) => spellingsOf(line).includes(wanted)),
   );
 }
 
