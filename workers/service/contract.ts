@@ -7,6 +7,7 @@ import type { PlannedStep, PlannedSuggestion, StepMark, TaskStart, Verdict } fro
 import type { Suggestion } from '../core/model/presentation/suggestion.ts';
 import type { Attempt, Lesson, Response, Task as LessonTask } from '../core/model/presentation/lesson.ts';
 import type { StepTables } from '../core/model/presentation/steps.ts';
+import type { KeySteps } from '../core/contract/key-steps.ts';
 import type { NodeChallenge } from '../core/contract/node-challenge.ts';
 import type { OperationHistory } from '../core/contract/operations.ts';
 import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/packets.ts';
@@ -143,6 +144,12 @@ export interface Simulator {
    * @returns null if there is nothing to compare with, or a newer request for the same run cancelled this one
    */
   answer(run: RunId, branch: BranchId, compared: Compared): Promise<Answer<BranchAnswer | null>>;
+  /**
+   * The key steps of a branch: from its last action on, or else from the time at which the scenario opens.
+   * @param beside run B of a pair, whose run A is `run`
+   * @returns null if a run is closed, or a newer request for the same run cancelled this one
+   */
+  keySteps(run: RunId, branch: BranchId, beside?: { run: RunId; branch: BranchId }): Promise<KeySteps | null>;
   /**
    * How the run goes on after the cut, crash or repair at this event, found by simulating on from there.
    * @returns null if a newer request for the same run cancelled this one

@@ -48,6 +48,10 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
       return (await import('./methods/answers.ts')).answerMethods(service, isLatest).answer(...args);
     },
 
+    async keySteps(...args) {
+      return (await import('./methods/key-steps.ts')).keyStepMethods(service).keySteps(...args);
+    },
+
     async hello(_version, mayRun) {
       if (mayRun) service.catalog = { ...service.catalog, mayRun: (code) => mayRun(code) };
       return { version: CONTRACT_VERSION };

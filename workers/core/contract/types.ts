@@ -1,6 +1,7 @@
 /** The data that the worker and the page exchange. The calls are in `workers/service/contract.ts`. */
 export type * from './answer.ts';
 export type * from './branch.ts';
+export type * from './key-steps.ts';
 export type * from './lesson.ts';
 export type * from './node-challenge.ts';
 export type * from './open.ts';

@@ -1,0 +1,34 @@
+/** The few events that tell what happens in a run, or in two runs side by side. */
+import type { NoteArgs } from '../model/event.ts';
+import type { PacketId } from '../model/packet.ts';
+import type { InEachLanguage } from '../model/presentation/language.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { LinkId, NodeId } from '../model/topology.ts';
+
+/** Plain text, or a translation key with the values of its slots. */
+export type StepText = InEachLanguage | { readonly key: string; readonly args: NoteArgs };
+
+type EventPlace = { readonly event: number; readonly time: Nanoseconds };
+
+/** One event, or several like events. */
+export type KeyStep = {
+  /** The run whose events these are; null where there is only one. */
+  readonly run: 'A' | 'B' | null;
+  readonly first: EventPlace;
+  /** After this event the whole sentence is true. */
+  readonly last: EventPlace;
+  readonly nodes: readonly NodeId[];
+  readonly links: readonly LinkId[];
+  /** The messages that the events receive, send or lose. */
+  readonly packets: readonly PacketId[];
+  readonly sentence: StepText;
+  /** A key here may have no text, and the step then has no reason. */
+  readonly reason: StepText | null;
+};
+
+export type KeySteps = {
+  /** In the order of their `last` events. A step may begin before the previous one has ended. */
+  readonly steps: readonly KeyStep[];
+  /** Where the picture shows what the answer says: not before the last step. Null without steps. */
+  readonly answerAt: (EventPlace & Pick<KeyStep, 'run'>) | null;
+};
