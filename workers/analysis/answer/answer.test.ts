@@ -117,6 +117,13 @@ until: 8s
     expect([args['now'], until]).toEqual([args['all'], 8e9]);
   });
 
+  test('an edit is compared through a fault that the user has made after the end of the scenario', () => {
+    const run = { scenario: expandShort(parse(SHOP), registry).scenario, registry };
+    const late = [{ id: 'late', at: { ...BEGINNING, time: 6e9 }, do: { kind: 'crash', node: 'db' } } as const];
+    const runs = runBoth([kernelOf(run, late), kernelOf(run, late)], BEGINNING, { facts: [], figures: [] }, Infinity);
+    expect(finish(runs).until).toBe(8e9);
+  });
+
   test('a repair is told by the failures that it prevents, and not by a delay', () => {
     const { sentences } = answerFile(`${SHOP}events: [{ at: 1s, crash: api }]\n`, '{ without: e1 }');
     expect(sentences).toMatchObject([{ key: 'answer.work.better', args: { now: '0' } }]);

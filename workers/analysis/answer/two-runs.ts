@@ -1,5 +1,6 @@
 /** Computes two runs up to the same time, and measures both from the same moment on. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -42,6 +43,12 @@ function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsMax
   }
 }
 
+/** An edit is compared from 0 s, and the faults that the user has added may lie near or beyond the scenario's end. */
+function endOf({ scenario, interventions }: Setup, from: Nanoseconds): Nanoseconds {
+  const added = interventions.filter(({ id }) => !scenario.interventions.some((own) => own.id === id));
+  return deadlineAfter(Math.max(from, ...added.map(({ at }) => at.time)), scenario);
+}
+
 /** @throws InputError where a run has halted */
 function conclude(runs: TwoRuns): TwoRuns {
   for (const run of [runs.without, runs.with]) {
@@ -66,7 +73,7 @@ export function* runBoth(
 ): Steps<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
-  const end = Math.max(...kernels.map(({ setup }) => deadlineAfter(from.time, setup.scenario)));
+  const end = Math.max(...kernels.map(({ setup }) => endOf(setup, from.time)));
   const until = yield* advance(without, changed, end, eventsMax);
   return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
 }
