@@ -27,7 +27,7 @@ export const texts = {
   'answer.period': '{from} to {until}',
   'answer.figure.failed': 'Failed',
   'answer.figure.late': 'Late',
-  'answer.figure.done': 'Done in time',
+  'answer.figure.doneInTime': 'Done in time',
   'answer.figure.delayMeanMs': 'Mean delay',
   'answer.figure.lastArrivalMs': 'Last arrival',
   'answer.step-through': 'Step through it',

@@ -124,6 +124,19 @@ until: 8s
     expect(finish(runs).until).toBe(8e9);
   });
 
+  test('a system that stays overloaded after its failures have stopped is not said to recover', () => {
+    const pair = `
+parts:
+  users: { is: clients, rate: 18/s, calls: lb }
+  lb: { is: balancer, calls: api }
+  api: { is: service, count: 2, workers: 2, work: 120ms }
+until: 25s
+`;
+    const { sentences } = answerFile(pair, '{ at: 5s, do: { crash: api-1 } }');
+    expect(sentences.at(-1)!.key).toMatch(/answer\.(tail|outage\.lasts)/);
+    expect(sentences.at(-1)!.args['now']).not.toBe(0);
+  });
+
   test('a repair is told by the failures that it prevents, and not by a delay', () => {
     const { sentences } = answerFile(`${SHOP}events: [{ at: 1s, crash: api }]\n`, '{ without: e1 }');
     expect(sentences).toMatchObject([{ key: 'answer.work.better', args: { now: '0' } }]);
@@ -132,7 +145,7 @@ until: 8s
   test('a comparison outlasts the failover of a broker, after which no message is lost', () => {
     const { sentences, figures } = answerBuiltin('broker-partitions', { at: 1e9, do: [{ kind: 'crash', node: 'b1' }] });
     expect(sentences.at(-1)!.key).toBe('answer.outage.ends');
-    expect(figures.map(({ name }) => name)).toEqual(['late', 'done']);
+    expect(figures.map(({ name }) => name)).toEqual(['late', 'doneInTime']);
   });
 
   test('a check that fails comes before all else', () => {

@@ -63,7 +63,9 @@ function tellRoute({ from, to, before, now, costs }: Route): AnswerSentence {
 export function tellRoutes(runs: TwoRuns): AnswerSentence | null {
   if (!isAboutRouting(runs.with.kernel)) return null;
   const { ofTraffic, others } = listRoutes(runs);
-  const route = findChanged(ofTraffic) ?? findChanged(others);
+  const followed = runs.with.kernel.setup.scenario.processes.map(({ config }) => config['destination']);
+  const shown = [...ofTraffic, ...others.filter(({ to }) => followed.includes(to))];
+  const route = findChanged(shown) ?? findChanged(others);
   if (route) return tellRoute(route);
   return others.length === 0 ? null : { key: 'answer.route.same', args: {} };
 }

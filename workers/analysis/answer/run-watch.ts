@@ -41,6 +41,8 @@ export class RunWatch {
   readonly kernel: Kernel;
   readonly facts: FactWatch;
   readonly work: WorkRecorder;
+  /** The work of the run's last stretch. */
+  tail: { readonly from: Nanoseconds; readonly work: WorkRecorder } | null = null;
   readonly #from: Nanoseconds;
   readonly #workBefore: Outcomes;
   readonly #figures: readonly AnswerFigure[];
@@ -57,6 +59,11 @@ export class RunWatch {
     for (const figure of figures) {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
     }
+  }
+
+  beginTail(from: Nanoseconds): void {
+    this.tail?.work.stop();
+    this.tail = { from, work: new WorkRecorder(this.kernel, { from, to: Infinity }) };
   }
 
   step(until: Nanoseconds): void {

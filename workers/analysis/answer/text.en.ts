@@ -71,14 +71,17 @@ export const texts = {
   'answer.route.other': 'The route from <n>{from}</n> to <n>{to}</n> takes other links.',
   'answer.work.worse': '<b>{now} of {all}</b> {work} {harm}, instead of {before} of {allBefore}.',
   'answer.work.better': 'Now fewer {work} {harm}: <b>{now} of {all}</b> instead of {before} of {allBefore}.',
-  'answer.work.none': 'No clear difference: {now} of {all} {work} {harm}, against {before} of {allBefore}.',
+  'answer.work.none':
+    'No clear difference in failures or delay: {now} of {all} {work} {harm}, against {before} of {allBefore}.',
   'answer.work.not-tested':
     '{now} of {all} {work} {harm}, against {before} of {allBefore}: too few for a clear result.',
+  'answer.work.others': 'Also affected: {groups}.',
   'answer.work.idle': 'There are no {work} from then on, so the effect on them is not tested.',
   'answer.work.offered': 'The number of {work} goes from {before} to <b>{now}</b>.',
   'answer.work.delay': 'On average, {work} take <b>{now}</b> instead of {before}.',
   'answer.outage.ends': 'It recovers after an outage of <b>{time}</b>.',
-  'answer.outage.lasts': 'It has not recovered after {time}.',
+  'answer.outage.lasts': 'At {time} it has not recovered.',
+  'answer.tail': 'In the last {time}, {now} of {all} are affected.',
   'answer.lastArrivalMs': 'The last message arrives at <b>{now}</b> instead of {before}.',
   'answer.nothing': 'No check and no result differs.',
 } as const;

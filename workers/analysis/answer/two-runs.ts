@@ -7,11 +7,14 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { recoveredAt } from '../runs/recovery.ts';
+import type { Period } from '../runs/recorder.ts';
+import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
 const PAUSE_EVENTS = 32;
+/** Whether harm lasts is judged over the last quarter of the runs, but over this long at most. */
+const TAIL_MAX = 5 * SECOND;
 /** Two runs go beyond their end only up to this long after the change, and up to this many events. */
 const EXTENDED_MAX = 60 * SECOND;
 const EXTENDED_EVENTS_MAX = 300_000;
@@ -27,20 +30,27 @@ export type TwoRuns = {
 
 const nextTimeOf = ({ kernel }: RunWatch): Nanoseconds => (kernel.halt ? null : kernel.nextTime) ?? Infinity;
 
+const countEvents = (first: RunWatch, second: RunWatch): number => first.kernel.world.event + second.kernel.world.event;
+
 /**
  * The run that is behind takes the next step, so that both can stop at any time.
  * @returns the time up to which both runs are computed
  */
-function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsMax: number): Steps<Nanoseconds> {
-  let now = 0;
+function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLast: number): Steps<Nanoseconds> {
+  let now = Infinity;
   for (let events = 1; ; events++) {
     const run = nextTimeOf(first) <= nextTimeOf(second) ? first : second;
     if (nextTimeOf(run) > end) return end;
-    if (events > eventsMax && nextTimeOf(run) > now) return now;
+    if (countEvents(first, second) >= eventsLast && nextTimeOf(run) > now) return now;
     now = nextTimeOf(run);
     run.step(end);
     if (events % PAUSE_EVENTS === 0) yield;
   }
+}
+
+function runTail(first: RunWatch, second: RunWatch, { from, to }: Period, eventsLast: number): Steps<Nanoseconds> {
+  for (const run of [first, second]) run.beginTail(from);
+  return advance(first, second, to, eventsLast);
 }
 
 /** An edit is compared from 0 s, and the faults that the user has added may lie near or beyond the scenario's end. */
@@ -74,17 +84,20 @@ export function* runBoth(
   for (const kernel of kernels) yield* runTo(kernel, from);
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
   const end = Math.max(...kernels.map(({ setup }) => endOf(setup, from.time)));
-  const until = yield* advance(without, changed, end, eventsMax);
+  const eventsLast = countEvents(without, changed) + eventsMax;
+  const tail = end - Math.min(TAIL_MAX, Math.floor((end - from.time) / 4));
+  let until = yield* advance(without, changed, tail, eventsLast);
+  if (until === tail) until = yield* runTail(without, changed, { from: tail, to: end }, eventsLast);
   return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
 }
 
 /** Runs on beyond the scenario's end, second by second. @throws InputError where a run halts */
 function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanoseconds) => boolean): Steps<TwoRuns> {
   const { without, with: changed, from } = runs;
-  const eventsLeft = (): number => EXTENDED_EVENTS_MAX - without.kernel.world.event - changed.kernel.world.event;
+  const hasEventsLeft = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX;
   let { until } = runs;
-  while (eventsLeft() > 0 && until - from < EXTENDED_MAX && goesOn(changed.report(until), until - from)) {
-    until = yield* advance(without, changed, until + SECOND, eventsLeft());
+  while (hasEventsLeft() && until - from < EXTENDED_MAX && goesOn(changed.report(until), until - from)) {
+    until = yield* runTail(without, changed, { from: until, to: until + SECOND }, EXTENDED_EVENTS_MAX);
   }
   return conclude({ ...runs, until });
 }
@@ -97,7 +110,10 @@ export function outlastDeadline(runs: TwoRuns): Steps<TwoRuns> {
 /** Waits for the protocol's own timeouts. @returns the longer runs if they end an outage, or else null */
 export function* outlastFailover(runs: TwoRuns): Steps<TwoRuns | null> {
   const { kernel } = runs.with;
-  const isDown = (report: WorkReport): boolean => recoveredAt(kernel, report, runs.from) === Infinity;
-  const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < 2 * kernel.settling);
-  return longer.until === runs.until || isDown(longer.with.report(longer.until)) ? null : longer;
+  // The last second must be clear of the backlog that the outage has left.
+  const isDown = (report: WorkReport): boolean =>
+    recoveredAt(kernel, report, runs.from) > Math.max(runs.from, report.headline.time - 2 * SECOND);
+  const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < 2 * (kernel.settling + TAIL_MAX));
+  const lasting = outagesSince(longer.with.report(longer.until), longer.until);
+  return longer.until === runs.until || lasting.length > 0 ? null : longer;
 }

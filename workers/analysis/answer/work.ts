@@ -7,10 +7,9 @@ import {
   type ComparedFigure,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
-import { MILLISECOND } from '../../core/model/time.ts';
-import { countBad, isClear, isSameGroup } from '../runs/effect/effect.ts';
+import { countBad, FEW_UNITS, isClear, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
 import { countHarmed, nameHarm, nameWork } from '../runs/effect/words.ts';
-import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import { tellRecovery } from './recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 export type Told = Pick<RunDifference, 'sentences' | 'figures'>;
@@ -26,7 +25,7 @@ function sentenceOf(finding: Finding): AnswerSentence {
     const args = { now: formatFigure('Ms', changed.delayMeanMs!), before: formatFigure('Ms', without.delayMeanMs!) };
     return { key: 'answer.work.delay', args };
   }
-  if (kind === 'missing') {
+  if (kind === 'missing' || changed.offered === 0) {
     return {
       key: 'answer.work.offered',
       args: { now: formatCount(changed.offered), before: formatCount(without.offered) },
@@ -66,28 +65,36 @@ function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
     { name: 'late', without: without.late, with: now.late },
-    { name: 'done', without: countInTime(without), with: countInTime(now) },
+    { name: 'doneInTime', without: countInTime(without), with: countInTime(now) },
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
   return [...(kind === 'slower' ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 
-/** The end of an outage that only the changed run has. */
-function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSentence[] {
-  const report = changed.report(until);
-  const outages = outagesSince(report, from);
-  if (outages.length === 0 || outagesSince(without.report(until), from).length > 0) return [];
-  const end = recoveredAt(changed.kernel, report, from);
-  const args = { time: formatFigure('Ms', (Math.min(end, until) - outages[0]!.from) / MILLISECOND) };
-  if (end < Infinity) return [{ key: 'answer.outage.ends', args }];
-  return outages.at(-1)!.to === null ? [{ key: 'answer.outage.lasts', args }] : [];
+/** The groups whose work goes bad besides those that are told. An endpoint's work is that of its clients. */
+function tellOthers(told: readonly Finding[], findings: readonly Finding[]): AnswerSentence[] {
+  const groups = findings
+    .filter((each) => isUnserved(each) && each.group.kind !== 'endpoint' && !told.includes(each))
+    .flatMap(({ group }) => group.name || []);
+  return groups.length === 0 ? [] : [{ key: 'answer.work.others', args: { groups } }];
+}
+
+/** More or less work, of which nothing else was found, is served as well as before. */
+function withVerdict(told: readonly Finding[]): readonly Finding[] {
+  const [only, second] = told;
+  const isServedAlike =
+    only?.kind === 'missing' && !second && Math.min(only.without.judged, only.with.judged) >= FEW_UNITS;
+  return isServedAlike ? [only, { ...only, kind: 'none' }] : told;
 }
 
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
-  const told = findings.some(isClear) ? chooseClear(findings.filter(isClear)) : chooseUnclear(findings);
+  const told = findings.some(isClear) ? withVerdict(chooseClear(findings.filter(isClear))) : chooseUnclear(findings);
   const sentences = told.map((finding) => ({
     ...sentenceOf(finding),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },
   }));
-  return { sentences: [...sentences, ...tellOutage(runs)], figures: told[0] ? listFigures(told[0]) : [] };
+  return {
+    sentences: [...sentences, ...tellRecovery(runs, told.find(isUnserved)), ...tellOthers(told, findings)],
+    figures: told[0] ? listFigures(told[0]) : [],
+  };
 }

@@ -55,9 +55,13 @@ export class WorkRecorder {
     this.#period = period;
     this.#ended = judgedAccounts(kernel).map(({ account }) => {
       const counting = startCounting(period);
-      account.listener = counting.listener;
+      account.listeners.add(counting.listener);
       return counting;
     });
+  }
+
+  stop(): void {
+    judgedAccounts(this.#kernel).forEach(({ account }, at) => account.listeners.delete(this.#ended[at]!.listener));
   }
 
   /** @param time not before the last event, and not after the next */

@@ -9,12 +9,12 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts'
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
-import { findEffect } from '../runs/effect/effect.ts';
+import { findEffect, isUnserved } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
 import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
-import { costOf, failedShareOf, isUnserved } from './report/shares.ts';
+import { costOf, failedShareOf } from './report/shares.ts';
 
 /** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
 const CALM = 2 * SECOND;

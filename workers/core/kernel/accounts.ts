@@ -118,8 +118,9 @@ export class AccountFold implements Fold<Kept> {
   /** Whether this protocol's work counts in this scenario even when a higher layer is measured. */
   readonly countsBelow: boolean;
   readonly isNeededAbove: boolean;
-  /** Hears of each unit that ends. */
-  listener: WorkListener | undefined;
+  /** These hear of each unit that ends. */
+  readonly listeners = new Set<WorkListener>();
+  readonly #tell: WorkListener = (fate) => this.listeners.forEach((listener) => listener(fate));
   readonly #scenario: Scenario;
   readonly #rules: AccountRules;
   readonly #present: Present;
@@ -162,8 +163,9 @@ export class AccountFold implements Fold<Kept> {
   }
 
   step(kept: Kept, event: TapeEvent): Kept {
-    this.#countUnheard(kept, event.time - 1, this.listener);
-    const work = new AccountDraft(kept.account, this.#rules, event.time, event.node, this.listener);
+    const listener = this.listeners.size > 0 ? this.#tell : undefined;
+    this.#countUnheard(kept, event.time - 1, listener);
+    const work = new AccountDraft(kept.account, this.#rules, event.time, event.node, listener);
     const { world, worldView } = this.#present();
     work.noteIntervention(event);
     const dropped = world.lastDropped?.event === event.event ? world.lastDropped.packet : null;

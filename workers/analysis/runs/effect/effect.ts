@@ -113,6 +113,9 @@ function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
 
 export const isClear = ({ size }: Finding): boolean => size !== 0;
 
+export const isUnserved = ({ kind, size }: Finding): boolean =>
+  size > 0 && ['lost', 'lasting', 'unserved'].includes(kind);
+
 export const isSameGroup = (a: WorkGroup, b: WorkGroup): boolean => a.name === b.name && a.unit === b.unit;
 
 /** Adds up the records of the same group, such as those of several seeds or brokers. */

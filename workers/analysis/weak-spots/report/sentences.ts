@@ -3,10 +3,10 @@ import type { Finding } from '../../../core/contract/effect.ts';
 import type { Baseline, Failure, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { countBad, FEW_UNITS } from '../../runs/effect/effect.ts';
+import { countBad, FEW_UNITS, isUnserved } from '../../runs/effect/effect.ts';
 import { formatShare, formatTime, nameHarm, nameWork } from '../../runs/effect/words.ts';
 import { findWorst, sortOut } from './ranking.ts';
-import { isUnserved, missingOf, riseOf } from './shares.ts';
+import { missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 

@@ -1,9 +1,6 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
-import { badShareOf, countBad, isSameGroup, missingShare } from '../../runs/effect/effect.ts';
-
-export const isUnserved = ({ kind, size }: Finding): boolean =>
-  size > 0 && ['lost', 'lasting', 'unserved'].includes(kind);
+import { badShareOf, countBad, isSameGroup, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
 /** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
 export function riseOf(finding: Finding): number {
