@@ -7,6 +7,7 @@ import type { StageDescription } from './scene/description.ts';
 import { mountFocus } from './input/focus.ts';
 import type { Point, Size } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
+import { LazyLayer } from './paint/lazy-layer.ts';
 import type { contextOf } from './input/make-context.ts';
 import type { StageMenu } from './input/menu.ts';
 import type { VersionSpread } from './scene/version-spread.ts';
@@ -55,10 +56,18 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     redraw,
     described: options.described,
   });
+  const keyStep = new LazyLayer(
+    null,
+    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers.moving.links, session),
+    redraw,
+  );
   const stepNode = () => player.loadedStep(player.playhead.event + 1, -1)?.event.node ?? null;
   const painter = painterOf(player, picture, () => {
     const frame = player.frame();
-    if (frame) picture.draw(frame, store.getState(), arrangement, focus, stepNode);
+    if (!frame) return;
+    picture.draw(frame, store.getState(), arrangement, focus, stepNode);
+    if (store.getState().litStep) keyStep.want();
+    keyStep.draw(arrangement.scene, frame);
   });
   const arrangement: Arrangement = new Arrangement({
     sheet,
@@ -176,6 +185,7 @@ const SHOWN = [
   'branch',
   'hidden',
   'calm',
+  'litStep',
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Draws each frame, and redraws when other displayed state changes. @returns a function that stops this */

@@ -330,7 +330,7 @@ export class StagePicture {
       held: this.held,
       lifted: this.lifted,
       viewOf: this.viewOf,
-      matching: state.filter?.packets ?? null,
+      matching: state.filter?.packets ?? (state.litStep ? new Set(state.litStep.packets) : null),
       texts: labels.costs,
     });
     if (!isApart) return;

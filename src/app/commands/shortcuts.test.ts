@@ -34,6 +34,7 @@ class Bench {
       drawer: 'closed',
       branches: [branch(0), branch(4)],
       info: { charts: false, scenario: scenario as Scenario } as SessionState['info'],
+      keySteps: { steps: [], controls: { step: this.spy('keyStep'), goTo: this.spy('goToKeyStep') } },
       ...state,
     };
     this.store = createStore(() => start as SessionState);
@@ -51,7 +52,6 @@ class Bench {
       step: this.spy('step'),
       play: this.spy('play'),
       pause: this.spy('pause'),
-      seekMark: this.spy('seekMark'),
       seekEvent: this.spy('seekEvent'),
     };
     const session: Partial<Session> = {
@@ -121,12 +121,12 @@ describe('keys of time', () => {
     ]);
   });
 
-  test('[ and ] go to marks, Home to the beginning', () => {
+  test('[ and ] go to key steps, Home to the beginning', () => {
     const made = new Bench();
     for (const key of ['[', ']', 'Home']) made.press(key);
     expect(made.calls).toEqual([
-      ['seekMark', -1],
-      ['seekMark', 1],
+      ['keyStep', -1],
+      ['keyStep', 1],
       ['seekEvent', -1],
     ]);
   });

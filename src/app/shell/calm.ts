@@ -8,7 +8,7 @@ function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState):
 
 /**
  * The first screen starts in calm mode, with few controls. The others appear for good when the user selects, steps or
- * opens the drawer, but not after a cut. In any scenario, the first step reveals the details.
+ * opens the drawer, but not after a cut or a key step. In any scenario, the first step reveals the details.
  * @returns a function that stops watching
  */
 export function showDetailsOnDemand({ store, player }: Session): () => void {
@@ -18,7 +18,10 @@ export function showDetailsOnDemand({ store, player }: Session): () => void {
     if (!state.calm) forgetFirstRoute();
     if (!state.calm && !state.asksOnly) return;
     const before = paused;
-    paused = state.playing || !player.frame() ? null : { branch: player.chunk()?.branch, event: player.playhead.event };
+    paused =
+      state.playing || state.isPassing || !player.frame()
+        ? null
+        : { branch: player.chunk()?.branch, event: player.playhead.event };
     const hasStepped = before !== null && before.branch === paused?.branch && before.event !== paused?.event;
     const arrives = before?.event === -1 && standsAtOpening({ store, player });
     if (hasStepped && !arrives) store.setState({ calm: false, asksOnly: false });

@@ -51,8 +51,6 @@ export const texts = {
   'drawer.compare': 'Compare',
   'drawer.name.layers': 'Layers',
   'drawer.name.spacetime': 'Space–time',
-  'drawer.name.moments': 'Key events',
-  'drawer.moments.region': 'Moments',
   'drawer.name.operations': 'Operations',
   'drawer.name.events': 'Events',
   'drawer.name.packets': 'Packets',

@@ -51,8 +51,6 @@ export const texts = {
   'drawer.compare': '比较',
   'drawer.name.layers': '层次',
   'drawer.name.spacetime': '时空图',
-  'drawer.name.moments': '关键事件',
-  'drawer.moments.region': '关键时刻',
   'drawer.name.operations': '操作',
   'drawer.name.events': '事件',
   'drawer.name.packets': '数据包',

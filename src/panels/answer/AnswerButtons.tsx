@@ -69,23 +69,11 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
 }
 
 export function AnswerButtons(props: Props): ReactNode {
-  const { session, answer } = props;
-  const text = useText();
+  const { session } = props;
   const isUnmeasured = useStore(session.store, needsRouting);
   const { pair } = use(CompareContext);
-  const stepThrough = (): void => {
-    const { branches, branch, info } = session.store.getState();
-    const { forkEvent = 0, forkTime = 0 } = findBranch(branches, branch) ?? {};
-    session.player.pause();
-    if (forkTime > 0 && forkTime === answer.from) session.player.seekEvent(forkEvent);
-    else session.player.seekTime(answer.from || info.scenario.opening.time);
-  };
   return (
     <div className="answerbuttons">
-      <button type="button" className="btn primary" onClick={stepThrough}>
-        <Icon name="stepForward" />
-        {text('answer.step-through')}
-      </button>
       <BesideButton {...props} />
       {isUnmeasured && !pair ? <MeasureButton session={session} /> : <RepairButton session={session} />}
     </div>

@@ -4,10 +4,12 @@ import type { Answer, BranchAnswer } from '../../../workers/service/contract.ts'
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { findBranch } from '../../run/state/branches.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
+import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { AnswerButtons } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
@@ -56,10 +58,13 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{heading}</h2>}
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
-      <Paragraph session={session} answer={answer} />
+      {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
+      <KeyStepList session={session} actedAt={isUnchanged ? null : (value?.from ?? 0)}>
+        <Paragraph session={session} answer={answer} />
+      </KeyStepList>
       {value ? <Figures runs={isOfPair ? runs : []} answer={value} /> : null}
       {value ? <AnswerButtons session={session} answer={value} compareSettings={compareSettings} /> : null}
-      {suggestion && (isUnchanged || (value && !value.isSuggested && value.without === null && !isOfPair)) ? (
+      {suggestion && value && !value.isSuggested && value.without === null && !isOfPair ? (
         <SuggestionButton runs={runs} suggestion={suggestion} />
       ) : null}
     </section>
@@ -74,14 +79,17 @@ function AnswerInEach({
   readonly actedIn: readonly Session[];
 }): ReactNode {
   const text = useText();
+  const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
   const answered = runs.filter(({ session }) => actedIn.includes(session));
   return (
     <>
       <h2>{text('answer.question')}</h2>
       <Change runs={runs} session={actedIn[0]!} answer={null} isOfPair={false} />
-      {answered.map(({ session, letter }) => (
-        <AnswerInRun key={letter} session={session} hasButtons={session === actedIn.at(-1)} />
-      ))}
+      <KeyStepList session={actedIn[0]!} actedAt={actedAt}>
+        {answered.map(({ session, letter }) => (
+          <AnswerInRun key={letter} session={session} hasButtons={session === actedIn.at(-1)} />
+        ))}
+      </KeyStepList>
     </>
   );
 }

@@ -30,7 +30,6 @@ export const texts = {
   'answer.figure.doneInTime': 'Done in time',
   'answer.figure.delayMeanMs': 'Mean delay',
   'answer.figure.lastArrivalMs': 'Last arrival',
-  'answer.step-through': 'Step through it',
   'answer.repair.restore': 'Restore the link',
   'answer.repair.heal': 'Restore the links',
   'answer.repair.resume': 'Resume the node',

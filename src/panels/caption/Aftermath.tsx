@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Wait } from '../../../workers/core/model/consequence.ts';
 import { Text } from '../../base/i18n/Text.tsx';
-import { useText } from '../../base/i18n/text.ts';
-import { Icon } from '../../base/ui/icons.tsx';
 import { actionSentence } from '../../run/interventions/sentences.ts';
 import type { Session } from '../../run/state/types.ts';
 import { usePlayheadTime } from '../../run/state/useFrame.ts';
@@ -33,21 +31,5 @@ export function Countdown({ session, wait: { until } }: { readonly session: Sess
         </span>
       </div>
     </CaptionText>
-  );
-}
-
-/** Goes to the event at which the run has settled after a fault. */
-export function JumpButton({ session: { player, store } }: { readonly session: Session }): ReactNode {
-  const text = useText();
-  const go = (): void => {
-    const { followed } = store.getState();
-    player.pause();
-    if (followed) player.seekEvent(followed.end.event);
-  };
-  return (
-    <button type="button" className="btn ghost" onClick={go}>
-      <Icon name="nextMark" />
-      {text('consequence.jump')}
-    </button>
   );
 }

@@ -14,7 +14,7 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { askWhy } from '../shared/ask-why.ts';
 import { stepCountOf } from '../timeline/step-count.ts';
-import { Countdown, JumpButton } from './Aftermath.tsx';
+import { Countdown } from './Aftermath.tsx';
 import { useAftermath, type Aftermath } from './useAftermath.ts';
 import { useChallenges } from './Challenges.tsx';
 import type { Sentence } from '../../run/interventions/sentences.ts';
@@ -96,7 +96,6 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
           </Description>
         )}
         <WrongStep session={session} violations={violations} event={event} />
-        {aftermath ? <JumpButton session={aftermath.session} /> : null}
         {violation ? <PlayOn session={session} violation={violation} /> : null}
         {subject === 'step' ? <Next session={session} topic={topic} scene={scene} lost={lost} /> : null}
         {/* Fixed buttons are at the edge, varying ones farthest from it, so nothing shifts under the pointer. */}
@@ -116,7 +115,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
 }
 
 function Waiting({ aftermath }: { readonly aftermath: Aftermath | null }): ReactNode {
-  if (aftermath?.kind !== 'waiting') return <div className="say" />;
+  if (!aftermath) return <div className="say" />;
   return <Countdown session={aftermath.session} wait={aftermath.wait} />;
 }
 

@@ -27,7 +27,9 @@ export function LiveRegion({ session, announcement, names, urgent }: Props): Rea
   const last = useRef(-Infinity);
   useEffect(() => {
     if (!announcement) return;
-    const { playing } = session.store.getState();
+    const { playing, litStep } = session.store.getState();
+    // The list of key steps announces its own.
+    if (litStep && !urgent) return;
     const now = performance.now();
     if (playing && (announcement.weight < WEIGHTY || now - last.current < PAUSE)) return;
     last.current = now;
@@ -39,7 +41,7 @@ export function LiveRegion({ session, announcement, names, urgent }: Props): Rea
         )
         .join(' '),
     );
-  }, [session, announcement, names]);
+  }, [session, announcement, names, urgent]);
   return (
     <div className="unseen">
       <p aria-live="polite">{urgent ? '' : spoken}</p>

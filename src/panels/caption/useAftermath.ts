@@ -4,25 +4,16 @@ import type { Session } from '../../run/state/types.ts';
 import { followSlowly } from '../../run/state/useFrame.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 
-/** The playhead's phase between a fault and its result. `ahead`: the caption describes the steps as usual. */
-export type Aftermath =
-  | { readonly kind: 'waiting'; readonly session: Session; readonly wait: Wait }
-  | { readonly kind: 'ahead'; readonly session: Session };
+/** The wait after a fault through which a run is playing. */
+export type Aftermath = { readonly session: Session; readonly wait: Wait };
 
 function findAftermath(session: Session): Aftermath | null {
-  const { followed, playing } = session.store.getState();
+  const { followed, playing, litStep } = session.store.getState();
   const { event, time } = session.player.playhead;
   if (!followed || followed.isOvertaken || event < followed.fault.event || event >= followed.end.event) return null;
-  const wait = playing && followed.waits.find(({ from, until }) => from <= time && time < until.time);
+  const wait = playing && !litStep && followed.waits.find(({ from, until }) => from <= time && time < until.time);
   // No countdown for a message in flight, which is visible on the stage.
-  if (wait && wait.until.input.kind !== 'receive') return { kind: 'waiting', session, wait };
-  return followed.isOwn ? { kind: 'ahead', session } : null;
-}
-
-function isSame(a: Aftermath | null, b: Aftermath | null): boolean {
-  return (
-    a?.kind === b?.kind && a?.session === b?.session && (a?.kind !== 'waiting' || ('wait' in b! && a.wait === b.wait))
-  );
+  return wait && wait.until.input.kind !== 'receive' ? { session, wait } : null;
 }
 
 /**
@@ -38,7 +29,7 @@ export function useAftermath([first, second]: readonly RunOnPage[], givesWay: bo
     const update = (): void => {
       const session = sessions.toSorted((a, b) => endTime(b) - endTime(a))[0]!;
       const next = findAftermath(session);
-      setAftermath((last) => (isSame(last, next) ? last : next));
+      setAftermath((last) => (last?.wait === next?.wait ? last : next));
     };
     const stops = sessions.flatMap((session) => [followSlowly(session, update), session.store.subscribe(update)]);
     return () => {

@@ -62,6 +62,7 @@ export function useTopic(session: Session): Topic | null {
       show(chunk && event ? topicOf(session, chunk, event) : topicAtPlayhead(session));
     };
     const update = (): void => {
+      if (session.store.getState().isPassing) return;
       // Events that a seek has skipped get no caption.
       if (seeks !== session.player.seeks) return show(topicAtPlayhead(session));
       const changed = session.player.playhead.event !== spoken || session.player.chunk() !== shownChunk;
@@ -75,9 +76,10 @@ export function useTopic(session: Session): Topic | null {
     let shownChunk: EventChunk | null = null;
     update();
     const stopFrames = session.player.onFrame(update);
-    // On pause, show the latest event at once.
+    // On pause, and at a key step, show the latest event at once.
     const stopStore = session.store.subscribe((state, before) => {
-      if ((before.playing && !state.playing) || before.hidden !== state.hidden) show(topicAtPlayhead(session));
+      const hasStopped = (before.playing && !state.playing) || (before.isPassing && !state.isPassing);
+      if (hasStopped || before.hidden !== state.hidden) show(topicAtPlayhead(session));
     });
     return () => {
       stopFrames();

@@ -1,7 +1,6 @@
 /** Texts of the countdown after a fault, and of the routes' badge. */
 export const texts = {
   'consequence.waiting': 'In <b>{span}</b>: {what}.',
-  'consequence.jump': 'Jump to the result',
   'consequence.unnoticed.cut': '{nodes} {nodes:has|have} not noticed the cut yet',
   'consequence.unnoticed.cut.both': '{a} and {b} have not noticed the cut yet',
   'consequence.unnoticed.crash': '{nodes} {nodes:has|have} not noticed the crash yet',

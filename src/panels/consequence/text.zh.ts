@@ -1,6 +1,5 @@
 export const texts = {
   'consequence.waiting': '还有 <b>{span}</b>：{what}。',
-  'consequence.jump': '跳到结果',
   'consequence.unnoticed.cut': '{nodes} 还没发现链路断了',
   'consequence.unnoticed.cut.both': '{a} 和 {b} 还没发现链路断了',
   'consequence.unnoticed.crash': '{nodes} 还没发现邻居崩溃了',

@@ -1,7 +1,5 @@
 /** Texts of the drawer, and of the tables that are the stage's text alternative. */
 export const texts = {
-  'drawer.moments.none': 'No key moments yet.',
-
   'drawer.events.of': 'Events of',
   'drawer.events.all-nodes': 'all nodes',
   'drawer.events.range': 'steps {first} to {last}',

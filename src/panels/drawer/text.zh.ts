@@ -1,7 +1,5 @@
 /** 抽屉的文字，以及代替舞台的表格的文字。 */
 export const texts = {
-  'drawer.moments.none': '还没有关键时刻。',
-
   'drawer.events.of': '只看',
   'drawer.events.all-nodes': '所有节点',
   'drawer.events.range': '第 {first} 步到第 {last} 步',

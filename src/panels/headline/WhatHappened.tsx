@@ -20,7 +20,7 @@ type Line = {
   readonly event?: number;
 };
 
-/** Older lines are left out: the rail and "Key moments" have them. */
+/** Older lines are left out: the rail has the faults and the outages. */
 const LINES_MAX = 12;
 
 function outageLines(outage: RunOutage, text: Translate): readonly Line[] {

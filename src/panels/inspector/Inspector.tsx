@@ -62,7 +62,7 @@ export function Inspector({ session }: { readonly session: Session }): ReactNode
   }
   if (!selected) {
     return isPseudocodeOpen ? (
-      <section className="inspector" aria-label={text('drawer.name.pseudocode')}>
+      <section className="inspector algorithm" aria-label={text('drawer.name.pseudocode')}>
         <PseudocodePanel session={session} />
       </section>
     ) : null;

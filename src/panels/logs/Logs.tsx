@@ -1,7 +1,6 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { LogCell, LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import { useMeasures } from '../../run/state/measures.ts';
-import { Moments } from '../moments/Moments.page.tsx';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -20,17 +19,13 @@ function endOfSame(rows: readonly LogRow[], last: number): number {
   return Math.min(last + 1, ...cells.filter(({ text }) => text !== cells[0]!.text).map(({ index }) => index));
 }
 
-/** All logs of a cluster, aligned by index, and the story of the run beside them. */
+/** All logs of a cluster, aligned by index. */
 export function Logs({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const rows = useMeasures(session)?.logs ?? [];
   return (
     <div className="logspage">
       <LogsTable session={session} rows={rows} name={text('drawer.name.logs')} />
-      <aside className="only-desk">
-        <h2>{text('drawer.name.moments')}</h2>
-        <Moments session={session} />
-      </aside>
     </div>
   );
 }

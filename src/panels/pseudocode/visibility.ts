@@ -17,14 +17,12 @@ export function algorithmOf({ store }: Session): string | null {
   return subject !== undefined && appearanceOf(subject)?.pseudocode ? subject : null;
 }
 
-/** Without a preference, the first step opens the pseudocode, except beside a map, a drawing or a lesson. */
+/** Without a preference, the first step opens the pseudocode, except beside a drawing or a lesson. Beside a map only a key step does. */
 export function isPseudocodeOpen(session: Session, chosen: boolean | null, hasRoom: boolean): boolean {
   if (algorithmOf(session) === null) return false;
-  const { info, lesson, asksOnly } = session.store.getState();
-  return (
-    chosen ??
-    (hasRoom && !asksOnly && !lesson && !info.scenario.runs && mappable(info.scenario.topology.nodes) === null)
-  );
+  const { info, lesson, asksOnly, hasKeyStepped = false } = session.store.getState();
+  const opensByStep = !asksOnly && mappable(info.scenario.topology.nodes) === null;
+  return chosen ?? (hasRoom && !lesson && !info.scenario.runs && (hasKeyStepped || opensByStep));
 }
 
 export function useIsPseudocodeOpen(session: Session): boolean {

@@ -1,9 +1,9 @@
-import { memo, useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { Mark, TapeIndex } from '../../../workers/service/contract.ts';
+import type { Mark } from '../../../workers/service/contract.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
-import { actionText, changeText } from '../../run/interventions/sentences.ts';
+import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { translate, useLanguage } from '../../base/i18n/text.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
@@ -14,7 +14,9 @@ import {
   fromX,
   lastKept,
   moved,
+  partToX,
   silhouette,
+  stretched,
   toX,
   valueAtTime,
   valueOf,
@@ -25,6 +27,7 @@ import {
 } from './axis.ts';
 import { bracketsPath } from './brackets.ts';
 import { drawerWindow } from './drawer-window.ts';
+import { KeyStepMarks, useStepValues } from './KeyStepMarks.tsx';
 import { lanesOf, placeLanes } from './lanes.ts';
 import { LANE_DROP, lanePath, Lanes } from './Lanes.tsx';
 import { PlayheadSlider } from './PlayheadSlider.tsx';
@@ -56,16 +59,23 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   const kind: AxisKind = speed === 'even' ? 'events' : 'time';
   const whole = extentOf(kind, index, horizon);
   const storyEnd = useStoryEnd(session);
-  const extent = kind === 'time' ? { ...whole, end: Math.min(whole.end, storyEnd) } : whole;
+  const stepValues = useStepValues(session, kind);
+  const values = stepValues.map(({ value }) => value);
+  const extent = { ...whole, end: Math.max(kind === 'time' ? Math.min(whole.end, storyEnd) : whole.end, ...values) };
   const [zoom, setZoom] = useState<{ readonly kind: AxisKind; readonly span: Span } | null>(null);
-  const span = zoom?.kind === kind ? zoom.span : { start: 0, end: extent.end };
+  const span = zoom?.kind === kind ? zoom.span : stretched(extent.end, values, width);
   const setSpan = (next: Span): void => setZoom(next.end - next.start >= extent.end ? null : { kind, span: next });
   const lanes = useMemo(() => lanesOf(branches, current), [branches, current]);
   const y = lanes.length > 0 ? RAIL_Y_WITH_LANES : RAIL_Y;
   const x = (value: number): number => toX(span, width, value);
+  const isInView = (placed: { readonly x: number }): boolean =>
+    placed.x >= MARGIN - 1 && placed.x <= width - MARGIN + 1;
+  const steps = stepValues
+    .map(({ at, value }, knot) => ({ at, x: span.knots ? partToX(width, span.knots[knot]!.part) : x(value) }))
+    .filter(isInView);
   const marks = useMarks(session, kind)
     .map((each) => ({ ...each, x: x(valueOf(kind, each.mark)) }))
-    .filter((placed) => placed.x >= MARGIN - 1 && placed.x <= width - MARGIN + 1);
+    .filter(isInView);
   const known = Math.min(width - MARGIN, Math.max(MARGIN, x(extent.known)));
   const gestures = useRailGestures(box, {
     session,
@@ -73,6 +83,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
     span,
     width,
     marks,
+    steps,
     zoom: (factor, at) => setSpan(zoomed(kind, span, extent, fromX(span, width, at), factor)),
     move: (by) => setSpan(moved(span, extent, by * (span.end - span.start))),
   });
@@ -101,7 +112,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
         {...gestures}
       >
         <rect className="reach" width={width} height={HEIGHT} />
-        {index ? <Rates kind={kind} index={index} start={span.start} end={span.end} width={width} y={y - 1} /> : null}
+        {index ? <path className="act" d={silhouette(kind, index, span, width, y - 1, SILHOUETTE)} /> : null}
         {runs.map((run) => (
           <OutageBands key={run.letter ?? ''} run={run} kind={kind} span={span} width={width} y={y} known={known} />
         ))}
@@ -118,13 +129,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
         <SkippedWait session={session} kind={kind} span={span} width={width} y={y} />
         <DrawerBrackets session={session} kind={kind} span={span} width={width} y={y} />
         {marks.map(({ mark, session: of, x: at }) => (
-          <MarkShape
-            key={`${of === session} ${mark.kind} ${mark.event} ${mark.id}`}
-            mark={mark}
-            x={at}
-            y={y}
-            title={changeText(mark, names)}
-          />
+          <MarkShape key={`${of === session} ${mark.kind} ${mark.event} ${mark.id}`} mark={mark} x={at} y={y} />
         ))}
         {lastKept(index?.marks ?? none).map((mark) => (
           <path key={mark.id} className="m-more" d={`M${x(valueOf(kind, mark)) + 11} ${y - 6}h13`}>
@@ -134,6 +139,7 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
         {placed.map((lane) => (
           <path key={lane.branch} className="rail branch" d={lanePath(lane, y)} />
         ))}
+        <KeyStepMarks session={session} steps={steps} y={y} />
       </svg>
       <PlayheadSlider session={session} kind={kind} extent={extent} />
       <Lanes lanes={placed} top={y + LANE_DROP - 12} choose={(branch) => session.switchBranch(branch)} />
@@ -155,21 +161,7 @@ function useMarks(session: Session, kind: AxisKind): readonly Omit<PlacedMark, '
 
 const none: readonly Mark[] = [];
 
-type RatesProps = {
-  readonly kind: AxisKind;
-  readonly index: TapeIndex;
-  readonly start: number;
-  readonly end: number;
-  readonly width: number;
-  readonly y: number;
-};
-
-/** The message rate over time, redrawn only when the tape's index or the visible span changes. */
-const Rates = memo(function Rates({ kind, index, start, end, width, y }: RatesProps): ReactNode {
-  return <path className="act" d={silhouette(kind, index, { start, end }, width, y, SILHOUETTE)} />;
-});
-
-type BandsProps = Pick<RatesProps, 'kind' | 'width' | 'y'> & {
+type BandsProps = Pick<NowProps, 'kind' | 'width' | 'y'> & {
   readonly run: RunOnPage;
   readonly span: Span;
   readonly known: number;
@@ -288,9 +280,9 @@ function SkippedWait({ session, kind, span, width, y }: BracketsProps): ReactNod
   return <path className="m-skip" d={`M${right} ${y - 9}v18${places.map((x) => `M${x} ${y - 4}l4 4-4 4`).join('')}`} />;
 }
 
-type MarkProps = { readonly mark: Mark; readonly x: number; readonly y: number; readonly title: string | null };
+type MarkProps = { readonly mark: Mark; readonly x: number; readonly y: number };
 
-function MarkShape({ mark, x, y, title }: MarkProps): ReactNode {
+function MarkShape({ mark, x, y }: MarkProps): ReactNode {
   switch (mark.kind) {
     case 'intervention':
       return <path className="m-hand" d={`M${x} ${y - 8}l-4.5 -8h9z`} />;
@@ -298,12 +290,7 @@ function MarkShape({ mark, x, y, title }: MarkProps): ReactNode {
       return <path className="m-bad" d={`M${x} ${y - 6}l6 6 -6 6 -6 -6z`} />;
     case 'settled':
       return <path className="m-note" d={`M${x} ${y - 4}v8`} />;
-    case 'routes':
-    case 'new-leader':
-      return (
-        <circle className="m-change" cx={x} cy={y + 9} r="2.5">
-          <title>{title}</title>
-        </circle>
-      );
+    default:
+      return null;
   }
 }

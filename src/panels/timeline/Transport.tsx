@@ -51,13 +51,6 @@ export function Keys({ session }: { readonly session: Session }): ReactNode {
         shortcut="Home"
         onClick={() => player.seekEvent(-1)}
       />
-      <IconButton
-        className="only-desk tomark"
-        icon="previousMark"
-        name={text('timeline.previous-mark')}
-        shortcut="["
-        onClick={() => player.seekMark(-1)}
-      />
       <IconButton className="big" icon="stepBack" size={18} name={text('timeline.step-back')} shortcut="←" {...back} />
       <button
         type="button"
@@ -75,13 +68,6 @@ export function Keys({ session }: { readonly session: Session }): ReactNode {
         name={text('timeline.step-forward')}
         shortcut="→"
         {...forward}
-      />
-      <IconButton
-        className="only-desk tomark"
-        icon="nextMark"
-        name={text('timeline.next-mark')}
-        shortcut="]"
-        onClick={() => player.seekMark(1)}
       />
     </div>
   );

@@ -6,8 +6,11 @@ import type { Playhead } from '../../run/state/types.ts';
 
 export type AxisKind = 'time' | 'events';
 
-/** A range of the axis. */
-export type Span = { readonly start: number; readonly end: number };
+/** A value, and the fraction of the rail at which it lies. */
+type Knot = { readonly value: number; readonly part: number };
+
+/** A range of the axis. It is linear between its `knots`. */
+export type Span = { readonly start: number; readonly end: number; readonly knots?: readonly Knot[] };
 
 /** The margin left and right of the rail, so that the thumb is not clipped at the ends (px). */
 export const MARGIN = 8;
@@ -62,13 +65,34 @@ export function valueOf(kind: AxisKind, { event, time }: Playhead): number {
   return kind === 'time' ? time : Math.max(0, event);
 }
 
+/** The room that the rail adds between two key steps (px), and the largest share of the rail that they take. */
+const STEP_ROOM = 64;
+const STEPS_SHARE = 0.6;
+
+/** The whole axis, stretched between the key steps at `values`, which are often milliseconds apart. */
+export function stretched(end: number, values: readonly number[], width: number): Span {
+  const room = Math.min(STEP_ROOM / width, STEPS_SHARE / values.length);
+  const rest = 1 - room * values.length;
+  return { start: 0, end, knots: values.map((value, at) => ({ value, part: (at + 1) * room + (rest * value) / end })) };
+}
+
+function convert({ start, end, knots = [] }: Span, given: number, from: keyof Knot, to: keyof Knot): number {
+  const before = knots.findLast((knot) => knot[from] < given) ?? { value: start, part: 0 };
+  const after = knots.find((knot) => knot[from] >= given) ?? { value: end, part: 1 };
+  return before[to] + ((given - before[from]) / (after[from] - before[from] || 1)) * (after[to] - before[to]);
+}
+
+export function partToX(width: number, part: number): number {
+  return MARGIN + part * (width - 2 * MARGIN);
+}
+
 export function toX(span: Span, width: number, value: number): number {
-  return MARGIN + ((value - span.start) / (span.end - span.start)) * (width - 2 * MARGIN);
+  return partToX(width, convert(span, value, 'value', 'part'));
 }
 
 export function fromX(span: Span, width: number, x: number): number {
   const part = (x - MARGIN) / Math.max(1, width - 2 * MARGIN);
-  return span.start + Math.min(1, Math.max(0, part)) * (span.end - span.start);
+  return convert(span, Math.min(1, Math.max(0, part)), 'part', 'value');
 }
 
 /** The shortest span that the rail zooms to: a microsecond, or ten events. */
@@ -133,8 +157,8 @@ export function silhouette(
   index.sent.forEach((sent, bucket) => {
     const [from, to] = bucketSpan(kind, index, bucket);
     if (sent === 0 || to <= span.start || from >= span.end) return;
-    const first = Math.floor(((from - span.start) / (span.end - span.start)) * columns);
-    const last = Math.max(first + 1, Math.ceil(((to - span.start) / (span.end - span.start)) * columns));
+    const first = Math.floor(convert(span, from, 'value', 'part') * columns);
+    const last = Math.max(first + 1, Math.ceil(convert(span, to, 'value', 'part') * columns));
     for (let column = Math.max(0, first); column < Math.min(columns, last); column++) {
       rates[column]! += sent / (last - first);
     }

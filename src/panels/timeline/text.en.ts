@@ -6,8 +6,6 @@ export const texts = {
   'timeline.step-forward': 'Step forward',
   'timeline.step-back': 'Step back',
   'timeline.restart': 'Restart',
-  'timeline.previous-mark': 'Previous mark',
-  'timeline.next-mark': 'Next mark',
   'timeline.speed': 'Speed',
   'timeline.speed.auto': 'Auto',
   'timeline.speed.auto.means': 'slow for messages, quick through waits',

@@ -5,8 +5,6 @@ export const texts = {
   'timeline.step-forward': '前进一步',
   'timeline.step-back': '后退一步',
   'timeline.restart': '从头开始',
-  'timeline.previous-mark': '上一个标记',
-  'timeline.next-mark': '下一个标记',
   'timeline.speed': '速度',
   'timeline.speed.auto': '自动',
   'timeline.speed.auto.means': '有消息时放慢，等待时快进',

@@ -2,10 +2,11 @@ import { useRef, type PointerEvent, type RefObject } from 'react';
 import type { Mark } from '../../../workers/service/contract.ts';
 import type { Session } from '../../run/state/types.ts';
 import { fromX, snapTo, type AxisKind, type Span } from './axis.ts';
+import type { PlacedStep } from './KeyStepMarks.tsx';
 import { useWheel } from './useWheel.ts';
 
 /** Within this distance (px), dragging snaps to a mark. */
-const SNAP = 6;
+const SNAP = 8;
 
 /** A mark on the rail, and the run that it belongs to. */
 export type PlacedMark = { readonly mark: Mark; readonly x: number; readonly session: Session };
@@ -16,6 +17,7 @@ export type RailView = {
   readonly span: Span;
   readonly width: number;
   readonly marks: readonly PlacedMark[];
+  readonly steps: readonly PlacedStep[];
   /** Zooms by a factor (below 1 zooms in) around a position on the rail (px). */
   readonly zoom: (factor: number, x: number) => void;
   /** Pans by a fraction of the visible span. */
@@ -34,7 +36,7 @@ type Handlers = {
  */
 export function useRailGestures(
   box: RefObject<HTMLElement | null>,
-  { session, kind, span, width, marks, zoom, move }: RailView,
+  { session, kind, span, width, marks, steps, zoom, move }: RailView,
 ): Handlers {
   /** Where each finger is (px). */
   const fingers = useRef(new Map<number, number>());
@@ -44,9 +46,11 @@ export function useRailGestures(
   useWheel(box, { zoom, move: (by) => move(by / Math.max(1, width)) });
 
   const seek = (x: number, snap: boolean): void => {
+    const step = snap ? snapTo(steps, x, SNAP) : null;
     const mark = snap ? snapTo(marks, x, SNAP) : null;
     const value = Math.round(fromX(span, width, x));
-    if (mark) mark.session.player.seekEvent(mark.mark.event);
+    if (step) store.getState().keySteps?.controls.goTo(step.at, true);
+    else if (mark) mark.session.player.seekEvent(mark.mark.event);
     else if (kind === 'events') player.seekEvent(value);
     else player.seekTime(value);
   };

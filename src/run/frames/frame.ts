@@ -22,7 +22,7 @@ type ChunkIndex = {
 /** Each chunk's index, built once and garbage-collected with the chunk. */
 const indices = new WeakMap<EventChunk, ChunkIndex>();
 
-function indexOf(chunk: EventChunk): ChunkIndex {
+export function indexOf(chunk: EventChunk): ChunkIndex {
   const known = indices.get(chunk);
   if (known) return known;
   const index: ChunkIndex = { network: indexNetwork(chunk), flights: indexFlights(chunk), still: null };

@@ -4,9 +4,9 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Destination } from './destination.ts';
 import { timeOfPlace, type MergedPosition } from './merge.ts';
-import { nearestMarks, nearestOutageEdge, placeWith, currentStop, type Stop } from './shared-clock.ts';
+import { placeWith, currentStop, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
-import { advancePlayback, type Played } from './playing.ts';
+import { advancePlayback, type Pacer, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 import { Steps } from './steps.ts';
 import { ActionQueue } from './action-queue.ts';
@@ -20,6 +20,18 @@ export type AnimationClock = {
 };
 
 export type PlaybackOptions = { readonly clock: AnimationClock; readonly reducedMotion: () => boolean };
+
+/** Takes the playhead over for some animation frames, as the key steps do. */
+export interface Driver {
+  readonly isMoving: boolean;
+  /**
+   * @param still the user prefers reduced motion
+   * @returns whether it has taken this frame
+   */
+  advance(now: number, still: boolean): boolean;
+  /** Somebody else has played, paused or moved the playhead. */
+  interrupt(): void;
+}
 
 /** An animation that moves every run's playhead from `from` to `to`. `began` and `duration` are wall-clock ms. */
 type Glide = {
@@ -38,6 +50,9 @@ export class Playback {
   readonly turns = new ActionQueue(() => this.arrived());
   /** How many seeks have been completed. */
   seeks = 0;
+  /** Both are loaded after the first frame. */
+  auto: Pacer | null = null;
+  driver: Driver | null = null;
   /** Callbacks to call once no seek is pending and every run has a frame. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
@@ -88,6 +103,7 @@ export class Playback {
 
   play(): void {
     if (this.playing) return;
+    this.driver?.interrupt();
     this.finishGlide();
     this.steps.stopSearching();
     this.direction = 1;
@@ -97,6 +113,7 @@ export class Playback {
   }
 
   pause(): void {
+    this.driver?.interrupt();
     this.played = null;
     this.starved = false;
     if (this.playing) this.tell({ playing: false });
@@ -132,29 +149,21 @@ export class Playback {
     this.goTo(new Map(this.runs.map((run) => [run, { branch: run.store.getState().branch, event: null, time }])));
   }
 
-  /**
-   * Seeks to the next or previous timeline marker, or start or end of an outage, in any run. Runs that have a marker at
-   * that time each go to their own marker's event.
-   */
-  seekMark(direction: 1 | -1): void {
-    const [first] = this.runs;
-    const nearest = nearestMarks(this.runs, direction, (run) => this.target?.eventOf(run) ?? run.playhead.event);
-    const edge = first ? nearestOutageEdge(this.runs, direction, first.playhead.time) : null;
-    if (first && edge !== null && direction * (edge - (nearest[0]?.mark.time ?? direction * Infinity)) < 0) {
-      this.goTo(new Map([[first, { branch: first.store.getState().branch, event: null, time: edge }]]));
-    } else if (nearest.length > 0) {
-      this.goTo(
-        new Map(
-          nearest.map(({ run, mark }) => [run, { branch: run.store.getState().branch, event: mark.event, time: null }]),
-        ),
-      );
-    } else if (direction === -1 && first) {
-      this.goTo(new Map([[first, { branch: first.store.getState().branch, event: -1, time: null }]]));
-    }
-  }
-
   /** Seeks each run in `stops` to its position, without animation; synchronously if the needed chunks are loaded. */
   goTo(stops: ReadonlyMap<Screen, Stop>): void {
+    this.driver?.interrupt();
+    this.slideTo(stops);
+  }
+
+  /** Starts the animation frames for a driver that has begun to move. */
+  drive(): void {
+    this.finishGlide();
+    this.wake();
+    this.tellIdle();
+  }
+
+  /** The driver's own `goTo`. */
+  slideTo(stops: ReadonlyMap<Screen, Stop>): void {
     this.glide = null;
     this.steps.forget();
     const target = new Destination(stops, (question, answered) => {
@@ -295,12 +304,13 @@ export class Playback {
     this.handle = null;
     // The callbacks are copied first, so that those added meanwhile wait for the next frame.
     const due = [...this.due];
-    if (this.played && !this.target) this.playOn(this.played, now);
+    const isTaken = this.target !== null || this.driver?.advance(now, this.options.reducedMotion());
+    if (this.played && !isTaken) this.playOn(this.played, now);
     if (this.glide) this.moveGlide(this.glide, now);
     for (const run of this.runs) run.draw();
     for (const work of due) if (this.due.delete(work)) work();
     this.tellIdle();
-    if (this.played || this.glide) this.wake();
+    if (this.played || this.glide || this.driver?.isMoving) this.wake();
   };
 
   private moveGlide({ from, to, began, duration }: Glide, now: number): void {
@@ -315,7 +325,7 @@ export class Playback {
   }
 
   private playOn(played: Played, now: number): void {
-    const advanced = advancePlayback(this.runs, played, now, this.options.reducedMotion());
+    const advanced = advancePlayback(this.runs, played, now, this.options.reducedMotion(), this.auto);
     if (!advanced) return;
     this.showAll(advanced.playheads);
     this.starved = advanced.halt === 'starved';
@@ -325,7 +335,7 @@ export class Playback {
   private tellIdle(): void {
     this.tellArrived();
     const waits = this.target !== null || this.awaited > 0 || this.starved || this.steps.isSearching;
-    const still = !waits && (this.playing || this.glide === null);
+    const still = !waits && (this.playing || (this.glide === null && !this.driver?.isMoving));
     const idle = still && this.runs.every((run) => run.isSettled(this.playing));
     if (this.runs.some(({ store }) => store.getState().idle !== idle)) this.tell({ idle });
   }

@@ -87,10 +87,6 @@ export class TapePlayer implements Player {
     this.shared.passTo(this.screen, { event, time }, duration);
   }
 
-  seekMark(direction: 1 | -1): void {
-    this.shared.seekMark(direction);
-  }
-
   /**
    * Jumps without animation to an event of a branch, or to the last event at or before a time; at once if the chunk is
    * loaded.

@@ -1,6 +1,6 @@
 /** Advances the playheads of all shown runs by one animation frame during playback. */
 import { MergedEvents, nextAfter, type MergedPosition } from './merge.ts';
-import { travelAtPace, type Pace } from './pace.ts';
+import { travelAtPace, type Pace, type PaceStep } from './pace.ts';
 import type { Screen } from './screen.ts';
 import type { Playhead } from '../state/types.ts';
 
@@ -16,6 +16,9 @@ export type Played = { at: number } & Pace;
  */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
+/** Chooses the pace of a frame at the speed "Auto"; null if it has made the playhead jump instead. */
+export type Pacer = { pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null };
+
 /** The maximum wall-clock time (ms) that one frame may advance, so that a hidden tab resumes where it was left. */
 const LONGEST_FRAME = 100;
 
@@ -24,14 +27,20 @@ const LONGEST_FRAME = 100;
  * @param still the user prefers reduced motion
  * @returns null if a run has no frame yet, or if the speed "Auto" has made the playhead jump instead
  */
-export function advancePlayback(runs: readonly Screen[], played: Played, now: number, still: boolean): Advance | null {
+export function advancePlayback(
+  runs: readonly Screen[],
+  played: Played,
+  now: number,
+  still: boolean,
+  auto: Pacer | null,
+): Advance | null {
   const [first] = runs;
   if (!first || runs.some((run) => run.branch === null)) return null;
   const elapsed = Math.min(LONGEST_FRAME, Math.max(0, now - played.at));
   played.at = now;
   const { speed, isAuto } = first.store.getState();
   const chosen = { speed, still, elapsed };
-  const step = isAuto && first.auto ? first.auto.pace(runs, played, chosen) : chosen;
+  const step = isAuto && auto ? auto.pace(runs, played, chosen) : chosen;
   if (!step) return null;
   const loaded = new MergedEvents(
     runs.map((run) => run.loaded()),

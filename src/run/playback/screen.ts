@@ -4,7 +4,6 @@ import type { BranchId, EventChunk } from '../../../workers/service/contract.ts'
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { frameAt } from '../frames/frame.ts';
 import type { ChunkCache } from '../frames/chunk-cache.ts';
-import type { AutoSpeed } from './auto-speed.ts';
 import type { LoadedEvents } from './travel.ts';
 import type { Frame, Playhead, SessionState } from '../state/types.ts';
 
@@ -21,8 +20,6 @@ export class Screen {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
-  /** The controller of the playback speed "Auto"; null until its code has been loaded, after the first frame. */
-  auto: AutoSpeed | null = null;
   private readonly listeners = new Set<(frame: Frame) => void>();
   private shown: Shown | null = null;
   /** The network before its first event, shown while the first seek is being computed. */
@@ -134,7 +131,7 @@ export class Screen {
   }
 
   /** Playback pauses at the first violation of each invariant. */
-  private stopsAt(event: number): boolean {
+  stopsAt(event: number): boolean {
     const { index } = this.store.getState();
     const violations = index?.violations ?? [];
     return violations.some(

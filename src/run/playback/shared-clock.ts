@@ -1,5 +1,5 @@
 /** Keeps side-by-side runs in sync: from the position of the run that is being moved, finds those of the others. */
-import type { BranchId, Mark } from '../../../workers/service/contract.ts';
+import type { BranchId } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
@@ -45,34 +45,4 @@ export function placeWith(
     place.push(at);
   }
   return place;
-}
-
-/** The nearest timeline marks after or before the runs' playheads: one for each run that has a mark at that time. */
-export function nearestMarks(
-  runs: readonly Screen[],
-  direction: 1 | -1,
-  eventOf: (run: Screen) => number,
-): readonly { readonly run: Screen; readonly mark: Mark }[] {
-  const marks = runs.flatMap((run) => {
-    const here = eventOf(run);
-    const { time } = run.playhead;
-    const all = (run.store.getState().index?.marks ?? []).toSorted((a, b) => a.event - b.event);
-    const mark =
-      direction === 1
-        ? all.find(({ event }) => event > here)
-        : all.findLast((each) => each.event < here || (each.event === here && each.time < time));
-    return mark ? [{ run, mark }] : [];
-  });
-  const times = marks.map(({ mark }) => mark.time);
-  const nearest = direction === 1 ? Math.min(...times) : Math.max(...times);
-  return marks.filter(({ mark }) => mark.time === nearest);
-}
-
-/** The next or previous beginning or end of an outage in any run, seen from a time; null if there is none. */
-export function nearestOutageEdge(runs: readonly Screen[], direction: 1 | -1, time: Nanoseconds): Nanoseconds | null {
-  const edges = runs
-    .flatMap((run) => run.store.getState().index?.outages ?? [])
-    .flatMap(({ from, to }) => (to === null ? [from] : [from, to]))
-    .filter((edge) => direction * (edge - time) > 0);
-  return edges.toSorted((a, b) => direction * (a - b))[0] ?? null;
 }

@@ -62,7 +62,7 @@ export function followFaults({ player, store, simulator }: OpenSession): () => v
       () => {},
     );
   };
-  player.screen.auto = new AutoSpeed(player);
+  player.playback.auto = new AutoSpeed(player);
   update();
   const stops = [player.onFrame(update), store.subscribe(update)];
   return () => {

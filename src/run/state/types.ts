@@ -3,6 +3,7 @@ import type {
   BranchEdit,
   BranchId,
   BranchInfo,
+  KeyStep,
   LinkFrame,
   NodeFrame,
   PacketInFlight,
@@ -104,6 +105,12 @@ export type FollowedFault = Consequence & {
   readonly delayedBy: number;
 };
 
+/** Pauses, and plays to a key step. The answer follows the last step, and the action precedes the first. */
+export type KeyStepControls = {
+  step(direction: 1 | -1): void;
+  goTo(at: number, atOnce?: boolean): void;
+};
+
 /** The state of one run that React components subscribe to. The playhead is not here; it is on `Player`. */
 export type SessionState = {
   readonly info: RunInfo;
@@ -131,6 +138,16 @@ export type SessionState = {
   /** Playback in "Auto" mode is fast-forwarding right now. */
   readonly skips?: boolean;
   readonly followed?: FollowedFault | null;
+  /** Null while the steps are being found. Two side-by-side runs have the same. */
+  readonly keySteps?: { readonly steps: readonly KeyStep[]; readonly controls: KeyStepControls } | null;
+  /** The index of the current key step: −1 before the first, and their number at the answer. */
+  readonly keyStep?: number;
+  /** The key step that this run's stage shows. */
+  readonly litStep?: KeyStep | null;
+  /** The playhead is on its way to a key step. */
+  readonly isPassing?: boolean;
+  /** The user has gone to a key step, which opens the pseudocode. */
+  readonly hasKeyStepped?: boolean;
   readonly moves?: readonly Move[];
   readonly selection: Selection | null;
   /** The positions of the nodes that the user has dragged. */
@@ -228,8 +245,6 @@ export interface Player {
   seekEvent(event: number, time?: Nanoseconds): void;
   /** Animates to a later event within `duration` (ms), or jumps if the events between are not loaded. */
   passTo(event: number, time: Nanoseconds, duration: number): void;
-  /** Seeks to the next or previous mark of the timeline. */
-  seekMark(direction: 1 | -1): void;
 }
 
 /** One open run on the page, with its state and controls. Two sessions can be shown side by side. */

@@ -308,7 +308,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
         askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
       measure: (run, ...place) => askOf(run, (remote) => remote.measure(run, ...place)),
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
-      keySteps: (run, branch, beside) => askOf(run, (remote) => remote.keySteps(run, branch, beside)),
+      keySteps: (run, branch, beside) => askOf(run, (remote) => remote.keySteps(run, branch, beside), askInBackground),
       answer: (run, ...rest) =>
         askOf<Answer<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest), askInBackground),
       consequence: (run, ...place) => askOf(run, (remote) => remote.consequence(run, ...place)),

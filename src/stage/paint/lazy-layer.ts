@@ -14,11 +14,12 @@ export class LazyLayer {
   wanted = false;
   private nodes: Frame['nodes'] = [];
   private layer: DrawnLayer | null = null;
-  private readonly holds: Holds;
+  private readonly holds: Holds | null;
   private readonly load: () => Promise<DrawnLayer>;
   private readonly redraw: () => void;
 
-  constructor(holds: Holds, load: () => Promise<DrawnLayer>, redraw: () => void) {
+  /** @param holds null for a layer that only `want` loads */
+  constructor(holds: Holds | null, load: () => Promise<DrawnLayer>, redraw: () => void) {
     this.holds = holds;
     this.load = load;
     this.redraw = redraw;
@@ -26,16 +27,18 @@ export class LazyLayer {
 
   draw(scene: Scene, frame: Frame): void {
     this.layer?.draw(scene, frame);
-    const before = this.nodes;
+    const { nodes: before, holds } = this;
     this.nodes = frame.nodes;
+    if (this.wanted || !holds) return;
     if (
-      this.wanted ||
-      !frame.nodes.some(
-        (node, at) => node !== before[at] && node.processes.some(({ view }) => this.holds(view, node.spec)),
-      )
+      frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => holds(view, node.spec)))
     ) {
-      return;
+      this.want();
     }
+  }
+
+  want(): void {
+    if (this.wanted) return;
     this.wanted = true;
     void importWithRetry(this.load).then((layer) => {
       this.layer = layer;

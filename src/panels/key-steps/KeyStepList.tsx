@@ -1,0 +1,116 @@
+import { useEffect, useRef, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { KeyStep } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { Icon } from '../../base/ui/icons.tsx';
+import { useRuns } from '../../run/state/runs.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import type { KeyStepControls, Session } from '../../run/state/types.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { KeyStepText } from './KeyStepText.tsx';
+import { useKeySteps } from './useKeySteps.ts';
+import './key-steps.css';
+
+type Props = {
+  readonly session: Session;
+  /** The time of the action that the answer is about; null without an answer. */
+  readonly actedAt: Nanoseconds | null;
+  /** The answer, which ends the list. It is there without steps too. */
+  readonly children: ReactNode;
+};
+
+export function KeyStepList({ session, actedAt, children }: Props): ReactNode {
+  const text = useText();
+  const { steps = [], controls } = useKeySteps(actedAt) ?? {};
+  const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => keepInView(list.current!, current), [current]);
+  const [hasSteps, hasAnswer] = [steps.length > 0, actedAt !== null];
+  const isAtAnswer = current === steps.length;
+  return (
+    <section
+      className={classes('keysteps', { listed: hasSteps })}
+      aria-label={hasSteps ? text('key-steps.title') : undefined}
+    >
+      {controls && hasSteps ? (
+        <Stepper controls={controls} isFirst={current < 0} isLast={current >= steps.length - (hasAnswer ? 0 : 1)} />
+      ) : null}
+      <ol ref={list}>
+        {steps.map((step, at) => (
+          <li
+            key={at}
+            className={classes('keystep', { past: at < current, nearest: at === Math.max(0, current) })}
+            aria-current={at === current ? 'step' : undefined}
+          >
+            <button type="button" onClick={() => controls?.goTo(at)}>
+              <span className="number">{at + 1}</span>
+              <Sentence session={session} step={step} hasReason={at === current} />
+            </button>
+          </li>
+        ))}
+        {hasAnswer ? (
+          <li className="keyanswer" aria-current={isAtAnswer ? 'step' : undefined}>
+            {hasSteps ? (
+              <button type="button" aria-label={text('key-steps.answer')} onClick={() => controls?.goTo(steps.length)}>
+                <span className="number">
+                  <Icon name="flag" size={13} />
+                </span>
+              </button>
+            ) : null}
+            <div>{children}</div>
+          </li>
+        ) : null}
+      </ol>
+      <p className="unseen" aria-live="polite">
+        {steps[current] ? <Sentence key={current} session={session} step={steps[current]} hasReason /> : null}
+        {isAtAnswer ? text('key-steps.at-answer') : null}
+      </p>
+    </section>
+  );
+}
+
+/** Scrolls the list alone: `scrollIntoView` would also scroll the page around an embedded run. */
+function keepInView(list: HTMLElement, at: number): void {
+  const item = list.children[Math.max(0, at)];
+  if (item instanceof HTMLElement)
+    list.scrollTop = item.offsetTop - Math.max(0, list.clientHeight - item.offsetHeight) / 2;
+}
+
+type StepperProps = { readonly controls: KeyStepControls; readonly isFirst: boolean; readonly isLast: boolean };
+
+/** The buttons are never `disabled`, which would take the focus from them. */
+function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
+  const text = useText();
+  return (
+    <div className="keystepper">
+      <b>{text('key-steps.title')}</b>
+      <button type="button" className="btn" aria-disabled={isFirst} onClick={() => isFirst || controls.step(-1)}>
+        {text('key-steps.back')}
+      </button>
+      <button type="button" className="btn primary" aria-disabled={isLast} onClick={() => controls.step(1)}>
+        {text('key-steps.next')}
+        <Icon name="right" />
+      </button>
+    </div>
+  );
+}
+
+type SentenceProps = { readonly session: Session; readonly step: KeyStep; readonly hasReason: boolean };
+
+function Sentence({ session, step: { run, sentence, reason }, hasReason }: SentenceProps): ReactNode {
+  const names = sessionNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
+  return (
+    <NamesContext value={{ ...names, node: names.long }}>
+      <span>
+        {run ? (
+          <b className="runlabel" data-run={run}>
+            <i>{run}</i>
+          </b>
+        ) : null}{' '}
+        <KeyStepText text={sentence} /> <small>{hasReason ? <KeyStepText text={reason} /> : null}</small>
+      </span>
+    </NamesContext>
+  );
+}

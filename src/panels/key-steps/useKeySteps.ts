@@ -1,0 +1,33 @@
+import { use, useCallback, useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
+import type { SessionState } from '../../run/state/types.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
+
+const runOf = ({ info }: SessionState) => info.run;
+const branchOf = ({ branch }: SessionState) => branch;
+
+/**
+ * Asks the worker for the key steps of the runs on the page, and lets them drive the playhead.
+ * @param actedAt the time of the action that the answer is about; null without an answer
+ */
+export function useKeySteps(actedAt: Nanoseconds | null): SessionState['keySteps'] {
+  const { session, pair } = use(CompareContext);
+  const [a, b] = pair?.runs ?? [session!, session!];
+  const [run, branch] = [useStore(a.store, runOf), useStore(a.store, branchOf)];
+  const [runB, branchB] = [useStore(b.store, runOf), useStore(b.store, branchOf)];
+  const ask = useCallback(
+    () => a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }),
+    [a, run, branch, runB, branchB],
+  );
+  const found = useAnswer(a, ask);
+  const player = useMemo(
+    () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),
+    [a, b],
+  );
+  useEffect(() => player.attach(), [player]);
+  useEffect(() => (found ? player.load(found, actedAt) : undefined), [player, found, actedAt]);
+  return useStore(a.store, ({ keySteps }) => keySteps);
+}

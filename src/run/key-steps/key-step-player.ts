@@ -1,0 +1,197 @@
+/** Moves the playhead from key step to key step: on Next and Back, and by itself at the speed "Auto". */
+import type { KeyStep, KeySteps } from '../../../workers/service/contract.ts';
+import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import type { Driver, Playback } from '../playback/playback.ts';
+import type { Screen } from '../playback/screen.ts';
+import type { KeyStepControls, Playhead, SessionState } from '../state/types.ts';
+import { placeAt, type Passage } from './passage.ts';
+import { findDeparture, findStart, hasMoreToShow, isReached, listStops, standsAt, type KeyStop } from './stops.ts';
+
+/** The longest that the wait before a step takes (ms): after a press, after an action, and as a scenario opens. */
+const LONGEST_WAIT = { pressed: 500, answered: 1500, opened: 6000 };
+/** "Auto" stands at each step for this long, so that the step can be read (ms). */
+const READING = 1800;
+/** After an action, "Auto" waits at most this long for the steps to be found (ms). */
+const PATIENCE = 3000;
+/** A longer frame counts as this long, so that a hidden tab resumes where it was left (ms). */
+const LONGEST_FRAME = 250;
+
+type Move = { readonly to: number; readonly passage: Passage; elapsed: number; hasArrived: boolean };
+
+export class KeyStepPlayer implements Driver, KeyStepControls {
+  readonly #playback: Playback;
+  readonly #runs: readonly Screen[];
+  #stops: readonly KeyStop[] = [];
+  /** The time of the action that the answer is about; null without an answer. */
+  #actedAt: Nanoseconds | null = null;
+  #move: Move | null = null;
+  /** The stop to which the playhead was last brought. Two stops may have the same place. */
+  #visited = -1;
+  /** How much longer "Auto" stands still (ms). */
+  #hold = 0;
+  #lastFrame: number | null = null;
+  /** The run has paused by itself at the last stop. */
+  #rests = false;
+
+  constructor(playback: Playback, runs: readonly Screen[]) {
+    this.#playback = playback;
+    this.#runs = runs;
+  }
+
+  /** @returns a function that gives the playhead back */
+  attach(): () => void {
+    this.#playback.driver = this;
+    const stops = this.#runs.flatMap((run) => [
+      run.onFrame(() => this.#publish()),
+      run.store.subscribe((now, before) => now.branch === before.branch || this.#leaveBranch(now, before)),
+    ]);
+    return () => {
+      for (const stop of stops) stop();
+      this.#playback.driver = null;
+      this.#clear();
+    };
+  }
+
+  load(found: KeySteps, actedAt: Nanoseconds | null): void {
+    if (this.#stops.length === 0) this.#hold = 0;
+    this.#actedAt = actedAt;
+    this.#stops = listStops(this.#runs, found, actedAt !== null);
+    if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
+    for (const { store } of this.#runs) store.setState({ keySteps: { steps: found.steps, controls: this } });
+    this.#publish();
+  }
+
+  step(direction: 1 | -1): void {
+    const current = this.#current;
+    const stop = this.#stops[current];
+    const isPast = stop && isReached(stop) && !standsAt(stop) && !(this.#move && !this.#state.playing);
+    this.goTo(direction === -1 && isPast ? current : current + direction);
+  }
+
+  goTo(at: number, atOnce = false): void {
+    const [first] = this.#stops;
+    if (!first || at >= this.#stops.length) return;
+    this.#playback.pause();
+    if (at < 0) return this.#playback.goTo(new Map([[first.run, findStart(first, this.#actedAt ?? 0)]]));
+    for (const { store } of this.#runs) store.setState({ hasKeyStepped: true });
+    this.#begin(at, LONGEST_WAIT.pressed).elapsed = atOnce ? Infinity : 0;
+    this.#publish();
+    this.#playback.drive();
+  }
+
+  get isMoving(): boolean {
+    return this.#move !== null;
+  }
+
+  interrupt(): void {
+    this.#move = null;
+    this.#lastFrame = null;
+    this.#rests = false;
+    if (this.#stops.length > 0) this.#hold = 0;
+    this.#publish();
+  }
+
+  advance(now: number, still: boolean): boolean {
+    const elapsed = Math.min(LONGEST_FRAME, now - (this.#lastFrame ?? now));
+    this.#lastFrame = now;
+    const { playing, isAuto } = this.#state;
+    if (playing && !isAuto) this.#move = null;
+    const isDriving = this.#move !== null || (playing && isAuto === true && this.#playOn(elapsed));
+    if (this.#move) this.#moveOn(this.#move, still ? Infinity : elapsed);
+    this.#publish();
+    return isDriving;
+  }
+
+  get #state(): SessionState {
+    return this.#runs[0]!.store.getState();
+  }
+
+  /** The stop that is being shown; −1 if none is. "Auto" does not show a step during the wait before it. */
+  get #shown(): number {
+    const [move, visited] = [this.#move, this.#stops[this.#visited]];
+    if (!move) return visited && standsAt(visited) ? this.#visited : -1;
+    return this.#state.playing && this.#runs[0]!.playhead.time < move.passage.departure ? -1 : move.to;
+  }
+
+  get #current(): number {
+    return this.#shown >= 0 ? this.#shown : this.#stops.findLastIndex(isReached);
+  }
+
+  /** @returns false after the last stop, from where the run plays as usual */
+  #playOn(elapsed: number): boolean {
+    const next = this.#current + 1;
+    if (this.#hold > 0) this.#hold -= elapsed;
+    else if (next < this.#stops.length) this.#begin(next, LONGEST_WAIT[this.#actedAt === null ? 'opened' : 'answered']);
+    else return false;
+    return true;
+  }
+
+  #begin(at: number, longestWait: number): Move {
+    const to = this.#stops[at]!;
+    const { speed } = this.#state.info.scenario.opening;
+    const passage = { from: to.run.playhead, to, departure: findDeparture(to), speed, longestWait };
+    this.#move = { to: at, passage, elapsed: 0, hasArrived: false };
+    return this.#move;
+  }
+
+  #moveOn(move: Move, elapsed: number): void {
+    if (move.hasArrived) return this.#arrive(move.to);
+    const stop = this.#stops[move.to]!;
+    move.elapsed += elapsed;
+    const place = placeAt(move.passage, move.elapsed);
+    const { event, time } = place ?? stop;
+    if (this.#state.playing && this.#pauseAtViolation(stop.run, move.passage.from, time)) return;
+    move.hasArrived = place === null;
+    this.#playback.slideTo(new Map([[stop.run, { branch: stop.run.store.getState().branch, event, time }]]));
+  }
+
+  /** As at any other speed, playing pauses where an invariant is first violated. */
+  #pauseAtViolation(lead: Screen, from: Playhead, until: Nanoseconds): boolean {
+    for (const run of this.#runs) {
+      const { index, branch } = run.store.getState();
+      const isAhead = ({ event, time }: Playhead): boolean => (run === lead ? event > from.event : time > from.time);
+      const found = index?.violations.find((each) => isAhead(each) && each.time <= until && run.stopsAt(each.event));
+      if (!found) continue;
+      this.#playback.goTo(new Map([[run, { branch, event: found.event, time: null }]]));
+      this.#playback.pause();
+      return true;
+    }
+    return false;
+  }
+
+  #arrive(at: number): void {
+    this.#move = null;
+    this.#visited = at;
+    if (!this.#state.playing) return;
+    this.#hold = READING;
+    const { time } = this.#stops[at]!;
+    if (at < this.#stops.length - 1 || this.#runs.some(({ store }) => hasMoreToShow(store.getState(), time))) return;
+    this.#playback.pause();
+    this.#rests = true;
+  }
+
+  /** An action on a run that rests plays on. */
+  #leaveBranch(now: SessionState, before: SessionState): void {
+    const playsOn = this.#rests && now.branch > before.branch;
+    this.#clear();
+    this.#hold = PATIENCE;
+    if (playsOn) this.#playback.play();
+  }
+
+  #clear(): void {
+    this.#stops = [];
+    this.#visited = -1;
+    for (const { store } of this.#runs) store.setState({ keySteps: null });
+    this.interrupt();
+  }
+
+  #publish(): void {
+    const [keyStep, shown, isPassing] = [this.#current, this.#stops[this.#shown], this.isMoving];
+    for (const run of this.#runs) {
+      const litStep: KeyStep | null = shown?.run === run ? shown.step : null;
+      const state = run.store.getState();
+      if (state.keyStep === keyStep && state.litStep === litStep && state.isPassing === isPassing) continue;
+      run.store.setState({ keyStep, litStep, isPassing, skips: false });
+    }
+  }
+}

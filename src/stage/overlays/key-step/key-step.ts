@@ -1,0 +1,104 @@
+/** Lights a key step's nodes and links, and names its messages along the links that they take. */
+import { select } from 'd3-selection';
+import type { EventChunk, KeyStep, PacketInFlight } from '../../../../workers/service/contract.ts';
+import { plainNameOf } from '../../../base/i18n/message-names.ts';
+import { glyphOf } from '../../../base/protocols/appearance.ts';
+import { indexOf } from '../../../run/frames/frame.ts';
+import { isPacketShown } from '../../../run/frames/hidden.ts';
+import type { Session } from '../../../run/state/types.ts';
+import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
+import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import type { Scene } from '../../scene/scene.ts';
+import './key-step.css';
+
+/** More messages than this are lit, but not named. */
+const NAMED_MAX = 8;
+const FONT_SIZE = 13;
+/** The places that a name tries, as fractions of its message's way. */
+const PLACES = [0.5, 0.35, 0.65];
+
+/** `lostAt`: the fraction of the link at which the message is lost. */
+type Hop = PacketInFlight & { readonly lostAt: number | undefined };
+
+/** Of a step's messages that were sent up to an event, the latest on each link. */
+function listHops(chunk: EventChunk, packets: ReadonlySet<string>, event: number): readonly Hop[] {
+  const { spans, losses } = indexOf(chunk).flights;
+  const sent = spans.filter(({ packet, start }) => start <= event && packets.has(packet.packet));
+  return [...new Map(sent.map(({ packet }) => [packet.flight.link, packet]))].map(([link, hop]) => ({
+    ...hop,
+    lostAt: losses.find((loss) => loss.packet === hop.packet && loss.link === link)?.position,
+  }));
+}
+
+/** @param taken the boxes that a name avoids, to which this name's is added */
+function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: Box[]) {
+  const { curve, spec } = scene.link(flight.link)!;
+  const isForward = spec.ends[0] === flight.from;
+  const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
+  const name = plainNameOf(message, process);
+  const size = { halfWidth: textWidth(name, FONT_SIZE, true) / 2 + 9, halfHeight: 11 };
+  const boxes = PLACES.map((part) => ({ ...pointAt(curve, along(part)), ...size }));
+  const box = boxes.find((each) => taken.every((other) => overlap(each, other) === 0));
+  if (box) taken.push(box);
+  const { x, y } = pointAt(curve, along(1));
+  const degrees = (angleAt(curve, along(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
+  const { hue, hollow } = glyphOf(message, process);
+  return {
+    name,
+    box,
+    className: `k-${hue} ${hollow ? 'reply' : ''}`,
+    way: pathOf(isForward ? piece(curve, 0, along(1)) : piece(curve, along(1), 1)),
+    tip: lostAt === undefined ? 'M-2 0l-9 -4.5v9z' : 'M-5 -5l10 10m0 -10l-10 10',
+    tipAt: `translate(${x} ${y}) rotate(${degrees})`,
+  };
+}
+
+type Shape = ReturnType<typeof shapeHop>;
+
+function drawShapes(group: SVGGElement, shapes: readonly Shape[]): void {
+  group.replaceChildren();
+  for (const { name, box, className, way, tip, tipAt } of shapes) {
+    const arrow = select(group).insert('g', ':first-child').attr('class', className);
+    arrow.append('path').attr('d', way).attr('fill', 'none');
+    arrow.append('path').attr('d', tip).attr('transform', tipAt);
+    if (!box) continue;
+    const { x, y, halfWidth, halfHeight } = box;
+    const label = select(group).append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
+    const pill = label.append('rect').attr('x', -halfWidth).attr('y', -halfHeight).attr('rx', halfHeight);
+    pill.attr('width', 2 * halfWidth).attr('height', 2 * halfHeight);
+    label.append('text').attr('font-size', FONT_SIZE).text(name);
+  }
+}
+
+/** Dims the nodes, links and parts of a system that have no share in the step. Without a step, none. */
+function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void {
+  const links = new Set(step?.links);
+  const nodes = new Set([...(step?.nodes ?? []), ...[...links].flatMap((id) => scene.link(id)?.spec.ends ?? [])]);
+  const parts = root.closest('.stage')?.querySelectorAll<HTMLElement>('[data-instances]') ?? [];
+  for (const element of [...root.querySelectorAll<SVGElement>('g[data-node], g[data-link]'), ...parts]) {
+    const { node, link, instances } = element.dataset;
+    const ids: string[] = instances === undefined ? [node] : JSON.parse(instances);
+    const isLit = link === undefined ? ids.some((id) => nodes.has(id)) : links.has(link);
+    element.toggleAttribute('data-dimmed', nodes.size > 0 && !isLit);
+  }
+}
+
+export function mountKeyStep(root: HTMLElement, svg: SVGSVGElement, { store, player }: Session): DrawnLayer {
+  const group = select(svg).append('g').attr('class', 'stepmessages').attr('aria-hidden', 'true').node()!;
+  let drawn = { step: null as KeyStep | null, scene: null as Scene | null, shapes: '' };
+  return {
+    draw(scene, { playhead }) {
+      const { litStep: step = null, hidden } = store.getState();
+      if (!step && !drawn.step) return;
+      if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
+      const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event).filter(
+        (hop) => scene.link(hop.flight.link) && isPacketShown(hop, hidden),
+      );
+      const taken = scene.nodes.map(({ box }) => box);
+      const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken));
+      const described = JSON.stringify(shapes);
+      if (described !== drawn.shapes) drawShapes(group, shapes);
+      drawn = { step, scene, shapes: described };
+    },
+  };
+}
