@@ -4,12 +4,14 @@ import { isAccessible } from './support/accessible.ts';
 import { builtinScenarios } from './support/bundle.ts';
 import {
   answerCard,
+  backToAction,
   button,
   caption,
   clickAt,
   cutByScissors,
   cutLinks,
   goTo,
+  keySteps,
   link,
   now,
   openGallery,
@@ -179,8 +181,9 @@ test('by keyboard alone: the question is asked, stepped through from its action,
   await expect(inCard(page, CUT)).toBeVisible();
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
   await expect(sentence(page)).toHaveText(REROUTED, WORK);
-  await tabTo(inCard(page, 'Step through it'));
-  await page.keyboard.press('Enter');
+  await expect(keySteps(page).locator('[aria-current]')).toBeVisible(WORK);
+  await tabTo(inCard(page, 'Back'));
+  await backToAction(page, () => page.keyboard.press('Enter'));
   await expect(caption(page)).toContainText('You cut Denver–Kansas City');
   await page.keyboard.press('Shift+Tab');
   await expect(inCard(page, 'Undo')).toBeFocused();
@@ -237,7 +240,8 @@ test.describe('in Chinese on a phone', () => {
     for (const part of [heading(page), sentence(page), page.locator('.stage')]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
-    await inCard(page, '逐步回看').tap();
+    await inCard(page, '上一步').tap();
+    await backToAction(page, () => inCard(page, '上一步').tap());
     await expect(caption(page)).toContainText('你切断了');
     await isAccessible(page, '.answercard');
   });

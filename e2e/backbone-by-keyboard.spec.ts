@@ -1,6 +1,7 @@
 // The same as backbone-by-mouse.spec.ts, without ever touching the pointer.
 import type { Locator, Page } from 'playwright/test';
 import {
+  backToAction,
   button,
   caption,
   cutLinks,
@@ -67,10 +68,7 @@ test('a person without a mouse cuts a link, watches, steps back, cuts another, a
   await stepUntil(page, /learned from .* has lost its link/, () => page.keyboard.press('ArrowRight'));
   await stepUntil(page, /reran Dijkstra/, () => page.keyboard.press('ArrowRight'));
 
-  // The outage begins with the first lost probe.
-  await page.keyboard.press('[');
-  await expect(caption(page)).toContainText('reaches the cut in Denver–Kansas City and is lost');
-  await page.keyboard.press('[');
+  await backToAction(page, () => page.keyboard.press('['));
   await standsAt(page, before.event + 1);
   await page.keyboard.press('ArrowLeft');
   await standsAt(page, before.event);

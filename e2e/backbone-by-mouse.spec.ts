@@ -1,6 +1,7 @@
 // The first paragraph of what this is for: cut a real backbone, step back, cut it elsewhere, keep both branches.
 import { builtinScenarios } from './support/bundle.ts';
 import {
+  backToAction,
   button,
   caption,
   clickAt,
@@ -95,10 +96,7 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
   });
 
   await test.step('back to before the cut', async () => {
-    // The outage begins with the first lost probe.
-    await button(page, 'Previous mark').click();
-    await expect(caption(page)).toContainText('reaches the cut in Denver–Kansas City and is lost');
-    await button(page, 'Previous mark').click();
+    await backToAction(page);
     await standsAt(page, cut.event);
     await button(page, 'Step back').click();
     await standsAt(page, before.event);

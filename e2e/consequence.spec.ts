@@ -2,10 +2,11 @@
 import type { Page } from 'playwright/test';
 import {
   answerCard,
+  backToAction,
   button,
-  caption,
   clickAt,
   drag,
+  keySteps,
   link,
   node,
   now,
@@ -66,11 +67,11 @@ test('under Link-State a drawn ring shows a route at once; a cut before the firs
   await button(page, 'Play').click();
   await expect(answerCard(page)).toContainText(REROUTED, WORK);
 
-  await button(page, 'Step through it').click();
-  await settle(page);
+  await button(page, 'Back').click();
+  await backToAction(page);
   expect(await now(page)).toEqual(fault);
   await page.keyboard.press(']');
-  await expect(caption(page)).toContainText(/route|path/);
+  await expect(keySteps(page).getByRole('listitem').first()).toHaveAttribute('aria-current');
 });
 
 test('undo takes back a drag before the cut that came earlier, and redo brings it again', async ({ page }) => {

@@ -18,9 +18,9 @@ import { expect, test } from './support/test.ts';
 
 const CONTROLS_MAX = 20;
 
-/** A skip link is off the screen until it has the focus. */
+/** A skip link is off the screen until it has the focus. The key steps are sentences to read. */
 const controls = (page: Page): Locator =>
-  page.locator(':is(a[href], button, input, select):not(.sheetview *, .skip)').filter({ visible: true });
+  page.locator(':is(a[href], button, input, select):not(.sheetview *, .skip, .keystep *)').filter({ visible: true });
 
 for (const size of [
   { width: 1280, height: 720 },
@@ -52,7 +52,7 @@ test('on a phone the whole result can be read', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await visit(page, '?paused');
   await button(page, 'Cut Denver–Kansas City').click();
-  await expect(button(page, 'Step through it')).toBeVisible(WORK);
+  await expect(button(page, 'Go to the result')).toBeVisible(WORK);
   await expect(answerCard(page).locator('.answer')).toBeInViewport({ ratio: 1 });
 });
 

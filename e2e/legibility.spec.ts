@@ -9,7 +9,7 @@ import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
 
-/** Outside the network's own labels, as a scenario opens in the widest window, in English. */
+/** Outside the network's own labels and the key steps, as a scenario opens in the widest window, in English. */
 const WORDS_MAX = 120;
 const NUMBERS_MAX = 25;
 

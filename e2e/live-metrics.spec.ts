@@ -39,18 +39,18 @@ test(
   },
 );
 
-test('the end of an outage is a mark, and a line of what happened', async ({ page }) => {
-  await openScenario(page, 'routing-two-cuts', '35s');
-  await button(page, 'Next mark').click();
-  await settle(page);
-  expect((await now(page)).time / 1e9).toBeCloseTo(35.2, 1);
-  await goTo(page, '40 s');
+test('both ends of an outage are lines of what happened', async ({ page }) => {
+  await openScenario(page, 'routing-two-cuts', '40s');
   await page
     .getByRole('region', { name: 'Live metrics' })
     .getByRole('button', { name: /^State/ })
     .click();
   const metrics = page.getByRole('region', { name: 'Metrics', exact: true });
   await expect(metrics).toContainText('The outage ends after 24.2 s');
+  await metrics.getByRole('button', { name: /The outage ends/ }).click();
+  await settle(page);
+  expect((await now(page)).time / 1e9).toBeCloseTo(35.2, 1);
+  await goTo(page, '40 s');
   await metrics.getByRole('button', { name: /Outage began \(484 failed/ }).click();
   await settle(page);
   expect((await now(page)).time / 1e9).toBeCloseTo(11, 1);

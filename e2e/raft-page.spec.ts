@@ -2,6 +2,7 @@
 // other side elects, the crack is healed, and everything is stepped back. By mouse and by keyboard.
 import type { Locator, Page } from 'playwright/test';
 import {
+  backToAction,
   button,
   caption,
   clickAt,
@@ -134,15 +135,7 @@ test('by keyboard: ⇧P splits, steps go on and back, H on a cut link and undo h
   await page.keyboard.press('ArrowLeft');
   await settle(page);
   expect((await now(page)).event).toBe(far.event - 1);
-  // The outage ends with the new leader's first commit.
-  await page.keyboard.press('[');
-  await settle(page);
-  await expect(caption(page)).toContainText('S4 committed entry');
-  await page.keyboard.press('[');
-  await settle(page);
-  await expect(caption(page)).toContainText(/leader/);
-  await page.keyboard.press('[');
-  await settle(page);
+  await backToAction(page, () => page.keyboard.press('['));
   expect((await now(page)).event).toBe(before.event + 1);
   await expect(cutLinks(page)).toHaveCount(6);
   await page.keyboard.press('Control+z');

@@ -1,7 +1,7 @@
 // The questions about a whole design: its weak spots, its capacity, and the report.
 import { readFileSync } from 'node:fs';
 import { isAccessible } from './support/accessible.ts';
-import { answerCard, button, now, openScenario, settle, untilOpened, WORK } from './support/person.ts';
+import { answerCard, backToAction, button, now, openScenario, settle, untilOpened, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const design = `title: Shop
@@ -40,8 +40,8 @@ test('an engineer finds the weak spots of a file, watches the worst, asks for th
 
   await list.getByRole('button', { name: /^api crashes/ }).click();
   await expect(answerCard(page)).toContainText(/\d+ of \d+ requests fail.*instead of 0 of/, WORK);
-  await button(page, 'Step through it').click();
-  await settle(page);
+  await button(page, 'Next').click();
+  await backToAction(page);
   expect((await now(page)).time).toBe(3e9);
 
   await button(page, 'How much can it take?').click();

@@ -114,7 +114,8 @@ test('Kdl: drop, converge, cut, 1,000 events back, branch', async ({ page, brows
   await comes(page, '.m-note', 300_000);
   await press(page, 'Pause');
   lap('converged');
-  await press(page, 'Next mark');
+  const tick = (await page.locator('.m-note').first().boundingBox())!;
+  await page.mouse.click(tick.x, tick.y);
   await settle(page);
   lap('gone there');
 

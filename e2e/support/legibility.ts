@@ -19,11 +19,12 @@ type Line = {
   /** At how many of five places something opaque lies on it. */
   readonly covered: number;
   readonly isOfNetwork: boolean;
+  readonly isOfKeySteps: boolean;
 };
 
 export type Reading = {
   readonly faults: readonly string[];
-  /** All that is written outside the network's own labels. */
+  /** All that is written outside the network's own labels and the key steps. */
   readonly text: string;
 };
 
@@ -86,7 +87,8 @@ function linesOnScreen(): Line[] {
         isCovered(element, seen.left + part * (seen.right - seen.left), (seen.top + seen.bottom) / 2),
       ).length;
       const isOfNetwork = element.closest('.sheetview') !== null;
-      lines.push({ id, text, place: place.join(' < '), ink, scrolled, seen, covered, isOfNetwork });
+      const isOfKeySteps = element.closest('.keystep, .keystepper, .m-step') !== null;
+      lines.push({ id, text, place: place.join(' < '), ink, scrolled, seen, covered, isOfNetwork, isOfKeySteps });
     }
   }
   document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== solid);
@@ -121,7 +123,9 @@ export async function readScreen(page: Page): Promise<Reading> {
     const fault = faultOf(line, lines);
     return fault ? [`"${line.text}" (${line.place}): ${fault}`] : [];
   });
-  const texts = new Map(lines.filter(({ isOfNetwork }) => !isOfNetwork).map(({ id, text }) => [id, text]));
+  const texts = new Map(
+    lines.filter((line) => !line.isOfNetwork && !line.isOfKeySteps).map(({ id, text }) => [id, text]),
+  );
   return { faults: [...new Set(faults)], text: [...texts.values()].join(' ') };
 }
 

@@ -98,6 +98,19 @@ export function answerCard(page: Page): Locator {
   return page.getByRole('region', { name: /^(Answer|答案)$/ });
 }
 
+export function keySteps(page: Page): Locator {
+  return page.getByRole('region', { name: /^(Key steps|关键步骤)$/ });
+}
+
+/** Goes back through all key steps, to the action. */
+export async function backToAction(page: Page, back = () => button(page, 'Back').click()): Promise<void> {
+  await settle(page);
+  while ((await keySteps(page).locator('[aria-current]').count()) > 0) {
+    await back();
+    await settle(page);
+  }
+}
+
 /** The button of the bar. The answer has an Undo of its own. */
 export function undoButton(page: Page): Locator {
   return page.getByRole('banner').getByRole('button', { name: /^Undo/ });

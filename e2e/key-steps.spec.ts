@@ -1,0 +1,62 @@
+// The key steps lead from an action to its answer, by Next and Back or by themselves.
+import type { Locator, Page } from 'playwright/test';
+import { isAccessible } from './support/accessible.ts';
+import { backToAction, button, keySteps, node, now, openScenario, settle, visit, WORK } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+const items = (page: Page): Locator => keySteps(page).getByRole('listitem');
+
+async function crashLeader(page: Page): Promise<void> {
+  await openScenario(page, 'raft-election', '1 s');
+  await button(page, /^S\d, leader/).press('k');
+  await settle(page);
+}
+
+test('Next alone leads from a crash to the new leader without moving, and Back returns to the crash', async ({
+  page,
+}) => {
+  await crashLeader(page);
+  const [crash, place] = [await now(page), await button(page, 'Next').boundingBox()];
+  const named: string[] = [];
+  for (const item of await items(page).all()) {
+    await button(page, 'Next').click();
+    await settle(page);
+    await expect(item).toHaveAttribute('aria-current', 'step');
+    expect(await button(page, 'Next').boundingBox()).toEqual(place);
+    named.push(...(await page.locator('.stepmessages text').allTextContents()));
+  }
+  expect(named.join()).toMatch(/vote/i);
+  await expect(button(page, 'Next')).toBeDisabled();
+  await expect(button(page, /^S\d, leader, term 2/)).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Pseudocode' })).toBeVisible();
+  await isAccessible(page, '.answercard');
+  await backToAction(page);
+  expect(await now(page)).toEqual(crash);
+});
+
+test('a number on the rail goes to its step, which is lit until an arrow key leaves it', async ({ page }) => {
+  await crashLeader(page);
+  await page.locator('.m-step').nth(1).click();
+  await settle(page);
+  await expect(items(page).nth(1)).toHaveAttribute('aria-current', 'step');
+  await expect(page.locator('[data-dimmed]')).not.toHaveCount(0);
+  const { event } = await now(page);
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('main')).toHaveAttribute('data-event', String(event + 1));
+  await expect(page.locator('[data-dimmed]')).toHaveCount(0);
+});
+
+test('a run with nothing more to show rests at the answer, and a further action plays on', async ({ page }) => {
+  await crashLeader(page);
+  await button(page, 'Play').click();
+  await expect(items(page).last()).toHaveAttribute('aria-current', 'step', WORK);
+  await expect(button(page, 'Play')).toBeVisible(WORK);
+  await node(page, 'S3').press('k');
+  await expect(button(page, 'Pause')).toBeVisible(WORK);
+});
+
+test('two embedded runs have one list', async ({ page }) => {
+  await visit(page, '?embed#/message-wait-or-send');
+  await button(page, 'Next').click();
+  await expect(keySteps(page).locator('[aria-current]')).toHaveText(/^1[AB] /);
+});
