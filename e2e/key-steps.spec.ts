@@ -4,7 +4,7 @@ import { isAccessible } from './support/accessible.ts';
 import { backToAction, button, keySteps, node, now, openScenario, settle, visit, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-const items = (page: Page): Locator => keySteps(page).getByRole('listitem');
+const items = (page: Page): Locator => keySteps(page).locator('li');
 
 async function crashLeader(page: Page): Promise<void> {
   await openScenario(page, 'raft-election', '1 s');

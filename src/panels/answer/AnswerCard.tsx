@@ -47,6 +47,15 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       </section>
     );
   }
+  const footer = value && (
+    <>
+      <Figures runs={isOfPair ? runs : []} answer={value} />
+      <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
+      {suggestion && !value.isSuggested && value.without === null && !isOfPair ? (
+        <SuggestionButton runs={runs} suggestion={suggestion} />
+      ) : null}
+    </>
+  );
   return (
     <section
       className={classes('answercard', { asks: question !== '', unchanged: isUnchanged })}
@@ -59,14 +68,9 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
-      <KeyStepList session={session} actedAt={isUnchanged ? null : (value?.from ?? 0)}>
+      <KeyStepList session={session} actedAt={isUnchanged ? null : (value?.from ?? 0)} footer={footer}>
         <Paragraph session={session} answer={answer} />
       </KeyStepList>
-      {value ? <Figures runs={isOfPair ? runs : []} answer={value} /> : null}
-      {value ? <AnswerButtons session={session} answer={value} compareSettings={compareSettings} /> : null}
-      {suggestion && value && !value.isSuggested && value.without === null && !isOfPair ? (
-        <SuggestionButton runs={runs} suggestion={suggestion} />
-      ) : null}
     </section>
   );
 }

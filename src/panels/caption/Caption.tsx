@@ -66,6 +66,7 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   const stroke = useStore(session.store, (state) => state.stroke ?? null);
   const drawn = stroke ? strokeLines(stroke) : null;
   const silent = subject === 'playing' && !aftermath && !drawn;
+  const givesWay = useKeyStepClass(session, [opening, violation, drawn].some(Boolean));
   const text = useText();
   const challenges = useChallenges(session);
 
@@ -81,7 +82,9 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
   return (
     <NamesContext value={names}>
       <ProblemBanner session={session} />
-      <div className={classes('caption', { wrong: violation !== null, running: !violation && !reading, silent })}>
+      <div
+        className={classes('caption', givesWay, { wrong: violation !== null, running: !violation && !reading, silent })}
+      >
         {drawn ? (
           <Description said={drawn} broken={null} />
         ) : opening ? (
@@ -112,6 +115,12 @@ export function Caption({ session }: { readonly session: Session }): ReactNode {
       <LiveRegion session={session} announcement={announce(subject, said)} names={names} urgent={violation !== null} />
     </NamesContext>
   );
+}
+
+/** A key step replaces the caption of a single event. */
+function useKeyStepClass({ store }: Session, hasPriority: boolean): string {
+  const name = useStore(store, (state) => (state.showsKeyStep ? 'atkeystep' : state.isPassing ? 'passing' : ''));
+  return hasPriority ? '' : name;
 }
 
 function Waiting({ aftermath }: { readonly aftermath: Aftermath | null }): ReactNode {

@@ -27,9 +27,9 @@ export function LiveRegion({ session, announcement, names, urgent }: Props): Rea
   const last = useRef(-Infinity);
   useEffect(() => {
     if (!announcement) return;
-    const { playing, litStep } = session.store.getState();
+    const { playing, showsKeyStep } = session.store.getState();
     // The list of key steps announces its own.
-    if (litStep && !urgent) return;
+    if (showsKeyStep && !urgent) return;
     const now = performance.now();
     if (playing && (announcement.weight < WEIGHTY || now - last.current < PAUSE)) return;
     last.current = now;

@@ -8,10 +8,10 @@ import type { RunOnPage } from '../../run/state/runs.ts';
 export type Aftermath = { readonly session: Session; readonly wait: Wait };
 
 function findAftermath(session: Session): Aftermath | null {
-  const { followed, playing, litStep } = session.store.getState();
+  const { followed, playing } = session.store.getState();
   const { event, time } = session.player.playhead;
   if (!followed || followed.isOvertaken || event < followed.fault.event || event >= followed.end.event) return null;
-  const wait = playing && !litStep && followed.waits.find(({ from, until }) => from <= time && time < until.time);
+  const wait = playing && followed.waits.find(({ from, until }) => from <= time && time < until.time);
   // No countdown for a message in flight, which is visible on the stage.
   return wait && wait.until.input.kind !== 'receive' ? { session, wait } : null;
 }

@@ -19,52 +19,62 @@ type Props = {
   readonly actedAt: Nanoseconds | null;
   /** The answer, which ends the list. It is there without steps too. */
   readonly children: ReactNode;
+  /** What scrolls with the list, below it. */
+  readonly footer?: ReactNode;
 };
 
-export function KeyStepList({ session, actedAt, children }: Props): ReactNode {
+export function KeyStepList({ session, actedAt, children, footer }: Props): ReactNode {
   const text = useText();
   const { steps = [], controls } = useKeySteps(actedAt) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
-  const list = useRef<HTMLOListElement>(null);
+  const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
+  const list = useRef<HTMLDivElement>(null);
   useEffect(() => keepInView(list.current!, current), [current]);
   const [hasSteps, hasAnswer] = [steps.length > 0, actedAt !== null];
   const isAtAnswer = current === steps.length;
   return (
     <section
-      className={classes('keysteps', { listed: hasSteps })}
+      className={classes('keysteps', { listed: hasSteps, stepped })}
       aria-label={hasSteps ? text('key-steps.title') : undefined}
     >
       {controls && hasSteps ? (
         <Stepper controls={controls} isFirst={current < 0} isLast={current >= steps.length - (hasAnswer ? 0 : 1)} />
       ) : null}
-      <ol ref={list}>
-        {steps.map((step, at) => (
-          <li
-            key={at}
-            className={classes('keystep', { past: at < current, nearest: at === Math.max(0, current) })}
-            aria-current={at === current ? 'step' : undefined}
-          >
-            <button type="button" onClick={() => controls?.goTo(at)}>
-              <span className="number">{at + 1}</span>
-              <Sentence session={session} step={step} hasReason={at === current} />
-            </button>
-          </li>
-        ))}
-        {hasAnswer ? (
-          <li className="keyanswer" aria-current={isAtAnswer ? 'step' : undefined}>
-            {hasSteps ? (
-              <button type="button" aria-label={text('key-steps.answer')} onClick={() => controls?.goTo(steps.length)}>
-                <span className="number">
-                  <Icon name="flag" size={13} />
-                </span>
+      <div ref={list} className="keylist">
+        <ol>
+          {steps.map((step, at) => (
+            <li
+              key={at}
+              className={classes('keystep', { past: at < current, nearest: at === Math.max(0, current) })}
+              aria-current={at === current ? 'step' : undefined}
+            >
+              <button type="button" onClick={() => controls?.goTo(at)}>
+                <span className="number">{at + 1}</span>
+                <Sentence session={session} step={step} />
               </button>
-            ) : null}
-            <div>{children}</div>
-          </li>
-        ) : null}
-      </ol>
+            </li>
+          ))}
+          {hasAnswer ? (
+            <li className="keyanswer" aria-current={isAtAnswer ? 'step' : undefined}>
+              {hasSteps ? (
+                <button
+                  type="button"
+                  aria-label={text('key-steps.answer')}
+                  onClick={() => controls?.goTo(steps.length)}
+                >
+                  <span className="number">
+                    <Icon name="flag" size={13} />
+                  </span>
+                </button>
+              ) : null}
+              <div>{children}</div>
+            </li>
+          ) : null}
+        </ol>
+        {footer}
+      </div>
       <p className="unseen" aria-live="polite">
-        {steps[current] ? <Sentence key={current} session={session} step={steps[current]} hasReason /> : null}
+        {steps[current] ? <Sentence key={current} session={session} step={steps[current]} /> : null}
         {isAtAnswer ? text('key-steps.at-answer') : null}
       </p>
     </section>
@@ -73,9 +83,11 @@ export function KeyStepList({ session, actedAt, children }: Props): ReactNode {
 
 /** Scrolls the list alone: `scrollIntoView` would also scroll the page around an embedded run. */
 function keepInView(list: HTMLElement, at: number): void {
-  const item = list.children[Math.max(0, at)];
-  if (item instanceof HTMLElement)
-    list.scrollTop = item.offsetTop - Math.max(0, list.clientHeight - item.offsetHeight) / 2;
+  const items = list.querySelectorAll('li');
+  // The answer sticks to the lower edge, so its own place is found from the step before it.
+  const before = items[at - 1];
+  const room = Math.max(0, list.clientHeight - (items[at]?.offsetHeight ?? 0));
+  list.scrollTop = before ? before.offsetTop + before.offsetHeight - room / 4 : 0;
 }
 
 type StepperProps = { readonly controls: KeyStepControls; readonly isFirst: boolean; readonly isLast: boolean };
@@ -97,9 +109,9 @@ function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
   );
 }
 
-type SentenceProps = { readonly session: Session; readonly step: KeyStep; readonly hasReason: boolean };
+type SentenceProps = { readonly session: Session; readonly step: KeyStep };
 
-function Sentence({ session, step: { run, sentence, reason }, hasReason }: SentenceProps): ReactNode {
+function Sentence({ session, step: { run, sentence, reason } }: SentenceProps): ReactNode {
   const names = sessionNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
   return (
     <NamesContext value={{ ...names, node: names.long }}>
@@ -109,7 +121,10 @@ function Sentence({ session, step: { run, sentence, reason }, hasReason }: Sente
             <i>{run}</i>
           </b>
         ) : null}{' '}
-        <KeyStepText text={sentence} /> <small>{hasReason ? <KeyStepText text={reason} /> : null}</small>
+        <KeyStepText text={sentence} />{' '}
+        <small>
+          <KeyStepText text={reason} />
+        </small>
       </span>
     </NamesContext>
   );

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -20,7 +21,8 @@ type Props = { readonly session: Session };
 /** The pseudocode in the inspector's place: of the one run, or of both runs that are compared. */
 export function PseudocodePanel({ session }: Props): ReactNode {
   const text = useText();
-  const runs = useRuns(session);
+  const ofStep = useStore(session.store, (now) => (now.showsKeyStep ? now.keySteps?.steps[now.keyStep!]?.run : null));
+  const runs = useRuns(session).filter(({ letter }) => !ofStep || letter === ofStep);
   return (
     <>
       <div className="sec ihead">

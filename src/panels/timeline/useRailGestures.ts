@@ -31,8 +31,8 @@ type Handlers = {
 };
 
 /**
- * Dragging anywhere on the rail moves the playhead, and playback resumes on release. Pinching and the wheel zoom, and
- * scrolling sideways pans.
+ * Dragging anywhere on the rail moves the playhead, and playback resumes on release, except after a key step.
+ * Pinching and the wheel zoom, and scrolling sideways pans.
  */
 export function useRailGestures(
   box: RefObject<HTMLElement | null>,
@@ -49,8 +49,10 @@ export function useRailGestures(
     const step = snap ? snapTo(steps, x, SNAP) : null;
     const mark = snap ? snapTo(marks, x, SNAP) : null;
     const value = Math.round(fromX(span, width, x));
-    if (step) store.getState().keySteps?.controls.goTo(step.at, true);
-    else if (mark) mark.session.player.seekEvent(mark.mark.event);
+    if (step) {
+      played.current = false;
+      store.getState().keySteps?.controls.goTo(step.at, true);
+    } else if (mark) mark.session.player.seekEvent(mark.mark.event);
     else if (kind === 'events') player.seekEvent(value);
     else player.seekTime(value);
   };

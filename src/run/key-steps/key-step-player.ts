@@ -1,5 +1,6 @@
 /** Moves the playhead from key step to key step: on Next and Back, and by itself at the speed "Auto". */
-import type { KeyStep, KeySteps } from '../../../workers/service/contract.ts';
+import { shallow } from 'zustand/shallow';
+import type { KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Driver, Playback } from '../playback/playback.ts';
 import type { Screen } from '../playback/screen.ts';
@@ -32,6 +33,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #lastFrame: number | null = null;
   /** The run has paused by itself at the last stop. */
   #rests = false;
+  #wasPressed = false;
 
   constructor(playback: Playback, runs: readonly Screen[]) {
     this.#playback = playback;
@@ -73,7 +75,10 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     if (!first || at >= this.#stops.length) return;
     this.#playback.pause();
     if (at < 0) return this.#playback.goTo(new Map([[first.run, findStart(first, this.#actedAt ?? 0)]]));
-    for (const { store } of this.#runs) store.setState({ hasKeyStepped: true });
+    // The inspector of what the user has acted on gives way to the list, once.
+    const reveal = { hasKeyStepped: true, ...(!this.#wasPressed && { asksOnly: true }) };
+    for (const { store } of this.#runs) store.setState(reveal);
+    this.#wasPressed = true;
     this.#begin(at, LONGEST_WAIT.pressed).elapsed = atOnce ? Infinity : 0;
     this.#publish();
     this.#playback.drive();
@@ -181,6 +186,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #clear(): void {
     this.#stops = [];
     this.#visited = -1;
+    this.#wasPressed = false;
     for (const { store } of this.#runs) store.setState({ keySteps: null });
     this.interrupt();
   }
@@ -188,10 +194,10 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #publish(): void {
     const [keyStep, shown, isPassing] = [this.#current, this.#stops[this.#shown], this.isMoving];
     for (const run of this.#runs) {
-      const litStep: KeyStep | null = shown?.run === run ? shown.step : null;
+      const litStep = shown?.run === run ? shown.step : null;
       const state = run.store.getState();
-      if (state.keyStep === keyStep && state.litStep === litStep && state.isPassing === isPassing) continue;
-      run.store.setState({ keyStep, litStep, isPassing, skips: false });
+      const next = { ...state, keyStep, litStep, isPassing, showsKeyStep: shown !== undefined };
+      if (!shallow(state, next)) run.store.setState({ ...next, skips: false });
     }
   }
 }

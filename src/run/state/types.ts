@@ -144,6 +144,8 @@ export type SessionState = {
   readonly keyStep?: number;
   /** The key step that this run's stage shows. */
   readonly litStep?: KeyStep | null;
+  /** The page shows a key step of either run, or the moment of the answer. */
+  readonly showsKeyStep?: boolean;
   /** The playhead is on its way to a key step. */
   readonly isPassing?: boolean;
   /** The user has gone to a key step, which opens the pseudocode. */
