@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { button, caption, drawer, goTo, now, openScenario, settle } from './support/person.ts';
+import { caption, drawer, goTo, now, openScenario, settle } from './support/person.ts';
 
 for (const [width, height] of [
   [1280, 720],

@@ -1,7 +1,7 @@
 // The questions about a whole design: its weak spots, its capacity, and the report.
 import { readFileSync } from 'node:fs';
 import { isAccessible } from './support/accessible.ts';
-import { answerCard, backToAction, button, now, openScenario, settle, untilOpened, WORK } from './support/person.ts';
+import { answerCard, backToAction, button, now, openScenario, untilOpened, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const design = `title: Shop

@@ -68,11 +68,16 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
-      <KeyStepList session={session} actedAt={isUnchanged ? null : (value?.from ?? 0)} footer={footer}>
+      <KeyStepList session={session} actedAt={timeOfAction(value)} footer={footer}>
         <Paragraph session={session} answer={answer} />
       </KeyStepList>
     </section>
   );
+}
+
+/** Null where nothing has been changed; 0 while the answer is being computed. */
+function timeOfAction(answer: BranchAnswer | null | undefined): number | null {
+  return answer === null ? null : (answer?.from ?? 0);
 }
 
 function AnswerInEach({

@@ -12,6 +12,7 @@ import {
   roomFor,
   silhouette,
   snapTo,
+  stretched,
   toX,
   zoomed,
 } from './axis.ts';
@@ -203,4 +204,11 @@ test('the rail says where the marks of a check stop because no more violations a
 
 test('the rail has room for twice the horizon, and doubles for what comes later', () => {
   expect([0, 14, 21, 100].map((time) => roomFor(time, 10))).toEqual([20, 20, 40, 160]);
+});
+
+test('key steps that are a millisecond apart in a minute get room on the rail, and a click between them hits', () => {
+  const span = stretched(60e9, [10e9, 10.001e9], 600);
+  const [first, second] = [toX(span, 600, 10e9), toX(span, 600, 10.001e9)];
+  expect(second - first).toBeGreaterThan(24);
+  expect(fromX(span, 600, (first + second) / 2)).toBeCloseTo(10.0005e9);
 });
