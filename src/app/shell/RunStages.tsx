@@ -46,6 +46,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
     run.store,
     ({ branches, branch }) => branchWithAncestors(branches, branch).find(isSourceEdit)?.branch,
   );
+  const besidestep = useStore((pair?.other(run) ?? run).store, ({ litStep }) => Boolean(pair && litStep));
   const { followFaults } = deferredUi;
   useEffect(() => followFaults(run), [followFaults, run]);
   const { hasPolicy = false } = run.store.getState().info;
@@ -53,7 +54,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const showsHead = (hasPolicy || pair !== null) && deferredUi !== placeholders;
   return (
     <div
-      className={classes('runstage', { named: hasPolicy || pair !== null, headed: hasPolicy })}
+      className={classes('runstage', { named: hasPolicy || pair !== null, headed: hasPolicy, besidestep })}
       data-focused={pair !== null && focused}
       {...label}
       onPointerDownCapture={focus}
