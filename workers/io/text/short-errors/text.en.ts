@@ -37,6 +37,12 @@ export const texts = {
   'hint.merged': 'Leave out {path}: {lines} takes its place.',
   'hint.no-calls': 'Leave out {path}: a {kind} part cannot have this connection.',
   'hint.edges': 'Leave out {path}: each part names the parts that it calls.',
+  'hint.of-edge': 'Leave out {path}, or set it on the calling part or under “links:”.',
+  'hint.autoscaler':
+    'Leave out {path}: an autoscaler is no part, but the “count” of its service, with “min” and “max”.',
+  'hint.hit-rate':
+    'Leave out {path}: hits follow from “size”, “keys” and “ttl”. A full cache with “size: 90”, “keys: 100” hits 90%.',
+  'hint.kind': '“{found}” is no kind of part, so “is: {kind}” is a guess. Remove the part if it handles no requests.',
   'hint.unwrap': 'Leave out the key {path}, and move what it holds to the top level.',
   'short.unknown-key': '{path} is not known here; leave it out, or use a key such as {known}.',
   'short.name-of-node':

@@ -36,6 +36,11 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'hint.merged': '请删去 {path}：已由 {lines} 代替。',
   'hint.no-calls': '请删去 {path}：{kind} 组件不能有这种连接。',
   'hint.edges': '请删去 {path}：调用关系写在各个组件里。',
+  'hint.of-edge': '请删去 {path}，或改写到调用方组件里、“links:”下面。',
+  'hint.autoscaler': '请删去 {path}：自动扩缩容不是组件，而是在服务的“count”里写“min”和“max”。',
+  'hint.hit-rate':
+    '请删去 {path}：命中率由“size”“keys”和“ttl”决定。例如写“size: 90”“keys: 100”，缓存填满后命中率为 90%。',
+  'hint.kind': '没有“{found}”这种组件，“is: {kind}”只是猜测。如果它不处理请求，请删去。',
   'hint.unwrap': '请去掉 {path} 这一层，把里面的内容移到最外层。',
   'short.unknown-key': '{path} 不是已知的字段，请删去，或改用 {known} 等字段。',
   'short.name-of-node':

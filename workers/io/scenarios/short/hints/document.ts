@@ -9,6 +9,7 @@ import { nearest } from '../../../text/nearest.ts';
 import { expandShort, SHORT_KEYS } from '../expand.ts';
 import { PARTS_MAX, readPart } from '../parts.ts';
 import { isList, itemsOf, objectOf, omitted, pathName, Reader, ShortFormError, type Finding } from '../reader.ts';
+import { mergeAutoscalers } from './autoscalers.ts';
 import { correctEvents, correctExpectations } from './events.ts';
 import { entriesOf, Hints, type Entry } from './hints.ts';
 import { correctParts } from './parts.ts';
@@ -59,7 +60,10 @@ function strayParts(entry: Entry): readonly TypedPart[] {
   const { key, value } = entry;
   const kind = kindOf(key);
   if (/^(x-|networks$|volumes$|metadata$|defaults$)/.test(key)) return [];
-  if (kind && (isList(value) || (holdsParts(value) && !isPart(value)))) return typedParts(entry, kind);
+  const members = entriesOf(value, []);
+  const isPlural =
+    key.endsWith('s') && members.length > 0 && members.every((each) => isObject(each.value) && !isKeyOfPart(each));
+  if (kind && (isList(value) || isPlural || (holdsParts(value) && !isPart(value)))) return typedParts(entry, kind);
   if (kind || isPart(value)) return [typedPart(entry)];
   return settingsMeant('clients', key).includes('rate') ? [typedPart({ ...entry, key: 'clients' })] : [];
 }
@@ -70,6 +74,15 @@ function edgesIn(entry: Entry, parts: readonly TypedPart[]): readonly Edge[] {
   const isOwn = entry.key === 'links' && !itemsOf(entry.value, []).some(([item]) => isCall(item));
   const edges = meaningOf(entry) === 'links' && !isOwn ? edgesOfList(entry.value) : [];
   return edges.some(({ from }) => parts.some(({ name }) => name === from)) ? edges : [];
+}
+
+function reportEdges(hints: Hints, { value, path }: Entry): void {
+  hints.say(path, 'hint.edges');
+  const edges = itemsOf(value, path).filter(([item]) => 'from' in objectOf(item) || 'source' in objectOf(item));
+  const settings = edges.flatMap(([item, at]) =>
+    entriesOf(omitted(objectOf(item), ['from', 'source', 'to', 'target']), at),
+  );
+  for (const setting of settings) hints.say(setting.path, 'hint.of-edge');
 }
 
 function correctEntry(hints: Hints, entry: Entry, parts: readonly Part[]): JsonObject {
@@ -101,12 +114,12 @@ function correctDocument(hints: Hints, document: Json): JsonObject | null {
     if (strays[0] && strays[0].path !== entry.path) hints.say(entry.path, 'hint.emptied');
     return strays.map((part) => ({ ...part, rewrite: 'hint.move' }));
   });
-  const parts = found.flat();
+  const parts = mergeAutoscalers(hints, found.flat());
   if (parts.length === 0 || parts.length > PARTS_MAX) return null;
   if (!home || isList(document)) hints.say(parts[0]!.path, 'hint.parts');
   else if (home.key !== 'parts') hints.say(home.path, 'hint.rename', { found: home.key, key: 'parts' });
   const lists = entries.filter((entry) => edgesIn(entry, parts).length > 0);
-  for (const { path } of lists) hints.say(path, 'hint.edges');
+  for (const list of lists) reportEdges(hints, list);
   const others = entries.filter((entry, at) => entry !== home && found[at]!.length === 0 && !lists.includes(entry));
   const corrected = correctParts(
     hints,

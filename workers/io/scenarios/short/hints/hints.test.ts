@@ -55,6 +55,41 @@ test.each(readdirSync(new URL('../../../fixtures/typed', import.meta.url)))(
   },
 );
 
+test.each([
+  [
+    'the settings of a call',
+    'api: { calls: [{ service: db, timeout: 1s, retry: { attempts: 3 } }] }',
+    '{ call: db, timeout: 1s, retries: 2 }',
+  ],
+  [
+    'a key that a rewritten value loses',
+    'api: { latency: { mean: 5ms, stddev: 1ms } }',
+    '"parts.api.latency.stddev" is not known',
+  ],
+  ['a setting of a listed edge', 'api: service\nedges: [{ from: api, to: db, timeout: 1s }]', 'edges[0].timeout'],
+  ['a rate under any key', 'users: { sends: 20 requests per second, calls: db }', '“rate: 20/s”'],
+  [
+    'the length of a queue',
+    'api: { publishes: jobs }\nqueues: { jobs: { max_size: 100 } }',
+    'jobs: { is: rabbitmq, max-length: 100 }',
+  ],
+  ['a hit rate', 'redis: { hit_rate: 90% }', 'hits follow from “size”'],
+  [
+    'the fallback of a cache',
+    'api: { is: service, calls: redis }\n  redis: { fallback: db }',
+    '{ call: redis, otherwise: db }',
+  ],
+  [
+    'an autoscaler',
+    'api: { is: service }\n  more: { type: hpa, target: api, max: 5 }',
+    'api: { is: service, count: { max: 5 } }',
+  ],
+  ['a kind that is guessed', 'wall: { type: firewall }', '“is: service” is a guess'],
+  ['a queue that is named kafka', 'kafka: { kind: queue }', '“is: kafka”'],
+])('the hints keep or name %s', async (_what, parts, hint) => {
+  expect((await linesFor(`parts:\n  db: database\n  ${parts}`)).join('\n')).toContain(hint);
+});
+
 test('a right key gets no hint beside a wrong one', () => {
   const systems = builtinScenarios.flatMap(({ source }) => (source?.document['parts'] ? [source.document] : []));
   const hints = systems.flatMap((system) => hintsFor({ ...system, colour: 'red' }, registry));

@@ -1,13 +1,24 @@
 /** The parts of a system as they should be written. */
 import { isSameJson } from '../../../../core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../core/util/json.ts';
-import { partKinds } from '../../../../protocols/systems/parts/kinds.ts';
+import { kindNames, partKinds } from '../../../../protocols/systems/parts/kinds.ts';
 import { endOf } from '../../../../protocols/systems/parts/part.ts';
 import { nearest } from '../../../text/nearest.ts';
 import { isList, itemsOf, objectOf, omitted, picked, type Path } from '../reader.ts';
+import { optionsIn, withSteps } from './calls.ts';
 import { entriesOf, linesOf, type Entry, type Hints } from './hints.ts';
 import { correctSetting, fits, settingsMeant, textOf } from './settings.ts';
-import { arrowsOf, correctEdge, edgesOfEntry, identityOf, type Edge, type TypedPart } from './typed-parts.ts';
+import {
+  arrowsOf,
+  correctEdge,
+  edgesOfEntry,
+  identityOf,
+  kindOf,
+  statedIn,
+  type Edge,
+  type TypedPart,
+} from './typed-parts.ts';
+import { isWordFor } from './words.ts';
 
 type System = { readonly hints: Hints; readonly parts: readonly TypedPart[]; readonly edges: readonly Edge[] };
 
@@ -41,6 +52,12 @@ function correctEndpoints(part: TypedPart, endpoints: Json, system: System): Jso
 
 const isEmpty = (object: JsonObject): boolean => Object.keys(object).length === 0;
 
+/** The unit shows a rate under any key, as in `sends: 20 requests per second`. */
+function rateByUnit({ is, entries }: TypedPart, value: Json): JsonObject {
+  const rate = is === 'clients' && /[^\d.k]/.test(textOf(value)) ? correctSetting(is, 'rate', value) : {};
+  return isEmpty(rate) || entries.some(({ key }) => settingsMeant(is, key).includes('rate')) ? {} : rate;
+}
+
 /** @returns nothing for a key that is not known. A wrong value of a known key stays, for the reader to report */
 function correctEntry(part: TypedPart, entry: Entry, system: System): JsonObject {
   const { key, value } = entry;
@@ -53,6 +70,7 @@ function correctEntry(part: TypedPart, entry: Entry, system: System): JsonObject
     return { calls: value };
   }
   const corrected = edges.length > 0 ? arrowsOf(part, edges) : correctSetting(part.is, key, value);
+  if (!isKnown && isEmpty(corrected)) return rateByUnit(part, value);
   const isListOfOne = isSameJson([corrected[key] ?? null], value) && Object.keys(corrected).length === 1;
   return isKnown && (isEmpty(corrected) || isListOfOne) ? { [key]: value } : corrected;
 }
@@ -77,6 +95,7 @@ function reportUnknown(part: TypedPart, entry: Entry, system: System): JsonObjec
   const { hints, parts } = system;
   const [setting] = keysOf(part).includes(entry.key) ? [entry.key] : settingsMeant(part.is, entry.key);
   if (edgesOfEntry(part, entry, parts).length > 0) hints.say(entry.path, 'hint.no-calls', { kind: part.is });
+  else if (isWordFor('hitRate', entry.key)) hints.say(entry.path, 'hint.hit-rate');
   else if (setting !== undefined) hints.say(entry.path, 'hint.unfit', { setting });
   else {
     const key = nearest(entry.key, keysOf(part));
@@ -85,6 +104,40 @@ function reportUnknown(part: TypedPart, entry: Entry, system: System): JsonObjec
     return key === null ? {} : correctEntry(part, { ...entry, key }, system);
   }
   return {};
+}
+
+/** For each innermost key, its path and the whole value without it. */
+function withoutEachKey(value: Json, path: Path): (readonly [Path, () => Json])[] {
+  if (isList(value)) {
+    return value.flatMap((item, at) =>
+      withoutEachKey(item, [...path, at]).map(([inner, rest]) => [inner, () => value.with(at, rest())] as const),
+    );
+  }
+  const object = objectOf(value);
+  return entriesOf(object, path).flatMap(({ key, value: held, path: at }) => {
+    const deeper = withoutEachKey(held, at).map(
+      ([inner, rest]) => [inner, (): Json => ({ ...object, [key]: rest() })] as const,
+    );
+    return deeper.length > 0 ? deeper : [[at, () => omitted(object, [key])] as const];
+  });
+}
+
+/** An entry is corrected once more for each key inside it. */
+const INNER_KEYS_MAX = 20;
+
+/** Reports the keys inside an entry that make no difference to its correction. */
+function reportDropped(part: TypedPart, entry: Entry, system: System): void {
+  const meaningOf = (value: Json): Json => [
+    correctEntry(part, { ...entry, value }, system),
+    edgesOfEntry(part, { ...entry, value }, system.parts).map(({ to }) => [
+      to,
+      optionsIn(part, { ...entry, value }, to),
+    ]),
+  ];
+  const whole = meaningOf(entry.value);
+  for (const [path, rest] of withoutEachKey(entry.value, entry.path).slice(0, INNER_KEYS_MAX)) {
+    if (isSameJson(meaningOf(rest()), whole)) system.hints.say(path, 'hint.remove');
+  }
 }
 
 function reportEntry({ hints }: System, entry: Entry, own: JsonObject, earlier: readonly string[]): void {
@@ -96,20 +149,26 @@ function reportEntry({ hints }: System, entry: Entry, own: JsonObject, earlier: 
 /** @param added the arrows that were typed elsewhere */
 function correctPart(part: TypedPart, added: JsonObject, system: System): JsonObject {
   const { hints } = system;
-  const { name, is, entries, path, rewrite } = part;
+  const { name, is, entries, path } = part;
+  const stated = statedIn(entries, 'is');
+  const isGuessed = is === 'service' && stated !== '' && !kindOf(stated) && !nearest(stated, kindNames);
+  if (isGuessed) hints.say(path, 'hint.kind', { found: stated, kind: is });
   const understood = entries.map((entry) => correctEntry(part, entry, system));
   const each = understood.map((own, at) => (isEmpty(own) ? reportUnknown(part, entries[at]!, system) : own));
-  const whole = merged([{ is }, ...each, added]);
+  const plain = merged([{ is }, ...each, added]);
+  const whole = withSteps(part, plain, system.parts, system.edges);
+  const rewrite = part.rewrite ?? (whole === plain ? undefined : 'hint.rewrite');
   const given: string[] = [];
   hints.moved(path, ['parts', name]);
   for (const [at, entry] of entries.entries()) {
     const keys = Object.keys(each[at]!);
     if (!rewrite && !isEmpty(understood[at]!)) reportEntry(system, entry, picked(whole, keys), given);
+    if (!isEmpty(understood[at]!)) reportDropped(part, entry, system);
     for (const key of keys) hints.moved(entry.path, ['parts', name, key]);
     given.push(...keys);
   }
   const missing = omitted(whole, given);
-  const isKindAlone = rewrite === 'hint.rewrite' && entries[0]?.value === is && isEmpty(missing);
+  const isKindAlone = rewrite === 'hint.rewrite' && entries.length === 1 && stated === is && isEmpty(missing);
   if (rewrite && !isKindAlone) hints.say(path, rewrite, { lines: linesOf({ [name]: whole }) });
   else if (!isEmpty(missing)) hints.say(path, 'hint.add', { part: name, lines: linesOf(missing) });
   return whole;

@@ -55,6 +55,7 @@ function correctWork(value: Json, key: string): Json {
 function correctValue(name: string, shape: Setting, key: string, value: Json): Json {
   if (name === 'count') return correctCount(value);
   if (name === 'work') return correctWork(value, key);
+  if (name === 'retries' && /^(max)?attempts$/.test(bare(key)) && typeof value === 'number') return value - 1;
   switch (shape.type) {
     case 'object':
       if (isObject(value)) return Object.entries(value).map(([own, inner]) => ({ name: own, ...objectOf(inner) }));

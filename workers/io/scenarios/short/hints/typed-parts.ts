@@ -6,7 +6,7 @@ import { nearest } from '../../../text/nearest.ts';
 import { isList, itemsOf, objectOf, type Path } from '../reader.ts';
 import { entriesOf, type Entry } from './hints.ts';
 import { correctSetting, textOf } from './settings.ts';
-import { arrowWords, identityWords, kindWords, meanings } from './words.ts';
+import { arrowWords, identityWords, isWordFor, kindWords, meanings } from './words.ts';
 
 export type TypedPart = {
   readonly name: string;
@@ -27,10 +27,11 @@ export function kindOf(text: string): KindName | undefined {
   return words.flatMap((word) => meanings(word, kindWords))[0];
 }
 
+export const statedIn = (entries: readonly Entry[], key: 'is' | 'image'): string =>
+  textOf(entries.find((entry) => identityOf(entry) === key)?.value);
+
 function guessKind(name: string, entries: readonly Entry[], ofGroup?: KindName): KindName {
-  const [stated = '', image = ''] = ['is', 'image'].map((key) =>
-    textOf(entries.find((entry) => identityOf(entry) === key)?.value),
-  );
+  const [stated, image] = [statedIn(entries, 'is'), statedIn(entries, 'image')];
   const exact = kindNames.find((kind) => kind === nearest(stated, kindNames));
   const has = (is: KindName, setting: string) =>
     entries.some(({ key, value }) => setting in correctSetting(is, key, value));
@@ -39,6 +40,7 @@ function guessKind(name: string, entries: readonly Entry[], ofGroup?: KindName):
   const named = [image, name]
     .map(kindOf)
     .find((kind) => kind && (kind !== 'clients' || has('clients', 'rate') || !has('service', 'work')));
+  if (isWordFor('broker', stated) && named && brokerKinds.includes(named)) return named;
   return (
     kindOf(stated) ?? exact ?? (ofGroup === 'clients' ? ofGroup : named) ?? ofGroup ?? (isLoad ? 'clients' : 'service')
   );
@@ -67,14 +69,15 @@ export function typedParts({ key, value, path }: Entry, ofGroup?: KindName): Typ
 }
 
 /** The names in `a, b`, in a list, in `{ service: a }`, or in the keys of Compose's long `depends_on`. */
-function namesIn(value: Json): readonly string[] {
+export function namesIn(value: Json): readonly string[] {
   if (isList(value)) return value.flatMap(namesIn);
   if (!isObject(value)) return typeof value === 'string' ? value.split(/, */) : [];
   const name = ['service', 'name', 'to', 'target', 'call', 'broker'].map((key) => textOf(value[key])).find(Boolean);
   return name ? [name] : Object.keys(value);
 }
 
-const partNamed = (name: string, parts: readonly TypedPart[]) => parts.find((part) => part.name === endOf(name).part);
+export const partNamed = (name: string, parts: readonly TypedPart[]) =>
+  parts.find((part) => part.name === endOf(name).part);
 const isBroker = (part?: TypedPart): boolean => part !== undefined && brokerKinds.includes(part.is);
 
 /** The edges that an entry stands for: none unless it names a part, or a topic of the only broker. */

@@ -60,7 +60,7 @@ export const kindWords: Words<KindName> = {
 
 export const arrowWords = {
   calls:
-    'dependson depends dependencies deps needs requires uses to targets backends upstreams downstreams servers routes routesto forwardsto sendsto talksto connects connectsto links next hits reads readsfrom writes writesto queries db database cache queue fallback onmiss origin 调用 依赖 后端 目标 下游 访问',
+    'dependson depends dependencies deps needs requires uses to targets backends upstreams downstreams servers routes routesto forwardsto sendsto talksto connects connectsto links next hits reads readsfrom writes writesto queries db database cache queue fallback otherwise 降级 onmiss origin 调用 依赖 后端 目标 下游 访问',
   publishes: 'publish publishesto publishto produces producesto emits 发布 生产',
   consumes: 'consumesfrom consumefrom subscribes subscribesto listensto from 消费 订阅',
   consumers: 'subscribers 消费者',
@@ -68,9 +68,19 @@ export const arrowWords = {
 
 const COUNT = 'count replicas replicacount instances pods nodes servers copies scale size 副本 副本数 实例 实例数 数量';
 
+const AUTOSCALER = 'autoscale autoscaling autoscaler hpa horizontalpodautoscaler asg autoscalinggroup scaling 自动扩容';
+
+/** Words for which the short form has no single key or kind. */
+export const otherWords = {
+  autoscaler: AUTOSCALER,
+  broker: 'queue mq messagequeue stream topic 队列 消息队列',
+  fallback: 'otherwise 降级',
+  hitRate: 'hitratio missrate missratio cachehitrate 命中率',
+};
+
 /** A part takes the first meaning that is one of its settings, and that the value fits. */
 export const settingWords: Words = {
-  count: `${COUNT} autoscale autoscaling autoscaler hpa scaling 自动扩容`,
+  count: `${COUNT} ${AUTOSCALER}`,
   brokers: COUNT,
   workers: 'threads threadpool maxthreads concurrency maxconcurrency processes 线程 线程数 并发 并发数',
   users: 'count concurrency concurrentusers vus 用户数 并发 并发数',
@@ -88,7 +98,8 @@ export const settingWords: Words = {
   breaker: 'circuitbreaker circuitbreakerthreshold 熔断',
   think: 'thinktime',
   ttl: 'expire expiry 过期时间',
-  size: 'capacity entries 容量',
+  size: 'capacity entries maxsize maxentries 容量',
+  'max-length': 'capacity size maxsize maxmessages queuesize limit 容量 队列长度',
   group: 'consumergroup groupid 消费组',
   partitions: '分区 分区数',
   'default.replication.factor': 'replication replicationfactor',
@@ -98,6 +109,7 @@ export const scalingWords = {
   min: 'minreplicas mininstances 最小',
   max: 'maxreplicas maxinstances 最大',
   target: 'cpu targetcpu cputarget targetutilization targetcpuutilization targetcpuutilizationpercentage',
+  stabilisation: 'stabilization cooldown',
 };
 
 export const eventWords = {
@@ -132,3 +144,6 @@ export const timeWords = {
   min: 'm minutes 分 分钟',
   h: 'hr hours 小时',
 };
+
+export const isWordFor = (word: keyof typeof otherWords, typed: string): boolean =>
+  meanings(typed, otherWords).includes(word);
