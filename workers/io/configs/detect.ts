@@ -10,10 +10,15 @@ export function isDefinitions(document: object): boolean {
 const TYPED_SYSTEM =
   /[\s{,](is|kind|calls|rate|rps|qps|latency|work|threads|workers|instances|count|type(?!: *(bind|volume|tmpfs)))[:：]/m;
 
+/** Comments, and the blocks of Compose that may hold any word. */
+const FREE_TEXT =
+  /#.*|^( *)(environment|labels|annotations|command|healthcheck|logging|devices|driver_opts|x-[\w-]+):.*(\r?\n\1[ -].*)*/gm;
+
 /** People also type `services` for the parts of a system, which have no images. */
-function isTypedSystem(text: string): boolean {
+function isTypedSystem(whole: string): boolean {
+  const text = whole.replace(FREE_TEXT, '');
   const hasOwnReplicas = /\breplicas:/.test(text) && !/\bdeploy:/.test(text);
-  return !/\b(image|build|extends)["']?:/.test(text) && (TYPED_SYSTEM.test(text) || hasOwnReplicas);
+  return !/\b(image|build|extends)["']?:/.test(whole) && (TYPED_SYSTEM.test(text) || hasOwnReplicas);
 }
 
 export function isCompose(text: string): boolean {
