@@ -35,6 +35,13 @@ test('a hung database makes most requests late, and fails the checks, although a
   expect(hung.missed).toEqual(expected);
 });
 
+test('a saved result without findings still tells its added delay', () => {
+  const { spot, sentences } = search(SHOP, 'crash');
+  expect(sentences.effect({ ...spot('db'), findings: [], failedShare: 0, addedDelayMs: 80 })).toMatch(
+    /^p99 rises by 80/,
+  );
+});
+
 test('a slow group does not lend its deadline to a quick one', () => {
   const neighbour = '  staff: { is: clients, rate: 1/s, calls: reports }\n  reports: { is: service, work: 200ms }';
   const { spot, sentences } = search(SHOP + neighbour, 'pause');

@@ -55,10 +55,14 @@ export class Sentences {
 
   /** The weightiest harm, and that to the clients if it is another. */
   #work(spot: Spot): string[] {
-    const [{ findings, failedShare }, { unit, forMs }] = [spot, this.#baseline];
+    const [{ findings, failedShare, addedDelayMs }, { unit, forMs }] = [spot, this.#baseline];
     if (findings.length === 0 && failedShare > 0) {
       const slots = { time: formatTime(failedShare * forMs), share: formatShare(failedShare), unit: this.#unit };
       return [this.#text(unit === 'time' ? 'spots.effect.time' : 'spots.effect.failed', slots)];
+    }
+    // The saved results of 1.0.0 have no findings.
+    if (findings.length === 0 && addedDelayMs > 0) {
+      return [this.#text('spots.effect.p99', { time: formatTime(addedDelayMs) })];
     }
     const harmful = findings.filter((finding) => finding.size > 0 || riseOf(finding) > 0);
     const told = new Set([harmful[0], harmful.find(({ group }) => group.kind === 'headline')]);

@@ -14,6 +14,7 @@ export const texts = {
   'spots.figure': '{share} fail',
   'spots.effect.time': 'writes stall for {time}',
   'spots.effect.delay': '{work} take {now} on average instead of {before}',
+  'spots.effect.p99': 'p99 rises by {time}',
   'spots.effect.outage': 'there is an outage of {time}',
   'spots.effect.groups': 'there is an outage of {time} at {groups}',
   'spots.effect.violation': 'the check {check} fails',

@@ -13,6 +13,7 @@ export const texts = {
   'spots.figure': '{share} 失败',
   'spots.effect.time': '写入停顿 {time}',
   'spots.effect.delay': '{work}平均耗时从 {before} 增至 {now}',
+  'spots.effect.p99': 'p99 增加 {time}',
   'spots.effect.outage': '服务中断 {time}',
   'spots.effect.groups': '{groups} 服务中断 {time}',
   'spots.effect.violation': '检查 {check} 不通过',
