@@ -66,9 +66,19 @@ function retargetFields<Target extends JsonObject>(target: Target, designs: Desi
 function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
   const [from, to] = designs;
   const severed = new Set(cuts.flatMap((cut) => (cut.from === undefined ? cut.link : [])));
+  // Many cuts lie between the same two parts, whose links are searched only once.
+  const isWhole = new Map<string, boolean>();
   const moved = cuts.flatMap((cut) => {
     const parts = findLink(cut.link, from)?.ends.map((end) => partOfNode(end, from)) ?? [];
-    if (!linksBetween(parts, from).every((link) => severed.has(link))) return retargetFields(cut, designs);
+    const pair = JSON.stringify(parts);
+    if (isWhole.get(pair)) return [];
+    if (!isWhole.has(pair)) {
+      isWhole.set(
+        pair,
+        linksBetween(parts, from).every((link) => severed.has(link)),
+      );
+    }
+    if (!isWhole.get(pair)) return retargetFields(cut, designs);
     const renamed = parts.map((part) => retargetPart(part, designs) ?? part);
     return linksBetween(renamed, to).map((link) => ({ ...cut, link }));
   });
