@@ -135,3 +135,22 @@ test('an edited design opens again with its fault and its seed, with or without 
   }
   expect(exported.seed).toBe(7);
 });
+
+test.each<[string, JsonObject, JsonObject]>([
+  ['a crash', shop(), { crash: 'api' }],
+  ['a setting', shop(), { configure: 'api', set: { errors: '100%' } }],
+  ['a crash of 24 instances', shop({ count: 24 }), { crash: 'api' }],
+])('%s with `for` does the same as a suggestion and as an event, and gets one answer', async (_what, system, fault) => {
+  const lasting = { ...fault, for: '1s' };
+  const { simulator, run, scenario, branches, apply, answer } = await open({
+    ...system,
+    suggestion: { at: '1s', do: lasting },
+  });
+  for (const edit of valueOf(await simulator.planSuggestion(run, 0, scenario.suggestion!, 0)).edits) await apply(edit);
+  const { interventions } = valueOf(await simulator.expand({ ...system, events: [{ at: '1s', ...lasting }] }));
+  expect(branches.at(-1)).toMatchObject({
+    forkTime: SECOND,
+    interventions: interventions.map(({ id: _id, ...event }) => event),
+  });
+  expect(await answer()).toMatchObject({ isSuggested: true, without: 0 });
+});

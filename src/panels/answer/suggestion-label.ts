@@ -36,16 +36,24 @@ function actionLabel(action: LessonAction, names: DisplayNames): string {
     : actionText(action, names);
 }
 
+/** One written action may stand for one on each link. */
+const abridged = (labels: string[]): string[] => (labels.length > 3 ? [`${labels[0]} …`] : labels);
+
 function changeLabels(suggestion: Suggestion, scenario: Scenario, names: DisplayNames): string[] {
-  const { set = {}, bugs = [], seed, without = [], do: actions = [] } = suggestion;
+  const { set = {}, bugs = [], seed, without = [], do: actions = [], later = [] } = suggestion;
   const removed = scenario.interventions.filter(({ id }) => without.includes(id));
   return [
     ...Object.entries(set).map(([name, value]) => settingLabel(scenario, name, value)),
     ...bugs.map((bug) => translate('answer.try.bug', { bug })),
     ...(seed === undefined ? [] : [translate('answer.try.seed', { seed })]),
     ...(actions.length > 0
-      ? actions.map((action) => actionLabel(action, names))
+      ? abridged(actions.map((action) => actionLabel(action, names)))
       : removed.map((each) => translate('answer.try.without', { action: actionText(each.do, names) }))),
+    ...abridged(
+      later.map((each) =>
+        translate('answer.try.later', { action: actionText(each.do, names), time: formatDuration(each.after) }),
+      ),
+    ),
   ];
 }
 

@@ -42,6 +42,7 @@ export const texts = {
   'answer.try.bug': 'Run with the bug “{bug}”',
   'answer.try.seed': 'Run with seed {seed}',
   'answer.try.without': 'Run without “{action}”',
+  'answer.try.later': '{action} after {time}',
   'answer.try.in': '{action} in {run}',
   'answer.try.open': 'Open “{page}”',
   'answer.try.select': 'Select {node}',

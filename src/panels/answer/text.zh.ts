@@ -41,6 +41,7 @@ export const texts = {
   'answer.try.bug': '引入缺陷“{bug}”再运行',
   'answer.try.seed': '用种子 {seed} 运行',
   'answer.try.without': '去掉“{action}”再运行',
+  'answer.try.later': '{time} 后{action}',
   'answer.try.in': '在 {run} 里{action}',
   'answer.try.open': '打开“{page}”',
   'answer.try.select': '选中 {node}',

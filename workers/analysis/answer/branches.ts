@@ -37,7 +37,9 @@ function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Se
 function findSuggested(original: Scenario | null, run: Setup, suggestion: Suggestion): Address | null {
   const scenario = original && withSettings(original, suggestion, run);
   if (!scenario || !isSameRun(scenario, run.scenario)) return null;
-  const { without = [], do: actions = [] } = suggestion;
+  const { without = [], do: first = [] } = suggestion;
+  const later = (suggestion.later ?? []).toSorted((a, b) => a.after - b.after);
+  const actions = [...first, ...later.map((each) => each.do)];
   const kept = scenario.interventions.filter(({ id }) => !without.includes(id));
   const added = run.interventions.filter((each) => !kept.some((other) => isSameJson(each, other)));
   // A manual cut also has a position on the link, which is ignored.
@@ -47,6 +49,7 @@ function findSuggested(original: Scenario | null, run: Setup, suggestion: Sugges
       : isSameJson({ ...done, position: 0 }, { ...actions[at], position: 0 });
   const isComplete = added.length === actions.length && run.interventions.length === kept.length + added.length;
   if (!isComplete || !added.every(isSuggested)) return null;
+  if (later.some(({ after }, at) => added[first.length + at]!.at.time !== added[0]!.at.time + after)) return null;
   if (!countsFromAction(suggestion)) return BEGINNING;
   return added[0]?.at ?? (typeof suggestion.at === 'number' ? addressAfter(kept, suggestion.at) : BEGINNING);
 }

@@ -30,7 +30,7 @@ function checkKnown(names: readonly string[], known: readonly { readonly id: str
 function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
   const { registry } = run;
   const scenario = applySettings(run.scenario, suggestion, registry);
-  const { without = [], do: actions = [], select } = suggestion;
+  const { without = [], do: actions = [], later = [], select } = suggestion;
   checkKnown(without, scenario.interventions, 'without');
   checkKnown(select === undefined ? [] : [select], scenario.topology.nodes, 'select');
   const kept = scenario.interventions.filter(({ id }) => !without.includes(id));
@@ -45,6 +45,9 @@ function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds):
     at: { ...at, order: at.order + index },
     do: resolveAction(action, kernel),
   }));
+  for (const { after, do: action } of later) {
+    added.push({ id: `try${added.length + 1}`, at: addressAfter([...kept, ...added], at.time + after), do: action });
+  }
   const interventions = [...kept, ...added];
   checkInterventions(added, namesOf(scenario, interventions, registry), 'suggestion.do');
   return { scenario, registry, at, added, interventions };
@@ -78,10 +81,12 @@ export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nano
   const { at, added } = suggested;
   const { set = {}, bugs, seed, without = [] } = suggestion;
   const settings = { kind: 'settings', set, ...(bugs && { bugs }), ...(seed !== undefined && { seed }) } as const;
+  // The playhead goes to the last edit, so a fault is added after its end.
+  const endsFirst = added.toSorted((a, b) => Number(a.at.time === at.time) - Number(b.at.time === at.time));
   const edits: BranchEdit[] = [
     ...(beginsAgain(suggestion) ? [{ kind: 'draw', do: settings } as const] : []),
     ...without.map((id) => ({ kind: 'remove', id }) as const),
-    ...added.map((each) => ({ kind: 'add', at: each.at, do: each.do }) as const),
+    ...endsFirst.map((each) => ({ kind: 'add', at: each.at, do: each.do }) as const),
   ];
   return { edits, time: added.length > 0 ? at.time : yield* findStart(suggested, suggestion) };
 }

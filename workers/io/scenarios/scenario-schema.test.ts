@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { expect, test } from 'vitest';
 import { families, registry } from '../../protocols/registry.ts';
-import { scenarioSchema } from './scenario-schema.ts';
+import { interventionSchema, scenarioSchema } from './scenario-schema.ts';
 import { configurations, requests } from '../testing/settings-schema.ts';
 import { shortSchema } from '../testing/short-schema.ts';
 
@@ -12,6 +12,7 @@ const file = new URL('../../../public/schema/scenario.schema.json', import.meta.
 test('public/schema/scenario.schema.json says what scenario-schema.ts says (NETSPLIT_WRITE=1 writes it)', () => {
   const schema = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
+    definitions: { intervention: interventionSchema },
     // JSON has no infinite numbers.
     ignoreActions: ['finite'],
     // Any JSON value: what a protocol's configuration or request holds is said by its protocol, below.

@@ -243,6 +243,9 @@ const answerFigure = object({
   route: v.exactOptional(v.strictTuple([name, name])),
 });
 
+/** One written action may stand for one on each link, and on the page each makes a branch. */
+const SUGGESTED_ACTIONS_MAX = 400;
+
 export const suggestionSchema = object({
   label: optionalText,
   in: v.exactOptional(v.picklist(['A', 'B'])),
@@ -250,7 +253,8 @@ export const suggestionSchema = object({
   ...bugsAndSeed,
   without: v.exactOptional(list(name, CONDITIONS_MAX)),
   at: v.exactOptional(v.union([time, soughtMoment])),
-  do: v.exactOptional(list(lessonActionSchema, CONDITIONS_MAX)),
+  do: v.exactOptional(list(lessonActionSchema, SUGGESTED_ACTIONS_MAX)),
+  later: v.exactOptional(list(object({ after: time, do: interventionSchema }), SUGGESTED_ACTIONS_MAX)),
   select: v.exactOptional(name),
   open: v.exactOptional(v.picklist(suggestedViews)),
   expect: v.exactOptional(list(v.union([expectationSchema, fact]), CONDITIONS_MAX)),

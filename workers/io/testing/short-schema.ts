@@ -141,6 +141,7 @@ function suggestion(label: JsonObject): JsonObject {
     without: oneOrList(name),
     at: { anyOf: [reference('duration'), { type: 'object' }] },
     do: oneOrList({ anyOf: [reference('event'), objectOf({ 'drop-message': name })] }),
+    later: listOf({ type: 'object', required: ['after', 'do'] }),
     select: name,
     open: { enum: suggestedViews },
     expect: oneOrList({ anyOf: [{ type: 'string' }, { type: 'object' }] }),

@@ -1,5 +1,6 @@
 /** The action behind a scenario's question (`text.try`), which a button carries out, and the answer to that question. */
 import type { JsonObject } from '../../util/json.ts';
+import type { Intervention } from '../intervention.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { AnswerFigure } from './answer.ts';
@@ -44,6 +45,8 @@ export type Suggestion = {
    */
   readonly at?: Nanoseconds | SoughtMoment;
   readonly do?: readonly LessonAction[];
+  /** What follows some time `after` the actions, such as the end of a fault. */
+  readonly later?: readonly { readonly after: Nanoseconds; readonly do: Intervention }[];
   readonly select?: NodeId;
   readonly open?: (typeof suggestedViews)[number];
   /**

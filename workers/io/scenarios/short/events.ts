@@ -310,7 +310,13 @@ type Stage = {
 
 const END = '.end';
 
-function stagesOf(item: JsonObject, path: Path, index: number, context: Context, faults: TemporaryFaults): Stage[] {
+export function stagesOf(
+  item: JsonObject,
+  path: Path,
+  index: number,
+  context: Context,
+  faults: TemporaryFaults,
+): Stage[] {
   const plain = ROLLING_UPDATE in item ? readRollingUpdate(item, path, context, index + 1) : item;
   if (ROLLING_RESTART in plain) {
     return readRollingRestart(item, path, context).map((stage, at) => ({ ...stage, suffix: `-${at + 1}` }));

@@ -20,17 +20,28 @@ function targetsOf(action: Intervention): readonly string[] {
   return action.kind === 'set-clock' ? [`clock ${action.node}`] : [];
 }
 
+const keyOf = (action: Intervention): string => (action.kind === 'set-link' ? `link ${action.link}` : action.kind);
+
 /** Is given all events in the order of time. */
 export class TemporaryFaults {
   readonly #context: Context;
-  /** The actions that are not taken back. */
-  readonly #lasting: Intervention[] = [];
+  /** The actions that are not taken back, by `keyOf`: one event may change thousands of links. */
+  readonly #lasting = new Map<string, Intervention[]>();
   /** For each target, the event whose `for` is running. */
   readonly #holders = new Map<string, Path>();
   readonly #ends = new Map<Path, () => readonly JsonObject[]>();
 
   constructor(context: Context) {
     this.#context = context;
+  }
+
+  /** Takes note of actions that have no end. */
+  keep(actions: readonly Intervention[]): void {
+    for (const action of actions) {
+      const key = keyOf(action);
+      if (!this.#lasting.has(key)) this.#lasting.set(key, []);
+      this.#lasting.get(key)!.push(action);
+    }
   }
 
   /** @returns the event's actions, which `read` gives */
@@ -43,7 +54,7 @@ export class TemporaryFaults {
     const [holder] = targets.flatMap((target) => (this.#holders.has(target) ? [this.#holders.get(target)!] : []));
     if (holder) reader.report(path, 'short.overlap', { other: pathName(holder) });
     if (!isTemporary) {
-      for (const action of actions) this.#lasting.push(action);
+      this.keep(actions);
       return actions;
     }
     for (const target of targets) this.#holders.set(target, path);
@@ -60,8 +71,8 @@ export class TemporaryFaults {
     return this.#ends.get(path)!();
   }
 
-  #earlier<Kind extends Intervention['kind']>(kind: Kind): readonly Of<Kind>[] {
-    return this.#lasting.filter((action): action is Of<Kind> => action.kind === kind);
+  #earlier<Action extends Intervention>(like: Action): readonly Action[] {
+    return (this.#lasting.get(keyOf(like)) ?? []).filter((action): action is Action => action.kind === like.kind);
   }
 
   #opposite(action: Intervention): readonly JsonObject[] {
@@ -77,7 +88,7 @@ export class TemporaryFaults {
   #linkBefore(action: Of<'set-link'>): readonly JsonObject[] {
     const { ends, directions } = this.#context.links.find(action.link)!;
     return ends.map((end, at) => {
-      const changes = this.#earlier('set-link').filter(({ link, from = end }) => link === action.link && from === end);
+      const changes = this.#earlier(action).filter(({ from = end }) => from === end);
       const values = Object.assign({}, directions[at], ...changes.map(({ set }) => set));
       return { ...action, from: end, set: picked(values, Object.keys(action.set)) };
     });
@@ -85,7 +96,7 @@ export class TemporaryFaults {
 
   #clockBefore(action: Of<'set-clock'>): JsonObject {
     const initial = this.#context.names.nodes.find(({ id }) => id === action.node)?.clock;
-    const changes = this.#earlier('set-clock').filter(({ node }) => node === action.node);
+    const changes = this.#earlier(action).filter(({ node }) => node === action.node);
     return picked(Object.assign({ ...action, offset: 0, drift: 0 }, initial, ...changes), Object.keys(action));
   }
 
@@ -93,7 +104,7 @@ export class TemporaryFaults {
     const { processes, registry, names } = this.#context;
     const settings = registry.find(({ protocol }) => protocol.name === action.process)?.settings ?? {};
     const before = (id: NodeId, config: JsonObject): JsonObject => {
-      const changes = this.#earlier('configure').filter(
+      const changes = this.#earlier(action).filter(
         ({ process, node = id }) => process === action.process && node === id,
       );
       const values = Object.assign({}, defaultsOf(settings, config), config, ...changes.map(({ set }) => set));
