@@ -29,7 +29,7 @@ function tellEnd({ without, with: changed, until }: TwoRuns): Told {
 function tellCost(runs: TwoRuns, { findings }: Effect): Told {
   if (!runs.with.kernel.folds.subject.resultMetrics) return tellWork(runs, findings);
   // A finite job's outcome already covers its few units of work.
-  if (runs.with.report(runs.until).headline.agreement) return nothing;
+  if (runs.with.report(runs.until).headline.agreement) return tellEnd(runs);
   const [work, end] = [tellWork(runs, findings), tellEnd(runs)];
   return work.figures.length === 0 && end !== nothing ? end : work;
 }

@@ -7,7 +7,7 @@ import {
   type ComparedFigure,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
-import { countBad, FEW_UNITS, isClear, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
+import { countBad, FEW_UNITS, isClear, isNotable, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
 import { countHarmed, nameHarm, nameWork } from '../runs/effect/words.ts';
 import { tellRecovery } from './recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
@@ -59,8 +59,8 @@ function chooseUnclear(findings: readonly Finding[]): Finding[] {
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
 
-/** The delay of the few units that get through an outage says nothing, so a mean stands only where it is the finding. */
-function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
+/** The delay of the few units that get through an outage says nothing, so no mean stands beside bad work. */
+function listFigures({ kind, size, without, with: now }: Finding): ComparedFigure[] {
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
@@ -68,7 +68,9 @@ function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
     { name: 'doneInTime', without: countInTime(without), with: countInTime(now) },
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
-  return [...(kind === 'slower' ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
+  const showsDelay =
+    kind === 'slower' || (size === 0 && !!delay.without && !!delay.with && isNotable(delay.without, delay.with));
+  return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 
 /** The groups whose work goes bad besides those that are told. An endpoint's work is that of its clients. */

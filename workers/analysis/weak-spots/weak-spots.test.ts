@@ -53,9 +53,9 @@ test('requests that fail anyway are not charged to the failure', () => {
     SHOP.replace('10/s', '100/s').replace('40ms', '5ms, errors: 0.5%'),
     'crash',
   ).spot('db');
-  const { failed, judged } = findings[0]!.without;
-  expect(failed).toBeGreaterThan(0);
-  expect(failedShare).toBeLessThanOrEqual(1 - failed / judged + 1e-9);
+  const { without, with: changed } = findings[0]!;
+  expect(without.failed).toBeGreaterThan(0);
+  expect(failedShare).toBeCloseTo(changed.failed / changed.judged - without.failed / without.judged, 6);
 });
 
 test('lost orders rank above failed requests, and late orders below them', () => {

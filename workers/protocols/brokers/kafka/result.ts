@@ -15,9 +15,11 @@ function listLeaders({ running }: RunEnd<State>): ReadonlyMap<string, string | n
 
 export const kafkaResult: ResultTeller<State> = (changed, without) => {
   const [now, before] = [listLeaders(changed), listLeaders(without)];
-  const leaderless = [...before.keys()].filter((partition) => before.get(partition) && !now.get(partition));
+  const leaderless = [...(now.size > 0 ? now : before).keys()].filter(
+    (partition) => before.get(partition) && !now.get(partition),
+  );
   if (leaderless.length > 0) return { key: 'answer.partition.none', args: { partitions: leaderless } };
-  const moved = [...now].find(([partition, node]) => node && node !== before.get(partition));
+  const moved = [...now].find(([partition, node]) => node && before.has(partition) && node !== before.get(partition));
   if (moved) return { key: 'answer.partition.new', args: { partition: moved[0], node: moved[1] } };
   return metricResult('messagesHandledAgain')(changed, without) ?? { key: 'answer.partition.same', args: {} };
 };

@@ -4,6 +4,6 @@ import { formatFigure } from '../../../core/model/presentation/answer.ts';
 export const httpResult: ResultTeller = (changed, without) => {
   const [now, before] = [changed.metric('pageCompleteMs'), without.metric('pageCompleteMs')];
   if (now === null) return { key: 'answer.page.none', args: {} };
-  const args = { now: formatFigure('Ms', now), before: formatFigure('Ms', before ?? now) };
+  const args = { now: formatFigure('Ms', now), before: formatFigure('Ms', before ?? '∞') };
   return { key: args.now === args.before ? 'answer.page' : 'answer.page.new', args };
 };

@@ -1,4 +1,6 @@
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
+import { configOf } from '../../shared/folds/access.ts';
+import { service } from './protocol.ts';
 import type { State } from './state.ts';
 
 /** The part of each instance that is ready for work. */
@@ -9,7 +11,12 @@ function listInstances({ running }: RunEnd<State>): string[] {
 export const serviceResult: ResultTeller<State> = (changed, without) => {
   const [now, before] = [listInstances(changed), listInstances(without)];
   const count = (parts: readonly string[], part: string): number => parts.filter((each) => each === part).length;
-  const counts = before.map((part) => ({ part, count: count(now, part), before: count(before, part) }));
+  const { worldView } = changed;
+  // A part that an edit has removed or renamed is not down.
+  const parts = new Set(worldView.nodes.map((node) => configOf(service, worldView, node)?.part));
+  const counts = before
+    .filter((part) => parts.has(part))
+    .map((part) => ({ part, count: count(now, part), before: count(before, part) }));
   const [fewest] = counts.filter((each) => each.count !== each.before).sort((a, b) => a.count - b.count);
   return fewest ? { key: fewest.count === 0 ? 'answer.instances.none' : 'answer.instances', args: fewest } : null;
 };
