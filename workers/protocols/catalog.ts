@@ -1,5 +1,6 @@
 /** Loads protocols and scenarios when they are needed. The worker and the command line are each given one catalog. */
 import type { Family } from '../core/model/presentation/family.ts';
+import type { FamilySteps } from '../core/model/presentation/key-steps.ts';
 import type { FamilyDefinition, ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { CodePermission } from '../core/model/fault.ts';
@@ -12,6 +13,7 @@ export type FamilyLoader = {
   readonly scenarios: () => Promise<{ readonly family: Family }>;
   /** The scenario of the first screen, which does not wait for the rest of its family. */
   readonly first?: { readonly id: string; readonly load: () => Promise<Scenario> };
+  readonly keySteps?: () => Promise<{ readonly keySteps: FamilySteps }>;
   /** By the protocol's name. */
   readonly protocols: { readonly [name: string]: () => Promise<ProtocolEntry> };
 };
@@ -32,6 +34,8 @@ export interface Catalog {
   /** All built-in scenarios, in the order of the gallery. */
   scenarios(): Promise<readonly Scenario[]>;
   families(): Promise<readonly FamilyDefinition[]>;
+  /** The wording of key steps in these families, and in the families of these protocols. */
+  keySteps(needs: Needs): Promise<FamilySteps>;
   /** Loads the code that expands a scenario's `source`. Absent if that code is always loaded. */
   loadShortForm?(): Promise<void>;
   /** Whether an algorithm's source may be loaded. Absent: any may. */
@@ -62,10 +66,22 @@ export function createCatalog(loaders: readonly FamilyLoader[]): Catalog {
       return scenarios.find((scenario) => scenario.id === id);
     },
     scenarios: () => scenariosOf(loaders),
+    keySteps: (needs) => loadKeySteps(loaders, needs),
     families: () =>
       Promise.all(
         loaders.map(async (loader) => ({ ...(await familyOf(loader)), protocols: await protocolsOf([loader]) })),
       ),
+  };
+}
+
+async function loadKeySteps(loaders: readonly FamilyLoader[], needs: Needs): Promise<FamilySteps> {
+  const used = loaders.filter(
+    ({ id, protocols }) => needs.families.includes(id) || needs.protocols.some((name) => name in protocols),
+  );
+  const loaded = await Promise.all(used.map(async (loader) => (await loader.keySteps?.())?.keySteps));
+  return {
+    sentences: Object.assign({}, ...loaded.map((each) => each?.sentences)),
+    named: Object.assign({}, ...loaded.map((each) => each?.named)),
   };
 }
 

@@ -16,6 +16,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'routing',
     scenarios: () => import('./routing/scenarios.ts'),
+    keySteps: () => import('./routing/key-steps.ts'),
     first: { id: 'routing-abilene', load: async () => (await import('./routing/scenarios/abilene.ts')).abilene },
     protocols: {
       'link-state': async () => (await import('./routing/link-state/definition.ts')).linkStateDefinition,
@@ -28,6 +29,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'balance',
     scenarios: () => import('./balancing/scenarios.ts'),
+    keySteps: () => import('./balancing/key-steps.ts'),
     protocols: {
       balance: async () => (await import('./balancing/balance/definition.ts')).balanceDefinition,
     },
@@ -35,6 +37,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'raft',
     scenarios: () => import('./consensus/scenarios.ts'),
+    keySteps: () => import('./consensus/key-steps.ts'),
     protocols: {
       raft: async () => (await import('./consensus/raft/definition.ts')).raftDefinition,
       kv: async () => (await import('./consensus/kv/definition.ts')).kvDefinition,
@@ -43,6 +46,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'paxos',
     scenarios: () => import('./paxos/scenarios.ts'),
+    keySteps: () => import('./paxos/key-steps.ts'),
     protocols: {
       paxos: async () => (await import('./paxos/paxos/definition.ts')).paxosDefinition,
       'multi-paxos': async () => (await import('./paxos/multi-paxos/definition.ts')).multiPaxosDefinition,
@@ -52,6 +56,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'message',
     scenarios: () => import('./messaging/scenarios.ts'),
+    keySteps: () => import('./messaging/key-steps.ts'),
     protocols: {
       patterns: async () => (await import('./messaging/patterns/definition.ts')).patternsDefinition,
       tcp: async () => (await import('./messaging/tcp/definition.ts')).tcpDefinition,
@@ -68,6 +73,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'broker',
     scenarios: () => import('./brokers/scenarios.ts'),
+    keySteps: () => import('./brokers/key-steps.ts'),
     protocols: {
       rabbitmq: async () => (await import('./brokers/rabbitmq/definition.ts')).rabbitmqDefinition,
       kafka: async () => (await import('./brokers/kafka/definition.ts')).kafkaDefinition,
@@ -78,6 +84,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'commit',
     scenarios: () => import('./commit/scenarios.ts'),
+    keySteps: () => import('./commit/key-steps.ts'),
     protocols: {
       commit: async () => (await import('./commit/commit/definition.ts')).commitDefinition,
     },
@@ -85,6 +92,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'coordination',
     scenarios: () => import('./coordination/scenarios.ts'),
+    keySteps: () => import('./coordination/key-steps.ts'),
     protocols: {
       gossip: async () => (await import('./coordination/gossip/definition.ts')).gossipDefinition,
       consul: async () => (await import('./coordination/consul/definition.ts')).consulDefinition,
@@ -94,6 +102,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'application',
     scenarios: () => import('./applications/scenarios.ts'),
+    keySteps: () => import('./applications/key-steps.ts'),
     protocols: {
       replication: async () => (await import('./applications/replication/definition.ts')).replicationDefinition,
       'multi-primary': async () => (await import('./applications/multi-primary/definition.ts')).multiPrimaryDefinition,
@@ -104,6 +113,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'system',
     scenarios: () => import('./systems/scenarios.ts'),
+    keySteps: () => import('./systems/key-steps.ts'),
     protocols: {
       service: async () => (await import('./systems/service/definition.ts')).serviceDefinition,
     },
@@ -111,6 +121,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'algorithm',
     scenarios: () => import('./algorithms/scenarios.ts'),
+    keySteps: () => import('./algorithms/key-steps.ts'),
     protocols: {
       flooding: () => example(import('./algorithms/examples/flooding.ts')),
       echo: () => example(import('./algorithms/examples/echo.ts')),
@@ -135,6 +146,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
   {
     id: 'maelstrom',
     scenarios: () => import('./maelstrom/scenarios.ts'),
+    keySteps: () => import('./maelstrom/key-steps.ts'),
     protocols: {
       maelstrom: async () => (await import('./maelstrom/maelstrom/definition.ts')).maelstromDefinition,
     },

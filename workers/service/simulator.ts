@@ -32,6 +32,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
   const trafficFollower = new Follower(async (setup) => new (await import('./packets.ts')).TrafficReader(setup));
   const service: Service = { catalog, jobs, tasks, runs, operationsFollower, trafficFollower };
   const questions = new Map<RunId, unknown>();
+  const stepRequests = new Map<RunId, unknown>();
   return {
     ...openingMethods(service),
     ...editingMethods(service),
@@ -49,7 +50,10 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     },
 
     async keySteps(...args) {
-      return (await import('./methods/key-steps.ts')).keyStepMethods(service).keySteps(...args);
+      const [run] = args;
+      stepRequests.set(run, args);
+      const isLatest = (): boolean => stepRequests.get(run) === args;
+      return (await import('./methods/key-steps.ts')).keyStepMethods(service, isLatest).keySteps(...args);
     },
 
     async hello(_version, mayRun) {
@@ -68,6 +72,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
 
     async close(run) {
       questions.delete(run);
+      stepRequests.delete(run);
       jobs.callOff(`${run}/`);
       const tapes = runs.close(run);
       operationsFollower.leave(tapes);

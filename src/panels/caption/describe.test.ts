@@ -1,7 +1,7 @@
 // One sentence and one line of arithmetic for every kind of event.
 import { describe as group, expect, test } from 'vitest';
 import type { EventChunk } from '../../../workers/service/contract.ts';
-import type { Effect, Input, TapeEvent } from '../../../workers/core/model/event.ts';
+import { shownArgs, type Effect, type Input, type TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { DropReason } from '../../../workers/core/model/packet.ts';
 import { defaultDirection, DEFAULT_DETECTION, type LinkSpec } from '../../../workers/core/model/topology.ts';
@@ -12,7 +12,6 @@ import { slotsOf } from '../../base/i18n/markup.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
-import { shownArgs } from './notes.ts';
 
 const chinese = await importAllTexts('zh');
 const protocols = ['link-state', 'dijkstra', 'probe'];

@@ -1,5 +1,5 @@
 import type { EventChunk } from '../../../workers/service/contract.ts';
-import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
+import { shownArgs, type NoteArgs, type TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { timeAtPosition } from '../../../workers/core/model/packet.ts';
@@ -12,7 +12,7 @@ import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { actionLabel, actionSentence, type Actor, type Sentence } from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
-import { heaviestNote, shownArgs } from './notes.ts';
+import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 

@@ -1,4 +1,4 @@
-import type { NoteArgs, TapeEvent } from '../../../workers/core/model/event.ts';
+import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { noteKindOf } from '../../base/protocols/appearance.ts';
 
 type Note = Extract<TapeEvent['effects'][number], { kind: 'note' }>;
@@ -21,9 +21,4 @@ export function heaviestNote(event: TapeEvent): { readonly note: Note; readonly 
     if (best === null || weight > best.weight) best = { note: effect, weight };
   }
   return best;
-}
-
-/** The arguments of a note, with each `<slot>Shown` in the place of `<slot>`. */
-export function shownArgs(args: NoteArgs): NoteArgs {
-  return Object.fromEntries(Object.entries(args).map(([slot, value]) => [slot, args[`${slot}Shown`] ?? value]));
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { shownArgs } from '../../../workers/core/model/event.ts';
 import type { CodeLine, Listing } from '../../../workers/core/model/presentation/pseudocode.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
 import { hasText, useLanguage } from '../../base/i18n/text.ts';
@@ -6,7 +7,6 @@ import { TemplateText, Text } from '../../base/i18n/Text.tsx';
 import { classes } from '../../stage/scene/classes.ts';
 import type { Position } from './position.ts';
 import type { Algorithm } from './useAlgorithm.ts';
-import { shownArgs } from '../caption/notes.ts';
 
 const KEYWORD = /\b(on|every|if|else|for each|while|repeat|until|send|wait)\b/;
 

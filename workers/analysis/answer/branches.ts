@@ -21,7 +21,7 @@ function isSameRun(a: Scenario, b: Scenario): boolean {
 }
 
 /** Null where the settings do not fit the scenario. */
-function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Setup): Scenario | null {
+export function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Setup): Scenario | null {
   try {
     return applySettings(scenario, settings, registry);
   } catch (error) {
@@ -34,7 +34,7 @@ function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Se
  * Whether a run is the original with the suggestion applied, at any time.
  * @returns the moment from which the answer counts; null if the run is not the suggested one
  */
-function findSuggested(original: Scenario | null, run: Setup, suggestion: Suggestion): Address | null {
+export function findSuggested(original: Scenario | null, run: Setup, suggestion: Suggestion): Address | null {
   const scenario = original && withSettings(original, suggestion, run);
   if (!scenario || !isSameRun(scenario, run.scenario)) return null;
   const { without = [], do: first = [] } = suggestion;
@@ -72,13 +72,13 @@ export function findAnswerStart(original: Scenario, unchanged: Setup, changed: S
 }
 
 /** A kernel just before a moment, from the tape's nearest keyframe. */
-export function* kernelBefore(tape: Tape, { time }: Address): Steps<Kernel> {
+function* kernelBefore(tape: Tape, { time }: Address): Steps<Kernel> {
   const event = time === 0 ? -1 : yield* tape.locate(time - 1);
   return (yield* tape.kernelAt(event + 1))!;
 }
 
 /** Whether the packets that the user has dropped are of the kinds that the suggestion names. */
-function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Address): Steps<boolean> {
+export function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Address): Steps<boolean> {
   const kinds = actions.flatMap((action) => (action.kind === 'drop-message' ? action.message : []));
   if (kinds.length === 0) return true;
   const kernel = yield* kernelBefore(tape, at);

@@ -27,7 +27,7 @@ function checkKnown(names: readonly string[], known: readonly { readonly id: str
 }
 
 /** @throws InputError where the suggestion does not fit the scenario */
-function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
+export function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
   const { registry } = run;
   const scenario = applySettings(run.scenario, suggestion, registry);
   const { without = [], do: actions = [], later = [], select } = suggestion;

@@ -1,45 +1,88 @@
-/** Finds the key steps of a run, or of two runs side by side. */
+/** Finds the key steps of a run, or of two runs side by side: those that the scenario names, or else by the rule. */
 import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
-import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
-import { kernelBefore } from '../answer/branches.ts';
-import { BEGINNING, deadlineAfter, runUntil } from '../runs/run.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
+import { runToMoment } from '../runs/moments.ts';
+import { inOrder, kernelOf } from '../runs/run.ts';
+import { findByRule } from './rule.ts';
+import { findNamed } from './named.ts';
 
-const EVENTS_MAX = 15_000;
+export type StepsRequest = {
+  /** One run, or A and B. */
+  readonly tapes: readonly Tape[];
+  /** The scenario as its author wrote it. */
+  readonly original: Scenario;
+  readonly wording: FamilySteps;
+  /** The time of the user's last action. Default: that of the latest intervention which the scenario does not have. */
+  readonly actedAt?: Nanoseconds | undefined;
+};
 
-function* stepsOf(tape: Tape, run: KeyStep['run'], count: number): Steps<KeyStep[]> {
-  const { scenario, interventions, registry } = tape.setup;
-  const action = interventions.findLast(({ id }) => !scenario.interventions.some((own) => own.id === id));
-  const from = action?.at.time ?? scenario.opening.time;
-  const kernel = yield* kernelBefore(tape, { ...BEGINNING, time: from });
-  const end = kernel.world.event + EVENTS_MAX;
-  const kinds = new Map(registry.flatMap(({ view }) => Object.entries(view.notes)));
-  const firsts = new Map<string, KeyStep & { weight: number }>();
-  yield* runUntil(kernel, deadlineAfter(from, scenario), ({ event, time, node, effects }) => {
-    const sent = effects.filter((effect) => effect.kind === 'send');
-    for (const { key, args } of effects.filter((effect) => effect.kind === 'note')) {
-      const weight = kinds.get(key)?.weight ?? 0;
-      if (weight < STORY_WEIGHT || firsts.has(key)) continue;
-      firsts.set(key, {
-        weight,
-        run,
-        first: { event, time },
-        last: { event, time },
-        nodes: node === null ? [] : [node],
-        links: sent.flatMap(({ link }) => link ?? []),
-        packets: sent.map(({ packet }) => packet),
-        sentence: { key: `${key}.sentence`, args: { node, ...args } },
-        reason: { key: `${key}.why`, args: { node, ...args } },
-      });
-      break;
-    }
-    return event > end;
+/** Whether the runs are those of the scenario with this suggestion. */
+function areSuggested({ tapes, original }: StepsRequest, suggestion: Suggestion): boolean {
+  const { beside } = original.opening;
+  if (tapes.length !== (beside ? 2 : 1)) return false;
+  return tapes.every(({ setup }, at) => {
+    const scenario = beside && at === 1 ? withSettings(original, { set: beside }, setup) : original;
+    return findSuggested(scenario, setup, suggestion.in === 'BA'[at] ? {} : suggestion) !== null;
   });
-  return [...firsts.values()].sort((a, b) => b.weight - a.weight).slice(0, count);
 }
 
-export function* findKeySteps(a: Tape, b?: Tape): Steps<KeySteps> {
-  const steps = b ? [...(yield* stepsOf(a, 'A', 3)), ...(yield* stepsOf(b, 'B', 3))] : yield* stepsOf(a, null, 6);
-  const end = steps.sort((x, y) => x.last.time - y.last.time || x.last.event - y.last.event).at(-1);
+/** The same action at another moment has another story. */
+function* isOnTime({ at }: Suggestion, setup: Setup, actedAt: Nanoseconds): Steps<boolean> {
+  if (typeof at !== 'object') return (at ?? actedAt) === actedAt;
+  const earlier = setup.interventions.filter((each) => each.at.time < actedAt);
+  return (yield* runToMoment(kernelOf(setup, earlier), at))?.at.time === actedAt;
+}
+
+function* namedFor(request: StepsRequest, actedAt: Nanoseconds | undefined): Steps<readonly NamedStep[] | undefined> {
+  const { tapes, original, wording } = request;
+  const { suggestion = {} } = original;
+  const { steps, stepsBefore } = { ...lookUp(wording.named ?? {}, original.id), ...suggestion };
+  if (areSuggested(request, {})) return stepsBefore ?? (changesRun(suggestion) ? undefined : steps);
+  if (!steps || !areSuggested(request, suggestion)) return undefined;
+  if (actedAt === undefined) return steps;
+  const tape = tapes.at(suggestion.in === 'B' ? -1 : 0)!;
+  const at = tape.setup.interventions.findLast((each) => each.at.time === actedAt)?.at;
+  const isSame =
+    at && (yield* isOnTime(suggestion, tape.setup, actedAt)) && (yield* dropsSuggested(tape, suggestion, at));
+  return isSame ? steps : undefined;
+}
+
+function lastActionTime({ tapes, original }: StepsRequest): Nanoseconds | undefined {
+  const added = tapes.flatMap(({ setup: { interventions, scenario } }) => {
+    const scripted = [...original.interventions, ...scenario.interventions];
+    return interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
+  });
+  return inOrder(added).at(-1)?.at.time;
+}
+
+function inTime(unordered: readonly KeyStep[]): KeySteps {
+  const steps = unordered.toSorted((a, b) => a.last.time - b.last.time);
+  const end = steps.at(-1);
   return { steps, answerAt: end ? { ...end.last, run: end.run } : null };
+}
+
+/** `missing` is a named step that does not occur. The rule has then found the steps. */
+export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonly missing?: NamedStep }> {
+  const { tapes, wording, actedAt = lastActionTime(request) } = request;
+  const { sentences = {} } = wording;
+  const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
+  const byRule = findByRule(tapes, from, actedAt !== undefined, sentences);
+  const named = yield* namedFor(request, actedAt);
+  if (!named) return inTime(yield* byRule);
+  const found: KeyStep[] = [];
+  for (const [at, tape] of tapes.entries()) {
+    const own = named.filter((step) => (step.in ?? 'A') === 'AB'[at]);
+    const { steps, missing } = yield* findNamed(tape, own, from, sentences);
+    if (missing) return { ...inTime(yield* byRule), missing };
+    found.push(...steps);
+  }
+  return inTime(found);
 }

@@ -10,6 +10,7 @@ import {
 } from '../../core/model/presentation/answer.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { SECOND } from '../../core/model/time.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
@@ -17,6 +18,7 @@ import { filled } from '../../io/text/input-error.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { findScenario } from '../system/input.ts';
 import { CommandError, jsonText, table, type Terminal } from '../system/terminal.ts';
+import { finish, listKeySteps } from './key-steps.ts';
 import { prepared } from './prepare.ts';
 import { warn } from './warnings.ts';
 
@@ -65,7 +67,12 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
   return [text, cell(result), cell(without)];
 }
 
-function reportText(scenario: Scenario, answered: Answered): string {
+function reportText(
+  scenario: Scenario,
+  answered: Answered,
+  keySteps: readonly { time: number; text: string }[],
+): string {
+  const stepRows = keySteps.map(({ time, text }) => [`${(time / SECOND).toFixed(3)} s`, text]);
   const { figures, results, stoppedAt } = answered;
   const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
@@ -76,6 +83,7 @@ function reportText(scenario: Scenario, answered: Answered): string {
   );
   return [
     lines.map((line) => table([line], [])).join(''),
+    ...(stepRows.length === 0 ? [] : [table(['time', 'key step'], stepRows)]),
     ...(figures.length === 0 ? [] : [table(['figure', without, changed], figures.map(figureRow))]),
     ...(results.length === 0 ? [] : [table(['expected', changed, without], results.map(resultRow))]),
   ].join('\n');
@@ -93,24 +101,26 @@ export async function trySuggestion(
   const registry = await registryFor(found.scenario, catalog);
   const { scenario, warnings } = prepared({ scenario: found.scenario, registry }, options);
   warn([...warnings, ...warningsOf(scenario, registry)], terminal);
-  const work = answerSuggestion({ scenario, registry });
-  let step = work.next();
-  while (!step.done) step = work.next();
-  const answered = step.value;
+  const answered = finish(answerSuggestion({ scenario, registry }));
   const { stoppedAt, results, written } = answered;
   if (stoppedAt !== null && results.length > 0) {
     throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
   }
+  const { keySteps, missing } = await listKeySteps({ scenario, registry }, found.scenario, catalog);
+  if (missing) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(missing) } }], terminal);
   const document = {
     scenario: scenario.id,
     question: scenario.text.en.try,
     answer: answerText(answered, scenario),
+    keySteps,
     isWritten: written !== null,
     until: answered.until,
     stoppedAt,
     figures: answered.figures.map(({ label: _label, ...figure }) => figure),
     expectations: answered.results,
   };
-  await terminal.write(options.json ? jsonText(document) : reportText(scenario, answered) + searchHint(name, scenario));
+  await terminal.write(
+    options.json ? jsonText(document) : reportText(scenario, answered, keySteps) + searchHint(name, scenario),
+  );
   return answered.results.every(({ met }) => met) ? 0 : 1;
 }

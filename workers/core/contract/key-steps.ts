@@ -12,7 +12,7 @@ type EventPlace = { readonly event: number; readonly time: Nanoseconds };
 
 /** One event, or several like events. */
 export type KeyStep = {
-  /** The run whose events these are; null where there is only one. */
+  /** The run whose events these are; null where there is only one, or both do the same. The events are then A’s. */
   readonly run: 'A' | 'B' | null;
   readonly first: EventPlace;
   /** After this event the whole sentence is true. */

@@ -170,3 +170,8 @@ export function arrivedPacket(input: Input): PacketId | undefined {
     ? (input.data as { packet?: PacketId }).packet
     : undefined;
 }
+
+/** The arguments of a note, with each `<slot>Shown` in the place of `<slot>`. */
+export function shownArgs(args: NoteArgs): NoteArgs {
+  return Object.fromEntries(Object.entries(args).map(([slot, value]) => [slot, args[`${slot}Shown`] ?? value]));
+}

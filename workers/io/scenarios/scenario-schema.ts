@@ -3,6 +3,7 @@ import { EXPECTATION_LENGTH_MAX, EXPECTATIONS_MAX } from '../../core/model/expec
 import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
 import { CONDITIONS_MAX } from '../../core/model/presentation/lesson.ts';
 import { summaryFields } from '../../core/model/headline.ts';
+import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
@@ -246,6 +247,15 @@ const answerFigure = object({
 /** One written action may stand for one on each link, and on the page each makes a branch. */
 const SUGGESTED_ACTIONS_MAX = 400;
 
+const { after: _after, ...stepMoment } = soughtMoment.entries;
+const namedStep = object({
+  ...stepMoment,
+  in: v.exactOptional(v.picklist(['A', 'B'])),
+  count: v.exactOptional(v.pipe(whole, v.minValue(1))),
+  says: optionalText,
+  why: optionalText,
+});
+
 export const suggestionSchema = object({
   label: optionalText,
   in: v.exactOptional(v.picklist(['A', 'B'])),
@@ -261,6 +271,8 @@ export const suggestionSchema = object({
   compares: v.exactOptional(v.literal(true)),
   answer: optionalText,
   figures: v.exactOptional(list(answerFigure, CONDITIONS_MAX)),
+  steps: v.exactOptional(list(namedStep, KEY_STEPS_MAX)),
+  stepsBefore: v.exactOptional(list(namedStep, KEY_STEPS_MAX)),
 });
 
 export const scenarioSchema = object({

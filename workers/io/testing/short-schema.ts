@@ -147,6 +147,8 @@ function suggestion(label: JsonObject): JsonObject {
     expect: oneOrList({ anyOf: [{ type: 'string' }, { type: 'object' }] }),
     answer: label,
     figures: oneOrList({ type: 'object', required: ['name'] }),
+    steps: oneOrList({ type: 'object' }),
+    stepsBefore: oneOrList({ type: 'object' }),
   });
 }
 

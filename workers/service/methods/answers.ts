@@ -13,7 +13,7 @@ import { answerOrProblem, type Service } from './service.ts';
 const loadAnalyses = () => import('../analyses.ts');
 
 /** The branch with the scenario as it was opened, or as its text was last edited. */
-function untouched(run: Run, branch: Branch): Branch {
+export function untouched(run: Run, branch: Branch): Branch {
   const { parent, edit } = branch.info;
   const isNew = parent === null || (edit?.kind === 'draw' && edit.do.kind === 'source');
   return isNew ? branch : untouched(run, run.branch(parent)!);

@@ -4,6 +4,7 @@ import type { Intervention } from '../intervention.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { AnswerFigure } from './answer.ts';
+import type { NamedSteps } from './key-steps.ts';
 import type { Fact, LessonAction, LessonText, SoughtMoment } from './lesson.ts';
 
 /**
@@ -25,7 +26,7 @@ export const suggestedViews = [
  * A suggested experiment. It does not affect the scenario's own run, so changing it needs no new revision of the
  * scenario.
  */
-export type Suggestion = {
+export type Suggestion = NamedSteps & {
   /** The label of the button. Default: a description generated from the action. */
   readonly label?: LessonText;
   /**

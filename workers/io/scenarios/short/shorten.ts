@@ -1,5 +1,6 @@
 /** Writes any scenario in the short form. Each key gets the shortest spelling that expands to the same run. */
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import type { NamedStep } from '../../../core/model/presentation/key-steps.ts';
 import type { LessonAction } from '../../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../../core/model/presentation/suggestion.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
@@ -141,15 +142,28 @@ function writtenEnd({ horizon, source }: Scenario): JsonObject {
   return { [source?.document['until'] === undefined ? 'horizon' : 'until']: duration(horizon) };
 }
 
+const writtenStep = (step: NamedStep): JsonObject => ({
+  ...step,
+  ...(step.time !== undefined && { time: duration(step.time) }),
+});
+
 /** The short form has no second run, so of a suggestion that needs two runs only the action is left. */
 function writtenSuggestion(suggestion: Suggestion, { parameters }: Scenario, registry: Registry): JsonObject {
-  const { at, set, do: actions } = suggestion;
+  const { at, set, do: actions, steps, stepsBefore } = suggestion;
   const needsSecondRun = suggestion.in === 'B' || suggestion.compares;
   const settings = Object.fromEntries(parameters.map((parameter) => [parameter.name, parameter]));
   const write = (action: LessonAction): JsonObject =>
     action.kind === 'drop-message' ? { 'drop-message': action.message } : actionOf(action, registry);
   return {
-    ...omitted(suggestion, ['in', 'compares', ...(needsSecondRun ? ['expect', 'answer', 'figures'] : [])]),
+    ...omitted(suggestion, [
+      'in',
+      'compares',
+      ...(needsSecondRun ? ['expect', 'answer', 'figures'] : []),
+      'steps',
+      'stepsBefore',
+    ]),
+    ...(steps && !needsSecondRun && { steps: steps.map(writtenStep) }),
+    ...(stepsBefore && !needsSecondRun && { stepsBefore: stepsBefore.map(writtenStep) }),
     ...(set && { set: writtenSettings(settings, set) }),
     ...(typeof at === 'number' && { at: duration(at) }),
     ...(actions && { do: actions.map(write) }),

@@ -62,8 +62,17 @@ function readSet(reader: Reader, value: Json, { parameters }: Scenario): JsonObj
   return Object.fromEntries(entries);
 }
 
+function readSteps(reader: Reader, value: Json, key: string): JsonObject[] {
+  return itemsOf(value, [KEY, key]).map(([item, path]) => {
+    const { time, ...step } = reader.object(item, path);
+    if (time === undefined) return step;
+    return { ...step, time: readNumber(reader, { type: 'duration' }, time, [...path, 'time']) ?? 0 };
+  });
+}
+
 function readEntry(key: string, value: Json, draft: Scenario, reader: Reader): Json {
   if (key === 'set') return readSet(reader, value, draft);
+  if (key === 'steps' || key === 'stepsBefore') return readSteps(reader, value, key);
   if (key === 'at' && !isObject(value)) return readNumber(reader, { type: 'duration' }, value, [KEY, key]) ?? 0;
   return LISTS.includes(key) ? itemsOf(value, []).map(([item]) => item) : value;
 }

@@ -1,5 +1,4 @@
 import { SECOND } from '../../../core/model/time.ts';
-import { noted } from '../../shared/scenarios/builder.ts';
 import { link } from '../../shared/scenarios/topology.ts';
 import { plainNode, routingScenario } from './build.ts';
 
@@ -11,28 +10,33 @@ export const textbook = routingScenario({
       title: 'Dijkstra: shortest paths, step by step',
       watch:
         'Dijkstra’s algorithm takes the nearest node from the queue: its distance is now final, or settled. Then it tries each link of that node for a shorter path to the other end.',
-      try: 'Starting from u, node z is settled last. Starting from z, is u settled last?',
+      try: 'What is the shortest way from u to z? And if x–y breaks?',
     },
     zh: {
       title: 'Dijkstra：一步步求最短路径',
       watch:
         'Dijkstra 算法从队列中取出距离最小的节点，它的距离就此确定。再逐一检查它的链路，看到另一端的路径会不会更短。',
-      try: '从 u 出发，最后确定的是 z。从 z 出发，最后确定的会是 u 吗？',
+      try: '从 u 到 z 怎么走最短？如果 x–y 断了呢？',
     },
   },
   suggestion: {
-    label: { en: 'Start from z', zh: '从 z 出发' },
-    set: { source: 'z' },
+    label: { en: 'Cut x–y', zh: '切断 x–y' },
+    at: 0,
+    do: [{ kind: 'cut', link: 'x-y' }],
     answer: {
-      en: 'No, v is. Dijkstra settles nodes from near to far: u is {toU} away from z, but v is {farthest} away.',
-      zh: '不是，是 v。Dijkstra 算法由近及远确定节点：u 到 z 的距离是 {toU}，v 却是 {farthest}。',
+      en: 'It is u, x, y, z, and costs 4. Without x–y it goes round through w, and costs {toZ}.',
+      zh: '最短路径是 u、x、y、z，开销为 4。x–y 断开后要绕道 w，开销变成 {toZ}。',
     },
     figures: [
-      { name: 'last', last: 'dijkstra.settle', slot: 'node', label: { en: 'Settled last', zh: '最后确定的节点' } },
-      { name: 'farthest', last: 'dijkstra.settle', slot: 'distance', label: { en: 'Its distance', zh: '它的距离' } },
-      { name: 'toU', last: 'dijkstra.settle', slots: { node: 'u' }, slot: 'distance' },
+      {
+        name: 'toZ',
+        last: 'dijkstra.settle',
+        slots: { node: 'z' },
+        slot: 'distance',
+        label: { en: 'Distance to z', zh: '到 z 的距离' },
+      },
     ],
-    expect: ['last = v', noted('dijkstra.done', { source: 'z' })],
+    expect: ['toZ = 7', 'before.toZ = 4'],
   },
   // Positions at which no links cross.
   nodes: (

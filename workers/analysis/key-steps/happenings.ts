@@ -1,0 +1,90 @@
+/** Reads from a run what a key step can be about: notes, actions, lost messages and failed checks. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { World } from '../../core/kernel/world.ts';
+import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { LinkId, NodeId } from '../../core/model/topology.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+
+const PAUSE_EVENTS = 64;
+
+/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON` or `check.NAME`. */
+export type Happening = {
+  readonly source: 'note' | 'action' | 'lost' | 'check';
+  readonly key: string;
+  readonly args: NoteArgs;
+  readonly event: TapeEvent;
+};
+
+/** The smaller side, if these links were all that joined two halves of the network. */
+function sideCutOff(cut: readonly LinkId[], { links, nodes }: World): NodeId[] | null {
+  const present = links.filter(({ removed }) => !removed);
+  const ends = present.filter(({ spec }) => cut.includes(spec.id)).map(({ spec }) => spec.ends);
+  const working = present.filter((link) => link.cut.includes(null)).map(({ spec }) => spec.ends);
+  const side = new Set(ends[0]?.slice(0, 1));
+  for (const node of side) for (const pair of working) if (pair.includes(node)) side.add(pair[0]).add(pair[1]);
+  if (side.size === 0 || ends.some(([a, b]) => side.has(a) === side.has(b))) return null;
+  const rest = nodes.flatMap(({ spec, removed }) => (removed || side.has(spec.id) ? [] : spec.id));
+  return rest.length < side.size ? rest : [...side];
+}
+
+function actionArgs(action: Intervention, world: World): NoteArgs {
+  if (action.kind === 'partition') {
+    const link = action.cuts.map((cut) => cut.link);
+    const side = sideCutOff(link, world);
+    return side ? { link, side, form: 'split' } : { link };
+  }
+  if (action.kind === 'heal') return { link: action.links };
+  if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
+  if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
+  if (action.kind === 'configure') return { node: action.node ?? action.process };
+  return Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
+}
+
+function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
+  const { input, effects, node } = event;
+  const found: Happening[] = [];
+  if (input.kind === 'intervention' && input.applied) {
+    const action = input.intervention.do;
+    found.push({ source: 'action', key: `action.${action.kind}`, args: actionArgs(action, world), event });
+  }
+  if (input.kind === 'drop') {
+    const args = { node, to: input.to, link: input.link ?? null };
+    found.push({ source: 'lost', key: `lost.${input.reason}`, args, event });
+  }
+  for (const effect of effects) {
+    if (effect.kind === 'note') found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });
+  }
+  for (const failures of [world.losses, world.violations]) {
+    const first = failures.findLastIndex((failure) => failure.event < event.event) + 1;
+    for (const { invariant, args } of failures.slice(first)) {
+      found.push({ source: 'check', key: `check.${invariant}`, args: { ...args, invariant }, event });
+    }
+  }
+  return found;
+}
+
+/** The number of the first event at or after a time. */
+export function* firstEventAt(tape: Tape, time: Nanoseconds): Steps<number> {
+  return time === 0 ? 0 : 1 + (yield* tape.locate(time - 1));
+}
+
+/** `until` is the time up to which the run was read. */
+export type Reading = { readonly happenings: readonly Happening[]; readonly until: Nanoseconds };
+
+/** @param isEnough sees each event, and ends the reading by returning true */
+export function* readHappenings(
+  kernel: Kernel,
+  until: Nanoseconds,
+  isEnough: (event: TapeEvent, found: readonly Happening[]) => boolean,
+): Steps<Reading> {
+  const happenings: Happening[] = [];
+  for (let event = kernel.step(until); event; event = kernel.step(until)) {
+    const found = happeningsOf(event, kernel);
+    happenings.push(...found);
+    if (isEnough(event, found)) return { happenings, until: event.time };
+    if (event.event % PAUSE_EVENTS === 0) yield;
+  }
+  return { happenings, until };
+}

@@ -1,0 +1,110 @@
+import { describe, expect, test } from 'vitest';
+import type { NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { textInLanguage } from '../../core/model/presentation/lesson.ts';
+import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { finish } from '../../dev/testing/small.ts';
+import { builtinScenarios, catalog, families, registry } from '../../protocols/registry.ts';
+import { createSimulator } from '../../service/simulator.ts';
+import { findKeySteps } from './key-steps.ts';
+import { stepText } from './plain-text.ts';
+import { loadStepsRequest } from './request.ts';
+import { startSuggested } from './suggested.ts';
+import { slotsOf } from './wording.ts';
+
+async function tell(id: string, change?: Suggestion, stepsBefore?: NamedStep[]) {
+  const scenario = { ...(await catalog.scenario(id))!, ...(stepsBefore && { suggestion: { stepsBefore } }) };
+  const tapes = finish(startSuggested({ scenario, registry }, change ?? scenario.suggestion!));
+  const found = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
+  const inLanguage = (language: 'en' | 'zh') =>
+    found.steps.map((step) => stepText(step, scenario.topology, {}, language));
+  return { ...found, en: inLanguage('en'), zh: inLanguage('zh') };
+}
+
+describe('the rule', () => {
+  test('tells a cut from the lost probe to the new route, with like events as one step', async () => {
+    const { en, zh, steps } = await tell('routing-abilene');
+    expect(en).toEqual([
+      'The link DNVR–KSCY is cut.',
+      'A packet for NYCM is lost at the cut.',
+      'DNVR and KSCY notice a dead link, and tell the neighbours.',
+      'The news is flooded to all 11 nodes.',
+      'All 11 nodes recompute routes with Dijkstra.',
+      'Probes reach NYCM again, after 6 went missing.',
+    ]);
+    expect(zh[3]).toBe('消息泛洪到全部 11 个节点。');
+    expect(steps[3]!.nodes).toHaveLength(11);
+  });
+
+  test('names the smaller side of a partition', async () => {
+    const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
+    const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });
+    expect(en[0]).toBe('S1 is cut off from the others.');
+  });
+
+  test('tells an action in both runs of a pair once', async () => {
+    const { en } = await tell('message-slow-subscriber', { at: SECOND, do: [{ kind: 'crash', node: 'mail' }] });
+    expect(en.filter((text) => text.includes('crashes'))).toEqual(['mail crashes.']);
+  });
+});
+
+describe('named steps', () => {
+  test('join only the notes that agree in every other slot', async () => {
+    const { en } = await tell('raft-split-vote', {}, [
+      { note: 'raft.vote-refused-itself', says: '{node+} refuse {for}.' },
+    ]);
+    expect(en).toEqual(['S1, S2, S3 and S5 refuse S4.']);
+  });
+
+  test('can be a moment at which facts hold', async () => {
+    const { en } = await tell('raft-election', {}, [
+      { facts: [{ kind: 'role', role: 'leader' }], says: '{node} leads.' },
+    ]);
+    expect(en).toEqual(['S4 leads.']);
+  });
+
+  test('give way to the rule if one does not occur', async () => {
+    const { en, missing } = await tell('raft-election', {}, [{ note: 'raft.snapshot' }]);
+    expect(missing).toEqual({ note: 'raft.snapshot' });
+    expect(en).toContain('S1, S2, S3 and S5 vote for S4.');
+  });
+
+  test('are not told of the same action at another time', async () => {
+    const change: Suggestion = { without: ['crash-1'], do: [{ kind: 'crash', node: 'S1' }] };
+    const firstAt = async (ms: number) => (await tell('raft-leader-crash', { ...change, at: ms * MILLISECOND })).en[0];
+    expect([await firstAt(2005), await firstAt(1990)]).toEqual(['S1 crashes just after sending x ← 7.', 'S1 crashes.']);
+  });
+
+  test('end where the picture shows the answer, also beyond a broken rule', async () => {
+    const { en, steps, answerAt } = await tell('raft-small');
+    expect(en.at(-1)).toBe('S3 has a majority too: term 1 has two leaders.');
+    expect(answerAt).toMatchObject(steps.at(-1)!.last);
+  });
+});
+
+test('the worker answers only the latest request of a run', async () => {
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.open({ scenario: 'paxos-round' });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const [older, newer] = await Promise.all([0, 0].map((branch) => simulator.keySteps(opened.value.run, branch)));
+  expect([older, newer?.steps.length]).toEqual([null, 7]);
+  await simulator.close(opened.value.run);
+});
+
+test('the families word only scenarios, notes and slots that exist, alike in both languages', async () => {
+  const { sentences = {}, named = {} } = await catalog.keySteps({
+    families: families.map(({ id }) => id),
+    protocols: [],
+  });
+  expect(Object.keys(named).filter((id) => !builtinScenarios.some((scenario) => scenario.id === id))).toEqual([]);
+  const kinds = new Map(registry.flatMap(({ view }) => Object.entries(view.notes)));
+  const wrong = Object.entries(sentences).filter(([name, { says }]) => {
+    const [key = '', form = ''] = name.split('_');
+    const kind = kinds.get(key);
+    const known = kind ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])] : [];
+    const usedIn = (language: 'en' | 'zh') =>
+      [...new Set(Object.values(slotsOf({ says: textInLanguage(language, says) })).flat())].sort();
+    return usedIn('en').some((slot) => !known.includes(slot)) || usedIn('en').join() !== usedIn('zh').join();
+  });
+  expect(wrong.map(([name]) => name)).toEqual([]);
+});

@@ -1,0 +1,84 @@
+/** Finds the steps that a scenario names. */
+import type { KeyStep } from '../../core/contract/key-steps.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { NamedStep } from '../../core/model/presentation/key-steps.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { FactWatch } from '../runs/facts.ts';
+import { deadlineAfter } from '../runs/run.ts';
+import { firstEventAt, readHappenings, type Happening } from './happenings.ts';
+import { makeSteps, type Chosen } from './step.ts';
+import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
+
+const EVENTS_MAX = 200_000;
+/** How far beyond the last step its like are sought. */
+const EVENTS_AFTER = 500;
+
+function matches({ note, slots = {} }: NamedStep, { key, args }: Happening): boolean {
+  const hasSlot = ([slot, value]: [string, (typeof slots)[string]]) => isSameJson(lookUp(args, slot) ?? null, value);
+  return key === note && Object.entries(slots).every(hasSlot);
+}
+
+/** Follows a run, and finds one named step after the other. */
+class StepSearch {
+  readonly chosen: Chosen[] = [];
+  readonly #named: readonly NamedStep[];
+  readonly #sentences: Sentences;
+  readonly #facts: FactWatch;
+  #members: Happening[] = [];
+
+  constructor(kernel: Kernel, named: readonly NamedStep[], sentences: Sentences) {
+    this.#named = named;
+    this.#sentences = sentences;
+    this.#facts = new FactWatch(
+      kernel,
+      named.flatMap(({ facts = [] }) => facts),
+    );
+  }
+
+  get sought(): NamedStep | undefined {
+    return this.#named[this.chosen.length];
+  }
+
+  see(event: TapeEvent, found: readonly Happening[]): void {
+    this.#facts.see(event);
+    const step = this.sought;
+    if (!step || event.time < (step.time ?? 0)) return;
+    const bare: Happening = { source: 'note', key: '', args: { node: event.node }, event };
+    const matching = step.note === undefined ? [bare] : found.filter((each) => matches(step, each));
+    if (matching.length === 0 || (step.facts?.length && !this.#facts.allHold(step.facts))) return;
+    const first = this.#members[0] ?? matching[0]!;
+    const wording = step.says === undefined ? { ...wordingOf(first, this.#sentences), ...step } : step;
+    if (wording.says === undefined && step.note === undefined) return;
+    const same = ['form', ...slotsOf(wording).same];
+    const agrees = (other: Happening): boolean => valuesIn(other, same) === valuesIn(first, same);
+    const { count = 1 } = step;
+    if (this.#members.push(...matching.filter(agrees)) < count) return;
+    const isLike = (other: Happening): boolean => step.count === undefined && matches(step, other) && agrees(other);
+    this.chosen.push({ run: step.in ?? null, members: this.#members.slice(0, count), wording, isLike });
+    this.#members = [];
+  }
+}
+
+/** @returns the steps, and the first named step that does not occur */
+export function* findNamed(
+  tape: Tape,
+  named: readonly NamedStep[],
+  from: Nanoseconds,
+  sentences: Sentences,
+): Steps<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
+  const start = yield* firstEventAt(tape, Math.min(from, named[0]?.time ?? from));
+  // Only a fact can ask for metrics.
+  const kernel = (yield* named.some(({ facts }) => facts) ? tape.kernelAt(start) : tape.replayFrom(start))!;
+  const search = new StepSearch(kernel, named, sentences);
+  let end = start + EVENTS_MAX;
+  const { happenings } = yield* readHappenings(kernel, deadlineAfter(from, tape.setup.scenario), (event, found) => {
+    search.see(event, found);
+    if (!search.sought) end = Math.min(end, event.event + EVENTS_AFTER);
+    return event.event >= end;
+  });
+  return { steps: makeSteps(search.chosen, happenings, tape.setup), missing: search.sought };
+}

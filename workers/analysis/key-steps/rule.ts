@@ -1,0 +1,85 @@
+/** Finds key steps for any run, by comparing it with the run without its actions, or with the run beside it. */
+import type { KeyStep } from '../../core/contract/key-steps.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { deadlineAfter } from '../runs/run.ts';
+import { chooseBest, kindOf, listCandidates, type Candidate } from './candidates.ts';
+import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
+import { makeSteps } from './step.ts';
+import { wordingOf, type Sentences } from './wording.ts';
+
+/** For each run that is read. */
+const EVENTS_MAX = 40_000;
+
+/** A story ends where a rule is broken. */
+function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
+  const [start, broken] = [kernel.world.event, kernel.world.violations.length];
+  return readHappenings(
+    kernel,
+    until,
+    ({ event }) => event >= start + EVENTS_MAX || kernel.world.violations.length > broken,
+  );
+}
+
+/** Reads a run from a time on, and the same run without the actions from that time on, if it has any. */
+function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Steps<[Reading, ...Reading[]]> {
+  const start = yield* firstEventAt(tape, from);
+  const kernel = (yield* tape.replayFrom(start))!;
+  // The protocol's own timeouts may outlast a short scenario.
+  const end = Math.max(deadlineAfter(from, tape.setup.scenario), isActed ? from + 2 * kernel.settling : 0);
+  const run = yield* read(kernel, end);
+  if (!run.happenings.some(({ source }) => source === 'action')) return [run];
+  const { setup, world } = (yield* tape.replayFrom(start))!;
+  const interventions = setup.interventions.filter(({ at }) => at.time < from);
+  return [run, yield* read(new Kernel({ ...setup, interventions }, world), run.until)];
+}
+
+function isSame({ happening: a }: Candidate, { happening: b }: Candidate): boolean {
+  return a.source === 'action' && a.key === b.key && a.event.time === b.event.time && isSameJson(a.args, b.args);
+}
+
+type Choice = Candidate & Pick<KeyStep, 'run'>;
+
+/** An action that both runs have is told once, and each run gets half of the other steps. */
+function chooseForPair(a: readonly Candidate[], b: readonly Candidate[]): Choice[][] {
+  const shared = chooseBest(
+    a.filter((each) => b.some((other) => isSame(each, other))),
+    1,
+  );
+  const half = Math.floor((KEY_STEPS_MAX - shared.length) / 2);
+  const own = (run: 'A' | 'B', all: readonly Candidate[], others: readonly Candidate[]): Choice[] =>
+    chooseBest(
+      all.filter((each) => !others.some((other) => isSame(each, other))),
+      half,
+    ).map((each) => ({ ...each, run }));
+  const first = [...shared.map((each) => ({ ...each, run: null })), ...own('A', a, b)];
+  return [first.sort((x, y) => x.happening.event.event - y.happening.event.event), own('B', b, a)];
+}
+
+/** @param isActed whether `from` is the time of a user's action */
+export function* findByRule(
+  tapes: readonly Tape[],
+  from: Nanoseconds,
+  isActed: boolean,
+  sentences: Sentences,
+): Steps<KeyStep[]> {
+  const readings: [Reading, ...Reading[]][] = [];
+  for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
+  const [a = [], b] = readings.map(([run, ...without], at) => {
+    const beside = readings[1 - at]?.slice(0, 1) ?? [];
+    return listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
+  });
+  const choices: Choice[][] = b ? chooseForPair(a, b) : [chooseBest(a).map((each) => ({ ...each, run: null }))];
+  return choices.flatMap((ofRun, at) => {
+    const chosen = ofRun.map(({ run, happening, kind }) => ({
+      run,
+      members: [happening],
+      wording: wordingOf(happening, sentences) ?? {},
+      isLike: (other: Happening) => kindOf(other, sentences) === kind,
+    }));
+    return makeSteps(chosen, readings[at]![0].happenings, tapes[at]!.setup);
+  });
+}

@@ -1,0 +1,47 @@
+/** The sentences for actions and lost messages, which belong to no protocol. */
+import { say, type StepWording } from '../../core/model/presentation/key-steps.ts';
+
+const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
+const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
+
+export const generalSentences: { readonly [key: string]: StepWording } = {
+  'action.cut': cut,
+  'action.cut_one-way': say(
+    'The link {link} stops carrying what {from} sends.',
+    '链路 {link} 单向中断，{from} 发出的消息过不去了。',
+  ),
+  'action.partition': cut,
+  'action.partition_split': say('{side} {side:is|are} cut off from the others.', '{side} 与其余节点断开。'),
+  'action.restore': repaired,
+  'action.heal': repaired,
+  'action.crash': say('{node+} {node+:crashes|crash}.', '{node+} 崩溃。'),
+  'action.crash_lost': say('{node} crashes and loses its disk.', '{node} 崩溃，磁盘上的数据全部丢失。'),
+  'action.crash_synced': say('{node+} {node+:loses|lose} power.', '{node+} 断电。'),
+  'action.stop': say('{node+} {node+:is|are} told to stop.', '{node+} 收到停止命令。'),
+  'action.restart': say('{node+} {node+:is|are} started again.', '{node+} 重新启动。'),
+  'action.pause': say('{node+} {node+:freezes|freeze}.', '{node+} 暂停运行。'),
+  'action.resume': say('{node+} {node+:runs|run} again.', '{node+} 恢复运行。'),
+  'action.set-clock': say('The clock of {node} is changed.', '{node} 的时钟被调整。'),
+  'action.set-link': say('The settings of {link+} change.', '{link+} 的链路参数改变。'),
+  'action.configure': say('The settings of {node+} change.', '{node+} 的设置改变。'),
+  'action.add-node': say('A node is added.', '新增一个节点。'),
+  'action.add-link': say('A link is added.', '新增一条链路。'),
+  'action.remove-node': say('{node} is removed.', '{node} 被移除。'),
+  'action.remove-link': say('The link {link} is removed.', '链路 {link} 被移除。'),
+  'action.delay': say('A message is delayed.', '一条消息被延迟。'),
+  'action.hold': say('A message is held on its link.', '一条消息被扣在链路上。'),
+  'action.release': say('The held message travels on.', '被扣住的消息继续传送。'),
+  'action.duplicate': say('A message is duplicated.', '一条消息被复制。'),
+  'action.change': say('A message is changed on its way.', '一条消息在途中被改写。'),
+  'action.damage': say('A packet is damaged on its way.', '一个数据包在途中损坏。'),
+  'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
+  'lost.loss': say('The link {link} loses a packet for {to}.', '链路 {link} 丢了一个发往 {to} 的数据包。'),
+  'lost.cut': say('A packet for {to} is lost at the cut.', '发往 {to} 的数据包在断开处丢失。'),
+  'lost.queue': say('A link’s queue is full, and drops a packet for {to}.', '链路队列已满，发往 {to} 的数据包被丢弃。'),
+  'lost.no-route': say('{node} has no route to {to}, and drops a packet.', '{node} 没有到 {to} 的路由，只好丢包。'),
+  'lost.ttl': say('A packet for {to} has made too many hops, and is dropped.', '发往 {to} 的数据包跳数耗尽，被丢弃。'),
+  'lost.receiver-down': say(
+    '{node} is down, so a packet that reaches it is lost.',
+    '{node} 已宕机，发到它那里的数据包丢失。',
+  ),
+};

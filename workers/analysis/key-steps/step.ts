@@ -1,0 +1,90 @@
+/** Makes key steps of chosen happenings: joins their like, words them, and lists what to light. */
+import type { KeyStep } from '../../core/contract/key-steps.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import { shownArgs, type TapeEvent } from '../../core/model/event.ts';
+import type { StepWording } from '../../core/model/presentation/key-steps.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { Happening } from './happenings.ts';
+import { fillIn, slotsOf, valuesIn } from './wording.ts';
+
+export type Chosen = {
+  readonly run: KeyStep['run'];
+  readonly members: readonly Happening[];
+  /** Without `says`, the step shows the caption of its note. */
+  readonly wording: Partial<StepWording>;
+  /** Whether a later happening is of the same kind. */
+  readonly isLike: (other: Happening) => boolean;
+};
+
+/** Adds the happenings of which the same sentence is true. A later action begins another part of the story. */
+function joinLike(
+  { members, wording, isLike }: Chosen,
+  all: readonly Happening[],
+  before: number,
+): readonly Happening[] {
+  const { same, listed } = slotsOf(wording);
+  if (listed.length === 0 || members.length > 1) return members;
+  const first = members[0]!;
+  const joined = new Map([[valuesIn(first, listed), first]]);
+  for (const other of all.slice(all.indexOf(first) + 1)) {
+    if (other.event.event >= before || (other.source === 'action' && other.event.time > first.event.time)) break;
+    if (!isLike(other) || valuesIn(other, same) !== valuesIn(first, same)) continue;
+    if (!joined.has(valuesIn(other, listed))) joined.set(valuesIn(other, listed), other);
+  }
+  return [...joined.values()];
+}
+
+/** Every node and link that the run has at some time. */
+function wholeTopology({ scenario: { topology }, interventions }: Setup): Topology {
+  const changes = interventions.flatMap(({ do: done }) => [done, ...(done.kind === 'redraw' ? done.changes : [])]);
+  return {
+    nodes: [...topology.nodes, ...changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []))],
+    links: [...topology.links, ...changes.flatMap((change) => (change.kind === 'add-link' ? change.link : []))],
+  };
+}
+
+function litBy(
+  members: readonly Happening[],
+  { nodes, links }: Topology,
+): Pick<KeyStep, 'nodes' | 'links' | 'packets'> {
+  const parts = members.flatMap(({ event }) => [event.input, ...event.effects]);
+  const named = new Set<unknown>([
+    ...members.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
+    ...parts.map((part) => 'link' in part && part.link),
+  ]);
+  return {
+    nodes: nodes.map(({ id }) => id).filter((id) => named.has(id)),
+    links: links.map(({ id }) => id).filter((id) => named.has(id)),
+    packets: [...new Set(parts.flatMap((part) => ('packet' in part ? part.packet : [])))],
+  };
+}
+
+function captionOf({ source, key, args }: Happening): Pick<KeyStep, 'sentence' | 'reason'> {
+  const text = (name: string) => ({ key: name, args: shownArgs(args) });
+  if (source !== 'check') return { sentence: text(`${key}.sentence`), reason: text(`${key}.why`) };
+  return { sentence: text(String(args['sentence'] ?? `invariant.${String(args['invariant'])}.broken`)), reason: null };
+}
+
+const placeOf = ({ event, time }: TapeEvent): KeyStep['first'] => ({ event, time });
+
+/** @param chosen of one run, in the order of its events */
+export function makeSteps(chosen: readonly Chosen[], all: readonly Happening[], setup: Setup): KeyStep[] {
+  const topology = wholeTopology(setup);
+  const steps: KeyStep[] = [];
+  let before = Infinity;
+  // Backwards, because a step has to end before the one that it leads to. A lost packet follows from none.
+  for (const each of chosen.toReversed()) {
+    const members = joinLike(each, all, before);
+    if (members[0]!.source !== 'lost') before = members.at(-1)!.event.event;
+    const { says, why } = each.wording;
+    steps.unshift({
+      run: each.run,
+      first: placeOf(members[0]!.event),
+      last: placeOf(members.at(-1)!.event),
+      ...litBy(members, topology),
+      ...(says === undefined ? captionOf(members[0]!) : { sentence: fillIn(says, members, topology), reason: null }),
+      ...(why !== undefined && { reason: fillIn(why, members, topology) }),
+    });
+  }
+  return steps.sort((a, b) => a.last.event - b.last.event);
+}

@@ -1,0 +1,88 @@
+/** Fills in the sentence of a step, and decides which happenings one sentence can speak of. */
+import { shownArgs } from '../../core/model/event.ts';
+import { formatFigure } from '../../core/model/presentation/answer.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import type { FamilySteps, StepWording } from '../../core/model/presentation/key-steps.ts';
+import { textInLanguage, type LessonText } from '../../core/model/presentation/lesson.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { lookUp } from '../../core/util/names.ts';
+import type { Happening } from './happenings.ts';
+import { generalSentences } from './sentences.ts';
+
+export type Sentences = NonNullable<FamilySteps['sentences']>;
+type Language = keyof InEachLanguage;
+
+const SLOT = /\{(\w+)([+*]?)(?::([\w ]+)\|([\w ]+))?\}/g;
+const LISTED_MAX = 5;
+
+/** A form of a note may say the opposite of the plain note, so it never borrows that sentence. */
+export function wordingOf({ source, key, args: { form } }: Happening, sentences: Sentences): StepWording | undefined {
+  const name = typeof form === 'string' ? `${key}_${form}` : key;
+  return source === 'note' ? lookUp(sentences, name) : (generalSentences[name] ?? generalSentences[key]);
+}
+
+/** The slots in which the happenings of one step agree, and those whose values are listed. */
+export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: string[]; listed: string[] } {
+  const texts = [says, why].flatMap((text) => [textInLanguage('en', text), textInLanguage('zh', text)]);
+  const slots = [...texts.join(' ').matchAll(SLOT)];
+  return {
+    same: slots.flatMap(([, slot, mark]) => (mark ? [] : slot!)),
+    listed: slots.flatMap(([, slot, mark]) => (mark ? slot! : [])),
+  };
+}
+
+export function valuesIn({ args }: Happening, slots: readonly string[]): string {
+  return JSON.stringify(slots.map((slot) => lookUp(args, slot)));
+}
+
+/** The names of nodes and links by their ids. */
+export function namesIn({ nodes, links }: Topology): ReadonlyMap<unknown, string> {
+  const names = new Map(nodes.map(({ id, label }) => [id, label]));
+  return new Map([
+    ...links.map(({ id, ends }) => [id, ends.map((end) => names.get(end)).join('–')] as const),
+    ...names,
+  ]);
+}
+
+const byName = new Intl.Collator('en', { numeric: true }).compare;
+
+/** A long list of nodes is told by its length. */
+function listText(items: readonly string[], { nodes }: Topology): InEachLanguage {
+  const count = items.length;
+  const sorted = items.toSorted(byName);
+  const first = (length: number, comma: string): string => sorted.slice(0, length).join(comma);
+  if (count === 1) return { en: items[0]!, zh: items[0]! };
+  if (count <= LISTED_MAX)
+    return { en: `${first(-1, ', ')} and ${sorted.at(-1)}`, zh: `${first(-1, '、')} 和 ${sorted.at(-1)}` };
+  const labels = new Set(nodes.map(({ label }) => label));
+  if (!items.every((item) => labels.has(item)))
+    return { en: `${first(2, ', ')} and ${count - 2} more`, zh: `${first(2, '、')} 等` };
+  return count === nodes.length
+    ? { en: `all ${count} nodes`, zh: `全部 ${count} 个节点` }
+    : { en: `${count} nodes`, zh: `${count} 个节点` };
+}
+
+export function fillIn(text: LessonText, members: readonly Happening[], topology: Topology): InEachLanguage {
+  const names = namesIn(topology);
+  const isFraction = (value: unknown): value is number => typeof value === 'number' && !Number.isInteger(value);
+  const valuesOf = (slot: string): string[] =>
+    members
+      .flatMap(({ args }) => lookUp(shownArgs(args), slot) ?? [])
+      .map((value) => names.get(value) ?? (isFraction(value) ? formatFigure('', value) : String(value)));
+  const inLanguage = (language: Language): string =>
+    textInLanguage(language, text).replace(
+      SLOT,
+      (written, slot: string, mark: string, one?: string, other?: string) => {
+        const values = valuesOf(slot);
+        const different = [...new Set(values)];
+        if (values.length === 0) return slot in members[0]!.args ? '–' : written;
+        if (one && other) return different.length === 1 ? one : other;
+        return mark === '*' ? values.join(language === 'zh' ? '、' : ', ') : listText(different, topology)[language];
+      },
+    );
+  // A list in words needs a capital at the start of a sentence, and no spaces between Chinese words.
+  return {
+    en: inLanguage('en').replace(/^all(?= \d)/, 'All'),
+    zh: inLanguage('zh').replace(/(\p{Script=Han}) (?=\p{Script=Han})/gu, '$1'),
+  };
+}

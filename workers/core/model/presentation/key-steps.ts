@@ -1,0 +1,38 @@
+/** What protocols and scenarios say about key steps. All of it is wording, and changes no run. */
+import type { LessonText, SoughtMoment } from './lesson.ts';
+
+export const KEY_STEPS_MAX = 7;
+
+/**
+ * `{slot}` is an argument of the step's note. `{slot+}` makes one step of the notes that agree in all plain slots, and
+ * lists their different values; `{slot*}` lists every value in turn. `{slot+:votes|vote}` is a singular or a plural.
+ */
+export type StepWording = { readonly says: LessonText; readonly why?: LessonText };
+
+/** A step that a scenario names: the first such moment after the previous step of the same run. */
+export type NamedStep = Omit<SoughtMoment, 'after'> &
+  Partial<StepWording> & {
+    /** The run of a pair. Default: the step is the same in both. */
+    readonly in?: 'A' | 'B';
+    /** The step consists of exactly this many notes. */
+    readonly count?: number;
+  };
+
+export type NamedSteps = {
+  /** The key steps of the run with the suggestion. */
+  readonly steps?: readonly NamedStep[];
+  /** The key steps of the run as it opens. */
+  readonly stepsBefore?: readonly NamedStep[];
+};
+
+/** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
+export type FamilySteps = {
+  /** Short sentences by a note's key, or by `KEY_FORM`. Notes that share an entry count as one kind. */
+  readonly sentences?: { readonly [note: string]: StepWording };
+  /** By the id of a built-in scenario. */
+  readonly named?: { readonly [scenario: string]: NamedSteps };
+};
+
+export function say(en: string, zh: string, ...why: [] | [en: string, zh: string]): StepWording {
+  return { says: { en, zh }, ...(why.length === 2 && { why: { en: why[0], zh: why[1] } }) };
+}

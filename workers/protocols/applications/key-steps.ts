@@ -1,0 +1,166 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'bittorrent.piece_complete': say('{node+} {node+:has|have} all pieces.', '{node+} 已集齐所有分片。'),
+  },
+  named: {
+    'application-lost-write': {
+      stepsBefore: [
+        step('action.partition'),
+        step('replication.confirm'),
+        step('replication.suspect'),
+        step('replication.promote'),
+        step('action.heal'),
+        step('replication.rewind'),
+      ],
+      steps: [
+        step('replication.confirm'),
+        step('action.partition'),
+        step(
+          'replication.write',
+          {},
+          'db1 logs write {number}, but cannot confirm it without a replica.',
+          'db1 记下写入 {number}，但没有副本应答，不能确认。',
+        ),
+        step('replication.promote'),
+        step('replication.give-up'),
+        step('replication.confirm'),
+      ],
+    },
+    'application-semi-synchronous': {
+      steps: [
+        step('action.partition'),
+        inB('replication.fall-back'),
+        inB('replication.done'),
+        inA('replication.promote'),
+        inB('check.replication.kept'),
+        inA('replication.give-up'),
+        inA('replication.confirm'),
+      ],
+    },
+    'application-own-writes': {
+      steps: [
+        step('replication.confirm'),
+        inB('replication.read-waits'),
+        inA('replication.stale'),
+        inB('replication.fresh'),
+      ],
+    },
+    'application-layers': {
+      stepsBefore: [
+        step('action.cut'),
+        step('lost.cut'),
+        step('link-state.spf-longer'),
+        step('replication.receive'),
+        step('replication.done', { form: 'late' }),
+      ],
+      steps: [
+        step('action.cut'),
+        step('link-state.spf-longer'),
+        step('replication.write'),
+        step('replication.receive'),
+        step('replication.done'),
+      ],
+    },
+    'application-two-primaries': withAndWithout([
+      step('action.cut'),
+      step('multi-primary.done', { node: 'M' }),
+      step('multi-primary.done', { node: 'L' }),
+      step('action.restore'),
+      step('multi-primary.conflict'),
+    ]),
+    'application-siblings': {
+      steps: [
+        step('multi-primary.done', { form: 'remove' }),
+        step('action.restore'),
+        inA('multi-primary.conflict'),
+        inB('multi-primary.conflict'),
+        inA('multi-primary.unite'),
+      ],
+    },
+    'application-fast-clock': {
+      stepsBefore: [
+        step('action.set-clock'),
+        step('multi-primary.write', { node: 'west' }),
+        step('multi-primary.ask', { node: 'M', since: 2.7 }),
+        step('multi-primary.too-old'),
+        step('check.multi-primary.kept'),
+      ],
+      steps: [
+        step('action.set-clock'),
+        step('multi-primary.write', { node: 'west' }),
+        step('multi-primary.ask', { node: 'M', since: 2.7 }),
+        step('multi-primary.write', { node: 'east' }),
+        step('multi-primary.take', { node: 'west' }),
+      ],
+    },
+    'application-file-sharing': {
+      steps: [
+        inA('bittorrent.piece'),
+        inA('bittorrent.give', { node: 'p1' }),
+        inB(
+          'bittorrent.give',
+          { since: 0.4 },
+          'Every piece has to come from {node}.',
+          '每个分片都只能由 {node} 发出。',
+        ),
+        inA('bittorrent.piece', { form: 'complete', notes: 4 }),
+        inB('bittorrent.piece', { form: 'complete', notes: 4 }),
+      ],
+    },
+    'application-last-copy': {
+      steps: [
+        step('action.crash'),
+        inB('check.bittorrent.available'),
+        inA('bittorrent.give'),
+        inA('bittorrent.piece', { form: 'complete', notes: 4 }),
+      ],
+    },
+    'application-damaged-pieces': {
+      stepsBefore: [
+        step('bittorrent.ask', { from: 'p1' }),
+        step('bittorrent.give', { node: 'p1' }),
+        step('bittorrent.damaged'),
+        step('bittorrent.piece', { form: 'complete', notes: 3 }),
+      ],
+      steps: [
+        step('bittorrent.ask', { from: 'p1' }),
+        step('bittorrent.give', { node: 'p1' }),
+        step('check.bittorrent.whole'),
+        step('bittorrent.piece', { form: 'complete', notes: 3 }),
+      ],
+    },
+    'application-sensor-fleet': {
+      stepsBefore: [
+        step('fleet.hear'),
+        step('action.cut'),
+        step('fleet.alarm', { form: 'late', from: 'mill' }),
+        step('fleet.again'),
+        step('fleet.drop'),
+        step('action.restore'),
+        step('fleet.alarm', { form: 'late', from: 'port' }),
+      ],
+      steps: [
+        step('fleet.hear'),
+        step('fleet.alarm'),
+        step('action.cut'),
+        step('fleet.again'),
+        step('action.restore'),
+        step('fleet.alarm', { form: 'late' }),
+      ],
+    },
+    'application-fleet-broker': {
+      stepsBefore: [
+        step('action.cut'),
+        step('tcp.timeout'),
+        step('tcp.timeout', { since: 13 }),
+        step('action.restore'),
+        step('tcp.timeout'),
+        step('fleet.alarm', { form: 'late' }),
+      ],
+      steps: [step('action.restore'), step('tcp.timeout'), step('fleet.store'), step('fleet.alarm', { form: 'late' })],
+    },
+  },
+};

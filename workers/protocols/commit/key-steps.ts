@@ -1,0 +1,108 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step } from '../shared/scenarios/key-steps.ts';
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'commit.prepared': say(
+      '{node+} {node+:votes|vote} yes.',
+      '{node+} 投赞成票。',
+      'After a yes, a manager holds its locks until it knows the outcome.',
+      '投了赞成票，就要一直持有锁，直到得知结果。',
+    ),
+    'commit.vote': say('{node} has a yes from {from+}.', '{node} 收到 {from+} 的赞成票。'),
+    'commit.committed': say(
+      '{node+} {node+:hears|hear} the decision, and {node+:commits|commit}.',
+      '{node+} 得知决定，提交事务。',
+    ),
+    'commit.aborted': say(
+      '{node+} {node+:hears|hear} the decision, and {node+:aborts|abort}.',
+      '{node+} 得知决定，中止事务。',
+    ),
+    'commit.ask': say('{node+} {node+:asks|ask} the others for the outcome.', '{node+} 向其他节点询问结果。'),
+    'commit.blocked': say(
+      '{node+} {node+:is|are} blocked: only {coordinator} may decide.',
+      '{node+} 被阻塞：只有 {coordinator} 能做决定。',
+    ),
+    'commit.pre-committed': say('The pre-commit of {from} reaches {node+}.', '{from} 的预提交到达 {node+}。'),
+  },
+  named: {
+    'commit-two-phase': {
+      stepsBefore: [step('commit.begin'), step('commit.prepared'), step('commit.commit'), step('commit.committed')],
+      steps: [
+        step('action.crash'),
+        step('commit.prepared'),
+        step('commit.ask'),
+        step('commit.abort-timeout'),
+        step('commit.aborted'),
+      ],
+    },
+    'commit-refused': {
+      stepsBefore: [
+        step('commit.begin'),
+        step('commit.prepared'),
+        step('commit.refuse'),
+        step('commit.abort-refused'),
+        step('commit.aborted'),
+      ],
+      steps: [
+        step('commit.begin'),
+        step('commit.prepared', { notes: 2 }),
+        step('commit.prepared'),
+        step('commit.commit'),
+        step('commit.committed'),
+      ],
+    },
+    'commit-blocked': {
+      stepsBefore: [step('commit.vote'), step('action.crash'), step('commit.ask'), step('commit.blocked')],
+    },
+    'commit-three-phase': {
+      steps: [
+        step('action.crash'),
+        inA('commit.elect'),
+        inB('commit.blocked'),
+        inA('commit.take-over'),
+        inA('commit.alone-abort'),
+        inA('commit.aborted'),
+      ],
+    },
+    'commit-backup': {
+      stepsBefore: [
+        step('commit.pre-commit'),
+        step('action.crash'),
+        step('commit.pre-committed'),
+        step('commit.take-over'),
+        step('commit.backup-pre-commit'),
+        step('commit.alone-commit'),
+        step('commit.committed'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('commit.elect'),
+        step('commit.state'),
+        step('commit.take-over'),
+        step('commit.alone-abort'),
+        step('commit.aborted'),
+      ],
+    },
+    'commit-split': {
+      steps: [
+        step('action.partition'),
+        step('commit.pre-committed'),
+        step('commit.elect'),
+        step('commit.commit'),
+        step('commit.committed'),
+        step('commit.alone-abort'),
+      ],
+    },
+    'commit-count': {
+      steps: [
+        step('action.crash'),
+        step('commit.gone'),
+        step('commit.prepared'),
+        step('commit.commit'),
+        step('commit.committed'),
+        step('commit.too-late'),
+      ],
+    },
+  },
+};

@@ -1,0 +1,417 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+const seventhCommitted = step(
+  'raft.apply',
+  { command: 'x ← 7' },
+  '{node} commits {command}, together with an entry of its own term.',
+  '{node} 提交本任期的条目，{command} 随之提交。',
+);
+const reconnected = step('action.heal', {}, 'S5 is connected again.', 'S5 重新连上了。');
+const newMembers = step(
+  'raft.configuration',
+  {},
+  '{node} changes the members to {voters}.',
+  '{node} 把成员改为 {voters}。',
+);
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'raft.election': say(
+      '{node+} {node+:times|time} out, and {node+:asks|ask} for votes in term {term}.',
+      '{node+} 超时，发起任期 {term} 的选举。',
+      'No leader was heard for a whole election timeout.',
+      '整个选举超时内都没有收到领导者的消息。',
+    ),
+    'raft.election_again': say(
+      '{node+} {node+:has|have} no majority, and {node+:tries|try} again in term {term}.',
+      '{node+} 没有赢得多数票，在任期 {term} 再次参选。',
+    ),
+    'raft.vote': say(
+      '{node+} {node+:votes|vote} for {for}.',
+      '{node+} 投票给 {for}。',
+      'A server votes once a term, and only for a log at least as new as its own.',
+      '每个任期只能投一票，且候选者的日志不能比自己的旧。',
+    ),
+    'raft.vote-refused-log': say(
+      '{node+} {node+:refuses|refuse} to vote for {for}: its log is too old.',
+      '{for} 的日志太旧，{node+} 拒绝投票。',
+    ),
+    'raft.leader': say(
+      '{node} has {count} of {servers} votes, and leads term {term}.',
+      '{node} 得到 {servers} 票中的 {count} 票，成为任期 {term} 的领导者。',
+    ),
+    'raft.follow': say(
+      '{node+} {node+:follows|follow} {leader}.',
+      '{node+} 开始跟随 {leader}。',
+      'Each heartbeat of the leader restarts a follower’s election timer.',
+      '领导者的每次心跳都会重置跟随者的选举定时器。',
+    ),
+    'raft.propose': say(
+      '{node} adds a request to its log, as entry {index}.',
+      '{node} 把请求写入日志，成为条目 {index}。',
+    ),
+    'raft.append': say(
+      '{node+} {node+:copies|copy} the log of {leader} up to entry {last}.',
+      '{node+} 从 {leader} 复制日志，直到条目 {last}。',
+    ),
+    'raft.commit': say(
+      '{node} commits entry {index}: {count} of {servers} servers have it.',
+      '{node} 提交条目 {index}：{servers} 台中已有 {count} 台保存。',
+    ),
+    'raft.commit-learned': say(
+      '{node+} {node+:learns|learn} that entry {index} is committed.',
+      '{node+} 得知条目 {index} 已提交。',
+    ),
+    'raft.truncate': say(
+      '{node+} {node+:replaces|replace} conflicting entries with those of {leader}.',
+      '{node+} 删除冲突的条目，换成 {leader} 的。',
+    ),
+    'raft.step-down': say('{node} hears of term {term}, and steps down.', '{node} 得知已到任期 {term}，随即退位。'),
+  },
+  named: {
+    'raft-wrong-side': {
+      stepsBefore: [
+        step('raft.propose'),
+        step('raft.append'),
+        step('raft.matched'),
+        step('raft.commit'),
+        step('raft.commit-learned'),
+      ],
+      steps: [
+        step('action.partition', {}, 'S1 and S2 are cut off from the other three.', 'S1 和 S2 与另外三台断开。'),
+        step('raft.propose'),
+        step(
+          'raft.append',
+          { node: 'S2' },
+          'Only S2 gets entry {last}: two of five cannot commit it.',
+          '只有 S2 收到条目 {last}，五台中只有两台，无法提交。',
+        ),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step(
+          'raft.commit',
+          {},
+          '{node} commits its own entry {index} with {count} of {servers} servers.',
+          '{node} 凭 {servers} 台中的 {count} 台，提交了自己的条目 {index}。',
+        ),
+      ],
+    },
+    'raft-election': {
+      stepsBefore: [
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step('raft.follow'),
+        step('raft.commit'),
+      ],
+      steps: [
+        step(
+          'action.crash',
+          {},
+          'The leader {node} crashes, and its heartbeats stop.',
+          '领导者 {node} 崩溃，心跳中断。',
+        ),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step('raft.follow'),
+      ],
+    },
+    'raft-split-vote': {
+      stepsBefore: [
+        step('raft.election'),
+        step(
+          'raft.vote-refused-itself',
+          { notes: 12 },
+          'Each has voted for itself, and refuses the others.',
+          '大家都投给了自己，互相拒绝。',
+        ),
+        step('raft.election', { form: 'again' }),
+        step('raft.vote'),
+        step('raft.leader'),
+      ],
+      steps: [
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.vote-refused-voted'),
+        step('raft.leader'),
+        step('raft.concede'),
+      ],
+    },
+    'raft-leader-crash': {
+      stepsBefore: [
+        step(
+          'raft.propose',
+          {},
+          'The leader S1 logs x ← 7, and sends it to the followers.',
+          '领导者 S1 把 x ← 7 写入日志，发给跟随者。',
+        ),
+        step('raft.append', {}, '{node+} copy x ← 7.', '{node+} 复制了 x ← 7。'),
+        step('action.crash'),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        seventhCommitted,
+      ],
+      steps: [
+        step('action.crash', {}, 'S1 crashes just after sending x ← 7.', 'S1 刚发出 x ← 7 就崩溃了。'),
+        step(
+          'raft.append',
+          { last: 8 },
+          'x ← 7 still reaches {node+}.',
+          'x ← 7 仍然送到了 {node+}。',
+          'It is not committed yet: only a leader can do that.',
+          '它还没有提交，只有领导者才能提交。',
+        ),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step('raft.append'),
+        seventhCommitted,
+      ],
+    },
+    'raft-figure-7': withAndWithout([
+      step('raft.append-refused-term-differs', { node: 'f' }),
+      step('raft.back-up', { from: 'f' }),
+      step('raft.append-refused-term-differs', { node: 'f' }),
+      step('raft.back-up', { from: 'f' }),
+      step('raft.truncate', { node: 'f' }),
+    ]),
+    'raft-figure-8': {
+      stepsBefore: [
+        step('raft.leader'),
+        step('raft.append'),
+        step('raft.commit-waits'),
+        step('action.crash'),
+        step('raft.leader'),
+        step('raft.truncate'),
+        step('raft.commit'),
+      ],
+      steps: [
+        step('raft.leader'),
+        step('raft.append'),
+        step('raft.commit'),
+        step('action.crash'),
+        step('raft.leader'),
+        step('raft.truncate'),
+        step('check.raft.state-machine-safety'),
+      ],
+    },
+    'raft-disruptive': {
+      stepsBefore: [
+        reconnected,
+        step('raft.append-refused-term'),
+        step('raft.step-down'),
+        step('raft.vote-refused-log'),
+        step('raft.election'),
+        step('raft.leader'),
+      ],
+      steps: [reconnected, step('raft.concede'), step('raft.append', { node: 'S5' }), step('raft.commit')],
+    },
+    'raft-prevote': {
+      steps: [
+        reconnected,
+        inA('raft.concede'),
+        inA('raft.append', { node: 'S5' }),
+        inB('raft.append-refused-term'),
+        inB('raft.step-down'),
+        inB('raft.vote-refused-log'),
+        inB('raft.leader'),
+      ],
+    },
+    'raft-membership': {
+      stepsBefore: [
+        step('raft.catch-up'),
+        newMembers,
+        newMembers,
+        newMembers,
+        step('raft.removed'),
+        step('raft.leader'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('raft.catch-up'),
+        newMembers,
+        step(
+          'raft.configuration-used',
+          {},
+          'Only S4 stores the change: two of four cannot commit it.',
+          '只有 S4 保存了这次变更，四台中只有两台，无法提交。',
+        ),
+        step('raft.change-refused-busy'),
+      ],
+    },
+    'raft-joint': {
+      stepsBefore: [
+        step('raft.catch-up'),
+        step('raft.joint'),
+        step('raft.commit', { form: 'joint' }),
+        step('raft.configuration-used'),
+        step('raft.removed'),
+        step('raft.leader'),
+      ],
+      steps: [
+        step('action.partition', {}, 'S4 and S5 are cut off.', 'S4 和 S5 被隔开。'),
+        step('raft.joint-used'),
+        step('raft.quorum-lost'),
+        step('raft.pre-election'),
+        step('raft.pre-election', { form: 'again' }),
+      ],
+    },
+    'raft-transfer': {
+      stepsBefore: [
+        step('raft.timeout-now-sent'),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step('raft.follow'),
+      ],
+    },
+    'raft-bug-2015': {
+      stepsBefore: [
+        newMembers,
+        step('raft.leader'),
+        step('raft.change-refused-term'),
+        step('raft.leader'),
+        step('raft.commit'),
+        step('raft.truncate'),
+      ],
+      steps: [
+        newMembers,
+        step('raft.leader'),
+        newMembers,
+        step('raft.commit'),
+        step('raft.leader'),
+        step('check.raft.state-machine-safety'),
+      ],
+    },
+    'raft-snapshot': {
+      stepsBefore: [
+        step('action.restart'),
+        step('raft.append-refused-gap'),
+        step('raft.snapshot-needed'),
+        step('raft.snapshot-chunk'),
+        step('raft.snapshot-installed'),
+        step('raft.snapshot-sent'),
+      ],
+      steps: [
+        step('action.restart'),
+        step('raft.append-refused-gap'),
+        step('raft.back-up'),
+        step('raft.append', { node: 'S3', notes: 1 }),
+        step('raft.append', { node: 'S3', notes: 1 }),
+        step(
+          'raft.append',
+          { node: 'S3', notes: 12 },
+          'S3 needs twelve more batches of entries.',
+          'S3 又接收了十二批条目。',
+        ),
+      ],
+    },
+    'raft-lease': {
+      stepsBefore: [
+        step('action.partition'),
+        step('raft.leader'),
+        step('client.ok'),
+        step('raft.read-index'),
+        step('raft.quorum-lost'),
+        step('raft.read-refused'),
+      ],
+      steps: [
+        step('action.partition'),
+        step('raft.leader'),
+        step('client.ok'),
+        step('raft.read-lease'),
+        step('client.ok', { node: 'C1' }),
+      ],
+    },
+    'raft-retry': {
+      stepsBefore: [
+        step('client.invoke'),
+        step('kv.set'),
+        step('lost.cut'),
+        step('client.retry'),
+        step('kv.duplicate'),
+        step('client.ok'),
+      ],
+      steps: [
+        step('client.invoke'),
+        step('kv.set'),
+        step('lost.cut'),
+        step('client.retry'),
+        step('kv.cas-refused'),
+        step('client.fail'),
+      ],
+    },
+    'raft-backbone': {
+      stepsBefore: [
+        step('action.cut'),
+        step('lost.cut'),
+        step('raft.commit'),
+        step('link-state.spf-longer'),
+        step('raft.append-refused-gap'),
+        step('raft.append', { node: 'SNVA' }),
+      ],
+      steps: [
+        step('action.cut'),
+        step('lost.cut'),
+        step('raft.pre-election'),
+        step('raft.vote-refused-leader'),
+        step('link-state.spf-longer'),
+        step('raft.concede'),
+      ],
+    },
+    'raft-chaos': {
+      stepsBefore: [
+        step('client.redirected'),
+        step('raft.propose'),
+        step('raft.append'),
+        step('raft.commit'),
+        step('raft.read'),
+        step('client.ok'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('raft.election'),
+        step('raft.vote'),
+        step('raft.leader'),
+        step('client.retry'),
+        step('client.redirected'),
+        step('client.ok'),
+      ],
+    },
+    'raft-lease-chaos': {
+      stepsBefore: [
+        step('client.invoke'),
+        step('raft.read-lease'),
+        step('client.ok'),
+        step('raft.transfer'),
+        step('raft.leader'),
+        step('raft.read-lease'),
+      ],
+      steps: [step('client.invoke'), step('raft.read-index'), step('raft.read'), step('client.ok')],
+    },
+    'raft-small': {
+      steps: [
+        step('action.cut'),
+        step('raft.recover', {}, 'S1 restarts, and has forgotten its vote for S2.', 'S1 重启，忘了自己已投票给 S2。'),
+        step('raft.election'),
+        step('raft.leader'),
+        step(
+          'raft.vote',
+          {},
+          'S1 votes again in term {term}, now for {for}.',
+          'S1 在任期 {term} 又投了一票，这次投给 {for}。',
+        ),
+        step(
+          'raft.leader',
+          {},
+          '{node} has a majority too: term {term} has two leaders.',
+          '{node} 也得到多数票，任期 {term} 出现了两个领导者。',
+        ),
+      ],
+    },
+  },
+};

@@ -1,0 +1,225 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'zookeeper.expired': say(
+      'The session of {client} times out.',
+      '{client} 的会话超时。',
+      'Its ephemeral nodes go with it, and so does any lock.',
+      '它的临时节点随之删除，持有的锁也就释放了。',
+    ),
+    'zookeeper.told': say(
+      'A watch wakes {node+}.',
+      '监听触发，{node+} 被唤醒。',
+      '{path} has changed.',
+      '{path} 发生了变化。',
+    ),
+    'gossip.event': say('The rumour “{event}” reaches {node+}.', '消息“{event}”传到 {node+}。'),
+    'gossip.suspect': say('The suspicion of {member} spreads to {node+}.', '对 {member} 的怀疑传到 {node+}。'),
+    'gossip.dead_own': say(
+      '{node+} {node+:declares|declare} {member} dead.',
+      '{node+} 宣布 {member} 已失效。',
+      'No refutation has come in time.',
+      '期限内没有收到反驳。',
+    ),
+    'gossip.alive_back': say(
+      '{node+} {node+:takes|take} {member} back as alive.',
+      '{node+} 重新把 {member} 标为存活。',
+    ),
+  },
+  named: {
+    'coordination-lock': {
+      stepsBefore: [
+        step('zookeeper.store'),
+        step('zookeeper.unlock'),
+        step('zookeeper.told'),
+        step('zookeeper.lock'),
+        step('zookeeper.wait'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('zookeeper.expired'),
+        step('zookeeper.told'),
+        step('zookeeper.lock'),
+        step('zookeeper.store'),
+      ],
+    },
+    'coordination-herd': {
+      stepsBefore: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock'), step('zookeeper.wait')],
+      steps: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock')],
+    },
+    'coordination-session': withAndWithout([
+      step('action.crash', { since: 0 }),
+      step('zookeeper.expired'),
+      step('zookeeper.told'),
+      step('zookeeper.lock'),
+    ]),
+    'coordination-leader': {
+      stepsBefore: [step('zookeeper.expired'), step('zookeeper.told'), step('zookeeper.lock')],
+      steps: [
+        step('action.crash'),
+        step('zookeeper.disconnected', { node: 'B' }),
+        step('zookeeper.vote'),
+        step('zookeeper.leads'),
+        step('zookeeper.connected', { node: 'B' }),
+      ],
+    },
+    'coordination-fencing': {
+      stepsBefore: [
+        step('zookeeper.expired'),
+        step('zookeeper.lock'),
+        step('zookeeper.store'),
+        step('zookeeper.resume'),
+        step('zookeeper.store', { form: 'refused' }),
+        step('zookeeper.lock-lost'),
+      ],
+      steps: [
+        step('zookeeper.expired'),
+        step('zookeeper.lock'),
+        step('zookeeper.store'),
+        step('zookeeper.resume'),
+        step('zookeeper.store', { form: 'old' }),
+      ],
+    },
+    'coordination-old-read': withAndWithout([
+      step('zookeeper.propose'),
+      step('zookeeper.wrote'),
+      step('zookeeper.got'),
+    ]),
+    'coordination-old-leader': {
+      stepsBefore: [
+        step('zookeeper.wrote'),
+        step('zookeeper.refuse'),
+        step('action.heal'),
+        step('zookeeper.give-up'),
+        step('zookeeper.got'),
+      ],
+      steps: [step('action.set-clock'), step('zookeeper.wrote'), step('zookeeper.give-up'), step('zookeeper.refuse')],
+    },
+    'coordination-zookeeper-stop': withAndWithout([
+      step('action.stop'),
+      step('zookeeper.close'),
+      step('zookeeper.lock'),
+      step('action.crash'),
+      step('zookeeper.expired'),
+      step('zookeeper.lock'),
+    ]),
+    'coordination-rumours': withAndWithout([
+      step('gossip.event', { notes: 1 }),
+      step('gossip.event', { notes: 4 }),
+      step('gossip.event', { notes: 10 }),
+      step('gossip.event', { notes: 13 }),
+      step('gossip.event', {}, '{node} is the last to hear it.', '{node} 最后一个得知。'),
+    ]),
+    'coordination-false-suspicion': {
+      steps: [
+        step('gossip.indirect'),
+        step('gossip.suspect', { form: 'own' }),
+        step('gossip.refute'),
+        inB(
+          'gossip.suspect',
+          { form: 'own', node: 'm4', since: 3.5, notes: 4 },
+          'm4 goes on to suspect {member*}.',
+          'm4 又接连怀疑 {member*}。',
+        ),
+        inA(
+          'gossip.suspect',
+          { form: 'own', node: 'm4' },
+          'm4 probes more slowly, and only now suspects {member}.',
+          'm4 放慢了探测，这时才怀疑 {member}。',
+        ),
+      ],
+    },
+    'coordination-leave-or-die': {
+      stepsBefore: [
+        step('action.crash'),
+        step('gossip.leave'),
+        step('gossip.dead', { form: 'left' }),
+        step('gossip.indirect'),
+        step('gossip.suspect', { form: 'own' }),
+        step('gossip.dead', { form: 'own' }),
+      ],
+      steps: [
+        step('action.restart'),
+        step('gossip.join'),
+        step('gossip.refute'),
+        step('gossip.alive', { form: 'back' }),
+      ],
+    },
+    'coordination-gossip-chaos': {
+      stepsBefore: [
+        step('gossip.event', { form: 'own' }),
+        step('gossip.event', { notes: 1 }),
+        step('gossip.event', { notes: 4 }),
+      ],
+      steps: [
+        step('action.partition'),
+        step('gossip.indirect'),
+        step('gossip.suspect', { form: 'own' }),
+        step('gossip.dead', { form: 'own' }),
+        step('gossip.dead', { form: 'own', member: 'm4' }),
+      ],
+    },
+    'coordination-service-gone': withAndWithout([
+      step('consul.check'),
+      step('consul.catalogue'),
+      step('action.crash'),
+      step('gossip.suspect', { form: 'own' }),
+      step('gossip.dead', { form: 'own' }),
+      step('consul.catalogue', { form: 'dead' }),
+    ]),
+    'coordination-split-registry': {
+      stepsBefore: [
+        step('action.partition'),
+        step('raft.leader'),
+        step('raft.quorum-lost'),
+        step('consul.read', { form: 'stale', node: 'S1' }),
+        step('consul.no-leader'),
+        step('consul.read', { form: 'consistent' }),
+      ],
+      steps: [
+        step('action.partition'),
+        step('raft.leader'),
+        step('consul.read', { form: 'default', node: 'S1' }),
+        step('consul.catalogue', { form: 'dead' }),
+        step('consul.read', { form: 'default', node: 'S1' }),
+        step('raft.step-down'),
+      ],
+    },
+    'coordination-lock-delay': {
+      stepsBefore: [
+        step('action.crash'),
+        step('gossip.dead', { form: 'own' }),
+        step('consul.session-ended'),
+        step('consul.delayed'),
+        step('consul.lock'),
+      ],
+      steps: [
+        step('action.partition'),
+        step('consul.timeout'),
+        step('gossip.dead', { form: 'own', member: 'db2' }),
+        step('consul.session-ended'),
+        step('consul.delayed'),
+        step('consul.lock'),
+      ],
+    },
+    'coordination-consul-leave': {
+      stepsBefore: [
+        step('consul.lock', { form: 'released' }),
+        step('consul.lock'),
+        step('action.crash'),
+        step('gossip.dead', { form: 'own' }),
+        step('consul.delayed'),
+        step('consul.lock'),
+      ],
+      steps: [
+        step('consul.lock', { form: 'released' }),
+        step('consul.lock'),
+        step('action.crash'),
+        step('gossip.dead', { form: 'own' }),
+        step('consul.lock'),
+      ],
+    },
+  },
+};

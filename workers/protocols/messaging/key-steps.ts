@@ -1,0 +1,398 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+const allArrived = step(
+  'tcp.finish',
+  { node: 'S' },
+  'All data has arrived, and S closes the connection.',
+  '数据全部到达，S 关闭连接。',
+);
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'patterns.pass': say('{node} passes message {message} on to {to}.', '{node} 把消息 {message} 转发给 {to}。'),
+    'patterns.handle': say(
+      'Message {message} of {origin} reaches {node+}.',
+      '{origin} 的消息 {message} 到达 {node+}。',
+    ),
+    'calls.stop': say('{node+} {node+:stops|stop} working on a cancelled call.', '调用已取消，{node+} 停止处理。'),
+  },
+  named: {
+    'message-receipt': {
+      stepsBefore: [step('patterns.send'), step('patterns.handle'), step('patterns.acknowledged')],
+      steps: [
+        step('action.drop', {}, 'Ben’s receipt is lost.', 'Ben 的回执丢了。'),
+        step('patterns.handled'),
+        step('patterns.again'),
+        step('patterns.known'),
+        step('patterns.acknowledged'),
+      ],
+    },
+    'message-end-to-end': withAndWithout([
+      step('patterns.send'),
+      step('patterns.handle'),
+      step('patterns.handled'),
+      step('patterns.answered', {}, 'The answer is back, {took} ms after sending.', '发出 {took} ms 后，应答返回。'),
+    ]),
+    'message-wait-or-send': {
+      steps: [
+        inA(
+          'patterns.send',
+          { since: 0 },
+          'The truck sends message 1, and waits for the answer.',
+          'truck 发出消息 1，然后等待应答。',
+          'That is synchronous: the other four have to wait.',
+          '这就是同步：其余四条只能等着。',
+        ),
+        inB(
+          'patterns.send',
+          { since: 0, notes: 5 },
+          'The truck sends all five, without waiting.',
+          'truck 不等应答，接连发出五条消息。',
+          'That is asynchronous: the link stays busy.',
+          '这就是异步：链路一直在工作。',
+        ),
+        inA(
+          'patterns.answered',
+          {},
+          'The answer is back: only now does message 2 leave.',
+          '应答回来了，消息 2 这才发出。',
+        ),
+        inB('patterns.handle', { notes: 5 }, 'All five have reached the depot.', '五条消息都已到达 depot。'),
+        inA(
+          'patterns.handle',
+          { message: '3' },
+          'Only message 3 arrives: each costs a round trip.',
+          '这时才送到第 3 条：每条都要花一个往返。',
+        ),
+        inA(
+          'patterns.handle',
+          { message: '5' },
+          'The last message arrives, after more than twice the time.',
+          '最后一条终于到达，用时是异步的两倍多。',
+        ),
+      ],
+    },
+    'message-slow-subscriber': {
+      steps: [
+        inB(
+          'patterns.send',
+          {},
+          'The shop publishes order {message} to a topic, and does not wait.',
+          'shop 把订单 {message} 发布到主题，不等结果。',
+        ),
+        inB('patterns.pass', {}, 'The topic copies it to its subscribers: {to}.', '主题把它复制给各订阅者：{to}。'),
+        inB(
+          'patterns.full',
+          {},
+          'The slow {node} has a full queue, and loses order {message}.',
+          '{node} 太慢，队列已满，丢掉了订单 {message}。',
+        ),
+        inA(
+          'patterns.blocked',
+          { since: 0.275 },
+          'This shop waits for all subscribers, so new orders pile up.',
+          '这边的 shop 要等所有订阅者，新订单只能积压。',
+        ),
+        inA(
+          'patterns.handled',
+          { node: 'print' },
+          'The slow {node} finishes order {message} at last.',
+          '最慢的 {node} 终于处理完订单 {message}。',
+        ),
+        inA(
+          'patterns.send',
+          {},
+          'Only now does order {message} leave: the slowest sets the pace.',
+          '订单 {message} 这才发出：最慢的订阅者决定了速度。',
+        ),
+      ],
+    },
+    'message-broadcast': {
+      steps: [
+        inA('patterns.send'),
+        inA('patterns.pass', { since: 0.1 }),
+        inA('patterns.known', { since: 0.11 }),
+        inB('patterns.pass', { since: 0.104 }),
+        inB(
+          'patterns.handle',
+          { since: 0.15, notes: 7 },
+          'The next message reaches all seven others, once each.',
+          '下一条消息到达其余七个节点，各收到一份。',
+        ),
+      ],
+    },
+    'message-storm': {
+      steps: [
+        inA(
+          'patterns.pass',
+          {},
+          '{node} still passes on the old message {message}: copies circle.',
+          '{node} 还在转发旧消息 {message}，副本在环路里打转。',
+        ),
+        inA('lost.queue'),
+        inB('patterns.send'),
+        inB(
+          'patterns.handle',
+          { message: '14', notes: 7 },
+          'Along the tree, it reaches each node once.',
+          '消息沿生成树传播，每个节点只收到一份。',
+        ),
+        inA('patterns.pass', { since: 0.5 }, 'Message {message} is still circling.', '消息 {message} 还在打转。'),
+      ],
+    },
+    'message-delivery': {
+      steps: [
+        step('patterns.again', { message: '3' }),
+        inA(
+          'patterns.handle',
+          { message: '3' },
+          'The bank books payment {message} a second time.',
+          '银行把付款 {message} 又记了一次账。',
+        ),
+        inB(
+          'patterns.known',
+          {},
+          'The bank knows the number {message}, and drops the repeat.',
+          '银行认出编号 {message}，丢弃了重复的付款。',
+        ),
+        step('lost.loss'),
+        step('patterns.again', { message: '5' }),
+        step('patterns.handle', { message: '5' }),
+      ],
+    },
+    'message-causal-order': {
+      steps: [
+        step('patterns.send', {}, 'Ann sends a question to Ben and Cid.', 'Ann 向 Ben 和 Cid 提问。'),
+        step('patterns.reply'),
+        inA(
+          'patterns.handle',
+          { node: 'Cid' },
+          'Cid reads Ben’s answer before the question.',
+          'Cid 还没看到问题，就先读到了 Ben 的回答。',
+        ),
+        inB('patterns.hold', { since: 0.125 }),
+        inB(
+          'patterns.handle',
+          { node: 'Cid' },
+          'Ann’s question arrives, and Cid reads it first.',
+          'Ann 的问题到了，Cid 先读问题。',
+        ),
+        inB('patterns.next', {}, 'Now Cid reads the answer.', '然后 Cid 才读回答。'),
+      ],
+    },
+    'message-encodings': {
+      steps: [
+        inA('patterns.send', {}, 'As JSON, the message has {bytes} bytes.', '用 JSON 编码，消息有 {bytes} 字节。'),
+        inB('patterns.send', {}, 'As CBOR, it has {bytes} bytes.', '用 CBOR 编码，只有 {bytes} 字节。'),
+        inA('patterns.handle'),
+        inB('patterns.handle'),
+      ],
+    },
+    'message-hello': {
+      stepsBefore: [
+        step('tcp.send'),
+        step('tcp.small'),
+        step('tcp.read'),
+        step('tcp.send'),
+        step('tcp.read'),
+        step('tcp.closed'),
+      ],
+      steps: [
+        step('tcp.send'),
+        step('tcp.send'),
+        step('tcp.read'),
+        step('tcp.read'),
+        step('tcp.send', { from: 5 }),
+        step('tcp.closed'),
+      ],
+    },
+    'message-slow-start': {
+      stepsBefore: [
+        step(
+          'tcp.acknowledged',
+          {},
+          'The first ACK comes back: each ACK lets the window grow.',
+          '第一个 ACK 返回：每个 ACK 都让窗口增大。',
+        ),
+        step(
+          'tcp.acknowledged',
+          { since: 0.15 },
+          'A round trip later, twice as much is under way.',
+          '一个往返之后，在途的数据翻了一倍。',
+        ),
+        step(
+          'tcp.acknowledged',
+          { since: 0.2 },
+          'After another round trip, the window has doubled again.',
+          '再过一个往返，窗口又翻了一倍。',
+        ),
+        allArrived,
+      ],
+      steps: [step('tcp.acknowledged'), step('tcp.send'), allArrived],
+    },
+    'message-socket': {
+      stepsBefore: [
+        step('tcp.duplicate'),
+        step('tcp.fast-retransmit'),
+        step('tcp.gap'),
+        step('tcp.gap-closed'),
+        step('tcp.mended'),
+      ],
+      steps: [
+        step('tcp.send'),
+        step(
+          'lost.loss',
+          {},
+          'The last segment is lost, and none follows to reveal it.',
+          '最后一个报文段丢了，后面没有报文段能暴露这个缺口。',
+        ),
+        step('tcp.timeout'),
+        allArrived,
+      ],
+    },
+    'message-window': withAndWithout([
+      step('tcp.acknowledged'),
+      step('tcp.send'),
+      step('tcp.acknowledged', { since: 0.9 }),
+      allArrived,
+    ]),
+    'message-raft-over-tcp': {
+      stepsBefore: [step('lost.loss'), step('tcp.late-is-lost'), step('tcp.gap-closed'), step('raft.commit')],
+      steps: [step('tcp.small'), step('lost.loss'), step('raft.election'), step('raft.step-down'), step('raft.leader')],
+    },
+    'message-refused': {
+      stepsBefore: [
+        step('balance.pick', { target: 'S2' }),
+        step('tcp.refuse'),
+        step('tcp.refused'),
+        step('balance.fail'),
+        step('balance.down'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('tcp.reset'),
+        step('balance.down'),
+        step('balance.panic'),
+        step('tcp.refused'),
+        step('balance.fail', { since: 1.7 }),
+      ],
+    },
+    'message-post': { steps: [inA('http.answer'), inB('http.answer'), inA('http.done'), inB('http.done')] },
+    'message-phases': {
+      stepsBefore: [
+        step('dns.recurse'),
+        step('dns.found'),
+        step('tcp.open'),
+        step('tls.open'),
+        step('http.answer'),
+        step('http.done'),
+        step('http.complete'),
+      ],
+      steps: [
+        step('dns.recurse'),
+        step('dns.found'),
+        step('tcp.open'),
+        step('http.answer'),
+        step('http.done'),
+        step('http.complete'),
+      ],
+    },
+    'message-page-load': {
+      steps: [
+        inA('lost.loss'),
+        inA('http.done', { since: 0.27 }),
+        inA('tcp.gap-closed'),
+        inB('lost.loss'),
+        inB(
+          'tcp.gap',
+          {},
+          'All files share this connection, and wait behind the gap.',
+          '所有文件共用这条连接，都被缺口挡住。',
+        ),
+        inB('tcp.gap-closed'),
+        inB('http.complete'),
+      ],
+    },
+    'message-over-udp': {
+      steps: [
+        inA('lost.loss'),
+        inA('tcp.gap'),
+        inA('tcp.gap-closed'),
+        inB('lost.loss'),
+        inB('quic.gap'),
+        inB('http.done'),
+      ],
+    },
+    'message-pipelining': {
+      steps: [
+        step('http.get', { notes: 4 }, '{node} asks for four files at once.', '{node} 一次请求四个文件。'),
+        inB('http.done', { since: 0.11 }),
+        step('http.made'),
+        inA('http.done'),
+        inA('http.done'),
+      ],
+    },
+    'message-chunks': {
+      steps: [inA('http.chunk'), inA('http.read'), inA('http.last-chunk'), inB('http.made'), inB('http.done')],
+    },
+    'message-flow-control': {
+      steps: [
+        inA('http.stop'),
+        inB('http.stop'),
+        inB('http.done'),
+        inA('http.take'),
+        inA('http.room'),
+        inA('http.done'),
+      ],
+    },
+    'message-go-away': {
+      steps: [
+        inB('http.go-away'),
+        inB('http.told-away'),
+        inA('http.go-away'),
+        inA('http.ignore'),
+        inA('http.told-away'),
+        inB('http.complete'),
+        inA('http.complete'),
+      ],
+    },
+    'message-eavesdropper': {
+      stepsBefore: [step('tcp.open'), step('tls.answer'), step('tls.open'), step('http.answer'), step('http.complete')],
+      steps: [
+        step('tcp.open'),
+        step(
+          'http.answer',
+          {},
+          'The request for {path} arrives, readable for anybody on the link.',
+          '对 {path} 的请求以明文到达，链路上谁都能看到。',
+        ),
+        step('http.done'),
+        step('http.complete'),
+      ],
+    },
+    'message-deadline': {
+      steps: [
+        step('calls.pass'),
+        step('calls.begin'),
+        step('calls.end'),
+        inA('calls.stop'),
+        inB('calls.unheeded'),
+        inB('calls.vain', { node: 'stock' }),
+      ],
+    },
+    'message-cancellation': {
+      steps: [
+        step('calls.pass'),
+        step('calls.end'),
+        inA('calls.stop'),
+        inB('calls.unheeded'),
+        inB('calls.answer'),
+        inB('calls.vain'),
+      ],
+    },
+    'message-stream': {
+      steps: [inA('grpc.blocked'), inA('grpc.update'), inA('grpc.room'), inB('grpc.finish'), inA('grpc.end')],
+    },
+  },
+};

@@ -1,0 +1,304 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'paxos.prepare': say(
+      '{node} wants {value}, and asks for promises for ballot {ballot}.',
+      '{node} 想提议 {value}，先为编号 {ballot} 请求承诺。',
+    ),
+    'paxos.prepare-again': say(
+      '{node} tries again, with the higher ballot {ballot}.',
+      '{node} 换用更大的编号 {ballot} 重试。',
+    ),
+    'paxos.promise': say(
+      '{node+} {node+:promises|promise} to accept nothing below ballot {ballot}.',
+      '{node+} 承诺不再接受编号小于 {ballot} 的提案。',
+    ),
+    'paxos.promise-accepted': say(
+      '{node+} {node+:promises|promise}, but {node+:tells|tell} {from}: “I have accepted {value}.”',
+      '{node+} 作出承诺，并告诉 {from} 已接受过 {value}。',
+    ),
+    'paxos.ask': say('{node} has enough promises, and proposes {value}.', '{node} 得到足够的承诺，正式提议 {value}。'),
+    'paxos.adopt': say(
+      '{node} must propose {value}, which may be chosen already.',
+      '{value} 可能已被选定，{node} 必须提议它。',
+      'A proposer takes over the accepted value with the highest ballot.',
+      '提议者必须沿用已被接受的、编号最大的值。',
+    ),
+    'paxos.accept': say('{node+} {node+:accepts|accept} {value}.', '{node+} 接受 {value}。'),
+    'paxos.accept-refused': say(
+      '{node+} {node+:refuses|refuse} ballot {ballot} of {from}, having promised {promised}.',
+      '{node+} 已承诺编号 {promised}，拒绝 {from} 的编号 {ballot}。',
+    ),
+    'paxos.chosen': say(
+      '{node} hears from a majority: {value} is chosen.',
+      '{node} 得知多数派已接受，{value} 被选定。',
+    ),
+    'paxos.learn': say('{node+} {node+:learns|learn} that {value} is chosen.', '{node+} 得知 {value} 已被选定。'),
+    'multi-paxos.campaign': say(
+      '{node} wants to lead, and asks for promises for ballot {ballot}.',
+      '{node} 想成为领导者，为编号 {ballot} 请求承诺。',
+    ),
+    'multi-paxos.promise': say(
+      '{node+} {node+:gives|give} {from} a promise for ballot {ballot}.',
+      '{node+} 向 {from} 承诺编号 {ballot}。',
+    ),
+    'multi-paxos.accept': say(
+      '{node+} {node+:accepts|accept} the proposal for slot {slot}.',
+      '{node+} 接受槽位 {slot} 的提案。',
+    ),
+    'viewstamped.join': say(
+      '{node+} {node+:joins|join} the change to view {view}.',
+      '{node+} 也开始切换到视图 {view}。',
+    ),
+    'viewstamped.follow': say('{node+} {node+:takes|take} over the log of {leader}.', '{node+} 采用 {leader} 的日志。'),
+  },
+  named: {
+    'paxos-round': {
+      stepsBefore: [
+        step('paxos.prepare'),
+        step('paxos.promise'),
+        step('paxos.ask'),
+        step('paxos.accept'),
+        step('paxos.chosen'),
+        step('paxos.learn'),
+        step('paxos.over'),
+      ],
+      steps: [
+        step(
+          'action.crash',
+          {},
+          'S1 crashes before it hears that tea is chosen.',
+          'S1 还不知道 tea 已被选定，就崩溃了。',
+        ),
+        step('paxos.prepare'),
+        step('paxos.promise-accepted'),
+        step('paxos.adopt'),
+        step('paxos.accept'),
+        step('paxos.chosen'),
+        step('paxos.learn'),
+      ],
+    },
+    'paxos-two-proposers': {
+      stepsBefore: [
+        step('paxos.accept-refused'),
+        step('paxos.prepare-again'),
+        step('paxos.accept-refused'),
+        step('paxos.prepare-again'),
+        step('paxos.accept-refused'),
+        step('paxos.prepare-again'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('paxos.prepare-again'),
+        step('paxos.promise-accepted'),
+        step('paxos.adopt'),
+        step('paxos.accept', { from: 'S1' }),
+        step('paxos.chosen'),
+      ],
+    },
+    'paxos-back-off': {
+      steps: [
+        step('paxos.accept-refused'),
+        inB('paxos.prepare-again'),
+        inA('paxos.back-off', { node: 'S2' }),
+        inB('paxos.prepare-again', { node: 'S2' }),
+        inA('paxos.accept', { from: 'S1' }),
+        inA('paxos.chosen'),
+        inB('paxos.prepare-again', { since: 1.4 }),
+      ],
+    },
+    'paxos-distinguished': {
+      stepsBefore: [
+        step('paxos.prepare'),
+        step('paxos.promise'),
+        step('paxos.hand-on'),
+        step('paxos.ask'),
+        step('paxos.accept'),
+        step('paxos.chosen'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('paxos.promise'),
+        step('paxos.hand-on'),
+        step('lost.receiver-down', { since: 1.1 }),
+      ],
+    },
+    'paxos-memory': {
+      stepsBefore: [
+        step('action.crash'),
+        step('paxos.recover'),
+        step('paxos.prepare'),
+        step('paxos.promise-accepted'),
+        step('paxos.adopt'),
+        step('paxos.chosen'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('paxos.prepare'),
+        step('paxos.promise'),
+        step('paxos.ask'),
+        step('paxos.accept'),
+        step('check.paxos.agreement'),
+      ],
+    },
+    'paxos-learner': withAndWithout([step('paxos.prepare'), step('paxos.tell'), step('paxos.learn')]),
+    'paxos-count': {
+      stepsBefore: [
+        step('paxos.prepare'),
+        step('paxos.prepare'),
+        step('paxos.promise', { from: 'S2' }),
+        step('paxos.ask'),
+        step('paxos.accept'),
+        step('paxos.chosen'),
+      ],
+      steps: [
+        step('paxos.prepare'),
+        step('paxos.prepare'),
+        step('paxos.promise', { from: 'S2' }),
+        step('paxos.ask'),
+        step('paxos.accept'),
+        step('paxos.accept', { from: 'S2' }),
+        step('paxos.chosen'),
+      ],
+    },
+    'paxos-multi': {
+      stepsBefore: [
+        step('multi-paxos.campaign'),
+        step('multi-paxos.promise'),
+        step('multi-paxos.leader'),
+        step('multi-paxos.propose'),
+        step('multi-paxos.accept'),
+        step('multi-paxos.chosen'),
+        step('multi-paxos.propose'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('multi-paxos.campaign'),
+        step('multi-paxos.promise'),
+        step('multi-paxos.leader'),
+        step('multi-paxos.accept'),
+        step('multi-paxos.chosen'),
+      ],
+    },
+    'paxos-gap': {
+      stepsBefore: [
+        step('multi-paxos.propose'),
+        step('lost.loss'),
+        step('multi-paxos.propose'),
+        step('multi-paxos.accept'),
+        step('action.crash'),
+        step('multi-paxos.leader'),
+        step('multi-paxos.apply', { form: 'no-op' }),
+      ],
+      steps: [
+        step('action.restart'),
+        step('multi-paxos.fetch'),
+        step('multi-paxos.teach'),
+        step('multi-paxos.apply', { form: 'no-op' }),
+      ],
+    },
+    'paxos-failover': {
+      stepsBefore: [
+        step('action.partition'),
+        step('multi-paxos.leader'),
+        step('client.ok', { node: 'C2' }),
+        step('client.fail'),
+        step('action.heal'),
+        step('multi-paxos.step-down'),
+      ],
+      steps: [
+        step('action.partition'),
+        step('multi-paxos.leader'),
+        step('client.ok', { node: 'C2' }),
+        step('kv.read', { node: 'S1', since: 1.3 }),
+        step('check.linearizability'),
+      ],
+    },
+    'paxos-beside-raft': {
+      steps: [
+        step('action.crash'),
+        inA('raft.election'),
+        inA('raft.vote'),
+        inA('raft.leader'),
+        inB('multi-paxos.campaign'),
+        inB('multi-paxos.promise'),
+        inB('multi-paxos.leader'),
+      ],
+    },
+    'paxos-chaos': {
+      stepsBefore: [
+        step('multi-paxos.propose'),
+        step('multi-paxos.accept'),
+        step('multi-paxos.chosen'),
+        step('client.invoke'),
+        step('client.ok'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('client.retry'),
+        step('multi-paxos.campaign'),
+        step('multi-paxos.promise'),
+        step('multi-paxos.leader'),
+        step('client.ok'),
+      ],
+    },
+    'paxos-view-change': {
+      stepsBefore: [
+        step('action.crash'),
+        step('viewstamped.view-change'),
+        step('viewstamped.join'),
+        step('viewstamped.agreed'),
+        step('viewstamped.leader'),
+        step('viewstamped.follow'),
+        step('viewstamped.commit'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('viewstamped.view-change'),
+        step('viewstamped.join'),
+        step('viewstamped.view-change'),
+        step('viewstamped.leader'),
+        step('viewstamped.follow'),
+        step('viewstamped.commit'),
+      ],
+    },
+    'paxos-amnesia': {
+      stepsBefore: [
+        step('viewstamped.recover'),
+        step('viewstamped.respond'),
+        step('viewstamped.respond', { form: 'log' }),
+        step('viewstamped.recovered'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('viewstamped.recover'),
+        step('viewstamped.respond', { form: 'log' }),
+        step('viewstamped.response'),
+        step(
+          'viewstamped.prepare',
+          {},
+          'S1 logs {command}, but no backup can acknowledge it.',
+          'S1 把 {command} 写入日志，却没有备份节点能确认。',
+        ),
+      ],
+    },
+    'paxos-view-chaos': {
+      stepsBefore: [step('viewstamped.prepare'), step('viewstamped.accept'), step('viewstamped.commit')],
+      steps: [
+        step('action.partition'),
+        step('viewstamped.prepare'),
+        step('viewstamped.view-change'),
+        step('viewstamped.leader'),
+        step('viewstamped.commit'),
+        step(
+          'viewstamped.prepare',
+          { node: 'S1' },
+          'S1 still logs operation {op}, which reaches nobody.',
+          'S1 仍在记录操作 {op}，却发不出去。',
+        ),
+      ],
+    },
+  },
+};

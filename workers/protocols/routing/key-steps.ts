@@ -1,0 +1,405 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { inA, inB, step } from '../shared/scenarios/key-steps.ts';
+
+const recomputed = say(
+  '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
+  '{node+} 用 Dijkstra 算法重算路由。',
+  'Each router finds the cheapest paths on its own map.',
+  '每台路由器根据自己的拓扑图求开销最小的路径。',
+);
+const sent = step(
+  'probe.sent',
+  {},
+  '{node} sends a probe to {to}.',
+  '{node} 向 {to} 发出探测包。',
+  'Each router on the way looks up the next hop in its own table.',
+  '沿途每台路由器查自己的转发表，决定下一跳。',
+);
+const arrived = step('probe.received', {}, 'A probe from {from} arrives at {node}.', '{from} 的探测包到达 {node}。');
+const startUp = [
+  step(
+    'link-state.hello-first',
+    { since: 0 },
+    'At the start, the routers find their neighbours with Hellos.',
+    '启动时，路由器通过 Hello 发现邻居。',
+  ),
+  step('link-state.originate-gained', {}, 'Each router announces its own links.', '每台路由器通告自己的链路。'),
+  step(
+    'link-state.learn-gained',
+    {},
+    'The announcements are flooded, so that all get the same map.',
+    '通告泛洪到全网，让大家得到同一张拓扑图。',
+  ),
+  step(
+    'link-state.spf-gained',
+    {},
+    'From its map, each computes its routes with Dijkstra.',
+    '各自根据拓扑图，用 Dijkstra 算法算出路由。',
+  ),
+  step(
+    'probe.sent',
+    { since: 11 },
+    '{node} sends a probe to {to}, along the cheapest route.',
+    '{node} 沿开销最小的路径向 {to} 发出探测包。',
+  ),
+  arrived,
+];
+const neighboursFound = step(
+  'dijkstra.find',
+  { notes: 3 },
+  'From u, the neighbours {to*} are {distance*} away.',
+  '从 u 出发，到邻居 {to*} 的距离分别是 {distance*}。',
+);
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'link-state.carrier-lost': say(
+      '{node+} {node+:notices|notice} that a link is dead.',
+      '{node+} 发现链路断了。',
+      'Only the routers at its ends can see that the signal is gone.',
+      '只有链路两端的路由器能发现信号消失。',
+    ),
+    'link-state.dead': say(
+      '{node+} {node+:gives|give} up on a silent neighbour.',
+      '{node+} 判定沉默的邻居已失效。',
+      'No Hello has come for a whole dead interval.',
+      '整个失效间隔内都没有收到 Hello。',
+    ),
+    'link-state.originate-lost': say(
+      '{node+} {node+:notices|notice} a dead link, and {node+:tells|tell} the neighbours.',
+      '{node+} 发现链路失效，通告给邻居。',
+      'The message, an LSA, lists the links that a router still has.',
+      '这条通告叫 LSA，列出路由器现有的链路。',
+    ),
+    'link-state.learn-lost': say(
+      'The news is flooded to {node+}.',
+      '消息泛洪到 {node+}。',
+      'Each router takes the link off its map, and passes the news on.',
+      '每台路由器从自己的拓扑图中删去这条链路，再把消息传下去。',
+    ),
+    'link-state.originate-gained': say(
+      '{node+} {node+:announces|announce} a working link.',
+      '{node+} 通告有链路可用。',
+    ),
+    'link-state.learn-gained': say('News of the working link reaches {node+}.', '链路可用的消息传到 {node+}。'),
+    'link-state.learn-cost': say('News of the changed cost reaches {node+}.', '开销变化的消息传到 {node+}。'),
+    'link-state.spf-same': recomputed,
+    'link-state.spf-longer': recomputed,
+    'link-state.spf-shorter': recomputed,
+    'link-state.spf-rerouted': recomputed,
+    'link-state.spf-lost': recomputed,
+    'link-state.spf-gained': recomputed,
+    'probe.gap': say(
+      'Probes reach {node} again, after {skipped} went missing.',
+      '探测包又能到达 {node} 了，此前缺了 {skipped} 个。',
+    ),
+    'dijkstra.settle': say(
+      '{node} is the nearest node left: its distance {distance} is final.',
+      '剩下的节点中 {node} 最近，距离确定为 {distance}。',
+    ),
+    'dijkstra.improve': say(
+      '{to} is nearer via {via}: {distance} instead of {was}.',
+      '经 {via} 到 {to} 更近：距离从 {was} 降到 {distance}。',
+    ),
+    'distance-vector.first': say(
+      '{node} believes {from}, and reaches {to} at distance {metric}.',
+      '{node} 采信 {from} 的通告，到 {to} 的距离记为 {metric}。',
+    ),
+    'distance-vector.longer': say(
+      '{node} hears from {from}, and raises its distance to {to} to {metric}.',
+      '{node} 收到 {from} 的通告，把到 {to} 的距离增加到 {metric}。',
+    ),
+    'distance-vector.shorter': say(
+      '{node} changes its next hop for {to} to {from}: distance {metric}.',
+      '{node} 把去 {to} 的下一跳改为 {from}，距离为 {metric}。',
+    ),
+    'distance-vector.lost': say(
+      '{node+} {node+:gives|give} up on {to}: the distance is infinite.',
+      '{node+} 放弃到 {to} 的路由：距离已是无穷大。',
+    ),
+  },
+  named: {
+    'routing-abilene': { stepsBefore: startUp },
+    'routing-two-ways': { stepsBefore: startUp },
+    'routing-grid': { stepsBefore: startUp },
+    'routing-nsfnet': { stepsBefore: startUp },
+    'routing-europe': { stepsBefore: startUp },
+    'routing-equal-paths': { stepsBefore: startUp },
+    'routing-fat-tree': { stepsBefore: startUp },
+    'routing-arpanet-1969': {
+      stepsBefore: startUp,
+      steps: [
+        step('action.set-link', {}, 'The lines become faster, but no shorter.', '线路带宽提高，长度不变。'),
+        sent,
+        arrived,
+      ],
+    },
+    'routing-ring': {
+      stepsBefore: [
+        step('action.cut'),
+        step('link-state.originate-lost'),
+        step(
+          'link-state.spf-longer',
+          { node: 'R1' },
+          'R1 turns its probes round at once, towards R5.',
+          'R1 立即改道，把探测包发往 R5。',
+        ),
+        step(
+          'lost.ttl',
+          {},
+          'R5 still sends them back: they circle until they are dropped.',
+          'R5 仍把它们发回来，探测包来回打转，直到被丢弃。',
+        ),
+        step(
+          'link-state.spf-longer',
+          { node: 'R5' },
+          'R5 recomputes too, which ends the loop.',
+          'R5 也重算了路由，环路消失。',
+        ),
+        step('probe.gap'),
+      ],
+      steps: [
+        step('action.cut'),
+        step('lost.cut'),
+        step('link-state.originate-lost'),
+        step(
+          'link-state.spf-longer',
+          { node: 'R5' },
+          'R5 recomputes as soon as it hears the news, so no loop lasts.',
+          'R5 一收到消息就重算路由，环路不会持续。',
+        ),
+        step('probe.gap'),
+      ],
+    },
+    'routing-two-cuts': {
+      stepsBefore: [
+        step('action.partition'),
+        step('link-state.spf-lost'),
+        step('lost.no-route'),
+        step('action.restore'),
+        step('link-state.originate-gained'),
+        step('link-state.spf-gained'),
+        step('probe.gap'),
+      ],
+      steps: [
+        step('action.restore'),
+        step('link-state.full'),
+        step('link-state.originate-gained'),
+        step('link-state.learn-gained'),
+        step('link-state.spf-gained'),
+        step('probe.gap'),
+      ],
+    },
+    'routing-flapping-link': {
+      stepsBefore: [
+        step('action.cut'),
+        step('link-state.spf-longer'),
+        step('action.restore'),
+        step('link-state.originate-wait'),
+        step(
+          'link-state.spf-shorter',
+          { node: 'A' },
+          'A moves its traffic back onto the unsteady link.',
+          'A 又把流量切回这条不稳定的链路。',
+        ),
+        step('lost.cut'),
+        step('probe.gap'),
+      ],
+      steps: [
+        step('link-state.cost-changed'),
+        step('link-state.learn-cost'),
+        step(
+          'link-state.spf-longer',
+          { node: 'A' },
+          'A moves its traffic to the path via D.',
+          'A 把流量切到经过 D 的路径。',
+        ),
+        step('action.cut'),
+        arrived,
+      ],
+    },
+    'routing-lost-hello': {
+      steps: [
+        step('action.cut'),
+        inB('link-state.dead'),
+        inB('link-state.spf-longer'),
+        inB('probe.gap'),
+        inA('link-state.dead'),
+        inA('link-state.spf-longer'),
+        inA('probe.gap'),
+      ],
+    },
+    'routing-maintenance': {
+      stepsBefore: [
+        step('action.crash'),
+        step('lost.receiver-down'),
+        step('link-state.originate-lost'),
+        step('link-state.learn-lost'),
+        step('link-state.spf-lost'),
+        step('probe.gap'),
+      ],
+      steps: [
+        step('link-state.withdrawn'),
+        step('link-state.learn-cost'),
+        step('link-state.spf-longer'),
+        step('action.crash'),
+        arrived,
+        step('action.restart'),
+        step('lost.no-route'),
+      ],
+    },
+    'routing-designated-router': {
+      stepsBefore: [
+        step('link-state.elected-self'),
+        step('link-state.elected-backup'),
+        step('link-state.network'),
+        step('action.crash'),
+        step('link-state.dead'),
+        step('link-state.elected-self'),
+        step('link-state.elected-backup'),
+      ],
+      steps: [
+        step('action.restart'),
+        step('link-state.elected', { node: 'R5', form: null }),
+        step('link-state.network-flush'),
+        step('link-state.network', { node: 'R4' }),
+      ],
+    },
+    'routing-two-areas': {
+      stepsBefore: [
+        step('action.cut'),
+        step('link-state.originate-lost'),
+        step('link-state.learn-lost'),
+        step('link-state.spf-longer'),
+        step('link-state.summary'),
+        step('link-state.summary-route'),
+        step('probe.gap'),
+      ],
+    },
+    'routing-ospf-and-rip': {
+      steps: [
+        step('action.cut'),
+        inA('link-state.learn-lost'),
+        inA('link-state.spf-longer'),
+        inA('probe.gap'),
+        inB('distance-vector.lost', { node: 'A' }),
+        inB('distance-vector.first', { node: 'A' }),
+        inB('probe.gap'),
+      ],
+    },
+    'routing-count-to-infinity': {
+      steps: [
+        step('action.cut'),
+        inA('distance-vector.first'),
+        inA('distance-vector.longer'),
+        inA('distance-vector.longer'),
+        inA('distance-vector.longer'),
+        inA('distance-vector.lost'),
+        inB('distance-vector.lost'),
+      ],
+    },
+    'routing-loop-of-three': {
+      stepsBefore: [
+        step('action.cut'),
+        step('lost.loss', {}, 'The warning of C to B is lost.', 'C 发给 B 的坏消息丢了。'),
+        step('distance-vector.first'),
+        step('distance-vector.first'),
+        step('distance-vector.longer'),
+        step('distance-vector.longer'),
+        step('distance-vector.lost'),
+      ],
+    },
+    'routing-bad-news': {
+      steps: [
+        step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的开销从 4 涨到 60。'),
+        inA('distance-vector.shorter', { node: 'y' }),
+        inA('distance-vector.longer', { node: 'z' }),
+        inA('distance-vector.longer', { node: 'y' }),
+        inA('distance-vector.shorter', { node: 'z' }),
+        inB('distance-vector.shorter', { node: 'z' }),
+        inB('distance-vector.shorter', { node: 'y' }),
+      ],
+    },
+    'routing-policies-agree': {
+      stepsBefore: [
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-only'),
+      ],
+      steps: [
+        step('action.cut'),
+        step('path-vector.lost'),
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+      ],
+    },
+    'routing-policies-two-outcomes': {
+      stepsBefore: [
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-only'),
+      ],
+    },
+    'routing-policies-never-settle': {
+      stepsBefore: [
+        step(
+          'path-vector.choose-only',
+          {},
+          '{node+} each take their direct link to 0.',
+          '{node+} 各自选择直连 0 的链路。',
+        ),
+        step(
+          'path-vector.choose-preferred',
+          { notes: 3 },
+          '{node+} each prefer the way through a neighbour.',
+          '{node+} 都更愿意绕道邻居。',
+        ),
+        step('path-vector.choose-only'),
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+      ],
+    },
+    'routing-leak': {
+      steps: [
+        inB('path-vector.choose-preferred'),
+        inB('path-vector.choose-preferred'),
+        inB('path-vector.choose-preferred', { to: 'Museum' }),
+        inA('path-vector.choose-only', { node: 'West', to: 'Museum' }),
+      ],
+    },
+    'routing-textbook': {
+      stepsBefore: [
+        neighboursFound,
+        step('dijkstra.settle', { node: 'x' }),
+        step('dijkstra.improve'),
+        step(
+          'dijkstra.settle',
+          { notes: 2 },
+          '{node+} are nearest now: their distance {distance} is final.',
+          '现在 {node+} 最近，距离确定为 {distance}。',
+        ),
+        step('dijkstra.improve'),
+        step('dijkstra.find', { to: 'z' }),
+        step(
+          'dijkstra.settle',
+          { node: 'z' },
+          'z is settled at distance {distance}: the way is u, x, y, z.',
+          'z 的距离确定为 {distance}，路径是 u、x、y、z。',
+        ),
+      ],
+      steps: [
+        step('action.cut'),
+        neighboursFound,
+        step('dijkstra.settle', { node: 'x' }),
+        step('dijkstra.improve'),
+        step('dijkstra.find', { to: 'y' }),
+        step('dijkstra.improve', { to: 'z' }),
+        step('dijkstra.settle', { node: 'z' }),
+      ],
+    },
+  },
+};

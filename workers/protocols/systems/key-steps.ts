@@ -1,0 +1,222 @@
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+
+const slowed = step('action.configure', {}, 'api slows down.', 'api 变慢了。');
+const fastAgain = step('action.configure', {}, 'api is as fast as before.', 'api 恢复了原来的速度。');
+const failing = step('action.configure', {}, 'The database begins to fail.', '数据库开始报错。');
+const working = step('action.configure', {}, 'The database works again.', '数据库恢复正常。');
+
+export const keySteps: FamilySteps = {
+  sentences: {
+    'service.queue': say(
+      'A request has to wait at {node}, in a queue of {waiting}.',
+      '请求在 {node} 排队，队列长度为 {waiting}。',
+    ),
+    'service.done': say(
+      'A request of {node} is answered after {took} ms.',
+      '{node} 的一个请求在 {took} ms 后得到应答。',
+    ),
+    'service.register': say('{instance+} {instance+:is|are} ready for calls.', '{instance+} 已就绪，可以接收调用。'),
+  },
+  named: {
+    'system-checkout': {
+      stepsBefore: [
+        step('service.request'),
+        step('balance.pick'),
+        step('service.cache', { form: 'miss' }),
+        step('service.work', { node: 'db' }, 'The database works on a query.', '数据库执行查询。'),
+        step('broker.publish', {}, '{node} publishes an order to Kafka.', '{node} 把订单发布到 Kafka。'),
+        step('service.done'),
+        step('broker.handle', {}, 'In the background, {node} handles an order.', '{node} 在后台处理订单。'),
+      ],
+      steps: [
+        step('service.request'),
+        step('service.cache', { form: 'miss' }),
+        step('service.queue', { node: 'db' }),
+        step('service.queue', { node: 'api-1' }),
+        step('service.done'),
+      ],
+    },
+    'system-cache-stampede': {
+      stepsBefore: [
+        step('service.cache', { form: 'hit' }),
+        step('service.cache', { form: 'miss' }),
+        step(
+          'service.cache',
+          { form: 'miss', notes: 5 },
+          'Five more requests miss, and each asks the database.',
+          '又有五个请求未命中，各自去查数据库。',
+        ),
+        step('service.queue', { node: 'db', waiting: 10 }),
+        step('service.cache', { form: 'hit' }),
+      ],
+      steps: [
+        step('service.cache', { form: 'hit' }),
+        step('service.cache', { form: 'miss' }),
+        step('service.cache', { form: 'joined' }),
+        step('service.answer', { node: 'db' }),
+        step('service.cache', { form: 'hit' }),
+      ],
+    },
+    'system-metastable': {
+      stepsBefore: [
+        slowed,
+        step('service.queue', { since: 4 }),
+        step('service.retry'),
+        fastAgain,
+        step('service.late'),
+        step('service.fail'),
+        step('service.queue', { since: 11 }),
+      ],
+      steps: [slowed, step('service.refuse'), step('service.retry'), fastAgain, step('service.done', { since: 7 })],
+    },
+    'system-retry-amplification': {
+      stepsBefore: [
+        failing,
+        step('service.retry', { node: 'api' }),
+        step('service.retry', { node: 'web' }),
+        step('service.retry', { node: 'users' }),
+        step('service.fail'),
+        working,
+        step('service.done'),
+      ],
+      steps: [
+        failing,
+        step('service.retry', { node: 'api' }),
+        step('service.breaker-opens'),
+        step('service.fail'),
+        working,
+        step('service.breaker-refuses'),
+      ],
+    },
+    'system-fan-out': {
+      stepsBefore: [
+        step('service.request'),
+        step(
+          'service.call',
+          { node: 'search', notes: 8 },
+          'search asks all eight shards at once.',
+          'search 同时询问八个分片。',
+        ),
+        step(
+          'service.return',
+          { node: 'search' },
+          'The first shard answers after {took} ms.',
+          '最快的分片 {took} ms 就应答了。',
+        ),
+        step(
+          'service.answer',
+          { node: 'search' },
+          'search can answer only after the slowest: {took} ms.',
+          'search 要等最慢的分片，用了 {took} ms。',
+        ),
+      ],
+      steps: [
+        step('service.request'),
+        step('service.call', { node: 'search' }),
+        step('service.return', { node: 'search' }),
+        step('service.done'),
+      ],
+    },
+    'system-chain-or-queue': {
+      stepsBefore: [
+        step('action.configure', {}, 'Both mail services slow down.', '两个邮件服务都变慢了。'),
+        step('service.queue', { node: 'mail-a', since: 4 }),
+        step('broker.store'),
+        step('service.done', { node: 'users-b' }),
+        step('service.done', { node: 'users-a', since: 5 }),
+      ],
+      steps: [
+        step('action.crash'),
+        step('service.return', { form: 'connection', node: 'shop-a' }),
+        step('service.fail'),
+        step('broker.store'),
+        step('service.done', { node: 'users-b' }),
+      ],
+    },
+    'system-connection-pool': {
+      stepsBefore: [
+        step('service.request'),
+        step('service.call', { part: 'db' }),
+        step(
+          'service.queue',
+          { node: 'db' },
+          'All connections of db are taken: {waiting} queries wait.',
+          'db 的连接全被占用，{waiting} 个查询在等待。',
+        ),
+        step('service.done'),
+      ],
+      steps: [
+        step('service.request'),
+        step('service.call', { part: 'db' }),
+        step(
+          'service.work',
+          { node: 'db', waited: 0 },
+          'db has a free connection, and starts at once.',
+          'db 有空闲连接，立即开始查询。',
+        ),
+        step('service.done'),
+      ],
+    },
+    'system-late-autoscaler': {
+      stepsBefore: [
+        step('service.queue', { since: 10 }),
+        step('service.fail'),
+        step('service.scale'),
+        step('service.queue', { since: 24 }),
+        step('service.register'),
+        step('service.done'),
+      ],
+      steps: [
+        step('service.queue', { since: 10 }),
+        step('service.done'),
+        step('service.scale'),
+        step('service.register'),
+        step('service.done'),
+      ],
+    },
+    'system-scale-out': {
+      stepsBefore: [
+        step('service.queue'),
+        step('service.scale'),
+        step('service.register'),
+        step('service.no-connection'),
+        step('service.fail'),
+      ],
+      steps: [
+        step('service.queue'),
+        step('service.scale'),
+        step('service.register'),
+        step('service.call', { node: 'api-4' }),
+        step('service.done', { since: 20 }),
+      ],
+    },
+    'system-grpc-one-pod': withAndWithout([
+      step('service.request'),
+      step(
+        'service.call',
+        { node: 'front', notes: 4 },
+        'Four calls of front go to {to*}.',
+        'front 的四次调用依次发往 {to*}。',
+      ),
+      step('service.done'),
+    ]),
+    'system-raft-regions': {
+      stepsBefore: [
+        step('raft.propose'),
+        step('raft.commit'),
+        step('service.done'),
+        step('action.crash'),
+        step('raft.commit', { since: 6 }),
+        step('service.done'),
+      ],
+      steps: [
+        step('action.crash'),
+        step('raft.propose'),
+        step('raft.append'),
+        step('client.retry'),
+        step('service.fail'),
+      ],
+    },
+  },
+};
