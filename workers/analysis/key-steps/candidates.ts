@@ -1,21 +1,19 @@
 /** Ranks what a run does: first the heaviest kinds of happening that another run does not have. */
 import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
-import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Happening, Reading } from './happenings.ts';
-import { wordingOf, type Sentences } from './wording.ts';
+import { slotsOf, wordingOf, type Sentences } from './wording.ts';
 
 /** On the scale of the notes' weights. */
 const WEIGHTS = { action: 130, check: 130, lost: 55 } as const;
 /** A protocol gives short sentences to the notes that carry its ideas. */
 const IDEA_BONUS = 25;
+/** Lighter notes stay routine, however rare they are. */
 const NEWS_WEIGHT = 45;
 const NEWS_BONUS = 40;
-const LOWER_LAYER_PENALTY = 40;
-const ACTIONS_MAX = 2;
-/** Routine fills up a list with fewer news than this. */
-const STEPS_FEW = 4;
+const LOWER_LAYER_PENALTY = 35;
+export const ACTIONS_MAX = 2;
 
 export type Candidate = {
   readonly happening: Happening;
@@ -31,13 +29,21 @@ export function kindOf(happening: Happening, sentences: Sentences): string {
   return wording ? textInLanguage('en', wording.says) : `${key} ${String(args['en' in args ? 'key' : 'form'] ?? '')}`;
 }
 
-/** A happening is news if it comes more than twice as often as in the other run: at its node, unless its step joins nodes. */
+/** Whom a happening is about: its node, or in a step that joins nodes, the names that they share. */
+function subjectOf(happening: Happening, sentences: Sentences): string {
+  const wording = wordingOf(happening, sentences);
+  const slots = wording && slotsOf(wording);
+  const about = slots?.listed.includes('node') ? slots.same : ['node'];
+  return about
+    .map((slot) => happening.args[slot])
+    .filter((value) => typeof value === 'string')
+    .join();
+}
+
+/** A happening is news if its like come more than twice as often as in the other run. */
 function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happening: Happening) => boolean {
   const until = Math.min(run.until, other.until);
-  const nameOf = (each: Happening): string => {
-    const kind = kindOf(each, sentences);
-    return kind.includes('{node+}') ? kind : `${kind} ${String(each.args['node'])}`;
-  };
+  const nameOf = (each: Happening): string => `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
   const surplus = new Map<string, number>();
   const add = ({ happenings }: Reading, amount: number): void => {
     for (const name of happenings.filter(({ event }) => event.time <= until).map(nameOf)) {
@@ -50,21 +56,23 @@ function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happe
 }
 
 /** The subject of a run is its scenario's family, or else the family of its top layer. */
-function noteWeights({ scenario, registry }: Setup): ReadonlyMap<string, number> {
+function weigher({ scenario, registry }: Setup, sentences: Sentences): (happening: Happening) => number {
   const entries = scenario.processes.flatMap((spec) =>
     registry.filter(({ protocol }) => protocol.name === spec.protocol),
   );
   const subject = entries.some(({ family }) => family === scenario.family) ? scenario.family : entries.at(-1)?.family;
-  return new Map(
-    entries.flatMap(({ family, view }) =>
-      Object.entries(view.notes).map(
-        ([key, { weight }]) => [key, weight - (family === subject ? 0 : LOWER_LAYER_PENALTY)] as const,
-      ),
-    ),
-  );
+  const kinds = new Map(entries.flatMap(({ view }) => Object.entries(view.notes)));
+  const ofSubject = new Set(entries.flatMap(({ family, view }) => (family === subject ? Object.keys(view.notes) : [])));
+  return (happening) => {
+    const { source, key } = happening;
+    const isWorded = wordingOf(happening, sentences) !== undefined;
+    if (source !== 'note') return isWorded || source === 'check' ? WEIGHTS[source] : 0;
+    const weight = kinds.get(key)?.weight ?? 0;
+    return ofSubject.has(key) ? weight + (isWorded ? IDEA_BONUS : 0) : weight - LOWER_LAYER_PENALTY;
+  };
 }
 
-/** The first happening of each kind, news before routine. */
+/** One happening of each kind: the first that is news, or else the first that shows how the run goes on after the action. */
 export function listCandidates(
   run: Reading,
   others: readonly Reading[],
@@ -72,48 +80,42 @@ export function listCandidates(
   sentences: Sentences,
 ): Candidate[] {
   const tests = others.map((other) => newsAgainst(run, other, sentences));
-  const weights = noteWeights(setup);
-  const weightOf = (happening: Happening): number => {
-    const { source, key } = happening;
-    const isWorded = wordingOf(happening, sentences) !== undefined;
-    if (source === 'note') return (weights.get(key) ?? 0) + (isWorded ? IDEA_BONUS : 0);
-    return isWorded || source === 'check' ? WEIGHTS[source] : 0;
-  };
-  const actedAt = run.happenings.find(({ source }) => source === 'action')?.event.event ?? 0;
+  const weightOf = weigher(setup, sentences);
+  const action = run.happenings.find(({ source }) => source === 'action');
+  const target = action?.args['node'];
   const best = new Map<string, Candidate & { readonly rank: number }>();
   for (const happening of run.happenings) {
     const weight = weightOf(happening);
-    if (weight < STORY_WEIGHT) continue;
-    const isAfter = happening.event.event >= actedAt;
-    const news = happening.source === 'action' ? 1 : tests.filter((isNews) => isNews(happening)).length;
-    const [kind, rank] = [kindOf(happening, sentences), 2 * news + Number(isAfter)];
+    if (weight <= 0) continue;
+    const { source, args, event } = happening;
+    const news = source === 'action' ? 1 : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
+    const isAfter = event.event >= (action?.event.event ?? 0);
+    const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
+    const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
     if (rank <= (best.get(kind)?.rank ?? -1)) continue;
-    best.set(kind, {
-      happening,
-      kind,
-      rank,
-      score: weight + news * NEWS_BONUS,
-      isNews: news > 0 && weight >= NEWS_WEIGHT,
-    });
+    best.set(kind, { happening, kind, rank, score: weight + news * NEWS_BONUS, isNews: news > 0 });
   }
   return [...best.values()];
 }
 
-/** The best candidates, at most one an event. Without an action, the routine is the story. */
-export function chooseBest(candidates: readonly Candidate[], most = KEY_STEPS_MAX): Candidate[] {
-  const chosen: Candidate[] = [];
-  const countOf = (source: Happening['source']): number =>
-    chosen.filter(({ happening }) => happening.source === source).length;
-  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, note: most };
-  const inOrder = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;
+export const byEvent = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;
+
+/**
+ * The best candidates, at most one an event.
+ * @param least routine fills the list up to this length. Where nothing is news, weighty routine is the story.
+ */
+export function chooseBest(candidates: readonly Candidate[], least: number, most: number): Candidate[] {
   const ranked = candidates.toSorted(
-    (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || inOrder(a, b),
+    (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
+  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, note: most };
+  const chosen: Candidate[] = [];
   for (const candidate of ranked) {
     const { source, event } = candidate.happening;
-    if (chosen.length >= Math.min(most, candidate.isNews || countOf('action') === 0 ? most : STEPS_FEW)) break;
-    if (countOf(source) < limits[source] && chosen.every(({ happening }) => happening.event !== event))
-      chosen.push(candidate);
+    const isStory = ranked[0]!.isNews ? candidate.isNews : candidate.score >= STORY_WEIGHT;
+    if (chosen.length >= (isStory ? most : least)) break;
+    const hasRoom = chosen.filter(({ happening }) => happening.source === source).length < limits[source];
+    if (hasRoom && chosen.every(({ happening }) => happening.event !== event)) chosen.push(candidate);
   }
-  return chosen.sort(inOrder);
+  return chosen.sort(byEvent);
 }

@@ -53,6 +53,10 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
     const args = { node, to: input.to, link: input.link ?? null };
     found.push({ source: 'lost', key: `lost.${input.reason}`, args, event });
   }
+  // To its sender, a message at a paused node is as good as lost.
+  if (input.kind === 'wait' && input.what === 'message') {
+    found.push({ source: 'lost', key: 'lost.paused', args: { node }, event });
+  }
   for (const effect of effects) {
     if (effect.kind === 'note') found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });
   }

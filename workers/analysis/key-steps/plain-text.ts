@@ -25,12 +25,16 @@ export function stepText(
     const value = lookUp(args, slot);
     if (value === undefined) return written;
     if (one && other) return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;
-    return (
-      [value]
-        .flat()
-        .map((item) => names.get(item) ?? item ?? '–')
-        .join(', ') || '–'
-    );
+    return [value]
+      .flat()
+      .map((item) => names.get(item) ?? item ?? '–')
+      .join(', ');
   };
-  return prefix + template.replace(/<\/?\w>/g, '').replace(/\{(\w+)(?::([\w ]+)\|([\w ]+))?\}/g, fill);
+  return (
+    prefix +
+    template
+      .replace(/<\/?\w>/g, '')
+      .replace(/\{(\w+)(?::([\w ]+)\|([\w ]+))?\}/g, fill)
+      .trim()
+  );
 }

@@ -6,13 +6,15 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import { chooseBest, kindOf, listCandidates, type Candidate } from './candidates.ts';
+import { ACTIONS_MAX, byEvent, chooseBest, kindOf, listCandidates, type Candidate } from './candidates.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { wordingOf, type Sentences } from './wording.ts';
 
 /** For each run that is read. */
-const EVENTS_MAX = 40_000;
+const EVENTS_MAX = 30_000;
+/** Routine fills up a list with less news than this. */
+const STEPS_FEW = 4;
 
 /** A story ends where a rule is broken. */
 function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
@@ -24,7 +26,7 @@ function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
   );
 }
 
-/** Reads a run from a time on, and the same run without the actions from that time on, if it has any. */
+/** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
 function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Steps<[Reading, ...Reading[]]> {
   const start = yield* firstEventAt(tape, from);
   const kernel = (yield* tape.replayFrom(start))!;
@@ -33,7 +35,7 @@ function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): S
   const run = yield* read(kernel, end);
   if (!run.happenings.some(({ source }) => source === 'action')) return [run];
   const { setup, world } = (yield* tape.replayFrom(start))!;
-  const interventions = setup.interventions.filter(({ at }) => at.time < from);
+  const interventions = setup.interventions.filter(({ at }) => (isActed ? at.time !== from : at.time < from));
   return [run, yield* read(new Kernel({ ...setup, interventions }, world), run.until)];
 }
 
@@ -45,18 +47,14 @@ type Choice = Candidate & Pick<KeyStep, 'run'>;
 
 /** An action that both runs have is told once, and each run gets half of the other steps. */
 function chooseForPair(a: readonly Candidate[], b: readonly Candidate[]): Choice[][] {
-  const shared = chooseBest(
-    a.filter((each) => b.some((other) => isSame(each, other))),
-    1,
-  );
+  const isShared = (each: Candidate): boolean => [a, b].every((all) => all.some((other) => isSame(each, other)));
+  const shared = chooseBest(a.filter(isShared), 0, ACTIONS_MAX).map((each) => ({ ...each, run: null }));
   const half = Math.floor((KEY_STEPS_MAX - shared.length) / 2);
-  const own = (run: 'A' | 'B', all: readonly Candidate[], others: readonly Candidate[]): Choice[] =>
-    chooseBest(
-      all.filter((each) => !others.some((other) => isSame(each, other))),
-      half,
-    ).map((each) => ({ ...each, run }));
-  const first = [...shared.map((each) => ({ ...each, run: null })), ...own('A', a, b)];
-  return [first.sort((x, y) => x.happening.event.event - y.happening.event.event), own('B', b, a)];
+  const ownOf = (run: 'A' | 'B', all: readonly Candidate[]): Choice[] => {
+    const own = all.filter((each) => !isShared(each));
+    return chooseBest(own, STEPS_FEW / 2, half).map((each) => ({ ...each, run }));
+  };
+  return [[...shared, ...ownOf('A', a)].sort(byEvent), ownOf('B', b)];
 }
 
 /** @param isActed whether `from` is the time of a user's action */
@@ -69,10 +67,12 @@ export function* findByRule(
   const readings: [Reading, ...Reading[]][] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
   const [a = [], b] = readings.map(([run, ...without], at) => {
-    const beside = readings[1 - at]?.slice(0, 1) ?? [];
+    const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
     return listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
   });
-  const choices: Choice[][] = b ? chooseForPair(a, b) : [chooseBest(a).map((each) => ({ ...each, run: null }))];
+  const choices: Choice[][] = b
+    ? chooseForPair(a, b)
+    : [chooseBest(a, STEPS_FEW, KEY_STEPS_MAX).map((each) => ({ ...each, run: null }))];
   return choices.flatMap((ofRun, at) => {
     const chosen = ofRun.map(({ run, happening, kind }) => ({
       run,

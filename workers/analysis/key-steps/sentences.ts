@@ -35,6 +35,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.change': say('A message is changed on its way.', '一条消息在途中被改写。'),
   'action.damage': say('A packet is damaged on its way.', '一个数据包在途中损坏。'),
   'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
+  'lost.paused': say('A message waits unread at the frozen {node}.', '{node} 已暂停，发给它的消息无人处理。'),
   'lost.loss': say('The link {link} loses a packet for {to}.', '链路 {link} 丢了一个发往 {to} 的数据包。'),
   'lost.cut': say('A packet for {to} is lost at the cut.', '发往 {to} 的数据包在断开处丢失。'),
   'lost.queue': say('A link’s queue is full, and drops a packet for {to}.', '链路队列已满，发往 {to} 的数据包被丢弃。'),

@@ -52,11 +52,13 @@ function listText(items: readonly string[], { nodes }: Topology): InEachLanguage
   const sorted = items.toSorted(byName);
   const first = (length: number, comma: string): string => sorted.slice(0, length).join(comma);
   if (count === 1) return { en: items[0]!, zh: items[0]! };
-  if (count <= LISTED_MAX)
+  if (count <= LISTED_MAX) {
     return { en: `${first(-1, ', ')} and ${sorted.at(-1)}`, zh: `${first(-1, '、')} 和 ${sorted.at(-1)}` };
+  }
   const labels = new Set(nodes.map(({ label }) => label));
-  if (!items.every((item) => labels.has(item)))
+  if (!items.every((item) => labels.has(item))) {
     return { en: `${first(2, ', ')} and ${count - 2} more`, zh: `${first(2, '、')} 等` };
+  }
   return count === nodes.length
     ? { en: `all ${count} nodes`, zh: `全部 ${count} 个节点` }
     : { en: `${count} nodes`, zh: `${count} 个节点` };

@@ -13,3 +13,18 @@ test('`try` names the search that it does not run', async () => {
   const { out } = await say(['try', file]);
   expect(out).toContain(`netsplit explore ${file} --bug vote-not-persisted`);
 });
+
+test('`try --json` lists the key steps, with captions where a note has no short sentence', async () => {
+  const { keySteps } = JSON.parse((await say(['try', 'commit-two-phase', '--json'])).out);
+  expect(keySteps[0]).toEqual({ time: 30_000_000, text: 'R3 crashes.' });
+  expect(keySteps[3].text).toBe('TM aborted the transaction: it timed out waiting for the votes.');
+});
+
+test('`try` prints the steps that a file names, and warns of one that does not occur', async () => {
+  const tryStep = (step: string) =>
+    say(['try', temporaryFile('steps.yaml', `run: raft\nuntil: 1s\nsuggestion: { seed: 2, steps: [${step}] }\n`)]);
+  expect((await tryStep('{ note: raft.heartbeat, time: 500ms, says: All is well. }')).out).toMatch(
+    /0\.5\d+ s +All is well\./,
+  );
+  expect((await tryStep('{ note: raft.snapshot }')).err).toContain('does not occur: {"note":"raft.snapshot"}');
+});

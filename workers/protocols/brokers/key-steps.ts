@@ -579,12 +579,7 @@ export const keySteps: FamilySteps = {
       steps: [
         step('broker.publish', { to: 'recorder' }),
         step('broker.publish', { to: 'phone' }),
-        step(
-          'broker.publish',
-          { since: 5.2, to: 'recorder' },
-          'The queue for the phone is full, so the recorder gets picture {number}.',
-          'phone 的队列已满，图片 {number} 发给 recorder。',
-        ),
+        step('broker.publish', { form: 'queued' }),
       ],
     },
     'broker-slow-joiner': {

@@ -23,15 +23,15 @@ const startUp = [
     'At the start, the routers find their neighbours with Hellos.',
     '启动时，路由器通过 Hello 发现邻居。',
   ),
-  step('link-state.originate-gained', {}, 'Each router announces its own links.', '每台路由器通告自己的链路。'),
+  step('link-state.originate', {}, 'Each router announces its own links.', '每台路由器通告自己的链路。'),
   step(
-    'link-state.learn-gained',
+    'link-state.learn-first',
     {},
     'The announcements are flooded, so that all get the same map.',
     '通告泛洪到全网，让大家得到同一张拓扑图。',
   ),
   step(
-    'link-state.spf-gained',
+    'link-state.spf-first',
     {},
     'From its map, each computes its routes with Dijkstra.',
     '各自根据拓扑图，用 Dijkstra 算法算出路由。',

@@ -16,6 +16,21 @@ export const keySteps: FamilySteps = {
       'A request of {node} is answered after {took} ms.',
       '{node} 的一个请求在 {took} ms 后得到应答。',
     ),
+    'service.fail_timeout': say('A request of {node} times out.', '{node} 的一个请求超时失败。'),
+    'service.fail_connection': say(
+      'A request of {node} fails: a connection is refused or reset.',
+      '连接被拒绝或重置，{node} 的一个请求失败。',
+    ),
+    'service.fail_overload': say(
+      'A request of {node} fails: a part is overloaded or unavailable.',
+      '有组件过载或不可用，{node} 的一个请求失败。',
+    ),
+    'service.fail_error': say('A request of {node} fails with an error.', '{node} 的一个请求出错失败。'),
+    'service.return_timeout': say('{node} gives up waiting for {part}.', '{node} 等不到 {part} 的应答，调用超时。'),
+    'service.return_connection': say(
+      'A call of {node} to {part} fails on a refused or reset connection.',
+      '连接被拒绝或重置，{node} 调用 {part} 失败。',
+    ),
     'service.register': say('{instance+} {instance+:is|are} ready for calls.', '{instance+} 已就绪，可以接收调用。'),
   },
   named: {

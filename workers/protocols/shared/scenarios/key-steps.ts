@@ -7,19 +7,21 @@ import type { JsonObject } from '../../../core/util/json.ts';
 /** Values of the note's slots, the second from which it is sought, and the number of notes. */
 type Where = JsonObject & { readonly since?: number; readonly notes?: number };
 
+type Words = Parameters<typeof say>;
+
 const stepIn =
   (run: Pick<NamedStep, 'in'>) =>
   (
     note: NoteKey | `${'action' | 'lost' | 'check'}.${string}`,
     { since, notes, ...slots }: Where = {},
-    ...words: [] | Parameters<typeof say>
+    ...words: [] | Words
   ): NamedStep => ({
     ...run,
     note,
     slots,
     ...(since !== undefined && { time: Math.round(since * SECOND) }),
     ...(notes !== undefined && { count: notes }),
-    ...(words.length !== 0 && say(...words)),
+    ...(words.length > 0 && say(...(words as Words))),
   });
 
 export const step = stepIn({});
