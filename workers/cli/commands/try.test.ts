@@ -26,5 +26,5 @@ test('`try` prints the steps that a file names, and warns of one that does not o
   expect((await tryStep('{ note: raft.heartbeat, time: 500ms, says: All is well. }')).out).toMatch(
     /0\.5\d+ s +All is well\./,
   );
-  expect((await tryStep('{ note: raft.snapshot }')).err).toContain('does not occur: {"note":"raft.snapshot"}');
+  expect((await tryStep('{ note: raft.snapshot }')).error).toContain('does not occur: {"note":"raft.snapshot"}');
 });

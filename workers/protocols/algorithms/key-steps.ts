@@ -2,7 +2,7 @@ import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const passedOn = step('own.step', { form: 'receive-sends' });
-const costRises = step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的开销从 4 涨到 60。');
+const costRises = step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的代价从 4 涨到 60。');
 const countedApart = [
   step('own.note', { key: 'plus' }),
   step('action.partition'),
@@ -157,7 +157,7 @@ export const keySteps: FamilySteps = {
           'own.step',
           { node: 'y' },
           'z has offered y no way back, so y takes the direct link at 60.',
-          'z 没有向 y 通告绕回去的路，y 改走开销 60 的直连链路。',
+          'z 没有向 y 通告绕回去的路，y 改走代价 60 的直连链路。',
         ),
         step(
           'own.step',

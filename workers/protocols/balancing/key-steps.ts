@@ -182,7 +182,7 @@ export const keySteps: FamilySteps = {
           'balance.queue',
           { waiting: 1 },
           'S1 has time between its turns: just one request waits.',
-          'S1 每次之间都有空当，只有一个请求在排队。',
+          'S1 的请求之间有了空当，只有一个请求在排队。',
         ),
       ],
     },

@@ -11,7 +11,7 @@ export const keySteps: FamilySteps = {
     ),
     'zookeeper.told': say(
       'A watch wakes {node+}.',
-      '监听触发，{node+} 被唤醒。',
+      '监视触发，{node+} 被唤醒。',
       '{path} has changed.',
       '{path} 发生了变化。',
     ),

@@ -5,15 +5,15 @@ export const keySteps: FamilySteps = {
   sentences: {
     'paxos.prepare': say(
       '{node} wants {value}, and asks for promises for ballot {ballot}.',
-      '{node} 想提议 {value}，先为编号 {ballot} 请求承诺。',
+      '{node} 想提议 {value}，先为第 {ballot} 轮请求承诺。',
     ),
     'paxos.prepare-again': say(
       '{node} tries again, with the higher ballot {ballot}.',
-      '{node} 换用更大的编号 {ballot} 重试。',
+      '{node} 提高到第 {ballot} 轮，再试一次。',
     ),
     'paxos.promise': say(
       '{node+} {node+:promises|promise} to accept nothing below ballot {ballot}.',
-      '{node+} 承诺不再接受编号小于 {ballot} 的提案。',
+      '{node+} 承诺不再接受低于第 {ballot} 轮的提案。',
     ),
     'paxos.promise-accepted': say(
       '{node+} {node+:promises|promise}, but {node+:tells|tell} {from}: “I have accepted {value}.”',
@@ -24,12 +24,12 @@ export const keySteps: FamilySteps = {
       '{node} must propose {value}, which may be chosen already.',
       '{value} 可能已被选定，{node} 必须提议它。',
       'A proposer takes over the accepted value with the highest ballot.',
-      '提议者必须沿用已被接受的、编号最大的值。',
+      '提议者必须沿用已被接受的、轮次最高的值。',
     ),
     'paxos.accept': say('{node+} {node+:accepts|accept} {value}.', '{node+} 接受 {value}。'),
     'paxos.accept-refused': say(
       '{node+} {node+:refuses|refuse} ballot {ballot} of {from}, having promised {promised}.',
-      '{node+} 已承诺编号 {promised}，拒绝 {from} 的编号 {ballot}。',
+      '{node+} 已承诺第 {promised} 轮，拒绝 {from} 的第 {ballot} 轮。',
     ),
     'paxos.chosen': say(
       '{node} hears from a majority: {value} is chosen.',
@@ -38,11 +38,11 @@ export const keySteps: FamilySteps = {
     'paxos.learn': say('{node+} {node+:learns|learn} that {value} is chosen.', '{node+} 得知 {value} 已被选定。'),
     'multi-paxos.campaign': say(
       '{node} wants to lead, and asks for promises for ballot {ballot}.',
-      '{node} 想成为领导者，为编号 {ballot} 请求承诺。',
+      '{node} 想成为领导者，为第 {ballot} 轮请求承诺。',
     ),
     'multi-paxos.promise': say(
       '{node+} {node+:gives|give} {from} a promise for ballot {ballot}.',
-      '{node+} 向 {from} 承诺编号 {ballot}。',
+      '{node+} 向 {from} 承诺第 {ballot} 轮。',
     ),
     'multi-paxos.accept': say(
       '{node+} {node+:accepts|accept} the proposal for slot {slot}.',
@@ -280,7 +280,7 @@ export const keySteps: FamilySteps = {
           'viewstamped.prepare',
           {},
           'S1 logs {command}, but no backup can acknowledge it.',
-          'S1 把 {command} 写入日志，却没有备份节点能确认。',
+          'S1 把 {command} 写入日志，却没有备份副本能确认。',
         ),
       ],
     },

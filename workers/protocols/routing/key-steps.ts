@@ -5,7 +5,7 @@ const recomputed = say(
   '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
   '{node+} 用 Dijkstra 算法重算路由。',
   'Each router finds the cheapest paths on its own map.',
-  '每台路由器根据自己的拓扑图求开销最小的路径。',
+  '每台路由器根据自己的拓扑图求代价最小的路径。',
 );
 const sent = step(
   'probe.sent',
@@ -40,7 +40,7 @@ const startUp = [
     'probe.sent',
     { since: 11 },
     '{node} sends a probe to {to}, along the cheapest route.',
-    '{node} 沿开销最小的路径向 {to} 发出探测包。',
+    '{node} 沿代价最小的路径向 {to} 发出探测包。',
   ),
   arrived,
 ];
@@ -82,7 +82,7 @@ export const keySteps: FamilySteps = {
       '{node+} 通告有链路可用。',
     ),
     'link-state.learn-gained': say('News of the working link reaches {node+}.', '链路可用的消息传到 {node+}。'),
-    'link-state.learn-cost': say('News of the changed cost reaches {node+}.', '开销变化的消息传到 {node+}。'),
+    'link-state.learn-cost': say('News of the changed cost reaches {node+}.', '代价变化的消息传到 {node+}。'),
     'link-state.spf-same': recomputed,
     'link-state.spf-longer': recomputed,
     'link-state.spf-shorter': recomputed,
@@ -311,7 +311,7 @@ export const keySteps: FamilySteps = {
     },
     'routing-bad-news': {
       steps: [
-        step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的开销从 4 涨到 60。'),
+        step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的代价从 4 涨到 60。'),
         inA('distance-vector.shorter', { node: 'y' }),
         inA('distance-vector.longer', { node: 'z' }),
         inA('distance-vector.longer', { node: 'y' }),

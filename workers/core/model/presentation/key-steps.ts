@@ -33,6 +33,6 @@ export type FamilySteps = {
   readonly named?: { readonly [scenario: string]: NamedSteps };
 };
 
-export function say(en: string, zh: string, ...why: [] | [en: string, zh: string]): StepWording {
-  return { says: { en, zh }, ...(why.length === 2 && { why: { en: why[0], zh: why[1] } }) };
+export function say(en: string, zh: string, whyEn?: string, whyZh?: string): StepWording {
+  return { says: { en, zh }, ...(whyEn && whyZh && { why: { en: whyEn, zh: whyZh } }) };
 }

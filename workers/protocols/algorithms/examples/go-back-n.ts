@@ -81,7 +81,7 @@ export default defineProtocol<State, Message>({
     timeout: { en: 'Timeout', zh: '超时' },
   },
   scenario: {
-    title: { en: 'Go-Back-N: one loss repeats the whole window', zh: '回退 N 步：丢一个分组，重发整个窗口' },
+    title: { en: 'Go-Back-N: a sliding window on a lossy link', zh: '回退 N 步：丢包链路上的滑动窗口' },
     watch: {
       en: 'The link loses 15% of the packets. The receiver discards every packet after a gap, so after a timeout the sender repeats all that are not acknowledged.',
       zh: '链路会丢失 15% 的分组。出现缺口之后，接收方把后续分组全部丢弃，所以一旦超时，发送方就要重发所有未确认的分组。',

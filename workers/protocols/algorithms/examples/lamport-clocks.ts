@@ -76,7 +76,10 @@ export default defineProtocol<State, Message, Request>({
     events: { en: 'Events', zh: '每个节点的事件数' },
   },
   scenario: {
-    title: { en: 'Lamport clocks: a cause always has the smaller number', zh: 'Lamport 时钟：原因的时间戳总是更小' },
+    title: {
+      en: 'Lamport clocks: numbering events without a shared clock',
+      zh: 'Lamport 时钟：没有公共时钟，怎样给事件编号',
+    },
     watch: {
       en: 'Each event adds one to a node’s clock, and a message pulls the receiver’s clock past its own. A smaller number does not prove a cause, though: unrelated events are numbered too.',
       zh: '每发生一个事件，节点的时钟加一；收到消息时，时钟要拨到消息的时间戳之后。不过时间戳更小并不代表有因果关系：互不相干的事件也有先后编号。',

@@ -98,8 +98,8 @@ export default defineProtocol<State, Message>({
   },
   scenario: {
     title: {
-      en: 'Quorums (N, R, W): every read meets the last write',
-      zh: 'Quorum（N、R、W）：每次读都能碰到最近的写',
+      en: 'Quorums (N, R, W): how many replicas must answer?',
+      zh: 'Quorum（N、R、W）：要等几个副本应答？',
     },
     watch: {
       en: 'A write waits for W = 2 of the N = 3 replicas, and a read for R = 2. The links lose 20% of the messages. A read repairs a replica that is behind.',

@@ -88,8 +88,8 @@ export default defineProtocol<State, Message, Request>({
       zh: '每个节点保存一个向量，记着它知道各节点发生了多少事件。消息带着发送方的向量，接收方把它与自己的逐项比较，留下较大的数。',
     },
     try: {
-      en: 'Is it enough for a receiver to take only the sender’s own entry?',
-      zh: '接收方只取发送方自己的那一项，够吗？',
+      en: 'A vector clock counts the events of every node. Is it enough to copy only the sender’s count?',
+      zh: '向量时钟为每个节点的事件计数。只抄发送方的那一项，够吗？',
     },
     suggestion: {
       label: { en: 'Take only the sender’s entry', zh: '只取发送方那一项' },

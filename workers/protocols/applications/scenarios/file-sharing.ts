@@ -89,13 +89,13 @@ export const lastCopy = sharingScenario({
   id: 'application-last-copy',
   text: {
     en: {
-      title: 'BitTorrent: rarest first saves the file',
+      title: 'BitTorrent: rarest first, or in order?',
       watch:
         'Four peers download a file of 12 pieces from “origin” and from each other: in A the rarest piece first, in B in order. At 0.62 s origin leaves. Compare their pieces by then.',
       try: 'The only peer with the whole file leaves. Who can still finish: peers that fetch rarest first, or in order?',
     },
     zh: {
-      title: 'BitTorrent：最稀有优先保住了文件',
+      title: 'BitTorrent：最稀有优先，还是按顺序？',
       watch:
         '四个节点从 origin 和彼此那里下载 12 个分片：A 先要最稀有的分片，B 按顺序要。0.62 s 时 origin 离开。比较这时各节点手里有哪些分片。',
       try: '唯一有完整文件的节点离开了。最稀有优先和按顺序下载，哪种还能下完？',
@@ -122,13 +122,13 @@ export const damagedPieces = sharingScenario({
   id: 'application-damaged-pieces',
   text: {
     en: {
-      title: 'BitTorrent: hashes catch damaged pieces',
+      title: 'BitTorrent: damaged pieces',
       watch:
         'p1 has the whole file when a disk error damages half of its pieces (×). The others join from 1 s on, and check each piece against its hash.',
       try: 'Half of p1’s pieces are damaged. What if the others do not check the hashes?',
     },
     zh: {
-      title: 'BitTorrent：哈希校验发现坏块',
+      title: 'BitTorrent：损坏的分片',
       watch: 'p1 下完整个文件后，磁盘故障损坏了它的一半分片（×）。其他节点从 1 s 起陆续加入，并校验每个分片的哈希。',
       try: 'p1 的分片坏了一半。如果其他节点不校验哈希呢？',
     },

@@ -73,13 +73,13 @@ export const fleetBroker = scenarioOf(
         title: 'IoT over MQTT: alarms wait for TCP’s back-off',
         watch:
           'The readings of 3,000 sensors go through an MQTT broker over TCP. The log is cut off from 10 s to 14 s, but hears nothing until 17.3 s.',
-        try: 'The log’s link is repaired at 13 s instead of 14 s. Do the delayed readings arrive one second sooner?',
+        try: 'Readings wait behind a broken link. If it is repaired one second sooner, do they arrive one second sooner?',
       },
       zh: {
         title: 'MQTT 物联网：告警卡在 TCP 的退避上',
         watch:
           '三千个传感器的读数通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，却直到 17.3 s 才重新收到数据。',
-        try: '日志服务器的链路提前到 13 s 修好，而不是 14 s。积压的读数会早一秒到吗？',
+        try: '读数被断开的链路挡住了。早一秒修好，它们就早一秒到吗？',
       },
     },
     suggestion: {

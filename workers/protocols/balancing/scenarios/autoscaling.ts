@@ -9,13 +9,13 @@ export const autoscaling = balanceScenario({
   id: 'balance-autoscaling',
   text: {
     en: {
-      title: 'Autoscaling: new servers come late',
+      title: 'Autoscaling: the load quadruples',
       watch:
         'The load rises at 8 s. The autoscaler measures it every 5 s (Kubernetes: 15 s) and adds servers, each of which takes 4 s to start.',
       try: 'The load quadruples. Do the queues stay away if the autoscaler measures every second?',
     },
     zh: {
-      title: '自动扩容：新服务器来得太晚',
+      title: '自动扩容：负载涨到四倍',
       watch: '负载在 8 s 时上升。自动扩容每 5 s 测量一次（Kubernetes 是 15 s）并增加服务器，每台启动要 4 s。',
       try: '负载变为四倍。自动扩容每秒测量一次，就不会积压了吗？',
     },

@@ -7,13 +7,13 @@ export const blackHole = balanceScenario({
   id: 'balance-black-hole',
   text: {
     en: {
-      title: 'Outlier detection: a failing server attracts traffic',
+      title: 'Outlier detection: a server that fails fast',
       watch:
         'LB picks the server with the fewest open requests. S3 starts failing at 1 s, and five errors in a row eject it from the pool.',
       try: 'S3 answers every request at once with an error. What if LB never ejects it?',
     },
     zh: {
-      title: '异常检测：出错的服务器反而吸走流量',
+      title: '异常检测：一台快速报错的服务器',
       watch: 'LB 选择未完成请求最少的服务器。S3 从 1 s 起出错，连续五次出错就会被驱逐。',
       try: 'S3 对每个请求都立刻返回错误。如果 LB 从不驱逐它，会怎样？',
     },

@@ -9,13 +9,13 @@ export const closedLoop = balanceScenario({
   id: 'balance-closed-loop',
   text: {
     en: {
-      title: 'Load testing: a closed loop hides the slow server',
+      title: 'Load testing: closed loop and open loop',
       watch:
         'Each of eight clients sends its next request only after an answer: a closed loop. S4 is the slowest. Least connections picks the server with the fewest open requests.',
       try: 'With round-robin, the slow S4 seems to cope. Does it still if clients stop waiting for answers?',
     },
     zh: {
-      title: '压测：闭环掩盖了慢服务器',
+      title: '压测：闭环与开环',
       watch: '八个客户端都是收到应答后才发下一个请求，这就是闭环。S4 最慢。“最少连接”选择未完成请求最少的服务器。',
       try: '用轮询时，慢服务器 S4 看似应付得来。如果客户端不再等应答呢？',
     },

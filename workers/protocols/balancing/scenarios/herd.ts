@@ -6,13 +6,13 @@ export const herd = balanceScenario({
   id: 'balance-herd',
   text: {
     en: {
-      title: 'Shortest queue: stale counts cause a herd',
+      title: 'Shortest queue: stale counts and the herd effect',
       watch:
         'In A the balancers learn the queue lengths only every half second. In B each draws two servers, and takes the one with fewer of its own requests.',
       try: 'Which waits less: picking the shortest queue from old counts, or the better of two random servers?',
     },
     zh: {
-      title: '最短队列：过期的计数引发羊群效应',
+      title: '最短队列：过时的计数与羊群效应',
       watch: 'A 里的均衡器每半秒才获知一次队列长度。B 里每台均衡器随机抽两台服务器，哪台上自己的请求少就选哪台。',
       try: '按过时的队列长度选最短的，和随机抽两台取较空闲的，哪种等待更短？',
     },

@@ -7,13 +7,13 @@ export const losingAServer = balanceScenario({
   id: 'balance-losing-a-server',
   text: {
     en: {
-      title: 'Consistent hashing: few keys move when a server dies',
+      title: 'Consistent hashing: a server dies',
       watch:
         'The hash of a request’s key picks its server. On a hash ring, that is the next server after the hash. S3 crashes at 1 s.',
       try: 'S3 crashes. Which moves fewer keys: a hash ring, or source hash, which divides by the number of servers?',
     },
     zh: {
-      title: '一致性哈希：服务器宕机，只有少数键迁移',
+      title: '一致性哈希：一台服务器宕机',
       watch:
         '请求的键经过哈希后决定服务器：哈希环选哈希值之后的第一台，源哈希用哈希值对服务器台数取模。S3 在 1 s 时崩溃。',
       try: 'S3 崩溃了。哈希环和对服务器数取模的源哈希，哪种迁移的键更少？',

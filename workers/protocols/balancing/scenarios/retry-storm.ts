@@ -7,13 +7,13 @@ export const retryStorm = balanceScenario({
   id: 'balance-retry-storm',
   text: {
     en: {
-      title: 'Retry storm: a retry budget ends it',
+      title: 'Retry storm: with and without a retry budget',
       watch:
         'S3 is down from 1 s to 4 s, and requests that time out are retried. A retry budget limits the retries: in A to 20% of the open requests, in B to 1,000%.',
       try: 'S3 is down for three seconds. Which recovers afterwards: limited retries, or nearly unlimited ones?',
     },
     zh: {
-      title: '重试风暴：用重试预算止住',
+      title: '重试风暴：有无重试预算',
       watch: 'S3 从 1 s 到 4 s 停机，超时的请求会重试。重试预算限制重试的数量：A 里是未完成请求的 20%，B 里是 1,000%。',
       try: 'S3 停机三秒。限制重试和几乎不限重试，哪种事后能恢复？',
     },

@@ -6,12 +6,12 @@ export const twoChoices = balanceScenario({
   id: 'balance-two-choices',
   text: {
     en: {
-      title: 'Power of two choices: shorter queues',
+      title: 'Power of two choices: one random server, or two?',
       watch: 'Ten equal servers are busy 90% of the time. Compare the queues: are some long while others are empty?',
       try: 'Pick one server at random, or the less loaded of two: does the second choice matter?',
     },
     zh: {
-      title: '两次随机选择：队列短得多',
+      title: '两次随机选择：随机挑一台，还是两台？',
       watch: '十台同样的服务器，90% 的时间都在忙。比较两边的队列：是不是有的很长，有的却空着？',
       try: '随机抽一台，或者抽两台取较空闲的：多抽这一台，差别大吗？',
     },

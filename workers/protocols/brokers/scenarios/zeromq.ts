@@ -158,13 +158,13 @@ const unstuck = zeromqScenario({
   id: 'broker-dealer',
   text: {
     en: {
-      title: 'ZeroMQ: DEALER goes on when a server dies',
+      title: 'ZeroMQ: DEALER and a dead server',
       watch:
         'The shop asks two servers in turn through a DEALER socket, which does not wait for answers. s2 crashes, and restarts at 5 s.',
       try: 'If s2 never comes back, does s1 take over its requests?',
     },
     zh: {
-      title: 'ZeroMQ：服务器宕机，DEALER 照常工作',
+      title: 'ZeroMQ：DEALER 遇上宕机的服务器',
       watch: '商店用 DEALER 套接字轮流请求两台服务器，不等应答。s2 崩溃，5 s 时重启。',
       try: '如果 s2 再也不恢复，s1 会接手它的请求吗？',
     },

@@ -120,13 +120,13 @@ export const threePhase = commitScenario({
   id: 'commit-three-phase',
   text: {
     en: {
-      title: 'Three-phase commit: a crash blocks nobody',
+      title: 'Three-phase commit: the coordinator crashes',
       watch:
         'The coordinator TM crashes in both runs. With two phases it commits right after the votes. With three it first tells everybody that all have voted yes: the pre-commit.',
       try: 'TM crashes when all votes are in. Which lets the others finish alone: three phases or two?',
     },
     zh: {
-      title: '三阶段提交：崩溃不再造成阻塞',
+      title: '三阶段提交：协调者崩溃',
       watch: '两边的协调者 TM 都会崩溃。两阶段提交收齐投票就提交；三阶段提交先告诉大家全体赞成，这一步叫预提交。',
       try: '投票刚收齐，TM 就崩溃了。三阶段和两阶段，哪种能让资源管理器自行了结？',
     },
@@ -195,13 +195,13 @@ export const split = commitScenario({
   id: 'commit-split',
   text: {
     en: {
-      title: 'Three-phase commit: a partition splits the decision',
+      title: 'Three-phase commit: a network partition',
       watch:
         'Three-phase commit takes a timeout for a crash, but a cut link causes timeouts too. The coordinator TM has just announced that all have voted yes: the pre-commit.',
       try: 'R3 is cut off before the pre-commit reaches it. Do all still decide the same?',
     },
     zh: {
-      title: '三阶段提交：网络分区让决定不一致',
+      title: '三阶段提交：网络分区',
       watch: '三阶段提交把超时当作崩溃，但链路断开同样会导致超时。协调者 TM 刚刚宣布全体赞成，即发出了预提交。',
       try: '预提交还没送到，R3 就被隔开了。各节点的决定还会一致吗？',
     },

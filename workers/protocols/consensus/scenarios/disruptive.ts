@@ -61,13 +61,13 @@ export const preVote = raftScenario({
   id: 'raft-prevote',
   text: {
     en: {
-      title: 'Raft PreVote: the leader stays',
+      title: 'Raft PreVote: a server returns',
       watch:
         'S5 is cut off from 1 s to 3 s. With PreVote it asks whether it could win before it raises its term. A client writes to S1 only.',
       try: 'S5 comes back after 2 s alone. Does S1 stay leader?',
     },
     zh: {
-      title: 'Raft 预投票：领导者不受干扰',
+      title: 'Raft 预投票：一台服务器归队',
       watch: 'S5 从 1 s 到 3 s 被隔离。启用预投票（PreVote）时，它先询问自己能否当选，再提高任期。客户端只向 S1 写入。',
       try: 'S5 被隔离 2 s 后回来了。S1 还能继续当领导者吗？',
     },

@@ -39,13 +39,13 @@ export const figure8 = raftScenario({
   id: 'raft-figure-8',
   text: {
     en: {
-      title: 'Raft: on a majority, but not committed (figure 8)',
+      title: 'Raft: when is an entry committed? (figure 8)',
       watch:
         'Figure 8 of the Raft paper: by 1.2 s S1, leader again, has its old entry x ← 2 on three of five servers. Watch the log of S2.',
       try: 'An entry from an old term is on three of five servers. Is it safe to commit it?',
     },
     zh: {
-      title: 'Raft：多数派已有，却还没提交（图 8）',
+      title: 'Raft：条目何时才算提交（图 8）',
       watch: 'Raft 论文的图 8：到 1.2 s，重新当选的 S1 已把旧条目 x ← 2 复制到五台中的三台。注意看 S2 的日志。',
       try: '旧任期的条目已复制到五台中的三台。这时提交它安全吗？',
     },

@@ -14,16 +14,16 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'S1 crashes while x ← 7 is still on its way to the followers. Does that entry survive?',
+      try: 'The leader crashes just after sending x ← 7. Does that entry survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: 'x ← 7 还在发往跟随者的路上，S1 就崩溃了。这个条目能保住吗？',
+      try: '领导者刚发出 x ← 7 就崩溃了。这个条目能保住吗？',
     },
   },
   suggestion: {
-    label: { en: 'Crash S1 earlier', zh: '让 S1 早一点崩溃' },
+    label: { en: 'Crash the leader', zh: '让领导者崩溃' },
     at: 2005 * MILLISECOND,
     without: ['crash-1'],
     do: [{ kind: 'crash', node: 'S1' }],

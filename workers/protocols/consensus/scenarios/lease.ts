@@ -43,13 +43,13 @@ export const lease = raftScenario({
       title: 'Raft leases: reads with a slow clock',
       watch:
         'S1 holds a lease: a short time in which no other leader can be elected. So it answers reads alone. But its clock runs at 30% speed. At 1 s it is cut off together with C1.',
-      try: 'S1 is cut off, and its clock is slow. What if its lease makes no allowance for that?',
+      try: 'A leader answers reads alone while its lease runs. What if it trusts a slow clock?',
     },
     zh: {
       title: 'Raft 租约：时钟偏慢时的读取',
       watch:
         '租约是一小段选不出其他领导者的时间，其间 S1 不问别人就直接答复读请求。但它的时钟只有正常速度的 30%。1 s 时它连同 C1 被隔离。',
-      try: 'S1 被隔离，时钟又偏慢。如果租约不为此留出余量呢？',
+      try: '租约期内，领导者独自答复读请求。如果它轻信偏慢的时钟呢？',
     },
   },
   suggestion: {

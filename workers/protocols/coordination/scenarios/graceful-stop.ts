@@ -8,13 +8,13 @@ export const zookeeperStop = zookeeperScenario({
   id: 'coordination-zookeeper-stop',
   text: {
     en: {
-      title: 'ZooKeeper closeSession: a stop frees the lock at once',
+      title: 'ZooKeeper closeSession: stopped or killed?',
       watch:
         'A, B and C queue for a lock. At 5 s the holder A is stopped in good order. At 8 s the next holder, B, is killed.',
       try: 'A is stopped, and B is killed. Which handover does a longer session timeout delay?',
     },
     zh: {
-      title: 'ZooKeeper closeSession：正常停止，锁立即释放',
+      title: 'ZooKeeper closeSession：正常停止，还是强行终止？',
       watch: 'A、B、C 排队等一把锁。5 s 时，持锁的 A 正常停止；8 s 时，接手的 B 被强行终止。',
       try: 'A 正常停止，B 被强行终止。调长会话超时，会拖慢哪一次交接？',
     },

@@ -88,13 +88,13 @@ const leader = zookeeperScenario({
       title: 'ZooKeeper: clients elect a leader',
       watch:
         'The programs draw numbers in ZooKeeper, and the lowest leads. A loses power at 6 s. When it has been silent for too long, its session expires, and the next number takes over.',
-      try: 'B leads the programs. Does it lose that role if ZooKeeper’s own leader S3 crashes?',
+      try: 'The clients have elected B. Must they elect again if a ZooKeeper server crashes?',
     },
     zh: {
       title: 'ZooKeeper：客户端选主',
       watch:
         '各程序在 ZooKeeper 里领取序号，最小的是领导者。A 在 6 s 时断电；沉默太久后它的会话过期，由下一个序号接任。',
-      try: 'B 是各程序的领导者。ZooKeeper 自己的领导者 S3 崩溃后，B 会失去这个身份吗？',
+      try: '客户端选出了 B。ZooKeeper 的服务器崩溃后，它们要重选吗？',
     },
   },
   suggestion: {
@@ -125,13 +125,13 @@ const asleep = zookeeperScenario({
   id: 'coordination-fencing',
   text: {
     en: {
-      title: 'ZooKeeper: a fencing token stops a paused holder',
+      title: 'ZooKeeper: a paused holder and the fencing token',
       watch:
         'A pauses for 14 s while holding the lock, and B gets it. Each holder’s writes carry a rising number, the fencing token. The storage refuses an outdated one.',
       try: 'A wakes up and still believes that it holds the lock. Is the lock alone enough to stop its write?',
     },
     zh: {
-      title: 'ZooKeeper：fencing token 挡住停顿过的持锁者',
+      title: 'ZooKeeper：暂停的持锁者与隔离令牌',
       watch:
         'A 持锁停顿了 14 s，锁归了 B。持锁者的写入都带着递增的编号，即隔离令牌（fencing token）；令牌过旧，存储就拒绝写入。',
       try: 'A 醒来后仍以为自己持有锁。单靠锁能挡住它的写入吗？',

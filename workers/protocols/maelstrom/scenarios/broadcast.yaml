@@ -1,7 +1,7 @@
 id: maelstrom-broadcast
 title:
-  en: 'Maelstrom broadcast: retries outlast a partition'
-  zh: Maelstrom 广播：靠重试挺过分区
+  en: 'Maelstrom broadcast: partitions come and go'
+  zh: Maelstrom 广播：时有时无的网络分区
 watch:
   en: >-
     As in challenge 3c of Gossip Glomers, clients broadcast numbers. Each node repeats a message until its neighbour

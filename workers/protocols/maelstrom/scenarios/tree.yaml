@@ -1,7 +1,7 @@
 id: maelstrom-tree
 title:
-  en: 'Maelstrom broadcast: a tree needs the fewest messages'
-  zh: Maelstrom 广播：树形拓扑最省消息
+  en: 'Maelstrom broadcast: a tree or a full mesh'
+  zh: Maelstrom 广播：树形还是全连接
 watch:
   en: >-
     Challenges 3d and 3e of Gossip Glomers count messages. All nine nodes are linked, but they pass numbers on only

@@ -9,13 +9,13 @@ export const slowSubscriber = patternsScenario({
   id: 'message-slow-subscriber',
   text: {
     en: {
-      title: 'Publish/subscribe: a slow subscriber falls behind',
+      title: 'Publish/subscribe: one subscriber is slow',
       watch:
         'A shop publishes an order every 20 ms, but the subscriber “print” needs 78 ms for each. In A the shop waits for all subscribers. In B it does not.',
       try: 'One subscriber is slow. Who pays: the shop, or that subscriber?',
     },
     zh: {
-      title: '发布订阅：慢订阅者越落越远',
+      title: '发布订阅：有一个订阅者很慢',
       watch: '商店每 20 ms 发布一份订单，订阅者 print 处理一份却要 78 ms。A 里商店等所有订阅者完成，B 里不等。',
       try: '有一个订阅者很慢。吃亏的是商店，还是它自己？',
     },

@@ -13,13 +13,13 @@ export const stream = scenarioOf(
     family: 'message',
     text: {
       en: {
-        title: 'gRPC streaming: a slow reader pushes back',
+        title: 'gRPC streaming: a slow reader',
         watch:
           'The server S streams 40 orders, faster than the client C reads them. In A, C has room for 8; in B, for all. The call has a deadline of 600 ms.',
         try: 'The client reads slowly. Does that slow the server down?',
       },
       zh: {
-        title: 'gRPC 流：读得慢就产生背压',
+        title: 'gRPC 流：读得慢的客户端',
         watch:
           '服务端 S 连续发来 40 份订单，比客户端 C 读得快。A 里 C 只放得下 8 份，B 里全都放得下。调用的截止时间是 600 ms。',
         try: '客户端读得慢。服务端会被拖慢吗？',

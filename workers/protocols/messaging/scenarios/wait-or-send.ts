@@ -43,5 +43,5 @@ export const waitOrSend = patternsScenario({
   parameters: ['manner', 'messages', 'bytes', 'rate', 'window', 'handling', 'delivery'],
   quantities: ['latency', 'bandwidth'],
   horizon: 600 * MILLISECOND,
-  opening: { time: 24 * MILLISECOND, speed: 0.002, beside: { manner: 'asynchronous' } },
+  opening: { time: 3 * MILLISECOND, speed: 0.002, beside: { manner: 'asynchronous' } },
 });

@@ -12,13 +12,13 @@ export const forgetful = paxosScenario({
   id: 'paxos-memory',
   text: {
     en: {
-      title: 'Paxos: what an acceptor must not forget',
+      title: 'Paxos: an acceptor restarts',
       watch:
         'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Then S2, which wants “coffee”, can reach only S4 and S5.',
       try: 'Tea is chosen. Can that change if the acceptor S4 loses its disk?',
     },
     zh: {
-      title: 'Paxos：接受者不能忘记什么',
+      title: 'Paxos：接受者重启',
       watch: 'S3 和 S4 接受了“tea”。S4 崩溃后重启，磁盘完好。随后 S2 想提议“coffee”，它只能联系到 S4 和 S5。',
       try: 'tea 已被选定。如果接受者 S4 丢了磁盘，结果会变吗？',
     },

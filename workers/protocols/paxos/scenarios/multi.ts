@@ -26,12 +26,12 @@ export const multi = paxosScenario({
       title: 'Multi-Paxos: prepare once, accept often',
       watch:
         'The servers agree on a log of commands. The leader S1 asks for promises once, for the whole log. After that each command takes one round trip.',
-      try: 'S1 asked for promises only once. If it crashes, can the next leader skip that step?',
+      try: 'The leader crashes. Can the next one simply go on proposing?',
     },
     zh: {
       title: 'Multi-Paxos：准备一次，接受多次',
       watch: '服务器要就一份命令日志达成一致。领导者 S1 只请求一次承诺，适用于整份日志。此后每条命令只需一次往返。',
-      try: 'S1 只请求过一次承诺。它崩溃后，下一个领导者能跳过这一步吗？',
+      try: '领导者崩溃了。继任者能直接接着提议吗？',
     },
   },
   suggestion: {

@@ -48,13 +48,13 @@ export const backOff = paxosScenario({
   id: 'paxos-back-off',
   text: {
     en: {
-      title: 'Paxos: random back-off ends the livelock',
+      title: 'Paxos: livelock and random back-off',
       watch:
         'S1 and S2 outbid each other at the acceptor S4. With back-off, a refused proposer waits a random time before its next ballot. Without, it retries at once.',
       try: 'Two proposers compete. Does a random wait before each retry get a value chosen?',
     },
     zh: {
-      title: 'Paxos：随机退避打破活锁',
+      title: 'Paxos：活锁与随机退避',
       watch:
         'S1 和 S2 在接受者 S4 那里互相抢占。有退避时，被拒绝的一方随机等待一段时间再发起下一轮；没有退避时则立即重试。',
       try: '两个提议者互相竞争。每次重试前随机等一会儿，能选出值吗？',

@@ -15,13 +15,13 @@ export const viewChange = paxosScenario({
       title: 'Viewstamped Replication: a view change',
       watch:
         'The servers take turns as the primary, and each turn is a view. S1, the primary of view 1, crashes. A majority must agree to view 2, and send their logs to S2.',
-      try: 'S2 is next in line, but it crashes too. Who becomes primary?',
+      try: 'The primary crashes, and so does the next in line. Who takes over?',
     },
     zh: {
       title: 'Viewstamped Replication：视图变更',
       watch:
         '服务器轮流担任主副本，每一任叫作一个视图。视图 1 的主副本 S1 崩溃了。多数副本要同意进入视图 2，并把日志交给 S2。',
-      try: '本该轮到 S2，可它也崩溃了。谁会成为主副本？',
+      try: '主副本崩溃，下一顺位也崩溃了。谁来接替？',
     },
   },
   suggestion: {
@@ -129,13 +129,13 @@ export const viewChaos = paxosScenario({
   id: 'paxos-view-chaos',
   text: {
     en: {
-      title: 'Viewstamped Replication: the longest log can lose',
+      title: 'Viewstamped Replication: which log wins?',
       watch:
         'All three replicas get requests. Only a primary accepts them, and appends them to its log. S1 is the primary of view 1.',
       try: 'The primary S1 is cut off, and its log keeps growing. Does the longest log count?',
     },
     zh: {
-      title: 'Viewstamped Replication：最长的日志未必最新',
+      title: 'Viewstamped Replication：以谁的日志为准？',
       watch: '三个副本都不断收到请求。只有主副本会接受请求，并追加到自己的日志里。S1 是视图 1 的主副本。',
       try: '主副本 S1 被隔离，日志却还在变长。最长的日志说了算吗？',
     },

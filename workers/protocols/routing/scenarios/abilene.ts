@@ -12,13 +12,13 @@ export const abilene = routingScenario({
   id: 'routing-abilene',
   text: {
     en: {
-      title: 'OSPF: traffic reroutes after a cut',
+      title: 'OSPF: a link breaks in a backbone',
       watch:
         'The Abilene backbone of 2004: eleven routers, with link costs as commonly cited. Each floods its links to all others, then computes its own routes.',
       try: 'Probes travel from Seattle to New York on the cheapest route. What if a link on it breaks?',
     },
     zh: {
-      title: 'OSPF：断线之后流量改道',
+      title: 'OSPF：骨干网断了一条链路',
       watch:
         '2004 年的 Abilene 骨干网：十一台路由器，链路代价取常见引用值。每台路由器先泛洪自己的链路状态，再独立计算路由。',
       try: '探测包沿代价最低的路径从 Seattle 发往 New York。如果途中有一条链路断了呢？',

@@ -9,13 +9,13 @@ export const lostHello = routingScenario({
   id: 'routing-lost-hello',
   text: {
     en: {
-      title: 'OSPF: missing Hellos reveal a failure',
+      title: 'OSPF: Hellos and a silent failure',
       watch:
         'Routers send a Hello at fixed intervals, and give up on a neighbour after four missing ones. One Hello is lost at 20 s, and C–B is cut at 32 s.',
       try: 'A link fails silently. Which loses fewer probes: a Hello every 10 s, or every second?',
     },
     zh: {
-      title: 'OSPF：靠 Hello 超时发现故障',
+      title: 'OSPF：Hello 与无声的故障',
       watch: '路由器定期互发 Hello 问候，连续四个没收到就判定邻居失效。20 s 时丢了一个 Hello，32 s 时 C–B 被切断。',
       try: '链路悄悄断了。Hello 每 10 s 发一次和每秒发一次，哪种丢包少？',
     },

@@ -14,12 +14,12 @@ export const ring = routingScenario({
       title: 'OSPF: a routing loop that ends by itself',
       watch:
         'R1 sends probes to R2 until their link is cut at 11 s. R5 recomputes its routes half a second later than the others.',
-      try: 'After the cut, probes circle between R1 and R5. Does it help if R5 recomputes on time?',
+      try: 'A link breaks, and probes run in circles. Does it help if every router recomputes at once?',
     },
     zh: {
       title: 'OSPF：会自行消失的路由环路',
       watch: 'R1 向 R2 发送探测包，11 s 时两者之间的链路被切断。R5 比其他路由器晚半秒才重新计算路由。',
-      try: '断线后，探测包在 R1 和 R5 之间打转。R5 按时重算路由，会好些吗？',
+      try: '链路断开后，探测包原地打转。所有路由器都立即重算路由，会好些吗？',
     },
   },
   suggestion: {

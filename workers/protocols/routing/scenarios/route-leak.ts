@@ -8,13 +8,13 @@ export const routeLeak = routingScenario({
   id: 'routing-leak',
   text: {
     en: {
-      title: 'BGP: a route leak diverts traffic',
+      title: 'BGP: a route leak',
       watch:
         'Shop buys Internet access from both West and East, which also exchange traffic directly, as peers. The numbers count the networks on the path to Museum.',
       try: 'Shop leaks each provider’s routes to the other. Which way does West then send traffic for Museum?',
     },
     zh: {
-      title: 'BGP：路由泄露带偏了流量',
+      title: 'BGP：路由泄露',
       watch:
         'Shop 同时向 West 和 East 购买接入，这两家提供商之间也直接互换流量（对等互联）。数字是到 Museum 的路径上有几个网络。',
       try: 'Shop 把一家提供商的路由泄露给另一家。West 去往 Museum 的流量会怎么走？',

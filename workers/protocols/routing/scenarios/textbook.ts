@@ -25,7 +25,7 @@ export const textbook = routingScenario({
     do: [{ kind: 'cut', link: 'x-y' }],
     answer: {
       en: 'It is u, x, y, z, and costs 4. Without x–y it goes round through w, and costs {toZ}.',
-      zh: '最短路径是 u、x、y、z，开销为 4。x–y 断开后要绕道 w，开销变成 {toZ}。',
+      zh: '最短路径是 u、x、y、z，代价为 4。x–y 断开后要绕道 w，代价变成 {toZ}。',
     },
     figures: [
       {

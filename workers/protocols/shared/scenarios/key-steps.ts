@@ -7,21 +7,19 @@ import type { JsonObject } from '../../../core/util/json.ts';
 /** Values of the note's slots, the second from which it is sought, and the number of notes. */
 type Where = JsonObject & { readonly since?: number; readonly notes?: number };
 
-type Words = Parameters<typeof say>;
-
 const stepIn =
   (run: Pick<NamedStep, 'in'>) =>
   (
     note: NoteKey | `${'action' | 'lost' | 'check'}.${string}`,
     { since, notes, ...slots }: Where = {},
-    ...words: [] | Words
+    ...[en, zh, whyEn, whyZh]: Partial<Parameters<typeof say>>
   ): NamedStep => ({
     ...run,
     note,
     slots,
     ...(since !== undefined && { time: Math.round(since * SECOND) }),
     ...(notes !== undefined && { count: notes }),
-    ...(words.length > 0 && say(...(words as Words))),
+    ...(en && zh && say(en, zh, whyEn, whyZh)),
   });
 
 export const step = stepIn({});

@@ -1,8 +1,8 @@
 id: system-connection-pool
 family: system
 title:
-  en: 'Connection pool: exhausted by round trips, not by work'
-  zh: 连接池耗尽：占住连接的是网络往返，不是查询
+  en: 'Connection pool: requests wait for an idle database'
+  zh: 连接池：数据库很闲，请求却在等
 watch:
   en: 'A query takes the database only 10 ms. But the database is in another region, so each query holds one of its four connections for a round trip of 80 ms too.'
   zh: '数据库处理一次查询只要 10 ms。但它在另一个区域，每次查询还要在 80 ms 的往返期间占着四个连接中的一个。'

@@ -1,8 +1,8 @@
 id: system-fan-out
 family: system
 title:
-  en: 'Tail latency: a fan-out waits for its slowest call'
-  zh: 长尾延迟：扇出要等最慢的那个调用
+  en: 'Tail latency: a fan-out to eight shards'
+  zh: 长尾延迟：扇出到八个分片
 watch:
   en: 'The data is split over eight servers, the shards. search asks all eight, and needs every answer. One shard is rarely slow, but one of eight often is.'
   zh: '数据分散在八台服务器上，每台是一个分片。search 要问全部八个，并等齐所有应答。单个分片很少慢，但八个里常有一个慢。'

@@ -6,13 +6,13 @@ export const consumerProtocol = kafkaScenario({
   id: 'broker-consumer-protocol',
   text: {
     en: {
-      title: 'Kafka consumer protocol (KIP-848): the group keeps reading',
+      title: 'Kafka consumer protocol (KIP-848): a member joins',
       watch:
         'c3 joins while the slow c2 is in a long batch. In A (classic) all consumers must meet to share out the partitions. In B the broker moves each partition by itself.',
       try: 'c3 joins the group. With which protocol does it start work sooner?',
     },
     zh: {
-      title: 'Kafka consumer 协议（KIP-848）：再均衡时全组不用停',
+      title: 'Kafka consumer 协议（KIP-848）：新成员加入',
       watch:
         'c3 加入时，较慢的 c2 正在处理一大批消息。A（经典协议）要等所有消费者到齐才能分配分区；B 由 broker 逐个转移分区。',
       try: 'c3 加入消费者组。用哪种协议，它能更早开始工作？',

@@ -8,13 +8,13 @@ export const rollingRestart = kafkaScenario({
   id: 'broker-kafka-rolling-restart',
   text: {
     en: {
-      title: 'Kafka rolling restart: hand over before stopping',
+      title: 'Kafka rolling restart: one broker after another',
       watch:
         'Each broker in turn is stopped for 6 s. In A it just exits. In B it first hands over its partitions: a controlled shutdown, Kafka’s default.',
       try: 'The brokers restart one by one. Do orders wait less if each hands over its partitions first?',
     },
     zh: {
-      title: 'Kafka 滚动重启：先移交，再停机',
+      title: 'Kafka 滚动重启：逐台重启',
       watch: '三个 broker 轮流停机 6 s。A 里它直接退出；B 里它先移交分区，这就是 Kafka 默认的受控关闭。',
       try: 'broker 逐个重启。先移交分区再停机，订单会少等一些吗？',
     },

@@ -8,13 +8,13 @@ export const staticMembership = kafkaScenario({
   id: 'broker-static-membership',
   text: {
     en: {
-      title: 'Kafka static membership: restart without a rebalance',
+      title: 'Kafka static membership: a consumer restarts',
       watch:
         'c1 is stopped for an upgrade, and starts again 5 s later. In A the partitions are shared out anew each time: a rebalance. In B each consumer has a fixed id, and keeps its partitions.',
       try: 'c1 restarts. Does static membership spare c2 the rebalances?',
     },
     zh: {
-      title: 'Kafka 静态成员：重启而不再均衡',
+      title: 'Kafka 静态成员：消费者重启',
       watch:
         'c1 停机升级，5 s 后重新启动。A 里每次都要重新分配分区，即再均衡。B 里每个消费者有固定的标识，分区一直归它。',
       try: 'c1 重启。用静态成员，c2 能免去再均衡吗？',

@@ -8,13 +8,13 @@ export const mqttPipeline = mqttScenario({
   id: 'broker-mqtt-pipeline',
   text: {
     en: {
-      title: 'MQTT pipeline: a stage acknowledges too early',
+      title: 'MQTT pipeline: when should a stage acknowledge?',
       watch:
         'The resizer turns photos into thumbnails for the gallery, and acknowledges each photo on receipt. It crashes at 3 s, and loses the photos that it holds.',
       try: 'The resizer crashes. Are photos still lost if it acknowledges them only after handling?',
     },
     zh: {
-      title: 'MQTT 流水线：中间一级确认得太早',
+      title: 'MQTT 流水线：该在何时确认？',
       watch: 'resizer 为相册把照片做成缩略图，一收到照片就确认。3 s 时它崩溃，手里的照片随之丢失。',
       try: 'resizer 崩溃了。如果处理完再确认，还会丢照片吗？',
     },

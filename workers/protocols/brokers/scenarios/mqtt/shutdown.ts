@@ -8,13 +8,13 @@ export const mqttShutdown = mqttScenario({
   id: 'broker-mqtt-shutdown',
   text: {
     en: {
-      title: 'MQTT persistence: a stop saves messages, a crash loses them',
+      title: 'MQTT persistence: a stop and a crash',
       watch:
         'The broker keeps readings for the absent archive. It saves them when stopped at 4 s, but otherwise only every 30 minutes. At 8 s it crashes.',
       try: 'The broker crashes. Does saving every second keep all readings?',
     },
     zh: {
-      title: 'MQTT 持久化：正常停止不丢消息，崩溃会丢',
+      title: 'MQTT 持久化：正常停止与崩溃',
       watch: 'broker 替离线的 archive 保管读数。4 s 时它正常停止，会先存盘；平时每 30 分钟才存一次。8 s 时它崩溃。',
       try: 'broker 崩溃了。每秒存一次盘，能保住全部读数吗？',
     },

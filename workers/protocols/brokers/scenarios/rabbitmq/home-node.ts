@@ -8,13 +8,13 @@ const cluster = clusterScenario({
   id: 'broker-rabbitmq-home-node',
   text: {
     en: {
-      title: 'RabbitMQ cluster: a classic queue lives on one node',
+      title: 'RabbitMQ cluster: a queue’s node crashes',
       watch:
         'A classic queue (A) lives on one broker, here b1. A quorum queue (B) has a copy on each. The shop is connected to b2, and the worker to b3.',
       try: 'b1 crashes. Which queue keeps taking messages: classic or quorum?',
     },
     zh: {
-      title: 'RabbitMQ 集群：经典队列只在一个节点上',
+      title: 'RabbitMQ 集群：队列所在的节点崩溃',
       watch:
         '经典队列（A）只存在一个节点上，这里是 b1；仲裁队列（B）在每个节点上都有副本。商店连接 b2，消费者连接 b3。',
       try: 'b1 崩溃了。经典队列和仲裁队列，哪个还能接收消息？',

@@ -9,21 +9,21 @@ export const socket = socketScenario({
       title: 'TCP: a lost segment is retransmitted',
       watch:
         'C sends 150,000 bytes to S in segments of 1,448. One of them is lost. S buffers the later segments but cannot read them, and answers each with a duplicate ACK. At the third, C retransmits the missing segment and halves its window.',
-      try: 'Duplicate ACKs reveal a lost segment. What if the last segment is the one that is lost?',
+      try: 'How does TCP notice a lost segment, even if it is the last one?',
     },
     zh: {
       title: 'TCP：丢失的报文段被重传',
       watch:
         'C 把 150,000 字节分成每段 1,448 字节发给 S，其中一段丢了。S 缓存了后面的数据，却还不能读；每到一段，它就发一个重复确认。收到第三个重复确认时，C 重传缺的那段，并把窗口减半。',
-      try: '重复确认能暴露丢失的报文段。如果丢的是最后一段呢？',
+      try: '报文段丢了，哪怕是最后一段，TCP 怎么发现？',
     },
   },
   suggestion: {
     label: { en: 'Lose the last segment', zh: '丢掉最后一段' },
     set: { lose: [104] },
     answer: {
-      en: 'Nothing follows it, so no duplicate ACK comes. C must wait for a timeout before it sends the segment again.',
-      zh: '它后面没有数据，也就不会有重复确认。C 只能等到超时，再重传这一段。',
+      en: 'Usually by duplicate ACKs for the segments that follow. None follows the last one, so C must wait for a timeout.',
+      zh: '通常靠后续报文段引起的重复确认。最后一段后面没有数据，C 只能等到超时再重传。',
     },
     figures: [
       { name: 'fast', count: 'tcp.fast-retransmit', label: { en: 'Fast retransmits', zh: '快速重传' } },

@@ -6,13 +6,13 @@ export const fittingWindow = socketScenario({
   id: 'message-window',
   text: {
     en: {
-      title: 'TCP flow control: a window too small for the link',
+      title: 'TCP flow control: the receive window',
       watch:
         'The link carries 20 Mb/s with a round trip of 50 ms, so 125,000 bytes fit on it. The receive buffer of S holds only 32,000.',
       try: 'The link is idle most of the time. Does a larger receive buffer help?',
     },
     zh: {
-      title: 'TCP 流量控制：窗口太小，跑不满链路',
+      title: 'TCP 流量控制：接收窗口',
       watch: '链路带宽 20 Mb/s，往返 50 ms，可以有 125,000 字节同时在途。可是 S 的接收缓冲区只有 32,000 字节。',
       try: '链路大部分时间都空着。加大接收缓冲区有用吗？',
     },

@@ -56,13 +56,13 @@ export const deadline = callsScenario(
     title: 'gRPC: the deadline follows the call',
     watch:
       'The phone waits 100 ms at most. Each call carries the time that is left: 100, 80, then 50 ms, but “stock” needs 60 ms. Only in A do the services’ handlers stop when it runs out.',
-    try: 'The deadline passes, and the call fails anyway. Why should handlers check it?',
+    try: 'The caller has stopped waiting. Why should the services be told?',
   },
   {
     title: 'gRPC：截止时间随调用传递',
     watch:
       'phone 最多等 100 ms。每次调用都带上剩余时间：100、80、50 ms，而 stock 需要 60 ms。只有 A 里的处理程序会在时间用完时停下。',
-    try: '截止时间一过，调用反正要失败。处理程序为什么还要检查它？',
+    try: '调用方已经不等了，为什么还要让各个服务知道？',
   },
   { deadline: 100 * MILLISECOND },
   ['deadline', 'propagates', 'heeds', 'handling', 'shutDownAt'],
@@ -83,13 +83,13 @@ export const deadline = callsScenario(
 export const cancellation = callsScenario(
   'message-cancellation',
   {
-    title: 'gRPC: cancelled, and still at work',
+    title: 'gRPC: a call is cancelled',
     watch:
       'After 80 ms the phone no longer wants the answer, and its cancellation follows the call from service to service. In B, “cart” does not check for it.',
     try: 'One service ignores a cancellation. Does only its own work go to waste?',
   },
   {
-    title: 'gRPC：已经取消，却还在干活',
+    title: 'gRPC：调用被取消',
     watch: '80 ms 后 phone 不再需要答复，取消沿着调用路径逐个服务传下去。B 里 cart 不检查取消。',
     try: '一个服务不理会取消。白费的只是它自己的工作吗？',
   },

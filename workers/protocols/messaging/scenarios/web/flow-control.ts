@@ -6,13 +6,13 @@ export const flowControl = webScenario({
   id: 'message-flow-control',
   text: {
     en: {
-      title: 'HTTP/2 flow control: one stream stalls the rest',
+      title: 'HTTP/2 flow control: a stream that nobody reads',
       watch:
         'The browser C asks for two pictures and a film, which it leaves unread for 600 ms. A window limits the unread bytes of a connection: in A the film alone fills it.',
       try: 'Nobody reads the film yet. Must the pictures on the same connection wait?',
     },
     zh: {
-      title: 'HTTP/2 流量控制：一条流拖住其余的流',
+      title: 'HTTP/2 流量控制：没人读取的流',
       watch:
         '浏览器 C 请求两张图片和一部影片，影片要过 600 ms 才开始读取。窗口限制一条连接上未读的字节数：A 里光是影片就把它占满了。',
       try: '影片还没人读。同一条连接上的图片也得等吗？',
