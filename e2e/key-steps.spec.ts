@@ -58,5 +58,5 @@ test('a run with nothing more to show rests at the answer, and a further action 
 test('two embedded runs have one list', async ({ page }) => {
   await visit(page, '?embed#/message-wait-or-send');
   await button(page, 'Next').click();
-  await expect(keySteps(page).locator('[aria-current]')).toHaveText(/^1[AB] /);
+  await expect(keySteps(page).locator('[aria-current]')).toHaveText(/^2B /);
 });

@@ -6,8 +6,12 @@ import { finish } from '../../dev/testing/small.ts';
 import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { findKeySteps } from './key-steps.ts';
 import { findNamed } from './named.ts';
+import { stepText, type Texts } from './plain-text.ts';
 import { loadStepsRequest } from './request.ts';
 import { startSuggested } from './suggested.ts';
+
+const files = import.meta.glob<Texts>('../../protocols/**/text.en.ts', { eager: true, import: 'texts' });
+const captions: Texts = Object.assign({}, ...Object.values(files));
 
 const cases = builtinScenarios.flatMap((scenario) => {
   const { id, suggestion = {} } = scenario;
@@ -32,6 +36,8 @@ test.each(cases)('%s has three to seven %s, and each named step occurs', async (
 
   // A step without a run is found in A, and speaks for B too.
   const shared = named?.filter((step) => step.in === undefined) ?? [];
-  const inB = tapes[1] && finish(findNamed(tapes[1], shared, scenario.opening.time, {}));
-  expect(inB?.missing).toBeUndefined();
+  const told = (all: typeof steps) =>
+    all.filter(({ run }) => run === null).map((step) => stepText(step, scenario.topology, captions, 'en'));
+  const inB = tapes[1] && finish(findNamed(tapes[1], shared, scenario.opening.time, request.wording.sentences ?? {}));
+  expect(told(inB?.steps ?? steps)).toEqual(told(steps));
 });

@@ -55,12 +55,15 @@ function* namedFor(request: StepsRequest, actedAt: Nanoseconds | undefined): Ste
   return isSame ? steps : undefined;
 }
 
-function lastActionTime({ tapes, original }: StepsRequest): Nanoseconds | undefined {
+/** A suggestion is one action, even if its fault ends later. */
+function findActionTime(request: StepsRequest): Nanoseconds | undefined {
+  const { tapes, original, actedAt } = request;
   const added = tapes.flatMap(({ setup: { interventions, scenario } }) => {
     const scripted = [...original.interventions, ...scenario.interventions];
     return interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
   });
-  return inOrder(added).at(-1)?.at.time;
+  const times = inOrder(added).map(({ at }) => at.time);
+  return areSuggested(request, original.suggestion ?? {}) ? times[0] : (actedAt ?? times.at(-1));
 }
 
 function inTime(unordered: readonly KeyStep[]): KeySteps {
@@ -71,7 +74,8 @@ function inTime(unordered: readonly KeyStep[]): KeySteps {
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, wording, actedAt = lastActionTime(request) } = request;
+  const { tapes, wording } = request;
+  const actedAt = findActionTime(request);
   const { sentences = {} } = wording;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const byRule = findByRule(tapes, from, actedAt !== undefined, sentences);

@@ -19,7 +19,11 @@ export function finish<Result>(work: Steps<Result>): Result {
 /** @param written the scenario before `--set` and `--seed` */
 export async function listKeySteps(run: Runnable, written: Scenario, catalog: Catalog) {
   const tapes = finish(startSuggested(run, run.scenario.suggestion ?? {}));
-  const { steps, missing } = finish(findKeySteps(await loadStepsRequest(written, tapes, catalog)));
+  const [action] = tapes.flatMap(({ setup }) =>
+    setup.interventions.filter((each) => !setup.scenario.interventions.includes(each)),
+  );
+  const request = await loadStepsRequest(written, tapes, catalog);
+  const { steps, missing } = finish(findKeySteps({ ...request, actedAt: action?.at.time }));
   const texts: Texts = Object.assign({}, ...Object.values(captions), ...run.registry.map((entry) => entry.texts?.en));
   const keySteps = steps.map((step) => {
     const { topology } = tapes.at(step.run === 'B' ? -1 : 0)!.setup.scenario;

@@ -28,3 +28,8 @@ test('`try` prints the steps that a file names, and warns of one that does not o
   );
   expect((await tryStep('{ note: raft.snapshot }')).error).toContain('does not occur: {"note":"raft.snapshot"}');
 });
+
+test('the key steps of a fault that ends begin with the fault', async () => {
+  const file = temporaryFile('ends.yaml', 'run: raft\nuntil: 3s\nsuggestion: { at: 1s, do: { crash: n1, for: 1s } }\n');
+  expect((await say(['try', file])).out).toMatch(/1\.000 s +n1 crashes\..*2\.000 s +n1 is started again\./s);
+});

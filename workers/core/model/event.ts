@@ -173,5 +173,6 @@ export function arrivedPacket(input: Input): PacketId | undefined {
 
 /** The arguments of a note, with each `<slot>Shown` in the place of `<slot>`. */
 export function shownArgs(args: NoteArgs): NoteArgs {
-  return Object.fromEntries(Object.entries(args).map(([slot, value]) => [slot, args[`${slot}Shown`] ?? value]));
+  const slots = Object.keys(args).sort();
+  return Object.fromEntries(slots.map((slot) => [slot, args[`${slot}Shown`] ?? args[slot]!]));
 }

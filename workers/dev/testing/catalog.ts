@@ -9,6 +9,7 @@ export function catalogOf(registry: Registry, scenarios: readonly Scenario[] = [
     protocols: async () => registry,
     scenario: async (id) => scenarios.find((scenario) => scenario.id === id),
     scenarios: async () => scenarios,
+    keySteps: async () => ({}),
     families: async () => [],
   };
 }

@@ -17,7 +17,7 @@ export const topics: readonly Topic[] = [
   },
   {
     name: { en: 'Split brain', zh: '脑裂' },
-    aliases: 'network partition, netsplit, two leaders, CAP theorem, minority, 网络分区, CAP 定理',
+    aliases: 'network partition, netsplit, two leaders, CAP theorem, minority, wrong side, 网络分区, CAP 定理',
     scenarios: ['raft-wrong-side'],
     listed: true,
   },
