@@ -36,6 +36,12 @@ describe('the rule', () => {
     expect(steps[3]!.nodes).toHaveLength(11);
   });
 
+  test('begins with an action in the middle of an instant', async () => {
+    const at = { note: 'dijkstra.improve' };
+    const { en } = await tell('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });
+    expect(en[0]).toBe('x crashes.');
+  });
+
   test('names the smaller side of a partition', async () => {
     const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
     const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });

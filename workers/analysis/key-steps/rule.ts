@@ -33,10 +33,16 @@ function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): S
   // The protocol's own timeouts may outlast a short scenario.
   const end = Math.max(deadlineAfter(from, tape.setup.scenario), isActed ? from + 2 * kernel.settling : 0);
   const run = yield* read(kernel, end);
-  if (!run.happenings.some(({ source }) => source === 'action')) return [run];
+  const action = run.happenings.findIndex(({ source }) => source === 'action');
+  if (action < 0) return [run];
   const { setup, world } = (yield* tape.replayFrom(start))!;
   const interventions = setup.interventions.filter(({ at }) => (isActed ? at.time !== from : at.time < from));
-  return [run, yield* read(new Kernel({ ...setup, interventions }, world), run.until)];
+  const without = yield* read(new Kernel({ ...setup, interventions }, world), run.until);
+  // A user may act in the middle of an instant. Up to there both runs are the same.
+  const sinceAction = ({ happenings, until }: Reading): Reading => ({ happenings: happenings.slice(action), until });
+  return isActed && run.happenings[action]!.event.time === from
+    ? [sinceAction(run), sinceAction(without)]
+    : [run, without];
 }
 
 function isSame({ happening: a }: Candidate, { happening: b }: Candidate): boolean {
