@@ -71,7 +71,8 @@ function chargeBacklog(part: Part, { query }: Period, locator: Locator): readonl
   if (!group || isWell(group.state)) return [];
   const locateWorkers = (node: NodeId) =>
     locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
-  const held = part.nodes.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
+  const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
+  const held = wanted.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
   const places = held.length > 0 ? held : locateAtBroker(part, locator);
   const time = ((group.recent.failed + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
   return places.map((place) => ({ ...place, time, failed: 0 }));

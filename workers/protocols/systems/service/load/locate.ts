@@ -71,6 +71,13 @@ export class Locator {
     return this.worldView.isPaused(node) ? this.place(node, 'paused') : undefined;
   }
 
+  /** Whether the control plane keeps an instance stopped because it is not needed. */
+  isOnStandby(node: NodeId): boolean {
+    const state = stateOf(service, this.worldView, configOf(service, this.worldView, node)!.controlPlane);
+    const control = state?.role === 'control' ? state.control : null;
+    return control !== null && control.rollout.order.indexOf(node) >= control.replicas.ready;
+  }
+
   contents(node: NodeId): Contents {
     if (!this.#contents.has(node)) this.#contents.set(node, this.#listContents(node));
     return this.#contents.get(node)!;
