@@ -137,6 +137,12 @@ until: 25s
     expect(sentences.at(-1)!.args['now']).not.toBe(0);
   });
 
+  test('a cut that loses the slow messages is told as a loss, and not as a shorter delay', () => {
+    const keys = answerBuiltin('message-causal-order', { ...cuts('Ann-Cid'), at: 1e8 }).sentences.map(({ key }) => key);
+    expect(keys[0]).toBe('answer.work.worse');
+    expect(keys).not.toContain('answer.work.delay');
+  });
+
   test('a repair is told by the failures that it prevents, and not by a delay', () => {
     const { sentences } = answerFile(`${SHOP}events: [{ at: 1s, crash: api }]\n`, '{ without: e1 }');
     expect(sentences).toMatchObject([{ key: 'answer.work.better', args: { now: '0' } }]);

@@ -41,20 +41,29 @@ function sentenceOf(finding: Finding): AnswerSentence {
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
 }
 
-/** The weightiest finding, and with it a harm that a gain would hide, or the other finding about the same group. */
+/** The weightiest finding. With it comes a harm to the clients or beside a gain, or the group's other finding. */
 function chooseClear([first, ...others]: readonly Finding[]): Finding[] {
   if (!first) return [];
-  const isHarmBesideGain = ({ size }: Finding): boolean => first.size < 0 && size > 0;
-  const second = others.find((other) => isHarmBesideGain(other) || isSameGroup(first.group, other.group));
+  const isHidden = ({ size, group }: Finding): boolean =>
+    size > 0 && (first.size < 0 || (first.group.kind === 'background' && group.kind === 'headline'));
+  const second = others.find((other) => isHidden(other) || isSameGroup(first.group, other.group));
   if (!second) return [first];
   // Clients that are stuck or dead have one bad unit each, and the news is that they send no more.
   return second.kind === 'missing' && second.size > 0.5 ? [second, first] : [first, second];
 }
 
-/** The group whose count of bad units has changed most. If none has, the largest group, and one that was not tested. */
+/** Failures that only the changed run has come before a gain, however few they are. They alone may make the rest seem quicker. */
+function withNewFailures(told: readonly Finding[], findings: readonly Finding[]): readonly Finding[] {
+  const failing = findings.find(({ without, with: changed }) => without.failed === 0 && changed.failed > 0);
+  if (!failing || told[0]!.size > 0 || told.some(isUnserved)) return told;
+  const size = failing.with.failed / failing.with.judged;
+  return [{ ...failing, kind: 'lost', size }, ...told.filter((each) => each.size > 0 || each.kind !== 'slower')];
+}
+
+/** The group whose count of bad units has changed most. If none has, the first group, and one that was not tested. */
 function chooseUnclear(findings: readonly Finding[]): Finding[] {
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
-  const sorted = findings.toSorted((a, b) => change(b) - change(a) || b.without.offered - a.without.offered);
+  const sorted = findings.toSorted((a, b) => change(b) - change(a));
   if (sorted.some(change)) return sorted.slice(0, 1);
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
@@ -90,7 +99,9 @@ function withVerdict(told: readonly Finding[]): readonly Finding[] {
 }
 
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
-  const told = findings.some(isClear) ? withVerdict(chooseClear(findings.filter(isClear))) : chooseUnclear(findings);
+  const told = findings.some(isClear)
+    ? withVerdict(withNewFailures(chooseClear(findings.filter(isClear)), findings))
+    : chooseUnclear(findings);
   const sentences = told.map((finding) => ({
     ...sentenceOf(finding),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },

@@ -93,6 +93,15 @@ test('lost work weighs more than an outage that lasts, that more than a bad shar
   expect(findings.map(({ kind }) => kind)).toEqual(['lost', 'lasting', 'unserved', 'slower']);
 });
 
+test('a restart that ends a hang and loses some messages is both a loss and a gain', () => {
+  const [hung, restarted] = [{ done: [], waiting: times(100, 5000) }, failing(30)];
+  const { findings } = findEffect(run({ ...hung, unit: 'messages' }), run({ ...restarted, unit: 'messages' }));
+  expect(findings).toMatchObject([
+    { kind: 'lost', size: 0.3 },
+    { kind: 'unserved', size: -0.7 },
+  ]);
+});
+
 test('a check counts if it fails in only one of the runs', () => {
   const effect = findEffect({ groups: [], failedChecks: ['a', 'b'] }, { groups: [], failedChecks: ['b', 'c'] });
   expect(effect).toMatchObject({ broken: ['c'], mended: ['a'] });

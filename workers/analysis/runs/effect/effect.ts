@@ -101,12 +101,13 @@ function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
   const lost = isUnawaited(group) ? riseOfShare(counts, ({ failed }) => failed) : 0;
   const unserved = riseOfShare(counts, countBad);
   const isLasting = unserved > 0 ? b.isInOutage : a.isInOutage;
-  const candidates = [
+  const clear = [
     found('lost', lost),
-    found(isLasting ? 'lasting' : 'unserved', unserved),
-    found('slower', riseOfDelay([a.units, b.units])),
-  ];
-  const clear = [candidates.find(isClear) ?? [], found('missing', missingShare(counts))].flat().filter(isClear);
+    // More work may be lost although less is bad, as when a restart ends a hang.
+    found(isLasting ? 'lasting' : 'unserved', lost * unserved > 0 ? 0 : unserved),
+    found('missing', missingShare(counts)),
+    found('slower', lost === 0 && unserved === 0 ? riseOfDelay([a.units, b.units]) : 0),
+  ].filter(isClear);
   if (clear.length > 0) return clear;
   return [found(Math.min(counts[0].judged, counts[1].judged) < FEW_UNITS ? 'not-tested' : 'none')];
 }

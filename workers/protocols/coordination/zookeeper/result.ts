@@ -8,10 +8,12 @@ export const zookeeperResult: ResultTeller = (changed, without) => {
   const [leaders, before] = [nodesInRole(changed, 'leader'), nodesInRole(without, 'leader')];
   if (leaders.join() !== before.join()) return holder('leader', 'leader');
   if (changed.agreement?.value === null) return { key: 'answer.lock.waiting', args: {} };
+  const lock = holder('lock', 'has-lock', 'assumes-lock');
+  if (lock && lock.key !== 'answer.lock.same') return lock;
   return (
     holder('leader', 'elected', 'assumes-lead') ??
     metricResult('sessionsExpired')(changed, without) ??
-    holder('lock', 'has-lock', 'assumes-lock') ??
+    lock ??
     holder('leader', 'leader')
   );
 };

@@ -3,7 +3,7 @@ import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { ResultTeller } from '../../../core/model/result.ts';
+import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import { nodesInRole } from '../results.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -144,6 +144,11 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
   };
 }
 
+function listVoters({ running, agreement }: RunEnd): NodeId[] {
+  const { voters = [], votersOld = [] } = running.find(({ node }) => node === agreement?.value)?.view ?? {};
+  return [...new Set([...votersOld, ...voters])].sort();
+}
+
 function logResult(cluster: Cluster): ResultTeller {
   return (changed, without) => {
     const [node = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
@@ -151,6 +156,10 @@ function logResult(cluster: Cluster): ResultTeller {
     const role = changed.running.find((each) => each.node === node)?.view.role ?? '';
     const stale = nodesInRole(changed, role).find((other) => other !== node);
     if (stale !== undefined) return { key: 'answer.majority.two', args: { node, before: stale } };
+    const [voters, usual] = [listVoters(changed), listVoters(without)];
+    if (before !== null && voters.join() !== usual.join()) {
+      return { key: 'answer.majority.voters', args: { node, nodes: voters, before: usual } };
+    }
     const form = before === null ? 'first' : node === before ? 'same' : 'new';
     return {
       key: `answer.majority.${form}`,

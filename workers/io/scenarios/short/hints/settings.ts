@@ -17,7 +17,7 @@ export const textOf = (value: Json | undefined): string =>
 
 /** @param usual the unit of a bare number, unless its key has one */
 export function correctDuration(value: Json, key = '', usual = 's'): Json {
-  const [, digits, typed] = /^~?([\d.]+) ?(\D*)$/.exec(textOf(value)) ?? [];
+  const [, digits, typed] = /^(?:~|about |around |大?约 ?)?([\d.]+) ?(\D*)$/.exec(textOf(value)) ?? [];
   const [unit] = meanings(typed || (UNIT_OF_KEY.exec(key)?.[0] ?? usual), timeWords);
   return digits === undefined || unit === undefined || unit === typed || value === 0 ? value : `${digits}${unit}`;
 }
