@@ -71,7 +71,7 @@ test('under Link-State a drawn ring shows a route at once; a cut before the firs
   await backToAction(page);
   expect(await now(page)).toEqual(fault);
   await page.keyboard.press(']');
-  await expect(keySteps(page).locator('li').first()).toHaveAttribute('aria-current');
+  await expect(keySteps(page).locator('li').nth(1)).toHaveAttribute('aria-current');
 });
 
 test('undo takes back a drag before the cut that came earlier, and redo brings it again', async ({ page }) => {

@@ -18,9 +18,9 @@ import { expect, test } from './support/test.ts';
 
 const CONTROLS_MAX = 20;
 
-/** A skip link is off the screen until it has the focus. The key steps are sentences to read. */
+/** A skip link is off the screen until it has the focus. */
 const controls = (page: Page): Locator =>
-  page.locator(':is(a[href], button, input, select):not(.sheetview *, .skip, .keystep *)').filter({ visible: true });
+  page.locator(':is(a[href], button, input, select):not(.sheetview *, .skip)').filter({ visible: true });
 
 for (const size of [
   { width: 1280, height: 720 },

@@ -18,7 +18,7 @@ test('Next alone leads from a crash to the new leader without moving, and Back r
   await crashLeader(page);
   const [crash, place] = [await now(page), await button(page, 'Next').boundingBox()];
   const named: string[] = [];
-  for (const item of await items(page).all()) {
+  for (const item of (await items(page).all()).slice(1)) {
     await button(page, 'Next').click();
     await settle(page);
     await expect(item).toHaveAttribute('aria-current', 'step');
@@ -53,6 +53,15 @@ test('a run with nothing more to show rests at the answer, and a further action 
   await expect(button(page, 'Play')).toBeVisible(WORK);
   await node(page, 'S3').press('k');
   await expect(button(page, 'Pause')).toBeVisible(WORK);
+});
+
+test('a run plays through a violation that the steps tell, until both leaders are on the stage', async ({ page }) => {
+  await openScenario(page, 'raft-small');
+  const ask = button(page, 'Let S1 forget its vote');
+  expect((await ask.boundingBox())!.height).toBeLessThan(60);
+  await ask.click();
+  await expect(button(page, /^S\d, leader, term 1/)).toHaveCount(2, WORK);
+  await expect(button(page, 'Play')).toBeVisible(WORK);
 });
 
 test('two embedded runs have one list', async ({ page }) => {

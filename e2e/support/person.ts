@@ -102,13 +102,15 @@ export function keySteps(page: Page): Locator {
   return page.getByRole('region', { name: /^(Key steps|关键步骤)$/ });
 }
 
-/** Goes back through all key steps, to the action. */
+/** Goes back through all key steps, and then one event forward: to the action, which is the first of them. */
 export async function backToAction(page: Page, back = () => button(page, 'Back').click()): Promise<void> {
   await settle(page);
   while ((await keySteps(page).locator('[aria-current]').count()) > 0) {
     await back();
     await settle(page);
   }
+  await page.keyboard.press('ArrowRight');
+  await settle(page);
 }
 
 /** The button of the bar. The answer has an Undo of its own. */

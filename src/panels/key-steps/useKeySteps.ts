@@ -6,6 +6,8 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 import type { SessionState } from '../../run/state/types.ts';
 import { useAnswer } from '../../run/state/useAnswer.ts';
 
+const NONE = { steps: [], answerAt: null };
+
 const runOf = ({ info }: SessionState) => info.run;
 const branchOf = ({ branch }: SessionState) => branch;
 
@@ -18,9 +20,12 @@ export function useKeySteps(actedAt: Nanoseconds | null): SessionState['keySteps
   const [a, b] = pair?.runs ?? [session!, session!];
   const [run, branch] = [useStore(a.store, runOf), useStore(a.store, branchOf)];
   const [runB, branchB] = [useStore(b.store, runOf), useStore(b.store, branchOf)];
+  // The calm first screen asks its question first.
+  const waits = useStore(a.store, ({ calm }) => calm === true) && branch === 0;
   const ask = useCallback(
-    () => a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }),
-    [a, run, branch, runB, branchB],
+    async () =>
+      waits ? NONE : a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }),
+    [a, run, branch, runB, branchB, waits],
   );
   const found = useAnswer(a, ask);
   const player = useMemo(

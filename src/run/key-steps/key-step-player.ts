@@ -124,7 +124,10 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
 
   /** @returns false after the last stop, from where the run plays as usual */
   #playOn(elapsed: number): boolean {
-    const next = this.#current + 1;
+    const current = this.#current;
+    // An action is its own first step, and has to be shown too.
+    const isUnread = current === 0 && this.#visited < 0 && standsAt(this.#stops[0]!);
+    const next = isUnread ? current : current + 1;
     if (this.#hold > 0) this.#hold -= elapsed;
     else if (next < this.#stops.length) this.#begin(next, LONGEST_WAIT[this.#actedAt === null ? 'opened' : 'answered']);
     else return false;
@@ -150,12 +153,14 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     this.#playback.slideTo(new Map([[stop.run, { branch: stop.run.store.getState().branch, event, time }]]));
   }
 
-  /** As at any other speed, playing pauses where an invariant is first violated. */
+  /** As at any other speed, playing pauses where an invariant is first violated, unless the steps tell it and go on. */
   #pauseAtViolation(lead: Screen, from: Playhead, until: Nanoseconds): boolean {
     for (const run of this.#runs) {
       const { index, branch } = run.store.getState();
       const isAhead = ({ event, time }: Playhead): boolean => (run === lead ? event > from.event : time > from.time);
-      const found = index?.violations.find((each) => isAhead(each) && each.time <= until && run.stopsAt(each.event));
+      const told = this.#stops.filter((stop, at) => stop.run === run && this.#stops[at + 1]?.step);
+      const pausesAt = (event: number): boolean => run.stopsAt(event) && !told.some((stop) => stop.event === event);
+      const found = index?.violations.find((each) => isAhead(each) && each.time <= until && pausesAt(each.event));
       if (!found) continue;
       this.#playback.goTo(new Map([[run, { branch, event: found.event, time: null }]]));
       this.#playback.pause();

@@ -105,7 +105,7 @@ export type FollowedFault = Consequence & {
   readonly delayedBy: number;
 };
 
-/** Pauses, and plays to a key step. The answer follows the last step, and the action precedes the first. */
+/** Pauses, and plays to a key step. The answer follows the last step, and −1 is the place before the first. */
 export type KeyStepControls = {
   step(direction: 1 | -1): void;
   goTo(at: number, atOnce?: boolean): void;
