@@ -4,6 +4,7 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
  * English UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
+  'raft.message.RequestVoteReply': 'Vote reply',
   'raft.message.other': 'Answer',
   'raft.message.Forward': 'Forwarded request',
   'raft.message.AppendEntries': 'Log entries',

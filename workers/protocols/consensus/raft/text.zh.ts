@@ -5,6 +5,7 @@ import type { texts as english } from './text.en.ts';
  * Chinese UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
+  'raft.message.RequestVoteReply': '投票应答',
   'raft.message.other': '应答',
   'raft.message.Forward': '转发的请求',
   'raft.message.AppendEntries': '日志条目',

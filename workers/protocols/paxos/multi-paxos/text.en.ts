@@ -2,6 +2,9 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Multi-Paxos. */
 export const texts = {
+  'multi-paxos.message.Promise': 'Promise',
+  'multi-paxos.message.Accepted': 'Accepted',
+  'multi-paxos.message.Refused': 'Refusal',
   'multi-paxos.message.other': 'Answer',
   'multi-paxos.message.Fetch': 'Catch-up',
   'multi-paxos.message.Heartbeat': 'Heartbeat',

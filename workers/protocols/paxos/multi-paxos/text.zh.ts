@@ -3,6 +3,9 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Multi-Paxos. */
 export const texts = {
+  'multi-paxos.message.Promise': '承诺',
+  'multi-paxos.message.Accepted': '已接受',
+  'multi-paxos.message.Refused': '拒绝',
   'multi-paxos.message.other': '应答',
   'multi-paxos.message.Fetch': '补齐日志',
   'multi-paxos.message.Heartbeat': '心跳',

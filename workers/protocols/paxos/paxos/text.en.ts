@@ -2,6 +2,9 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.Promise': 'Promise',
+  'paxos.message.Accepted': 'Accepted',
+  'paxos.message.Refused': 'Refusal',
   'paxos.message.other': 'Answer',
   'paxos.message.Read': 'Read',
   'paxos.message.Propose': 'Client request',

@@ -3,6 +3,9 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.Promise': '承诺',
+  'paxos.message.Accepted': '已接受',
+  'paxos.message.Refused': '拒绝',
   'paxos.message.other': '应答',
   'paxos.message.Read': '读取',
   'paxos.message.Propose': '客户端请求',
