@@ -28,13 +28,14 @@ export function KeyStepList({ session, actedAt, children, footer }: Props): Reac
   const { steps = [], controls } = useKeySteps(actedAt) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
+  const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => keepInView(list.current!, current), [current]);
   const [hasSteps, hasAnswer] = [steps.length > 0, actedAt !== null];
   const isAtAnswer = current === steps.length;
   return (
     <section
-      className={classes('keysteps', { listed: hasSteps, stepped })}
+      className={classes('keysteps', { listed: hasSteps, stepped, driving })}
       aria-label={hasSteps ? text('key-steps.title') : undefined}
     >
       {controls && hasSteps ? (
