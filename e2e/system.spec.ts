@@ -149,7 +149,7 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
   await editor(page).fill(text.replace('rate', 'rat').replace('10ms', '10'));
   await reload(page);
   await expect(page.getByRole('region', { name: 'Text' }).getByRole('listitem')).toHaveText([
-    /^Line 2, column 35: .*did you mean "rate"/,
+    /^Line 2, column 35: Write “rate: 200\/s”/,
     /^Line 4, column 33: Write “work: 10ms”/,
   ]);
   await editor(page).fill(text);
