@@ -8,7 +8,8 @@ export function keyStepText(text: StepText | null, names: DisplayNames): string 
   if (text === null) return '';
   if (!('key' in text)) return text[currentLanguage()];
   const { key, args } = text;
-  return hasText(key) ? translate(key, args, names) : '';
+  // A caption leaves the gap between a variable and its sign to the style sheet.
+  return hasText(key) ? translate(key, args, names).replace(/(?<=\p{L})(?=[=<>≤≥] )/gu, ' ') : '';
 }
 
 export function KeyStepText({ text }: { readonly text: StepText | null }): ReactNode {
