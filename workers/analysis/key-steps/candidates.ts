@@ -55,6 +55,9 @@ function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happe
   return (happening) => (surplus.get(nameOf(happening)) ?? 1) > 0;
 }
 
+/** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
+const isInternal = (name: unknown): boolean => typeof name === 'string' && name.startsWith('__');
+
 /** The subject of a run is its scenario's family, or else the family of its top layer. */
 function weigher({ scenario, registry }: Setup, sentences: Sentences): (happening: Happening) => number {
   const entries = scenario.processes.flatMap((spec) =>
@@ -67,6 +70,7 @@ function weigher({ scenario, registry }: Setup, sentences: Sentences): (happenin
     const { source, key } = happening;
     const isWorded = wordingOf(happening, sentences) !== undefined;
     if (source !== 'note') return isWorded || source === 'check' ? WEIGHTS[source] : 0;
+    if (Object.values(happening.args).some(isInternal)) return 0;
     const weight = kinds.get(key)?.weight ?? 0;
     return ofSubject.has(key) ? weight + (isWorded ? IDEA_BONUS : 0) : weight - LOWER_LAYER_PENALTY;
   };
@@ -96,6 +100,15 @@ export function listCandidates(
     best.set(kind, { happening, kind, rank, score: weight + news * NEWS_BONUS, isNews: news > 0 });
   }
   return [...best.values()];
+}
+
+/** Where an action loses packets, routine would read as if all were well. Only the sending of the lost packet stays. */
+export function withoutRoutine(candidates: readonly Candidate[]): readonly Candidate[] {
+  const loss = candidates.find(({ happening, isNews }) => isNews && happening.source === 'lost')?.happening.event.input;
+  if (!loss) return candidates;
+  const sendsLost = ({ event }: Happening): boolean =>
+    loss.kind === 'drop' && event.effects.some((effect) => effect.kind === 'send' && effect.packet === loss.packet);
+  return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));
 }
 
 export const byEvent = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;

@@ -6,8 +6,10 @@ import type { Intervention } from '../../core/model/intervention.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 
 const PAUSE_EVENTS = 64;
+const NAME_MAX = 40;
 
 /** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON` or `check.NAME`. */
 export type Happening = {
@@ -42,6 +44,14 @@ function actionArgs(action: Intervention, world: World): NoteArgs {
   return Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
 }
 
+/** A message by its kind and its number: `Ack 5`. */
+function messageName(message: Json): string | null {
+  const fields: JsonObject = isObject(message) ? message : { kind: message };
+  const { type, kind = type, number } = fields;
+  if (typeof kind !== 'string') return null;
+  return kind.slice(0, NAME_MAX) + (typeof number === 'number' ? ` ${number}` : '');
+}
+
 function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
   const { input, effects, node } = event;
   const found: Happening[] = [];
@@ -50,7 +60,9 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
     found.push({ source: 'action', key: `action.${action.kind}`, args: actionArgs(action, world), event });
   }
   if (input.kind === 'drop') {
-    const args = { node, to: input.to, link: input.link ?? null };
+    const { source, message, process } = world.lastDropped!.packet;
+    const way = { from: world.nodes[source]!.spec.id, to: input.to, link: input.link ?? null };
+    const args = { node, ...way, message: messageName(message) ?? process, form: process };
     found.push({ source: 'lost', key: `lost.${input.reason}`, args, event });
   }
   // To its sender, a message at a paused node is as good as lost.
@@ -74,8 +86,12 @@ export function* firstEventAt(tape: Tape, time: Nanoseconds): Steps<number> {
   return time === 0 ? 0 : 1 + (yield* tape.locate(time - 1));
 }
 
-/** `until` is the time up to which the run was read. */
-export type Reading = { readonly happenings: readonly Happening[]; readonly until: Nanoseconds };
+/** `until` is the time up to which the run was read. A run that `rests` has no further event. */
+export type Reading = {
+  readonly happenings: readonly Happening[];
+  readonly until: Nanoseconds;
+  readonly rests: boolean;
+};
 
 /** @param isEnough sees each event, and ends the reading by returning true */
 export function* readHappenings(
@@ -87,8 +103,8 @@ export function* readHappenings(
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     const found = happeningsOf(event, kernel);
     happenings.push(...found);
-    if (isEnough(event, found)) return { happenings, until: event.time };
+    if (isEnough(event, found)) return { happenings, until: event.time, rests: false };
     if (event.event % PAUSE_EVENTS === 0) yield;
   }
-  return { happenings, until };
+  return { happenings, until, rests: kernel.nextTime === null };
 }

@@ -26,8 +26,8 @@ describe('the rule', () => {
     const { en, zh, steps } = await tell('routing-abilene');
     expect(en).toEqual([
       'The link DNVR–KSCY is cut.',
-      'A packet for NYCM is lost at the cut.',
-      'DNVR and KSCY notice a dead link, and tell the neighbours.',
+      'A packet (Probe 930) for NYCM is lost at the cut.',
+      'DNVR and KSCY tell the neighbours that a link is dead.',
       'The news is flooded to all 11 nodes.',
       'All 11 nodes recompute routes with Dijkstra.',
       'Probes reach NYCM again, after 6 went missing.',
@@ -40,6 +40,15 @@ describe('the rule', () => {
     const at = { note: 'dijkstra.improve' };
     const { en } = await tell('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });
     expect(en[0]).toBe('x crashes.');
+  });
+
+  test('tells no routine after a crash, except the sending of the lost packet', async () => {
+    const { en } = await tell('balance-round-robin', { at: 2 * SECOND, do: [{ kind: 'crash', node: 'S2' }] });
+    expect(en).toEqual([
+      'S2 crashes.',
+      'LB sends request 200 to S2.',
+      'S2 is down, so a packet (Request) that reaches it is lost.',
+    ]);
   });
 
   test('names the smaller side of a partition', async () => {
@@ -88,6 +97,27 @@ describe('named steps', () => {
   });
 });
 
+describe('the answer', () => {
+  test('is at the end of the run if it quotes a count', async () => {
+    expect((await tell('balance-round-robin')).answerAt?.time).toBe(10 * SECOND);
+  });
+
+  test.each(['broker-last-will', 'routing-abilene', 'system-checkout'])('of %s is at the last step', async (id) => {
+    const { steps, answerAt } = await tell(id);
+    expect(answerAt).toMatchObject(steps.at(-1)!.last);
+  });
+
+  test('to a fault of the user is where the run comes to rest', async () => {
+    const { en, steps, answerAt } = await tell('algorithm-echo', {
+      at: 10 * MILLISECOND,
+      do: [{ kind: 'cut', link: 'n1-n2' }],
+    });
+    expect(en.at(-1)).toBe('n2 does not hear from n1: the Explore is lost at the cut.');
+    expect(answerAt!.time).toBeGreaterThan(steps.at(-1)!.last.time);
+    expect(answerAt!.time).toBeLessThan(SECOND);
+  });
+});
+
 test('the worker answers only the latest request of a run', async () => {
   const simulator = createSimulator(catalog);
   const opened = await simulator.open({ scenario: 'paxos-round' });
@@ -107,7 +137,11 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
   const wrong = Object.entries(sentences).filter(([name, { says }]) => {
     const [key = '', form = ''] = name.split('_');
     const kind = kinds.get(key);
-    const known = kind ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])] : [];
+    const known = kind
+      ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])]
+      : key.startsWith('lost.')
+        ? ['from', 'to', 'message']
+        : [];
     const usedIn = (language: 'en' | 'zh') =>
       [...new Set(Object.values(slotsOf({ says: textInLanguage(language, says) })).flat())].sort();
     return usedIn('en').some((slot) => !known.includes(slot)) || usedIn('en').join() !== usedIn('zh').join();

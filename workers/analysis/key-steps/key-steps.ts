@@ -11,6 +11,7 @@ import { lookUp } from '../../core/util/names.ts';
 import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { inOrder, kernelOf } from '../runs/run.ts';
+import { defaultMoment, findEnd } from './answer-moment.ts';
 import { findByRule } from './rule.ts';
 import { findNamed } from './named.ts';
 
@@ -66,10 +67,22 @@ function findActionTime(request: StepsRequest): Nanoseconds | undefined {
   return areSuggested(request, original.suggestion ?? {}) ? times[0] : (actedAt ?? times.at(-1));
 }
 
-function inTime(unordered: readonly KeyStep[]): KeySteps {
+/** @param end the end of the run, if the answer is about it */
+function inTime(unordered: readonly KeyStep[], end: KeyStep['last'] | null): KeySteps {
   const steps = unordered.toSorted((a, b) => a.last.time - b.last.time);
-  const end = steps.at(-1);
-  return { steps, answerAt: end ? { ...end.last, run: end.run } : null };
+  const step = steps.at(-1);
+  if (!step) return { steps, answerAt: null };
+  return {
+    steps,
+    answerAt: end && end.time > step.last.time ? { ...end, run: null } : { ...step.last, run: step.run },
+  };
+}
+
+function isAnsweredAtEnd(request: StepsRequest): boolean {
+  const { tapes, original, wording } = request;
+  const { id, suggestion = {} } = original;
+  const moment = lookUp(wording.named ?? {}, id)?.answerAt ?? defaultMoment(suggestion, tapes.length > 1);
+  return moment === 'end' && areSuggested(request, suggestion);
 }
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
@@ -78,15 +91,18 @@ export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonl
   const actedAt = findActionTime(request);
   const { sentences = {} } = wording;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
-  const byRule = findByRule(tapes, from, actedAt !== undefined, sentences);
+  function* byRule(): Steps<KeySteps> {
+    const { steps, rests } = yield* findByRule(tapes, from, actedAt !== undefined, sentences);
+    return inTime(steps, rests ? yield* findEnd(tapes, actedAt ?? 0) : null);
+  }
   const named = yield* namedFor(request, actedAt);
-  if (!named) return inTime(yield* byRule);
+  if (!named) return yield* byRule();
   const found: KeyStep[] = [];
   for (const [at, tape] of tapes.entries()) {
     const own = named.filter((step) => (step.in ?? 'A') === 'AB'[at]);
     const { steps, missing } = yield* findNamed(tape, own, from, sentences);
-    if (missing) return { ...inTime(yield* byRule), missing };
+    if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }
-  return inTime(found);
+  return inTime(found, isAnsweredAtEnd(request) ? yield* findEnd(tapes, actedAt ?? 0) : null);
 }

@@ -6,7 +6,15 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import { ACTIONS_MAX, byEvent, chooseBest, kindOf, listCandidates, type Candidate } from './candidates.ts';
+import {
+  ACTIONS_MAX,
+  byEvent,
+  chooseBest,
+  kindOf,
+  listCandidates,
+  withoutRoutine,
+  type Candidate,
+} from './candidates.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { wordingOf, type Sentences } from './wording.ts';
@@ -39,7 +47,7 @@ function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): S
   const interventions = setup.interventions.filter(({ at }) => (isActed ? at.time !== from : at.time < from));
   const without = yield* read(new Kernel({ ...setup, interventions }, world), run.until);
   // A user may act in the middle of an instant. Up to there both runs are the same.
-  const sinceAction = ({ happenings, until }: Reading): Reading => ({ happenings: happenings.slice(action), until });
+  const sinceAction = (whole: Reading): Reading => ({ ...whole, happenings: whole.happenings.slice(action) });
   return isActed && run.happenings[action]!.event.time === from
     ? [sinceAction(run), sinceAction(without)]
     : [run, without];
@@ -69,17 +77,18 @@ export function* findByRule(
   from: Nanoseconds,
   isActed: boolean,
   sentences: Sentences,
-): Steps<KeyStep[]> {
+): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean }> {
   const readings: [Reading, ...Reading[]][] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
   const [a = [], b] = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
-    return listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
+    const candidates = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
+    return isActed ? withoutRoutine(candidates) : candidates;
   });
   const choices: Choice[][] = b
     ? chooseForPair(a, b)
     : [chooseBest(a, STEPS_FEW, KEY_STEPS_MAX).map((each) => ({ ...each, run: null }))];
-  return choices.flatMap((ofRun, at) => {
+  const steps = choices.flatMap((ofRun, at) => {
     const chosen = ofRun.map(({ run, happening, kind }) => ({
       run,
       members: [happening],
@@ -88,4 +97,5 @@ export function* findByRule(
     }));
     return makeSteps(chosen, readings[at]![0].happenings, tapes[at]!.setup);
   });
+  return { steps, rests: readings.every(([run]) => run.rests) };
 }

@@ -36,13 +36,25 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.damage': say('A packet is damaged on its way.', '一个数据包在途中损坏。'),
   'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
   'lost.paused': say('A message waits unread at the frozen {node}.', '{node} 已暂停，发给它的消息无人处理。'),
-  'lost.loss': say('The link {link} loses a packet for {to}.', '链路 {link} 丢了一个发往 {to} 的数据包。'),
-  'lost.cut': say('A packet for {to} is lost at the cut.', '发往 {to} 的数据包在断开处丢失。'),
-  'lost.queue': say('A link’s queue is full, and drops a packet for {to}.', '链路队列已满，发往 {to} 的数据包被丢弃。'),
-  'lost.no-route': say('{node} has no route to {to}, and drops a packet.', '{node} 没有到 {to} 的路由，只好丢包。'),
-  'lost.ttl': say('A packet for {to} has made too many hops, and is dropped.', '发往 {to} 的数据包跳数耗尽，被丢弃。'),
+  'lost.loss': say(
+    'The link {link} loses a packet ({message}) for {to}.',
+    '链路 {link} 丢了一个发往 {to} 的数据包（{message}）。',
+  ),
+  'lost.cut': say('A packet ({message}) for {to} is lost at the cut.', '发往 {to} 的数据包（{message}）在断开处丢失。'),
+  'lost.queue': say(
+    'A link’s queue is full, and drops a packet ({message}) for {to}.',
+    '链路队列已满，发往 {to} 的数据包（{message}）被丢弃。',
+  ),
+  'lost.no-route': say(
+    '{node} has no route to {to}, and drops a packet ({message}).',
+    '{node} 没有到 {to} 的路由，只好丢弃数据包（{message}）。',
+  ),
+  'lost.ttl': say(
+    'A packet ({message}) for {to} has made too many hops, and is dropped.',
+    '发往 {to} 的数据包（{message}）跳数耗尽，被丢弃。',
+  ),
   'lost.receiver-down': say(
-    '{node} is down, so a packet that reaches it is lost.',
-    '{node} 已宕机，发到它那里的数据包丢失。',
+    '{node} is down, so a packet ({message}) that reaches it is lost.',
+    '{node} 已宕机，发到它那里的数据包（{message}）丢失。',
   ),
 };

@@ -1,7 +1,88 @@
-import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
-const passedOn = step('own.step', { form: 'receive-sends' });
+const flooded = step(
+  'own.step',
+  { form: 'receive-sends' },
+  '{node} gets the message for the first time, and passes it on to {to}.',
+  '{node} 第一次收到消息，转发给 {to}。',
+);
+const floodEnds = step(
+  'own.step',
+  { node: 'n9' },
+  'The message reaches the far corner n9, through {from}.',
+  '消息经 {from} 到达最远的 n9。',
+);
+const explores = step(
+  'own.step',
+  { form: 'receive-sends' },
+  '{node} takes {from} as its parent, and sends explorers to {to}.',
+  '{node} 认 {from} 为父节点，再向 {to} 发出探索消息。',
+);
+const echoesEarly = step(
+  'own.step',
+  { form: 'receive-sends' },
+  '{node} echoes to {from} at once, and so counts only itself.',
+  '{node} 立即向 {from} 返回回声，只数到了自己。',
+);
+const learnsWinner = step(
+  'own.step',
+  { input: 'Won' },
+  '{node} learns that n6 leads, and tells {to}.',
+  '{node} 得知 n6 当选，转告 {to}。',
+);
+const missesLeader = step(
+  'own.step',
+  { form: 'expire-sends', node: 'n2' },
+  '{node} hears no leader, and challenges the higher nodes {to}.',
+  '{node} 收不到领导者的心跳，向编号更大的 {to} 发起选举。',
+);
+const sendsClock = step(
+  'own.step',
+  { form: 'expire-sends' },
+  '{node} counts an event, and sends its clock to {to}.',
+  '{node} 把自己的计数加一，随消息把时钟发给 {to}。',
+);
+const asksToEnter = step(
+  'own.step',
+  { form: 'expire-sends' },
+  '{node} asks {to} for permission to enter.',
+  '{node} 向 {to} 请求进入临界区。',
+);
+const transfers = step(
+  'own.step',
+  { form: 'expire-sends', node: 'n2', since: 0.07 },
+  'n2 sends 15 to n1. On the way, the money is in no balance.',
+  'n2 向 n1 转账 15。这笔钱在途中，不在任何一家的余额里。',
+);
+const snapshotBegins = step(
+  'own.step',
+  { input: 'snapshot' },
+  'n1 records its balance, and sends markers to {to}.',
+  'n1 记下余额，向 {to} 发出标记。',
+  'A marker separates what was sent before the snapshot from what is sent after it.',
+  '标记把快照之前和之后发出的转账分开。',
+);
+const markersArrive = step(
+  'own.step',
+  { input: 'Marker', notes: 2 },
+  '{node+} get the marker, record their balances, and send markers too.',
+  '{node+} 收到标记，记下余额，也发出标记。',
+);
+const ackLost = step(
+  'lost.loss',
+  {},
+  'B has packet 5, but its {message} is lost.',
+  'B 收到了分组 5，但确认 {message} 丢了。',
+);
+const dataLost = step('lost.loss', { to: 'B' });
+const writeMissed = step('lost.loss', { to: 'r1' }, 'The write of version 2 to r1 is lost.', '发给 r1 的版本 2 丢了。');
+const passedOn = step(
+  'own.step',
+  { form: 'receive-sends' },
+  '{node} stores the write, and passes it on to {to}.',
+  '{node} 保存这次写入，再传给 {to}。',
+);
 const costRises = step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的代价从 4 涨到 60。');
 const countedApart = [
   step('own.note', { key: 'plus' }),
@@ -22,74 +103,150 @@ const toldA = step(
   '说谎的 n1 向 n2 提议 A。',
 );
 const toldB = step('own.step', { node: 'n4', input: 'Pre-prepare' }, 'To n4 it proposes B.', '它向 n4 提议的却是 B。');
+const waitsForAll = [
+  'A node must wait for every neighbour before it echoes, and its parent waits for that echo.',
+  '节点要等齐所有邻居才能返回回声，它的父节点也只能跟着等。',
+] as const;
 
 export const keySteps: FamilySteps = {
+  sentences: {
+    'own.step_receive': say('{node} gets {input} from {from}.', '{node} 收到 {from} 的 {input}。'),
+    'own.step_receive-sends': say(
+      '{node} gets {input} from {from}, and sends {sent} to {to}.',
+      '{node} 收到 {from} 的 {input}，向 {to} 发送 {sent}。',
+    ),
+    'own.step_expire-sends': say(
+      '{node} sends {sent} to {to}.',
+      '{node} 向 {to} 发送 {sent}。',
+      'Its timer “{input}” has expired.',
+      '它的定时器“{input}”到期了。',
+    ),
+    'lost.receiver-down_echo': say(
+      '{to} is down, and does not answer the {message} of {from}.',
+      '{to} 已宕机，不会回应 {from} 的 {message}。',
+      ...waitsForAll,
+    ),
+    'lost.cut_echo': say(
+      '{to} does not hear from {from}: the {message} is lost at the cut.',
+      '{message} 在断开处丢失，{to} 等不到 {from} 的消息。',
+      ...waitsForAll,
+    ),
+  },
   named: {
     'algorithm-flooding': {
-      stepsBefore: [passedOn, passedOn, step('own.note', { key: 'duplicate' }), step('own.step', { node: 'n9' })],
+      stepsBefore: [flooded, flooded, step('own.note', { key: 'duplicate' }), floodEnds],
       steps: [
         step('action.cut'),
-        passedOn,
+        flooded,
         step('lost.cut'),
+        step('own.step', { node: 'n5' }, 'n5 gets the message from {from} instead.', 'n5 改从 {from} 那里收到了消息。'),
         step('own.note', { key: 'duplicate' }),
-        step('own.step', { node: 'n9' }),
+        floodEnds,
       ],
     },
     'algorithm-echo': {
+      answerAt: 'last-step',
       stepsBefore: [
-        passedOn,
-        passedOn,
-        step('own.step', { sent: 'Echo' }),
-        step('own.step', { input: 'Echo', sent: 'Echo' }),
+        explores,
+        explores,
+        step(
+          'own.step',
+          { sent: 'Echo' },
+          '{node} has heard from all neighbours, and echoes to its parent {to}.',
+          '{node} 等齐了所有邻居，向父节点 {to} 返回回声。',
+        ),
+        step(
+          'own.step',
+          { input: 'Echo', sent: 'Echo' },
+          '{node} adds the count of {from} to its own, and echoes to {to}.',
+          '{node} 加上 {from} 数到的节点，向 {to} 返回回声。',
+        ),
         step('own.note', { key: 'counted' }),
       ],
-      steps: [passedOn, passedOn, step('own.note', { key: 'counted' })],
+      steps: [echoesEarly, echoesEarly, step('own.note', { key: 'counted' })],
     },
     'algorithm-ring-election': {
       stepsBefore: [
         step('own.note', { key: 'swallowed' }),
-        passedOn,
-        step('own.step', { form: 'receive-sends', since: 0.1 }),
+        step(
+          'own.step',
+          { form: 'receive-sends' },
+          '{node} passes the higher id n6 on to {to}.',
+          'n6 的编号更大，{node} 把它传给 {to}。',
+        ),
+        step(
+          'own.step',
+          { form: 'receive-sends', node: 'n5' },
+          'Only the id n6 gets past every node.',
+          '只有编号 n6 通过了每个节点。',
+        ),
         step('own.note', { key: 'won' }),
-        passedOn,
+        learnsWinner,
       ],
-      steps: [step('action.crash'), step('own.note', { key: 'won' }), passedOn, step('lost.no-route')],
+      steps: [
+        step('action.crash'),
+        step('own.note', { key: 'won' }),
+        learnsWinner,
+        step(
+          'lost.no-route',
+          {},
+          '{node} cannot pass the result to the dead {to}, so n4 and n5 never get it.',
+          '{to} 已宕机，{node} 传不下去，n4 和 n5 无从得知结果。',
+        ),
+      ],
     },
     'algorithm-bully': {
       stepsBefore: [
-        passedOn,
+        step(
+          'own.step',
+          { form: 'receive-sends' },
+          '{from} calls an election, and the higher {node} answers that it takes over.',
+          '{from} 发起选举，编号更大的 {node} 应答并接手。',
+        ),
         step('own.note', { key: 'halts' }),
         step('own.note', { key: 'won' }),
         step('action.crash'),
-        step('own.step', { form: 'expire-sends' }),
+        missesLeader,
         step('own.note', { key: 'halts' }),
         step('own.note', { key: 'won' }),
       ],
       steps: [
         step('action.partition'),
-        step('own.step', { form: 'expire-sends', node: 'n2' }),
+        missesLeader,
         step('own.note', { key: 'halts' }),
         step('own.note', { key: 'won' }),
       ],
     },
     'algorithm-lamport-clocks': {
-      stepsBefore: [step('own.step', { form: 'expire-sends' }), step('own.note'), step('own.note'), step('own.note')],
+      stepsBefore: [sendsClock, step('own.note'), step('own.note'), step('own.note')],
       steps: [
-        step('own.step', { form: 'expire-sends' }),
+        sendsClock,
         step('own.note'),
-        step('check.a message is received after it was sent'),
+        sendsClock,
+        step(
+          'own.step',
+          { node: 'n2', form: 'receive' },
+          'Sent at 2, received at 2: the numbers do not tell which came first.',
+          '发送的编号是 2，接收也是 2，分不出谁先谁后。',
+        ),
       ],
     },
     'algorithm-vector-clocks': {
       stepsBefore: [
-        step('own.step', { form: 'expire-sends' }),
+        sendsClock,
         step('own.note', { key: 'after' }),
-        step('own.step', { form: 'expire-sends', node: 'n1' }),
+        sendsClock,
         step('own.note', { key: 'concurrent' }),
       ],
       steps: [
-        step('own.step', { form: 'expire-sends' }),
+        sendsClock,
         step('own.note', { key: 'after' }),
+        step(
+          'own.step',
+          { form: 'expire-sends', since: 0.09 },
+          'n1 sends [3,0,1] to n2: the 1 is the event of n3.',
+          'n1 把 [3,0,1] 发给 n2，其中的 1 是 n3 的那个事件。',
+        ),
         step(
           'own.step',
           { form: 'receive', since: 0.108 },
@@ -100,16 +257,26 @@ export const keySteps: FamilySteps = {
     },
     'algorithm-ricart-agrawala': {
       stepsBefore: [
-        step('own.step', { form: 'expire-sends' }),
+        asksToEnter,
         step('own.note', { key: 'wins the tie' }),
-        passedOn,
+        step(
+          'own.step',
+          { form: 'receive-sends' },
+          'The request of {from} goes first, so {node} replies at once.',
+          '{from} 的请求排在前面，{node} 立即回复。',
+        ),
         step('own.note', { key: 'enters' }),
-        step('own.step', { form: 'expire-sends', node: 'n1' }),
+        step(
+          'own.step',
+          { form: 'expire-sends', node: 'n1' },
+          'n1 leaves, and sends {to} the replies that it has held back.',
+          'n1 离开临界区，把暂缓的回复发给 {to}。',
+        ),
         step('own.note', { key: 'enters' }),
       ],
       steps: [
         step('action.crash'),
-        step('own.step', { form: 'expire-sends' }),
+        asksToEnter,
         step('own.note'),
         step('lost.receiver-down'),
         step(
@@ -121,12 +288,40 @@ export const keySteps: FamilySteps = {
       ],
     },
     'algorithm-chandy-lamport': {
+      answerAt: 'last-step',
       stepsBefore: [
-        step('own.step', { form: 'expire-sends' }),
-        step('own.note', { key: 'records' }),
-        step('own.note', { key: 'in transit' }),
-        step('own.note', { key: 'records' }),
-        step('own.note', { key: 'records' }),
+        transfers,
+        snapshotBegins,
+        step(
+          'own.step',
+          { node: 'n1', from: 'n2', input: 'Transfer' },
+          'The 15 arrive ahead of the marker of n2, so n1 records them as in flight.',
+          '这 15 比 n2 的标记先到，n1 把它记为在途。',
+        ),
+        markersArrive,
+        step(
+          'own.step',
+          { input: 'Marker', notes: 4 },
+          'A marker has come over every channel: the snapshot is complete.',
+          '每条通道都收到了标记，快照完成。',
+        ),
+      ],
+      steps: [
+        transfers,
+        snapshotBegins,
+        step(
+          'own.step',
+          { node: 'n1', from: 'n2', input: 'Transfer' },
+          'The 15 arrive after n1 has recorded its balance, and the snapshot ignores them.',
+          '这 15 在 n1 记下余额之后才到，没有计入快照。',
+        ),
+        markersArrive,
+        step(
+          'check.the snapshot has all the money',
+          {},
+          'All markers have arrived, and the snapshot lacks the money that was in flight.',
+          '标记全部到达，快照里却少了在途的钱。',
+        ),
       ],
     },
     'algorithm-bellman-ford': {
@@ -172,22 +367,76 @@ export const keySteps: FamilySteps = {
       step('lost.loss'),
       step('own.note', { key: 'discards' }),
       step('own.note', { key: 'goes back' }),
-      step('own.step', { node: 'B' }),
+      step('own.step', { node: 'B' }, 'Packet 2 arrives at last, and B accepts it.', '分组 2 终于到达，B 收下了它。'),
     ]),
     'algorithm-selective-repeat': {
       stepsBefore: [
-        step('lost.loss'),
+        ackLost,
         step('own.note', { key: 'repeats' }),
+        dataLost,
         step('own.note', { key: 'buffers' }),
         step('own.note', { key: 'repeats' }),
+        step(
+          'own.step',
+          { node: 'B' },
+          'Packet 10 closes the gap, and B delivers 10 to 13 in order.',
+          '分组 10 补上缺口，B 按序交付 10 到 13。',
+        ),
+      ],
+      steps: [
+        ackLost,
+        step('own.note', { key: 'repeats' }),
+        step(
+          'own.step',
+          { node: 'B' },
+          'B delivers packet 5 a second time, after 8.',
+          'B 在分组 8 之后又交付了一次分组 5。',
+        ),
+        dataLost,
+        step(
+          'own.step',
+          { node: 'B', since: 0.6, notes: 2 },
+          'B has delivered 11, 12 and 13 without waiting for 10.',
+          'B 不等分组 10，就交付了 11、12 和 13。',
+        ),
+        step('own.note', { key: 'repeats' }),
+        step(
+          'own.step',
+          { node: 'B' },
+          'B delivers packet 10 after 13: out of order.',
+          '分组 10 排在 13 之后才交付，顺序乱了。',
+        ),
       ],
     },
     'algorithm-quorums': {
       stepsBefore: [
-        passedOn,
-        step('lost.loss'),
+        step('own.step', { input: 'Write', notes: 3 }, '{node+} store version 1.', '{node+} 保存了版本 1。'),
+        step(
+          'own.step',
+          { sent: 'Read' },
+          'Two replies complete the write, and the client begins a read.',
+          '收到两个确认，写入完成，client 开始读取。',
+        ),
+        step('own.note', { key: 'reads' }),
+        writeMissed,
         step('own.note', { key: 'reads' }),
         step('own.note', { key: 'repaired' }),
+      ],
+      steps: [
+        writeMissed,
+        step(
+          'own.step',
+          { sent: 'Read' },
+          'The reply of {from} alone completes the write, and the client begins a read.',
+          '只凭 {from} 的确认，写入就算完成，client 开始读取。',
+        ),
+        step('own.step', { node: 'r1' }, 'r1 answers with its old version 1.', 'r1 用旧的版本 1 作答。'),
+        step(
+          'check.a read sees the last write',
+          {},
+          'The client waits for no second answer, and reads 1 after writing 2.',
+          'client 不等第二个回复：刚写入 2，却读到 1。',
+        ),
       ],
     },
     'algorithm-chain-replication': {
@@ -197,7 +446,12 @@ export const keySteps: FamilySteps = {
         passedOn,
         step('own.note', { key: 'confirms' }),
         step('action.crash'),
-        step('own.step', { form: 'receive-sends', node: 's1' }),
+        step(
+          'own.step',
+          { form: 'receive-sends', node: 's1' },
+          's1 skips the dead s2, and passes the next write to {to}.',
+          's1 跳过宕机的 s2，把下一次写入传给 {to}。',
+        ),
         step('own.note', { key: 'confirms' }),
       ],
       steps: [
@@ -208,7 +462,12 @@ export const keySteps: FamilySteps = {
           's2 is back in the chain, without the writes that it has missed.',
           's2 回到链上，却缺少宕机期间的写入。',
         ),
-        step('own.note', { key: 'confirms' }),
+        step(
+          'own.step',
+          { node: 's2', input: 'Write' },
+          's2 jumps from write 5 to write 10: it never gets those between.',
+          's2 从写入 5 直接跳到写入 10，中间的再也收不到。',
+        ),
       ],
     },
     'algorithm-chord': {
@@ -216,6 +475,28 @@ export const keySteps: FamilySteps = {
         step('own.note', { key: 'forwards' }),
         step('own.note', { key: 'forwards' }),
         step('own.note', { key: 'found' }),
+      ],
+      steps: [
+        step(
+          'own.step',
+          { form: 'expire-sends' },
+          'N8 asks {to}, its last finger before key 54, who owns that key.',
+          'N8 询问键 54 之前最近的指针 {to}：这个键归谁？',
+        ),
+        step(
+          'own.step',
+          { form: 'receive-sends' },
+          'N42 does not ask further, and names its own successor N48.',
+          'N42 不再往下问，直接回答自己的后继 N48。',
+        ),
+        step(
+          'own.step',
+          { input: 'Found' },
+          'N8 takes N48 for the owner, but key 54 belongs to N56.',
+          'N8 以为键 54 归 N48，其实它归 N56。',
+          'A key belongs to the first node at or after it on the ring.',
+          '键归环上从它起顺时针的第一个节点。',
+        ),
       ],
     },
     'algorithm-crdt-counter': {
@@ -232,9 +513,9 @@ export const keySteps: FamilySteps = {
         ...countedApart,
         step(
           'own.step',
-          { form: 'receive', from: 'n1' },
-          '{node} overwrites its counts with those of n1, new or old.',
-          '{node} 不分新旧，直接用 n1 的计数覆盖自己的。',
+          { form: 'receive', node: 'n1' },
+          'n1 overwrites its counts with the old copy of {from}, and loses its own changes.',
+          'n1 用 {from} 的旧计数覆盖了自己的，自己做的修改全丢了。',
         ),
       ],
     },
@@ -259,10 +540,16 @@ export const keySteps: FamilySteps = {
       ],
     },
     'algorithm-pbft': {
+      answerAt: 'last-step',
       stepsBefore: [
         toldA,
         toldB,
-        step('own.step', { sent: 'Commit' }),
+        step(
+          'own.step',
+          { sent: 'Commit' },
+          '{node} has three of four votes for B, and tells all that it is ready to commit.',
+          '{node} 收到四票中的三票支持 B，通知大家可以提交。',
+        ),
         step('own.note', { key: 'commits' }),
         step('own.note', { key: 'commits' }),
       ],

@@ -114,8 +114,18 @@ export const keySteps: FamilySteps = {
       steps: [
         step('action.crash'),
         inB('check.bittorrent.available'),
-        inA('bittorrent.give'),
-        inA('bittorrent.piece', { form: 'complete', notes: 4 }),
+        inA(
+          'bittorrent.piece',
+          { from: 'p3' },
+          'The peers hold different pieces: {node} gets piece {piece} from {from}.',
+          '各节点手里的分片不同：{node} 从 {from} 得到分片 {piece}。',
+        ),
+        inA(
+          'bittorrent.piece',
+          { form: 'complete', since: 0.741 },
+          '{node} is the last to finish: all four have the whole file.',
+          '{node} 最后一个完成，四个节点都有了完整的文件。',
+        ),
       ],
     },
     'application-damaged-pieces': {

@@ -44,10 +44,10 @@ export const keySteps: FamilySteps = {
       '{group} 的一个成员会话超时，再均衡开始。',
     ),
     'kafka.fence': say(
-      'The controller misses the heartbeats of {node+}.',
-      '控制器收不到 {node+} 的心跳。',
-      'Such a broker is fenced: it may lead no partition.',
-      '这样的 broker 会被隔离，不能再担任分区的领导者。',
+      'The controller gives up waiting for the heartbeats of {node+}.',
+      '控制器迟迟收不到 {node+} 的心跳，将其隔离。',
+      'While a silent broker counts as in sync, even partitions that others lead wait for its copy.',
+      '失联的 broker 只要还算同步副本，由其他 broker 领导的分区也得等它复制。',
     ),
     'kafka.assigned': say('{node} now reads {partitions}.', '{node} 现在负责读取 {partitions}。'),
   },
@@ -128,6 +128,7 @@ export const keySteps: FamilySteps = {
       steps: [step('broker.publish'), routed, step('broker.publish', { key: 'payment.eu' }), step('broker.lose')],
     },
     'broker-full-queue': {
+      answerAt: 'last-step',
       steps: [step('broker.publish'), inA('broker.lose'), inB('broker.lose'), inB('rabbitmq.refused')],
     },
     'broker-restart': withAndWithout([

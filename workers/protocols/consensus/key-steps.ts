@@ -4,8 +4,18 @@ import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts
 const seventhCommitted = step(
   'raft.apply',
   { command: 'x ← 7' },
-  '{node} commits {command}, together with an entry of its own term.',
-  '{node} 提交本任期的条目，{command} 随之提交。',
+  'A majority has the log of {node}, so it commits {command}.',
+  '多数服务器已保存 {node} 的日志，它提交了 {command}。',
+  'An older entry is committed together with one of the leader’s own term.',
+  '旧任期的条目随领导者本任期的条目一起提交。',
+);
+const newerLogWins = step(
+  'raft.leader',
+  {},
+  '{node} is elected: its last entry is of term 3, and those of the voters of term 2 at most.',
+  '{node} 当选：它最后一个条目属于任期 3，投票者的最多只到任期 2。',
+  'Voters compare the terms of the last entries, not how many servers have them.',
+  '投票时比较的是最后一个条目的任期，而不是它有几份副本。',
 );
 const reconnected = step('action.heal', {}, 'S5 is connected again.', 'S5 重新连上了。');
 const newMembers = step(
@@ -133,7 +143,13 @@ export const keySteps: FamilySteps = {
         step('raft.leader'),
       ],
       steps: [
-        step('raft.election'),
+        step('raft.election', {}, '{node} times out first, and asks for votes.', '{node} 最先超时，发起选举。'),
+        step(
+          'raft.election',
+          {},
+          'Only {node} times out too before that request arrives.',
+          '请求送到之前，只有 {node} 也超时了。',
+        ),
         step('raft.vote'),
         step('raft.vote-refused-voted'),
         step('raft.leader'),
@@ -149,7 +165,12 @@ export const keySteps: FamilySteps = {
           '领导者 S1 把 x ← 7 写入日志，发给跟随者。',
         ),
         step('raft.append', {}, '{node+} copy x ← 7.', '{node+} 复制了 x ← 7。'),
-        step('action.crash'),
+        step(
+          'action.crash',
+          {},
+          'In this scenario S1 crashes by itself, before it can commit x ← 7.',
+          '按场景的设定，S1 还没提交 x ← 7 就崩溃了。',
+        ),
         step('raft.election'),
         step('raft.vote'),
         step('raft.leader'),
@@ -172,29 +193,37 @@ export const keySteps: FamilySteps = {
         seventhCommitted,
       ],
     },
-    'raft-figure-7': withAndWithout([
-      step('raft.append-refused-term-differs', { node: 'f' }),
-      step('raft.back-up', { from: 'f' }),
-      step('raft.append-refused-term-differs', { node: 'f' }),
-      step('raft.back-up', { from: 'f' }),
-      step('raft.truncate', { node: 'f' }),
-    ]),
+    'raft-figure-7': {
+      answerAt: 'last-step',
+      ...withAndWithout([
+        step('raft.append-refused-term-differs', { node: 'f' }),
+        step('raft.back-up', { from: 'f' }),
+        step('raft.append-refused-term-differs', { node: 'f' }),
+        step('raft.back-up', { from: 'f' }),
+        step('raft.truncate', { node: 'f' }),
+      ]),
+    },
     'raft-figure-8': {
       stepsBefore: [
         step('raft.leader'),
         step('raft.append'),
         step('raft.commit-waits'),
         step('action.crash'),
-        step('raft.leader'),
+        newerLogWins,
         step('raft.truncate'),
         step('raft.commit'),
       ],
       steps: [
         step('raft.leader'),
         step('raft.append'),
-        step('raft.commit'),
+        step(
+          'raft.commit',
+          {},
+          '{node} commits entry {index} of the old term {term}, because {count} of {servers} servers have it.',
+          '{servers} 台中已有 {count} 台保存，{node} 就提交了旧任期 {term} 的条目 {index}。',
+        ),
         step('action.crash'),
-        step('raft.leader'),
+        newerLogWins,
         step('raft.truncate'),
         step('check.raft.state-machine-safety'),
       ],
@@ -281,7 +310,14 @@ export const keySteps: FamilySteps = {
       steps: [
         newMembers,
         step('raft.leader'),
-        newMembers,
+        step(
+          'raft.configuration',
+          {},
+          '{node} does not know of that change, and makes its own: {voters}.',
+          '{node} 不知道那次变更，自己又把成员改为 {voters}。',
+          'A majority of these members need not overlap with a majority of those of S1.',
+          '这组成员的多数派，与 S1 那组的多数派可以毫无交集。',
+        ),
         step('raft.commit'),
         step('raft.leader'),
         step('check.raft.state-machine-safety'),

@@ -46,6 +46,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'coordination-herd': {
+      answerAt: 'last-step',
       stepsBefore: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock'), step('zookeeper.wait')],
       steps: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock')],
     },
@@ -105,13 +106,16 @@ export const keySteps: FamilySteps = {
       step('zookeeper.expired'),
       step('zookeeper.lock'),
     ]),
-    'coordination-rumours': withAndWithout([
-      step('gossip.event', { notes: 1 }),
-      step('gossip.event', { notes: 4 }),
-      step('gossip.event', { notes: 10 }),
-      step('gossip.event', { notes: 13 }),
-      step('gossip.event', {}, '{node} is the last to hear it.', '{node} 最后一个得知。'),
-    ]),
+    'coordination-rumours': {
+      answerAt: 'last-step',
+      ...withAndWithout([
+        step('gossip.event', { notes: 1 }),
+        step('gossip.event', { notes: 4 }),
+        step('gossip.event', { notes: 10 }),
+        step('gossip.event', { notes: 13 }),
+        step('gossip.event', {}, '{node} is the last to hear it.', '{node} 最后一个得知。'),
+      ]),
+    },
     'coordination-false-suspicion': {
       steps: [
         step('gossip.indirect'),

@@ -58,15 +58,15 @@ export const keySteps: FamilySteps = {
           'The answer is back: only now does message 2 leave.',
           '应答回来了，消息 2 这才发出。',
         ),
-        inB('patterns.handle', { notes: 5 }, 'All five have reached the depot.', '五条消息都已到达 depot。'),
+        inB('patterns.handled', { notes: 5 }, 'All five have reached the depot.', '五条消息都已到达 depot。'),
         inA(
-          'patterns.handle',
+          'patterns.handled',
           { message: '3' },
           'Only message 3 arrives: each costs a round trip.',
           '这时才送到第 3 条：每条都要花一个往返。',
         ),
         inA(
-          'patterns.handle',
+          'patterns.handled',
           { message: '5' },
           'The last message arrives, after more than twice the time.',
           '最后一条终于到达，用时是异步的两倍多。',
@@ -190,6 +190,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'message-hello': {
+      answerAt: 'last-step',
       stepsBefore: [
         step('tcp.send'),
         step('tcp.small'),
@@ -251,12 +252,15 @@ export const keySteps: FamilySteps = {
         allArrived,
       ],
     },
-    'message-window': withAndWithout([
-      step('tcp.acknowledged'),
-      step('tcp.send'),
-      step('tcp.acknowledged', { since: 0.9 }),
-      allArrived,
-    ]),
+    'message-window': {
+      answerAt: 'last-step',
+      ...withAndWithout([
+        step('tcp.acknowledged'),
+        step('tcp.send'),
+        step('tcp.acknowledged', { since: 0.9 }),
+        allArrived,
+      ]),
+    },
     'message-raft-over-tcp': {
       stepsBefore: [step('lost.loss'), step('tcp.late-is-lost'), step('tcp.gap-closed'), step('raft.commit')],
       steps: [step('tcp.small'), step('lost.loss'), step('raft.election'), step('raft.step-down'), step('raft.leader')],

@@ -4,8 +4,8 @@ import { inA, inB, step } from '../shared/scenarios/key-steps.ts';
 const recomputed = say(
   '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
   '{node+} 用 Dijkstra 算法重算路由。',
-  'Each router finds the cheapest paths on its own map.',
-  '每台路由器根据自己的拓扑图求代价最小的路径。',
+  'Each finds the cheapest paths on its own map, after a wait that is longer if the map has changed lately.',
+  '各自先等一会儿，再按拓扑图求代价最小的路径；拓扑不久前变过，就等得更久。',
 );
 const sent = step(
   'probe.sent',
@@ -56,8 +56,8 @@ export const keySteps: FamilySteps = {
     'link-state.carrier-lost': say(
       '{node+} {node+:notices|notice} that a link is dead.',
       '{node+} 发现链路断了。',
-      'Only the routers at its ends can see that the signal is gone.',
-      '只有链路两端的路由器能发现信号消失。',
+      'The news may have to wait: a router announces its links at most once in 5 s.',
+      '通告不一定能马上发出：路由器每 5 s 最多通告一次。',
     ),
     'link-state.dead': say(
       '{node+} {node+:gives|give} up on a silent neighbour.',
@@ -66,8 +66,8 @@ export const keySteps: FamilySteps = {
       '整个失效间隔内都没有收到 Hello。',
     ),
     'link-state.originate-lost': say(
-      '{node+} {node+:notices|notice} a dead link, and {node+:tells|tell} the neighbours.',
-      '{node+} 发现链路失效，通告给邻居。',
+      '{node+} {node+:tells|tell} the neighbours that a link is dead.',
+      '{node+} 向邻居通告链路失效。',
       'The message, an LSA, lists the links that a router still has.',
       '这条通告叫 LSA，列出路由器现有的链路。',
     ),
@@ -135,6 +135,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-ring': {
+      answerAt: 'last-step',
       stepsBefore: [
         step('action.cut'),
         step('link-state.originate-lost'),
@@ -230,6 +231,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-maintenance': {
+      answerAt: 'last-step',
       stepsBefore: [
         step('action.crash'),
         step('lost.receiver-down'),
@@ -343,6 +345,16 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-policies-never-settle': {
+      steps: [
+        step('action.cut'),
+        step(
+          'path-vector.carrier-lost',
+          { node: '1' },
+          '1 can no longer go through 3, and has only its direct link.',
+          '1 不能再绕道 3，只剩直连链路。',
+        ),
+        step('path-vector.choose-only', { node: '3' }),
+      ],
       stepsBefore: [
         step(
           'path-vector.choose-only',
@@ -365,10 +377,34 @@ export const keySteps: FamilySteps = {
     },
     'routing-leak': {
       steps: [
-        inB('path-vector.choose-preferred'),
-        inB('path-vector.choose-preferred'),
-        inB('path-vector.choose-preferred', { to: 'Museum' }),
-        inA('path-vector.choose-only', { node: 'West', to: 'Museum' }),
+        step(
+          'path-vector.choose-only',
+          { node: 'Shop', to: 'Museum' },
+          'Shop learns a route to Museum from its provider East.',
+          'Shop 从提供商 East 学到去 Museum 的路由。',
+          'A customer should not offer such a route to another provider.',
+          '客户不该把这样的路由通告给另一家提供商。',
+        ),
+        step(
+          'path-vector.choose-only',
+          { node: 'West', to: 'Museum' },
+          'West reaches Museum through its peer East.',
+          'West 经对等方 East 到达 Museum。',
+        ),
+        inB(
+          'path-vector.choose-preferred',
+          { node: 'West', to: 'Museum' },
+          'Shop leaks its route to West, which prefers it: {path}.',
+          'Shop 把路由泄露给 West，West 优先选用了它：{path}。',
+          'A route from a paying customer goes before a shorter one from a peer.',
+          '付费客户的路由优先，哪怕对等方的更短。',
+        ),
+        inB(
+          'path-vector.choose-only',
+          { node: 'School', to: 'Museum' },
+          'The traffic of School now crosses Shop too.',
+          'School 的流量也跟着绕经 Shop。',
+        ),
       ],
     },
     'routing-textbook': {

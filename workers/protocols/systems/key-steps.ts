@@ -35,6 +35,7 @@ export const keySteps: FamilySteps = {
   },
   named: {
     'system-checkout': {
+      answerAt: 'last-step',
       stepsBefore: [
         step('service.request'),
         step('balance.pick'),
@@ -53,6 +54,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'system-cache-stampede': {
+      answerAt: 'last-step',
       stepsBefore: [
         step('service.cache', { form: 'hit' }),
         step('service.cache', { form: 'miss' }),

@@ -25,12 +25,15 @@ export type NamedSteps = {
   readonly stepsBefore?: readonly NamedStep[];
 };
 
+/** Where the picture shows the answer. Default: at the end of the run if the answer quotes a count. */
+export type AnswerMoment = 'last-step' | 'end';
+
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
-  /** Short sentences by a note's key, or by `KEY_FORM`. Notes that share an entry count as one kind. */
+  /** Short sentences by a note's key, by `KEY_FORM` or by `lost.REASON_PROTOCOL`. Notes that share an entry count as one kind. */
   readonly sentences?: { readonly [note: string]: StepWording };
   /** By the id of a built-in scenario. */
-  readonly named?: { readonly [scenario: string]: NamedSteps };
+  readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };
 
 export function say(en: string, zh: string, whyEn?: string, whyZh?: string): StepWording {
