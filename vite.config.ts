@@ -207,7 +207,7 @@ export default defineConfig({
             // Nearly every protocol needs most of these, and each request costs a round trip.
             {
               name: 'shared',
-              test: /workers[\\/](wire[\\/](kinds|decoder|encoder)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|scenarios[\\/](builder|topology)))/,
+              test: /workers[\\/](wire[\\/](kinds|decoder|encoder)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|givens|reachability)))/,
             },
           ],
         },
