@@ -20,8 +20,8 @@ export function defaultMoment({ answer = '', figures = [] }: Suggestion, isPair:
 }
 
 /** The place in the first run at which the answer's figures are taken, or at which all runs have come to rest. */
-export function* findEnd(tapes: readonly Tape[], actedAt: Nanoseconds): Steps<KeyStep['last']> {
-  const deadline = deadlineAfter(actedAt, tapes[0]!.setup.scenario);
+export function* findEnd(tapes: readonly Tape[], actedAt: Nanoseconds, latest = Infinity): Steps<KeyStep['last']> {
+  const deadline = Math.min(latest, deadlineAfter(actedAt, tapes[0]!.setup.scenario));
   const events: number[] = [];
   for (const tape of tapes) events.push(yield* tape.locate(deadline));
   const rest = Math.max(...tapes.map(({ nextTime, time }) => (nextTime === null ? time : Infinity)));

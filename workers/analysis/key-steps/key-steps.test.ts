@@ -107,6 +107,11 @@ describe('the answer', () => {
     expect(answerAt).toMatchObject(steps.at(-1)!.last);
   });
 
+  test('to a fault of the user in ongoing traffic is at the end of the run', async () => {
+    const { answerAt } = await tell('balance-round-robin', { at: 2 * SECOND, do: [{ kind: 'crash', node: 'S2' }] });
+    expect(answerAt!.time).toBe(10 * SECOND);
+  });
+
   test('to a fault of the user is where the run comes to rest', async () => {
     const { en, steps, answerAt } = await tell('algorithm-echo', {
       at: 10 * MILLISECOND,

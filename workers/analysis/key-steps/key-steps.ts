@@ -92,8 +92,10 @@ export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonl
   const { sentences = {} } = wording;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   function* byRule(): Steps<KeySteps> {
-    const { steps, rests } = yield* findByRule(tapes, from, actedAt !== undefined, sentences);
-    return inTime(steps, rests ? yield* findEnd(tapes, actedAt ?? 0) : null);
+    const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, sentences);
+    // The answer to a user's own action is about the end of the run.
+    const isOwn = actedAt !== undefined && !areSuggested(request, request.original.suggestion ?? {});
+    return inTime(steps, rests || isOwn ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
   }
   const named = yield* namedFor(request, actedAt);
   if (!named) return yield* byRule();

@@ -77,7 +77,7 @@ export function* findByRule(
   from: Nanoseconds,
   isActed: boolean,
   sentences: Sentences,
-): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean }> {
+): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: [Reading, ...Reading[]][] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
   const [a = [], b] = readings.map(([run, ...without], at) => {
@@ -97,5 +97,5 @@ export function* findByRule(
     }));
     return makeSteps(chosen, readings[at]![0].happenings, tapes[at]!.setup);
   });
-  return { steps, rests: readings.every(([run]) => run.rests) };
+  return { steps, until: Math.min(...readings.map(([run]) => run.until)), rests: readings.every(([run]) => run.rests) };
 }

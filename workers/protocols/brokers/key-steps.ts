@@ -455,6 +455,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'broker-sensors': {
+      answerAt: 'end',
       stepsBefore: [
         step('broker.store'),
         step('action.cut'),

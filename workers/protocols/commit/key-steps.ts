@@ -15,8 +15,8 @@ export const keySteps: FamilySteps = {
       '{node+} 得知决定，提交事务。',
     ),
     'commit.aborted': say(
-      '{node+} {node+:hears|hear} the decision, and {node+:aborts|abort}.',
-      '{node+} 得知决定，中止事务。',
+      '{node+} {node+:learns|learn} of the abort, and {node+:aborts|abort} too.',
+      '{node+} 得知事务已中止，也随之中止。',
     ),
     'commit.ask': say('{node+} {node+:asks|ask} the others for the outcome.', '{node+} 向其他节点询问结果。'),
     'commit.blocked': say(
