@@ -14,8 +14,9 @@ function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSen
   const outages = outagesSince(report, from);
   if (outages.length === 0 || outagesSince(without.report(until), from).length > 0) return null;
   const end = recoveredAt(changed.kernel, report, from);
-  if (end < Infinity)
+  if (end < Infinity) {
     return { key: 'answer.outage.ends', args: { time: formatSpan(Math.max(from, outages[0]!.from), end) } };
+  }
   return outages.at(-1)!.to === null ? { key: 'answer.outage.lasts', args: { time: formatSpan(0, until) } } : null;
 }
 

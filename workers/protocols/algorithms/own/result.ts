@@ -21,8 +21,9 @@ export const ownResult: ResultTeller = (changed, without) => {
     was: without.running.find((other) => other.node === node)?.view ?? view,
   }));
   const unfinished = pairs.filter(({ view, was }) => was.role === 'own-done' && view.role !== was.role);
-  if (unfinished.length > 0)
+  if (unfinished.length > 0) {
     return { key: 'answer.nodes.unfinished', args: { nodes: unfinished.map(({ node }) => node) } };
+  }
   const differing = pairs.filter(({ view, was }) => textOf(view) !== textOf(was));
   const [first] = differing;
   if (first) {
