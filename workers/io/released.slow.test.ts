@@ -76,7 +76,12 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
     const { netsplit: _version, ...written } = JSON.parse(textOf(`${folder}/${id}.json`));
     const recording = openRecording(id, fixture(`${folder}/${id}.json`), registry);
     expect(recording).toMatchObject(written);
-    expect((await read(links.get(id)!)).scenario).toEqual({ ...recording.scenario, ...anyWording });
+    const linked = (await read(links.get(id)!)).scenario;
+    // A scenario in the short form has its title in its source too.
+    const title = { en: linked.text.en.title, zh: linked.text.zh.title };
+    const { source } = recording.scenario;
+    const retitled = source && { ...source, document: { ...source.document, title } };
+    expect(linked).toEqual({ ...recording.scenario, ...anyWording, source: retitled });
   });
 
   test.each(saved)('the scenario file of %s loses nothing', (id) => {
