@@ -142,6 +142,10 @@ test('a setting that is changed in the inspector of a system gets an answer', as
 test('both runs are seen side by side, and then the changed one alone again', async ({ page }) => {
   await openScenario(page, 'routing-abilene');
   await ask(page, CUT);
+  await answerCard(page)
+    .getByRole('button', { name: /The link .* is cut/ })
+    .click();
+  await settle(page);
   await inCard(page, 'See both side by side').click();
   await expect(run(page, 'B').getByRole('button', { name: /^Link DNVR–KSCY, cut/ })).toBeAttached(WORK);
   await expect(run(page, 'A').getByRole('button', { name: /^Link DNVR–KSCY, up/ })).toBeAttached();

@@ -47,9 +47,12 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
     if (without === null) return compareSettings?.();
     const { branches, branch } = session.store.getState();
     const { dropped = [] } = keptBy(findBranch(branches, branch)?.edit) ?? {};
+    const { time } = session.player.playhead;
     session.switchBranch(without);
     for (const { id } of dropped) await session.edit({ kind: 'remove', id });
     await compareBranch(branch);
+    // At the instant of the action, the run without it stands before that action, and would keep the other run there.
+    if (open?.pair && session.player.playhead.time === time) session.player.seekTime(time);
     // The change stays, also if the second run did not open.
     if (open && !open.pair && !open.closed) session.switchBranch(branch);
   };
