@@ -34,7 +34,8 @@ type StageProps = {
   readonly run: OpenSession;
   readonly pair: Pair | null;
   readonly focused: boolean;
-  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'] & Pick<typeof DeferredUi, 'followFaults'>;
+  readonly deferredUi: ComponentProps<typeof Stage>['deferredUi'] &
+    Pick<typeof DeferredUi, 'followFaults' | 'StageView'>;
 };
 
 /** The stage of one run. A press or a Tab into it focuses that run. */
@@ -47,7 +48,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
     ({ branches, branch }) => branchWithAncestors(branches, branch).find(isSourceEdit)?.branch,
   );
   const besidestep = useStore((pair?.other(run) ?? run).store, ({ litStep }) => Boolean(pair && litStep));
-  const { followFaults } = deferredUi;
+  const { followFaults, StageView } = deferredUi;
   useEffect(() => followFaults(run), [followFaults, run]);
   const { hasPolicy = false } = run.store.getState().info;
   // The heading imports the deferred UI, which must not load before the first picture.
@@ -63,6 +64,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
       <Stage key={draft} session={run} deferredUi={deferredUi}>
         {showsHead ? <RunHead session={run} /> : null}
       </Stage>
+      <StageView session={run} />
     </div>
   );
 }

@@ -19,3 +19,4 @@ export { writePlayheadAttributes } from './playhead-attributes.ts';
 export { keepFocus } from './keep-focus.ts';
 export { followFaults } from '../../run/session/follow-faults.ts';
 export { BrokenRoutes } from '../../panels/consequence/BrokenRoutes.tsx';
+export { StageView } from '../../panels/stage-view/StageView.tsx';

@@ -30,6 +30,7 @@ export const placeholders: typeof DeferredUi = {
   BrokenRoutes: nothing,
   StageRoute: nothing,
   StageTable: nothing,
+  StageView: nothing,
   StageTools: nothing,
   Transport: () => <footer className="transport" />,
 };

@@ -2,6 +2,8 @@
 export const texts = {
   'drawer.name.logs': 'Logs',
   'logs.server': 'Server',
+  'logs.index': 'index',
+  'logs.key.dashed': 'dashed: not committed',
   'logs.match': 'match',
   'logs.next': 'next',
   'logs.leader': 'leader',

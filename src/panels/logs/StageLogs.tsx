@@ -1,0 +1,112 @@
+import type { ReactNode } from 'react';
+import type { LogRow } from '../../../workers/core/model/presentation/chart.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { useMeasures } from '../../run/state/measures.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
+import { textWidth } from '../../stage/layout/geometry.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { FittedText } from '../shared/FittedText.tsx';
+import type { StageViewProps } from '../shared/stage-view.ts';
+import { markedIndex, shownIndexes } from './columns.ts';
+import './stage-logs.css';
+
+const HUES = ['k-blue', 'k-teal', 'k-violet', 'k-orange'];
+const hueOf = (term: number): string => HUES[term % HUES.length]!;
+/** The heights of the indexes above the rows and of the key below, and the largest height of a row (px). */
+const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
+/** The width of a column (px). */
+const [COLUMN_MIN, COLUMN_MAX] = [62, 130];
+
+/** The ends of all logs, aligned by index. The hue is the term, and an uncommitted entry is dashed. */
+export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
+  const text = useText();
+  const rows = (useMeasures(session)?.logs ?? []).filter(({ node }) => view.nodes?.includes(node) ?? true);
+  const names = sessionNames(session);
+  const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
+  const widest = Math.max(...rows.flatMap(({ entries }) => entries.map((entry) => textWidth(entry.text, 12) + 18)));
+  const count = Math.max(2, Math.floor((width - left) / Math.min(COLUMN_MAX, Math.max(COLUMN_MIN, widest))));
+  const marked = markedIndex(rows, view.mark);
+  const indexes = shownIndexes(rows, marked, count);
+  const column = (width - left - 2) / count;
+  const pitch = Math.max(14, Math.min(ROW_MAX, (height - HEAD - KEY) / rows.length));
+  const bottom = HEAD + pitch * rows.length;
+  const shown = rows.flatMap(({ entries }) => entries.filter(({ index }) => indexes.includes(index)));
+  const termName = appearanceOf(session.store.getState().info.logs?.[0] ?? '')?.termName ?? 'stage.node.term';
+  const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
+  const size = { width: column - 8, height: pitch * 0.78 };
+  return (
+    <>
+      <svg className="stagelogs" viewBox={`0 0 ${width} ${bottom + 4}`}>
+        <text x={left / 2 - 4} y={HEAD / 2}>
+          {text('logs.index')}
+        </text>
+        {indexes.map((index, at) => (
+          <g key={index} transform={`translate(${left + at * column} 1)`}>
+            {index === marked ? <rect className="viewmark" width={column} height={bottom + 1} rx={9} /> : null}
+            <text x={column / 2} y={HEAD / 2}>
+              {index - (indexes[at - 1] ?? index) > 1 ? `… ${index}` : index}
+            </text>
+          </g>
+        ))}
+        {rows.map((row, place) => (
+          <g
+            key={row.node}
+            opacity={down.has(row.node) ? 0.45 : 1}
+            transform={`translate(0 ${HEAD + (place + 0.5) * pitch})`}
+          >
+            <g className={classes('logowner', { leading: row.leads && !down.has(row.node) })}>
+              <Box x={left / 2 - 4} width={left - 10} height={Math.min(26, size.height)} label={names.node(row.node)} />
+            </g>
+            {indexes.map((index, at) => (
+              <Entry key={index} row={row} index={index} x={left + (at + 0.5) * column} {...size} />
+            ))}
+          </g>
+        ))}
+      </svg>
+      <p className="viewkey">
+        {[...new Set(shown.map(({ term }) => term))]
+          .toSorted((a, b) => a - b)
+          .map((term) => (
+            <b key={term} className={hueOf(term)}>
+              {text(runtimeKey(termName), { term })}
+            </b>
+          ))}
+        {text('logs.key.dashed')}
+      </p>
+    </>
+  );
+}
+
+type Place = { readonly x: number; readonly width: number; readonly height: number };
+
+function Entry({ row, index, ...place }: Place & { readonly row: LogRow; readonly index: number }): ReactNode {
+  const entry = row.entries.find((each) => each.index === index);
+  const deleted = row.deleted.find((each) => each.index === index);
+  const look = entry ? `${hueOf(entry.term)} ${index <= row.committed ? 'firm' : 'tentative'}` : 'vacant';
+  return (
+    <g className={look}>
+      <Box {...place} label={entry?.text ?? (index <= row.lastIndex ? '…' : '')} />
+      {deleted ? (
+        <FittedText
+          className="overwritten halo"
+          x={place.x}
+          y={entry ? place.height / 2 : 0}
+          room={place.width}
+          size={11}
+          text={deleted.text}
+        />
+      ) : null}
+    </g>
+  );
+}
+
+function Box({ x, width, height, label }: Place & { readonly label: string }): ReactNode {
+  return (
+    <>
+      <rect x={x - width / 2} y={-height / 2} width={width} height={height} rx={6} />
+      <FittedText x={x} room={width - 6} size={Math.min(14, height - 2)} text={label} />
+    </>
+  );
+}

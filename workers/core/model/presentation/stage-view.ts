@@ -1,0 +1,25 @@
+/** The view that stands on the stage with the network, and shows why. Like wording, it changes no run. */
+import type { NodeId } from '../topology.ts';
+
+/** `network` is the network alone. */
+export const stageViewKinds = ['network', 'logs'] as const;
+
+export type StageViewKind = (typeof stageViewKinds)[number];
+
+export type StageView = {
+  readonly kind: StageViewKind;
+  /** Which chart, table or waterfall. Default: the first. */
+  readonly id?: string;
+  /** The nodes that the view is about, in its order. Default: all that fit. */
+  readonly nodes?: readonly NodeId[];
+  /** The thing to mark, as the view writes it: an entry or its index, a message, a key, a row. */
+  readonly mark?: string | number;
+};
+
+/** What `stage-views.ts` in a family's folder exports. It loads after the first picture. */
+export type FamilyViews = {
+  /** By protocol. The highest layer that has a default decides. */
+  readonly defaults: { readonly [protocol: string]: StageView };
+  /** By the id of a built-in scenario. They are kept apart from it, so that its old recordings have them too. */
+  readonly named: { readonly [scenario: string]: StageView };
+};
