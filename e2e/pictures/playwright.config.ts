@@ -1,7 +1,10 @@
-// Makes the pictures in docs/pictures/ with the built page: `npm run pictures`.
+// Makes the pictures in docs/pictures/, or contact sheets, with the built page: `npm run pictures`.
 import path from 'node:path';
 import { defineConfig } from 'playwright/test';
 import shared from '../../playwright.config.ts';
+import { options } from './sheet-options.ts';
+
+const servers = options.url ? [] : [shared.webServer!].flat();
 
 export default defineConfig({
   ...shared,
@@ -9,6 +12,6 @@ export default defineConfig({
   testMatch: '*.pictures.ts',
   outputDir: '../../build/pictures',
   reporter: [['list']],
-  use: { ...shared.use, viewport: { width: 1280, height: 720 } },
-  webServer: [shared.webServer!].flat().map((server) => ({ ...server, cwd: path.join(import.meta.dirname, '../..') })),
+  use: { ...shared.use, viewport: { width: 1280, height: 720 }, ...(options.url && { baseURL: options.url }) },
+  webServer: servers.map((server) => ({ ...server, cwd: path.join(import.meta.dirname, '../..') })),
 });
