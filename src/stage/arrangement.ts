@@ -372,12 +372,18 @@ export class Arrangement {
       return;
     }
     const insets = insetsOf(this.scene, this.size, this.search);
-    if (!sheet.moved && !sheet.places && (hasRegions(this.scene) || isCrowdedMesh(this.scene))) this.fillStage(insets);
+    const needsRoom = hasRegions(this.scene) || isCrowdedMesh(this.scene) || this.sharesStage || sheet.fillsStage;
+    if (!sheet.moved && !sheet.places && needsRoom) this.fillStage(insets);
     this.parts.camera().fit(
       nodes.map((node) => node.home),
       insets,
       nodes.length > LABELLED_MAX ? Infinity : this.parts.scenario().runs ? CLOSEST.drawn : CLOSEST.given,
     );
+  }
+
+  /** Whether a view takes a part of the stage. */
+  private get sharesStage(): boolean {
+    return this.parts.layers.land.closest('.runstage:has(> .stageview)') !== null;
   }
 
   /** Stretches the layout to the stage's aspect ratio, since regions and many labels need all of its room. */

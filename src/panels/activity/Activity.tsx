@@ -92,7 +92,7 @@ export function Activity({ session }: { readonly session: Session }): ReactNode 
 }
 
 /** When the last bar or mark of some rows ends; infinity while a bar lasts, or before the first. */
-function lastActivity(rows: readonly ActivityRow[]): number {
+export function lastActivity(rows: readonly ActivityRow[]): number {
   const ends = rows.flatMap(({ spans, marks, ladder = [] }) => [
     ...spans.map(({ kind, from, until }) => (kind === 'pauses' ? from : (until ?? Infinity))),
     ...marks.map(({ at }) => at),

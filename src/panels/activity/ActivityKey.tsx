@@ -13,7 +13,7 @@ export function ActivityKey({
   session,
   rows,
 }: {
-  readonly ref: Ref<HTMLDivElement>;
+  readonly ref?: Ref<HTMLDivElement>;
   readonly session: Session;
   readonly rows: readonly ActivityRow[];
 }): ReactNode {

@@ -173,7 +173,7 @@ function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
 
 type DrawingProps = { readonly group: ChartGroup; readonly size: ChartSize; readonly looked: NodeId | null };
 
-function Drawing({ group, size, looked }: DrawingProps): ReactNode {
+export function Drawing({ group, size, looked }: DrawingProps): ReactNode {
   switch (group.of[0]?.chart.kind) {
     case 'lines':
       return <LinesChart group={group} size={size} looked={looked} />;
@@ -210,7 +210,7 @@ function Worst({
 }
 
 /** The number of samples, or the legend of the strokes. */
-function Aside({ group }: { readonly group: ChartGroup }): ReactNode {
+export function Aside({ group }: { readonly group: ChartGroup }): ReactNode {
   const text = useText();
   const [one, other] = ofKind(group, 'percentiles').map(({ chart }) => chart);
   if (one) {

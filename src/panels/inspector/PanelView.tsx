@@ -41,7 +41,7 @@ export function PanelView({ session, panel }: Props): ReactNode {
   );
 }
 
-function PanelBody({ session, panel }: Props): ReactNode {
+export function PanelBody({ session, panel }: Props): ReactNode {
   switch (panel.kind) {
     case 'table':
       return <TablePanel session={session} panel={panel} />;
@@ -59,7 +59,7 @@ function PanelBody({ session, panel }: Props): ReactNode {
   }
 }
 
-function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
+export function Title({ of: { key, args } }: { readonly of: TextRef }): ReactNode {
   return <Text id={runtimeKey(key)} args={args ?? {}} />;
 }
 

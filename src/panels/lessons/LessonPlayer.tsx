@@ -37,6 +37,11 @@ export function LessonPlayer({ session, exit }: Props): ReactNode {
   const progress = useStore(session.store, (state) => state.lesson?.progress ?? noProgress);
   const failure = problem ? <p role="alert">{problemText(problem)}</p> : null;
   const isShown = loaded !== null && progress.step < loaded.plan.length;
+  const lessonView = loaded?.lesson.steps.findLast(({ view }, at) => view && at <= progress.step)?.view;
+  useEffect(() => {
+    session.store.setState({ lessonView });
+    return () => session.store.setState({ lessonView: undefined });
+  }, [session, lessonView]);
   return (
     <section
       className="lesson"

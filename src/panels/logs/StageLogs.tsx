@@ -3,13 +3,14 @@ import type { LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
-import { useMeasures } from '../../run/state/measures.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { FittedText } from '../shared/FittedText.tsx';
+import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 import { markedIndex, shownIndexes } from './columns.ts';
+import { useLogRows } from './useLogRows.ts';
 import './stage-logs.css';
 
 const HUES = ['k-blue', 'k-teal', 'k-violet', 'k-orange'];
@@ -17,15 +18,18 @@ const hueOf = (term: number): string => HUES[term % HUES.length]!;
 /** The heights of the indexes above the rows and of the key below, and the largest height of a row (px). */
 const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
 /** The width of a column (px). */
-const [COLUMN_MIN, COLUMN_MAX] = [62, 130];
+const [COLUMN_MIN, COLUMN_MAX] = [54, 130];
 
 /** The ends of all logs, aligned by index. The hue is the term, and an uncommitted entry is dashed. */
 export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
-  const rows = (useMeasures(session)?.logs ?? []).filter(({ node }) => view.nodes?.includes(node) ?? true);
+  const rows = useLogRows(session, view.nodes);
+  if (rows.length === 0) return <NothingYet session={session} view={view} />;
   const names = sessionNames(session);
   const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
-  const widest = Math.max(...rows.flatMap(({ entries }) => entries.map((entry) => textWidth(entry.text, 12) + 18)));
+  const widest = Math.max(
+    ...rows.flatMap(({ entries }) => entries.map((entry) => textWidth(entry.text, 11, true) + 15)),
+  );
   const count = Math.max(2, Math.floor((width - left) / Math.min(COLUMN_MAX, Math.max(COLUMN_MIN, widest))));
   const marked = markedIndex(rows, view.mark);
   const indexes = shownIndexes(rows, marked, count);
@@ -33,7 +37,8 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
   const pitch = Math.max(14, Math.min(ROW_MAX, (height - HEAD - KEY) / rows.length));
   const bottom = HEAD + pitch * rows.length;
   const shown = rows.flatMap(({ entries }) => entries.filter(({ index }) => indexes.includes(index)));
-  const termName = appearanceOf(session.store.getState().info.logs?.[0] ?? '')?.termName ?? 'stage.node.term';
+  const { processes } = session.store.getState().info.scenario;
+  const termName = processes.map(({ protocol }) => appearanceOf(protocol)?.termName).find(Boolean) ?? 'stage.node.term';
   const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
   const size = { width: column - 8, height: pitch * 0.78 };
   return (
@@ -60,7 +65,14 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
               <Box x={left / 2 - 4} width={left - 10} height={Math.min(26, size.height)} label={names.node(row.node)} />
             </g>
             {indexes.map((index, at) => (
-              <Entry key={index} row={row} index={index} x={left + (at + 0.5) * column} {...size} />
+              <Entry
+                key={index}
+                row={row}
+                isDown={down.has(row.node)}
+                index={index}
+                x={left + (at + 0.5) * column}
+                {...size}
+              />
             ))}
           </g>
         ))}
@@ -81,13 +93,16 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
 
 type Place = { readonly x: number; readonly width: number; readonly height: number };
 
-function Entry({ row, index, ...place }: Place & { readonly row: LogRow; readonly index: number }): ReactNode {
+type EntryProps = Place & { readonly row: LogRow; readonly index: number; readonly isDown: boolean };
+
+function Entry({ row, index, isDown, ...place }: EntryProps): ReactNode {
   const entry = row.entries.find((each) => each.index === index);
   const deleted = row.deleted.find((each) => each.index === index);
-  const look = entry ? `${hueOf(entry.term)} ${index <= row.committed ? 'firm' : 'tentative'}` : 'vacant';
+  const state = isDown ? 'stored' : index <= row.committed ? 'firm' : 'tentative';
+  const look = entry ? `${hueOf(entry.term)} ${state}` : 'vacant';
   return (
     <g className={look}>
-      <Box {...place} label={entry?.text ?? (index <= row.lastIndex ? '…' : '')} />
+      <Box {...place} label={entry?.text ?? (index < (row.entries[0]?.index ?? row.lastIndex + 1) ? '…' : '')} />
       {deleted ? (
         <FittedText
           className="overwritten halo"

@@ -10,8 +10,18 @@ const defaults = new Map(families.flatMap((family) => Object.entries(family.defa
 
 const NETWORK: StageView = { kind: 'network' };
 
+const SEQUENCE: StageView = { kind: 'sequence' };
+/** A network of more nodes needs the whole stage, unless its scenario names a view. */
+const SHARING_MAX = 12;
+
 /** The view that a scenario names, or else the default of its highest protocol. */
-export function viewOfScenario({ id, processes }: Scenario): StageView {
-  const usual = processes.map(({ protocol }) => defaults.get(folderOfProtocol(protocol))).findLast(Boolean);
-  return named.get(id) ?? usual ?? NETWORK;
+export function viewOfScenario(scenario: Scenario): StageView {
+  return scenario.view ?? named.get(scenario.id) ?? defaultView(scenario);
+}
+
+function defaultView({ processes, topology: { nodes }, runs }: Scenario): StageView {
+  // A sheet must not shrink under the hand that draws on it.
+  if (runs || nodes.length > SHARING_MAX) return NETWORK;
+  const view = processes.map(({ protocol }) => defaults.get(folderOfProtocol(protocol))).findLast(Boolean) ?? NETWORK;
+  return view.kind === 'network' && nodes.length === 2 ? SEQUENCE : view;
 }

@@ -17,4 +17,13 @@ const lazyView = <Name extends string>(name: Name, load: () => Promise<Record<No
 /** The text `view.KIND` names each. */
 export const kinds: Record<Exclude<StageViewKind, 'network'>, Kind> = {
   logs: { Body: lazyView('StageLogs', () => import('../logs/StageLogs.tsx')) },
+  sequence: { Body: lazyView('Sequence', () => import('./Sequence.tsx')) },
+  ring: { Body: lazyView('NodePanels', () => import('./Tables.tsx')) },
+  table: { Body: lazyView('NodePanels', () => import('./Tables.tsx')) },
+  steps: { Body: lazyView('StepTable', () => import('./Tables.tsx')) },
+  activity: { Body: lazyView('StageActivity', () => import('./Timelines.tsx')), isWide: true },
+  timeline: { Body: lazyView('StageTrack', () => import('./Timelines.tsx')), isWide: true },
+  chart: { Body: lazyView('StageChart', () => import('./StageCharts.tsx')), isWide: true },
+  window: { Body: lazyView('StageWindow', () => import('./StageCharts.tsx')), isWide: true },
+  waterfall: { Body: lazyView('StageWaterfall', () => import('./StageCharts.tsx')), isWide: true },
 };

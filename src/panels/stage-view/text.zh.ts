@@ -1,4 +1,21 @@
 /** 舞台上的视图。 */
 export const texts = {
   'view.logs': '对齐的日志',
+  'view.network': '仅网络',
+  'view.sequence': '时序图',
+  'view.activity': '谁在工作，谁在等待',
+  'view.ring': '键与所属服务器',
+  'view.table': '各节点掌握的信息',
+  'view.steps': '逐步演算',
+  'view.chart': '图表',
+  'view.timeline': '随时间的变化',
+  'view.window': 'TCP 窗口',
+  'view.waterfall': '请求的瀑布图',
+  'view.choose': '舞台上的视图',
+  'view.same': '沿用之前的视图',
+  'view.empty': '{view}：暂无内容。',
+  'view.others': '本次运行有：{ids}。',
+  'view.down': '宕机',
+  'view.up': '重启',
+  'view.omitted': '另有 {count} 条',
 } as const;

@@ -6,10 +6,10 @@ import './steps.css';
 
 type Rows = readonly (readonly string[])[];
 
-type Props = { readonly rows: Rows; readonly marksLast?: true };
+type Props = { readonly rows: Rows; readonly marksLast?: true; readonly markedColumn?: number };
 
 /** The first of `rows` is the header. */
-export function StepTableView({ rows: [heading = [], ...rows], marksLast }: Props): ReactNode {
+export function StepTableView({ rows: [heading = [], ...rows], marksLast, markedColumn }: Props): ReactNode {
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must be reachable by keyboard
     <section className="tablebox steptable" tabIndex={0}>
@@ -27,7 +27,9 @@ export function StepTableView({ rows: [heading = [], ...rows], marksLast }: Prop
           {rows.map((cells, step) => (
             <tr key={step} className={marksLast && step === rows.length - 1 ? 'hl' : undefined}>
               {cells.map((cell, column) => (
-                <td key={column}>{cell}</td>
+                <td key={column} className={column === markedColumn ? 'marked' : undefined}>
+                  {cell}
+                </td>
               ))}
             </tr>
           ))}

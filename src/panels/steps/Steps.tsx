@@ -13,7 +13,7 @@ import { Page } from '../shared/Page.tsx';
 import { CopyButtons, StepTableView } from './StepTableView.tsx';
 
 /** The tables at the playhead; null until they have arrived. One request is under way at a time. */
-function useStepTables({ player, simulator }: Session): StepTables | null {
+export function useStepTables({ player, simulator }: Session): StepTables | null {
   const [tables, setTables] = useState<StepTables | null>(null);
   useEffect(() => {
     let asked = '';

@@ -45,7 +45,7 @@ export function Streams({ session }: { readonly session: Session }): ReactNode {
   );
 }
 
-function Strips({
+export function Strips({
   session,
   ends,
   width,

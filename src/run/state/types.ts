@@ -25,6 +25,7 @@ import type { DropReason, PacketId } from '../../../workers/core/model/packet.ts
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
+import type { StageView } from '../../../workers/core/model/presentation/stage-view.ts';
 import type { DrawerPage } from '../../base/preferences/preferences.ts';
 import type { Draft } from './drafts.ts';
 import type { LessonState } from './lesson.ts';
@@ -170,6 +171,8 @@ export type SessionState = {
   /** The live metric that was clicked last. Each click stores a new object, so that a repeated click is noticed. */
   readonly figure?: { readonly id: string };
   readonly lesson?: LessonState | null;
+  /** The view that the lesson's current step names. */
+  readonly lessonView?: StageView | undefined;
   /** The packet filter that the user has typed, and the packets that match it (null while they are not known yet). */
   readonly filter?: { readonly text: string; readonly packets: ReadonlySet<PacketId> | null } | null;
   /** The user has reopened the scenario's description. */

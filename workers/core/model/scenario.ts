@@ -1,4 +1,5 @@
 import type { InEachLanguage } from './presentation/language.ts';
+import type { StageView } from './presentation/stage-view.ts';
 import type { Suggestion } from './presentation/suggestion.ts';
 import type { AddressedIntervention } from './intervention.ts';
 import type { Json, JsonObject } from '../util/json.ts';
@@ -109,6 +110,8 @@ export type Scenario = {
   readonly text: InEachLanguage<ScenarioText>;
   /** The action that goes with the question `text.try`, and the answer. */
   readonly suggestion?: Suggestion;
+  /** The view that explains the run. Default: the one in its family's `stage-views.ts`. */
+  readonly view?: StageView;
   readonly seed: number;
   readonly topology: Topology;
   readonly processes: readonly ProcessSpec[];

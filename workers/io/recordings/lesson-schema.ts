@@ -12,6 +12,7 @@ import {
   interventionSchema,
   interventionsSchema,
   lessonActionSchema,
+  stageViewSchema,
   sourceSchema,
   SOURCE_LENGTH_MAX,
 } from '../scenarios/scenario-schema.ts';
@@ -44,7 +45,12 @@ const task = object({
   solution: optional(jsonObject),
 });
 
-const anyStep = { says: text, when: optional(moment), do: optional(list(lessonActionSchema, CONDITIONS_MAX)) };
+const anyStep = {
+  says: text,
+  when: optional(moment),
+  view: optional(stageViewSchema),
+  do: optional(list(lessonActionSchema, CONDITIONS_MAX)),
+};
 const taskStep = object({ ...anyStep, task });
 const otherStep = object({ ...anyStep, question: optional(question) });
 const step = v.lazy((value) => (hasKey(value, 'task') ? taskStep : otherStep));

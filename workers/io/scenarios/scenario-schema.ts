@@ -4,6 +4,7 @@ import { FILTER_LENGTH_MAX } from '../../core/model/filter.ts';
 import { CONDITIONS_MAX } from '../../core/model/presentation/lesson.ts';
 import { summaryFields } from '../../core/model/headline.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
+import { stageViewKinds } from '../../core/model/presentation/stage-view.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
 import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
@@ -275,6 +276,13 @@ export const suggestionSchema = object({
   stepsBefore: v.exactOptional(list(namedStep, KEY_STEPS_MAX)),
 });
 
+export const stageViewSchema = object({
+  kind: v.picklist(stageViewKinds),
+  id: v.exactOptional(name),
+  nodes: v.exactOptional(list(name, CONDITIONS_MAX)),
+  mark: v.exactOptional(v.union([name, whole])),
+});
+
 export const scenarioSchema = object({
   /** Where an editor finds the published schema; it means nothing to a run. */
   $schema: v.exactOptional(v.string()),
@@ -284,6 +292,7 @@ export const scenarioSchema = object({
   family: name,
   text: object({ en: scenarioText, zh: scenarioText }),
   suggestion: v.exactOptional(suggestionSchema),
+  view: v.exactOptional(stageViewSchema),
   seed: whole,
   topology: object({ nodes: list(nodeSpec, NODES_MAX), links: list(linkSpec, LINKS_MAX) }),
   processes: list(processSpec, ENTRIES_MAX),

@@ -65,7 +65,8 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async inspect(run, branch, event, node, process) {
-      const { tape } = runs.find(run, branch).branch;
+      const tape = runs.tape(run, branch);
+      if (!tape) return null;
       const kernel = await jobs.run(Urgency.answer, tape.kernelAt(event + 1)).done;
       if (!kernel) return null;
       const { world } = kernel;

@@ -58,12 +58,10 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const [from, until] = x.domain() as [number, number];
   const endOf = (line: ChartLine): number => Math.min(group.now, until, line.until ?? Infinity);
   const drawn = whole.map((each) => ({ ...each, line: within(each.line, from, until) }));
-  const y = scaleOf(
-    drawn.map(({ line }) => line),
-    unit,
-    periods.length > 0,
-    [bottom, top],
-  );
+  const y = scaleOf([...drawn.map(({ line }) => line), ...(group.scaledWith ?? [])], unit, periods.length > 0, [
+    bottom,
+    top,
+  ]);
   // The labels of marks take the room of the faint lines' names.
   const explained = runs.length === 1 && runs[0]?.chart.marks !== undefined && size.width >= EXPLAINED_WIDTH;
   const labelled = drawn.filter(

@@ -149,7 +149,7 @@ type FigureProps = {
 };
 
 /** A finding with its arithmetic, beside its marks. The text is as of the playhead; the drawing includes the future. */
-function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
+export function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
   const text = useText();
   const [asTable, setAsTable] = useState(false);
   const finding = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));

@@ -3,6 +3,7 @@ import { formatInstant } from '../../../base/i18n/format.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { download } from '../../../base/ui/download.ts';
 import { importWithRetry } from '../../../base/util/lazy-import.ts';
+import { pendingWork } from '../../../base/util/pending-work.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { pictureOf, type SvgImage } from '../picture.ts';
 import type { Encoder } from './encoder.ts';
@@ -35,6 +36,15 @@ function holdStageHeight(): () => void {
   return () => stage.style.removeProperty('flex');
 }
 
+/** The view on the stage follows the playhead by requests of its own, and is drawn in a task after their answers. */
+async function whenViewShown(): Promise<void> {
+  if (!document.querySelector('.stageview')) return;
+  const isAnswered = (): boolean => pendingWork.getState().answers + pendingWork.getState().modules === 0;
+  const wasAnswered = isAnswered();
+  await new Promise((resolve) => setTimeout(resolve));
+  if (!wasAnswered || !isAnswered()) await whenViewShown();
+}
+
 type Options = { readonly format: Format; readonly signal: AbortSignal; readonly progress: (done: number) => void };
 
 /** @returns false where the browser cannot encode the format */
@@ -50,6 +60,7 @@ export async function saveAnimation(
   try {
     for await (const { caption, seconds, done } of shots) {
       if (signal.aborted) break;
+      await whenViewShown();
       await drawFrame(context, pictureNow(session), caption);
       await encoder.add(seconds);
       progress(done);

@@ -8,7 +8,10 @@ import { HashTable } from './HashTable.tsx';
 import { hasMoved, shadeOf, type ServerShading } from './KeyMark.tsx';
 import './hash.css';
 
-type HashPanelProps = { readonly panel: Extract<Panel, { kind: 'hash-ring' | 'hash-table' }> };
+type HashPanelProps = {
+  readonly panel: Extract<Panel, { kind: 'hash-ring' | 'hash-table' }>;
+  readonly markedKey?: string;
+};
 
 /** The number of shades in `hash.css`. */
 const SHADES = 6;
@@ -19,7 +22,7 @@ const SHADES = 6;
  */
 export const HashPanel = memo(DrawnPanel);
 
-function DrawnPanel({ panel }: HashPanelProps): ReactNode {
+function DrawnPanel({ panel, markedKey }: HashPanelProps): ReactNode {
   const text = useText();
   const names = useContext(NamesContext);
   const [pointed, setPointed] = useState<NodeId | null>(null);
@@ -27,7 +30,7 @@ function DrawnPanel({ panel }: HashPanelProps): ReactNode {
   const { keys } = panel;
   const servers = serversOf(panel);
   const lit = pointed ?? held;
-  const shading: ServerShading = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit };
+  const shading: ServerShading = { shade: (node) => `shade-${servers.indexOf(node) % SHADES}`, lit, markedKey };
   const point = (node: NodeId | null): void => {
     setPointed(node);
     names.light?.(node);

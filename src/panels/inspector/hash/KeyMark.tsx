@@ -3,7 +3,11 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { PlacedKey } from '../../../../workers/core/model/presentation/panel.ts';
 
 /** A server's shade, one of six (`hash.css`), and whether the server is highlighted by hovering. */
-export type ServerShading = { readonly shade: (node: NodeId) => string; readonly lit: NodeId | null };
+export type ServerShading = {
+  readonly shade: (node: NodeId) => string;
+  readonly lit: NodeId | null;
+  readonly markedKey?: string | undefined;
+};
 
 export function shadeOf({ shade, lit }: ServerShading, node: NodeId): string {
   return lit === null || lit === node ? shade(node) : 'shade-none';
@@ -23,13 +27,13 @@ type Props = {
 };
 
 /** A key's mark, filled if the key has moved. */
-export function KeyMark({ placed, shading: { lit }, x, y, radius }: Props): ReactNode {
+export function KeyMark({ placed, shading: { lit, shade, markedKey }, x, y, radius }: Props): ReactNode {
   const { key, node, was } = placed;
   const moved = hasMoved(placed);
   const dim = lit !== null && lit !== node && lit !== was;
   return (
     <circle
-      className={`keymark ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`}
+      className={`keymark ${shade(node)} ${key === markedKey ? 'marked' : ''} ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`}
       cx={x}
       cy={y}
       r={moved ? radius + 1 : radius}

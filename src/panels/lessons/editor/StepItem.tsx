@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { textInLanguage, type LessonStep } from '../../../../workers/core/model/presentation/lesson.ts';
+import { stageViewKinds } from '../../../../workers/core/model/presentation/stage-view.ts';
 import type { PlannedStep } from '../../../../workers/service/contract.ts';
 import { formatInstant } from '../../../base/i18n/format.ts';
 import { useLanguage, useText } from '../../../base/i18n/text.ts';
@@ -7,7 +8,7 @@ import { IconButton } from '../../../base/ui/IconButton.tsx';
 import type { Session } from '../../../run/state/types.ts';
 import { problemText } from '../Words.tsx';
 import { fixedAt, kindOf, movedTo } from './draft.ts';
-import { MomentField, TextField } from './fields.tsx';
+import { MomentField, Select, TextField } from './fields.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
 import { TaskFields } from './TaskFields.tsx';
 import type { Vocabulary } from './vocabulary.ts';
@@ -66,6 +67,7 @@ function StepFields({ session, step, index, count, planned, vocabulary, change, 
         <QuestionFields {...shared} question={question} change={(now) => change({ ...step, question: now })} />
       ) : null}
       {task ? <TaskFields {...shared} task={task} change={(now) => change({ ...step, task: now })} /> : null}
+      <ViewField step={step} change={change} />
       <MomentField
         session={session}
         label={text('lesson.editor.moment')}
@@ -83,6 +85,25 @@ function StepFields({ session, step, index, count, planned, vocabulary, change, 
         <span className="grow" />
         <IconButton icon="bin" name={text('lesson.editor.remove')} onClick={remove} />
       </div>
+    </div>
+  );
+}
+
+function ViewField({ step: { view, ...step }, change }: Pick<Props, 'step' | 'change'>): ReactNode {
+  const text = useText();
+  const choose = (chosen: string): void => {
+    const kind = stageViewKinds.find((each) => each === chosen);
+    change(kind ? { ...step, view: { kind } } : step);
+  };
+  const options = stageViewKinds.map((kind) => [kind, text(`view.${kind}`)] as const);
+  return (
+    <div className="editrow">
+      <Select
+        label={text('view.choose')}
+        value={view?.kind ?? ''}
+        options={[['', text('view.same')], ...options]}
+        change={choose}
+      />
     </div>
   );
 }

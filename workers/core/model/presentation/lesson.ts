@@ -8,6 +8,7 @@ import type { Source } from '../scenario.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 import type { InEachLanguage } from './language.ts';
+import type { StageView } from './stage-view.ts';
 
 export const STEPS_MAX = 100;
 export const CHOICES_MAX = 8;
@@ -117,6 +118,8 @@ export type LessonStep = {
    * the learner's run.
    */
   readonly do?: readonly LessonAction[];
+  /** The view on the stage from this step on. Default: the scenario's. */
+  readonly view?: StageView;
   readonly question?: Question;
   readonly task?: Task;
 };

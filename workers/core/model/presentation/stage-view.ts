@@ -2,13 +2,25 @@
 import type { NodeId } from '../topology.ts';
 
 /** `network` is the network alone. */
-export const stageViewKinds = ['network', 'logs'] as const;
+export const stageViewKinds = [
+  'network',
+  'logs',
+  'sequence',
+  'activity',
+  'ring',
+  'table',
+  'steps',
+  'chart',
+  'timeline',
+  'window',
+  'waterfall',
+] as const;
 
 export type StageViewKind = (typeof stageViewKinds)[number];
 
 export type StageView = {
   readonly kind: StageViewKind;
-  /** Which chart, table or waterfall. Default: the first. */
+  /** Which chart, timeline, table or waterfall. Default: the first. */
   readonly id?: string;
   /** The nodes that the view is about, in its order. Default: all that fit. */
   readonly nodes?: readonly NodeId[];

@@ -29,7 +29,7 @@ import { readSettings } from './values.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
-import { PARAMETERS_MAX, scenarioSchema, speedSchema } from '../scenario-schema.ts';
+import { PARAMETERS_MAX, scenarioSchema, speedSchema, stageViewSchema } from '../scenario-schema.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { checkExpectation } from '../expectations.ts';
 
@@ -85,6 +85,7 @@ const OTHER_KEYS = [
   'expect',
   'opening',
   'allows',
+  'view',
   'suggestion',
 ];
 export const SHORT_KEYS = [...OTHER_KEYS, ...Object.keys(plainKeys)];
@@ -261,6 +262,16 @@ function checkFormats(reader: Reader, { id, speed }: JsonObject): void {
   if (speed !== undefined) reader.attempt(['opening', 'speed'], (name) => validated(speedSchema, speed, name));
 }
 
+/** `view: logs` is short for `view: { kind: logs }`. */
+function readView(reader: Reader, written: Json | undefined, { nodes }: Scenario['topology']): Pick<Scenario, 'view'> {
+  if (written === undefined) return {};
+  const whole = typeof written === 'string' ? { kind: written } : written;
+  const view = reader.attempt(['view'], (name) => validated(stageViewSchema, whole, name));
+  const ids = nodes.map(({ id }) => id);
+  view?.nodes?.forEach((node, at) => reader.choice(node, ['view', 'nodes', at], ids));
+  return view ? { view } : {};
+}
+
 function horizonAfter(times: readonly number[], usual: number = plainKeys.until.default): number {
   const last = times.reduce((latest, time) => Math.max(latest, time), 0);
   return last < usual ? usual : last + AFTER_LAST_EVENT;
@@ -384,6 +395,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
     opening: { time: 0, speed: running.speed ?? 'even', ...opening },
     ...picked(plain, ['id', 'family', 'seed', 'ttl', 'overdueAfter']),
     ...picked(document, ['allows']),
+    ...readView(reader, document['view'], topology),
   };
   const bugsAndExpectations = names.isIncomplete ? {} : readBugsAndExpectations(reader, document, draft, registry);
   const known = namesOf(draft, draft.interventions, registry);

@@ -202,7 +202,7 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
       { seed: plainKeys.seed.default, ttl: plainKeys.ttl.default, bugs: [] },
     ),
     ...(scenario.overdueAfter !== undefined && { overdueAfter: duration(scenario.overdueAfter) }),
-    ...picked(scenario, ['expect', 'allows']),
+    ...picked(scenario, ['expect', 'allows', 'view']),
     ...(scenario.suggestion && { suggestion: writtenSuggestion(scenario.suggestion, scenario, registry) }),
   };
 }

@@ -8,7 +8,7 @@ import { nobody, ofServer, withServer, type ByServer } from './checks/seen.ts';
 import { commandLabel } from './command.ts';
 import { sliceLog } from './log.ts';
 import { raft } from './protocol.ts';
-import type { State } from './state.ts';
+import type { Disk, State } from './state.ts';
 
 /** How many of the newest entries the chart shows of each server's log. */
 const ENTRIES_SHOWN = 18;
@@ -35,9 +35,12 @@ const logs: ChartFold<Deleted> = {
       return state ? [{ node, state }] : [];
     });
     const last = Math.max(0, ...servers.map(({ state }) => state.log.lastIndex));
-    const rows = servers.map(({ node, state }) =>
-      rowOf(node, state, leaderOf(servers), last, ofServer(value, node) ?? []),
-    );
+    const rows = worldView.nodes.flatMap((node) => {
+      // A server that is down still has its log, but has forgotten how much of it is committed.
+      const disk = worldView.disk(node, raft.name) as Disk | undefined;
+      const kept = stateOf(raft, worldView, node) ?? (disk && { log: disk.log, commitIndex: 0 });
+      return kept ? rowOf(node, kept, leaderOf(servers), last, ofServer(value, node) ?? []) : [];
+    });
     return { charts: [], warnings: [], logs: rows };
   },
 };
@@ -66,7 +69,7 @@ function leaderOf(servers: readonly Server[]): Server | null {
 
 function rowOf(
   node: NodeId,
-  { log, commitIndex }: State,
+  { log, commitIndex }: Pick<State, 'log' | 'commitIndex'>,
   leader: Server | null,
   last: number,
   deleted: readonly LogCell[],

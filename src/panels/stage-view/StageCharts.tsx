@@ -1,0 +1,69 @@
+import type { ReactNode } from 'react';
+import { runtimeKey } from '../../base/i18n/keys.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { useMeasures, useMeasuresOf } from '../../run/state/measures.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import { Aside, Drawing } from '../charts/Charts.tsx';
+import { groupsOf } from '../charts/groups.ts';
+import { summaryOf } from '../charts/text-alternatives.ts';
+import { Waterfall } from '../charts/Waterfall.tsx';
+import { NothingYet } from '../shared/NothingYet.tsx';
+import type { StageViewProps } from '../shared/stage-view.ts';
+import { Strips } from '../streams/Streams.tsx';
+import { endsIn } from '../streams/strips.ts';
+import { useFrame } from '../../run/state/useFrame.ts';
+
+/** The heights of a title, of a connection's strips, of the lowest chart, and of a row of a waterfall (px). */
+const [TITLE, STRIPS, CHART_MIN, SPAN] = [22, 150, 110, 16];
+
+/** One chart of one run. The runs of a pair have the same axis. The mark names a line. */
+export function StageChart({ session, view, width, height }: StageViewProps): ReactNode {
+  const text = useText();
+  const sessions = useRuns(session).map((run) => run.session);
+  const measures = useMeasuresOf(sessions, 'charts');
+  const groups = groupsOf([{ session, letter: null }], [measures[sessions.indexOf(session)] ?? null], []);
+  const group = groups.find(({ id }) => id === (view.id ?? id));
+  if (!group) return <NothingYet session={session} view={view} ids={groups.map(({ id }) => id)} />;
+  const scaledWith = measures
+    .flatMap((measured) => measured?.charts ?? [])
+    .flatMap((chart) => (chart.id === group.id && chart.kind === 'lines' && !chart.period ? chart.lines : []));
+  return (
+    <>
+      <p className="viewtitle">
+        {text(runtimeKey(group.title.key), group.title.args)} <Aside group={group} />
+        <span className="unseen">{summaryOf(group, text)}</span>
+      </p>
+      <Drawing
+        group={{ ...group, scaledWith }}
+        size={{ width, height: height - TITLE }}
+        looked={view.mark?.toString() ?? null}
+      />
+    </>
+  );
+}
+
+/** The bytes at both ends of a connection, above the chart of its window. */
+export function StageWindow(props: StageViewProps): ReactNode {
+  const { session, width, height } = props;
+  const frame = useFrame(session);
+  const ends = frame && endsIn(frame);
+  if (!ends) return <StageChart {...props} />;
+  return (
+    <>
+      <Strips session={session} ends={ends} width={width} />
+      {height - STRIPS < CHART_MIN ? null : <StageChart {...props} height={height - STRIPS} />}
+    </>
+  );
+}
+
+export function StageWaterfall({ session, view, height }: StageViewProps): ReactNode {
+  const requests = useMeasures(session)?.waterfalls ?? [];
+  const request = requests.find(({ which }) => which === view.id) ?? requests[0];
+  if (!request) return <NothingYet session={session} view={view} />;
+  const room = Math.max(1, Math.floor((height - TITLE) / SPAN) - 1);
+  // Where rows must go, those stay that took the time.
+  const longest = request.spans.toSorted((a, b) => (b.until ?? Infinity) - b.from - ((a.until ?? Infinity) - a.from));
+  const spans = request.spans.filter((span, at) => at === 0 || longest.indexOf(span) < room);
+  const omitted = request.omitted + request.spans.length - spans.length;
+  return <Waterfall requests={[{ ...request, spans, omitted }]} run={null} />;
+}

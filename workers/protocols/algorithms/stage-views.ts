@@ -1,0 +1,10 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+export const stageViews: FamilyViews = {
+  defaults: { own: { kind: 'sequence' } },
+  named: {
+    'algorithm-flooding': { kind: 'network' },
+    'algorithm-echo': { kind: 'network' },
+    'algorithm-chord': { kind: 'network' },
+  },
+};

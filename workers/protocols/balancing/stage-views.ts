@@ -1,0 +1,13 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+export const stageViews: FamilyViews = {
+  defaults: { balance: { kind: 'network' } },
+  named: {
+    'balance-losing-a-server': { kind: 'ring', nodes: ['LB'] },
+    'balance-black-hole': { kind: 'chart', id: 'shares' },
+    'balance-herd': { kind: 'chart', id: 'waiting' },
+    'balance-weighted': { kind: 'chart', id: 'waiting', mark: 'S1' },
+    'balance-slow-start': { kind: 'chart', id: 'waiting', mark: 'S2' },
+    'balance-retry-storm': { kind: 'chart', id: 'waiting' },
+  },
+};

@@ -1,0 +1,28 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+export const stageViews: FamilyViews = {
+  defaults: {
+    tcp: { kind: 'window' },
+    http: { kind: 'activity' },
+    grpc: { kind: 'activity' },
+    calls: { kind: 'activity' },
+    tls: { kind: 'sequence' },
+    dns: { kind: 'sequence' },
+    quic: { kind: 'sequence' },
+    udp: { kind: 'sequence' },
+  },
+  named: {
+    'message-end-to-end': { kind: 'activity' },
+    'message-wait-or-send': { kind: 'activity' },
+    'message-encodings': { kind: 'activity' },
+    'message-hello': { kind: 'sequence' },
+    'message-post': { kind: 'sequence' },
+    'message-phases': { kind: 'sequence' },
+    'message-eavesdropper': { kind: 'sequence' },
+    'message-chunks': { kind: 'sequence' },
+    'message-go-away': { kind: 'sequence', nodes: ['S', 'C', 'T'] },
+    'message-over-udp': { kind: 'activity', mark: 'file-6' },
+    'message-pipelining': { kind: 'activity', mark: 'file-2' },
+    'message-raft-over-tcp': { kind: 'timeline', id: 'leader' },
+  },
+};

@@ -1,0 +1,23 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+export const stageViews: FamilyViews = {
+  defaults: {
+    dijkstra: { kind: 'steps' },
+    'distance-vector': { kind: 'chart' },
+    'path-vector': { kind: 'table', id: 'ways' },
+    'link-state': { kind: 'network' },
+  },
+  named: {
+    'routing-textbook': { kind: 'steps', mark: '(z)' },
+    'routing-two-ways': { kind: 'table', id: 'forwarding', nodes: ['A'], mark: 'B' },
+    'routing-ring': { kind: 'timeline', id: 'probes' },
+    'routing-arpanet-1969': { kind: 'timeline', id: 'probes' },
+    'routing-two-cuts': { kind: 'timeline', id: 'probes' },
+    'routing-flapping-link': { kind: 'timeline', id: 'probes' },
+    'routing-lost-hello': { kind: 'timeline', id: 'probes' },
+    'routing-maintenance': { kind: 'timeline', id: 'probes' },
+    'routing-ospf-and-rip': { kind: 'timeline', id: 'probes' },
+    'routing-two-areas': { kind: 'sequence' },
+    'routing-leak': { kind: 'table', id: 'ways', nodes: ['West'] },
+  },
+};

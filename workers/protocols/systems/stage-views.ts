@@ -1,0 +1,17 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+export const stageViews: FamilyViews = {
+  defaults: { service: { kind: 'waterfall' } },
+  named: {
+    'system-checkout': { kind: 'chart', id: 'queues' },
+    'system-cache-stampede': { kind: 'chart', id: 'calls', mark: 'db' },
+    'system-metastable': { kind: 'chart', id: 'queues' },
+    'system-retry-amplification': { kind: 'chart', id: 'calls', mark: 'db' },
+    'system-chain-or-queue': { kind: 'chart', id: 'outcomes' },
+    'system-connection-pool': { kind: 'waterfall', id: 'slowest' },
+    'system-late-autoscaler': { kind: 'chart', id: 'utilisation' },
+    'system-scale-out': { kind: 'chart', id: 'outcomes' },
+    'system-grpc-one-pod': { kind: 'network' },
+    'system-raft-regions': { kind: 'network' },
+  },
+};
