@@ -5,9 +5,9 @@
 
 /**
  * Job priorities, most urgent first: the frame that the page is waiting for, other requests, prefetching and slow
- * analyses, and simulating ahead of the playhead.
+ * analyses, key steps, and simulating ahead of the playhead. The last two may take as long as a whole run.
  */
-export const Urgency = { picture: 0, answer: 1, ahead: 2, background: 3 } as const;
+export const Urgency = { picture: 0, answer: 1, ahead: 2, keySteps: 3, background: 4 } as const;
 
 const SLICE_MILLISECONDS = 10;
 

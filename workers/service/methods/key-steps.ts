@@ -19,7 +19,7 @@ export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () =>
       if (!areOpen() || !isLatest()) return null;
       const { edit } = branch.info;
       const actedAt = !beside && edit?.kind === 'add' ? edit.at.time : undefined;
-      return jobs.newest(`${id}/key-steps`, Urgency.ahead, findKeySteps({ ...request, actedAt }));
+      return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, actedAt }));
     },
   };
 }
