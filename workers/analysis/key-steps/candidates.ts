@@ -6,20 +6,24 @@ import type { Happening, Reading } from './happenings.ts';
 import { slotsOf, wordingOf, type Sentences } from './wording.ts';
 
 /** On the scale of the notes' weights. */
-const WEIGHTS = { action: 130, check: 130, lost: 55 } as const;
+const WEIGHTS = { action: 130, check: 130, lost: 110 } as const;
 /** A protocol gives short sentences to the notes that carry its ideas. */
 const IDEA_BONUS = 25;
 /** Lighter notes stay routine, however rare they are. */
 const NEWS_WEIGHT = 45;
 const NEWS_BONUS = 40;
 const LOWER_LAYER_PENALTY = 35;
-export const ACTIONS_MAX = 2;
+const ACTIONS_MAX = 2;
+
+type NoteRank = Pick<Candidate, 'isBelow'> & { readonly weight: number };
 
 export type Candidate = {
   readonly happening: Happening;
   readonly kind: string;
   readonly score: number;
   readonly isNews: boolean;
+  /** A note of a layer below the subject, such as TCP under a broker. */
+  readonly isBelow: boolean;
 };
 
 /** The notes of a user's algorithm all have one key, and carry their own key and text. */
@@ -40,7 +44,14 @@ function subjectOf(happening: Happening, sentences: Sentences): string {
     .join();
 }
 
-/** A happening is news if its like come more than twice as often as in the other run. */
+/** Tests whether a run has the same happening at the same time. */
+export function occursIn({ happenings }: Reading): (happening: Happening) => boolean {
+  const nameOf = ({ key, args, event }: Happening): string => `${event.time} ${key} ${String(args['node'])}`;
+  const names = new Set(happenings.map(nameOf));
+  return (happening) => names.has(nameOf(happening));
+}
+
+/** A happening is news if the other run lacks it, and has at most half as many of its like. */
 function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happening: Happening) => boolean {
   const until = Math.min(run.until, other.until);
   const nameOf = (each: Happening): string => `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
@@ -52,28 +63,32 @@ function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happe
   };
   add(run, 1);
   add(other, -2);
-  return (happening) => (surplus.get(nameOf(happening)) ?? 1) > 0;
+  const isInOther = occursIn(other);
+  return (happening) => (surplus.get(nameOf(happening)) ?? 0) >= 0 && !isInOther(happening);
 }
 
 /** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
 const isInternal = (name: unknown): boolean => typeof name === 'string' && name.startsWith('__');
 
-/** The subject of a run is its scenario's family, or else the family of its top layer. */
-function weigher({ scenario, registry }: Setup, sentences: Sentences): (happening: Happening) => number {
+/** The weights of a run's notes. Its subject is its scenario's family, or else the family of its top layer. */
+function listNotes({ scenario, registry }: Setup): ReadonlyMap<string, NoteRank> {
   const entries = scenario.processes.flatMap((spec) =>
     registry.filter(({ protocol }) => protocol.name === spec.protocol),
   );
   const subject = entries.some(({ family }) => family === scenario.family) ? scenario.family : entries.at(-1)?.family;
-  const kinds = new Map(entries.flatMap(({ view }) => Object.entries(view.notes)));
-  const ofSubject = new Set(entries.flatMap(({ family, view }) => (family === subject ? Object.keys(view.notes) : [])));
-  return (happening) => {
-    const { source, key } = happening;
-    const isWorded = wordingOf(happening, sentences) !== undefined;
-    if (source !== 'note') return isWorded || source === 'check' ? WEIGHTS[source] : 0;
-    if (Object.values(happening.args).some(isInternal)) return 0;
-    const weight = kinds.get(key)?.weight ?? 0;
-    return ofSubject.has(key) ? weight + (isWorded ? IDEA_BONUS : 0) : weight - LOWER_LAYER_PENALTY;
-  };
+  return new Map(
+    entries.flatMap(({ family, view }) =>
+      Object.entries(view.notes).map(([key, { weight }]) => [key, { weight, isBelow: family !== subject }] as const),
+    ),
+  );
+}
+
+function weigh(happening: Happening, note: NoteRank | undefined, sentences: Sentences): number {
+  const { source, args } = happening;
+  const isWorded = wordingOf(happening, sentences) !== undefined;
+  if (source !== 'note') return isWorded || source === 'check' ? WEIGHTS[source] : 0;
+  if (!note || Object.values(args).some(isInternal)) return 0;
+  return note.isBelow ? note.weight - LOWER_LAYER_PENALTY : note.weight + (isWorded ? IDEA_BONUS : 0);
 }
 
 /** One happening of each kind: the first that is news, or else the first that shows how the run goes on after the action. */
@@ -84,12 +99,13 @@ export function listCandidates(
   sentences: Sentences,
 ): Candidate[] {
   const tests = others.map((other) => newsAgainst(run, other, sentences));
-  const weightOf = weigher(setup, sentences);
+  const notes = listNotes(setup);
   const action = run.happenings.find(({ source }) => source === 'action');
   const target = action?.args['node'];
   const best = new Map<string, Candidate & { readonly rank: number }>();
   for (const happening of run.happenings) {
-    const weight = weightOf(happening);
+    const note = notes.get(happening.key);
+    const weight = weigh(happening, note, sentences);
     if (weight <= 0) continue;
     const { source, args, event } = happening;
     const news = source === 'action' ? 1 : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
@@ -97,12 +113,19 @@ export function listCandidates(
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
     if (rank <= (best.get(kind)?.rank ?? -1)) continue;
-    best.set(kind, { happening, kind, rank, score: weight + news * NEWS_BONUS, isNews: news > 0 });
+    best.set(kind, {
+      happening,
+      kind,
+      rank,
+      score: weight + news * NEWS_BONUS,
+      isNews: news > 0,
+      isBelow: !!note?.isBelow,
+    });
   }
   return [...best.values()];
 }
 
-/** Where an action loses packets, routine would read as if all were well. Only the sending of the lost packet stays. */
+/** Where an action loses packets, ongoing traffic would read as if all were well. Only the sending of the lost packet stays. */
 export function withoutRoutine(candidates: readonly Candidate[]): readonly Candidate[] {
   const loss = candidates.find(({ happening, isNews }) => isNews && happening.source === 'lost')?.happening.event.input;
   if (!loss) return candidates;
@@ -111,7 +134,21 @@ export function withoutRoutine(candidates: readonly Candidate[]): readonly Candi
   return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));
 }
 
-export const byEvent = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;
+/** If the weightiest news comes again and ends at another node, as a change of leader may, its end is told too. */
+export function withLastTurn(
+  candidates: readonly Candidate[],
+  run: Reading,
+  sentences: Sentences,
+): readonly Candidate[] {
+  const notes = candidates.filter(({ happening, isNews }) => isNews && happening.source === 'note');
+  const [top] = notes.sort((a, b) => b.score - a.score);
+  if (!top) return candidates;
+  const last = run.happenings.findLast((each) => kindOf(each, sentences) === top.kind)!;
+  const isElsewhere = subjectOf(last, sentences) !== subjectOf(top.happening, sentences);
+  return isElsewhere ? [...candidates, { ...top, happening: last }] : candidates;
+}
+
+const byEvent = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;
 
 /**
  * The best candidates, at most one an event.
@@ -121,13 +158,14 @@ export function chooseBest(candidates: readonly Candidate[], least: number, most
   const ranked = candidates.toSorted(
     (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
-  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, note: most };
+  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, note: most };
+  const sourceOf = ({ isBelow, happening }: Candidate) => (isBelow ? 'below' : happening.source);
   const chosen: Candidate[] = [];
   for (const candidate of ranked) {
-    const { source, event } = candidate.happening;
+    const [source, { event }] = [sourceOf(candidate), candidate.happening];
     const isStory = ranked[0]!.isNews ? candidate.isNews : candidate.score >= STORY_WEIGHT;
     if (chosen.length >= (isStory ? most : least)) break;
-    const hasRoom = chosen.filter(({ happening }) => happening.source === source).length < limits[source];
+    const hasRoom = chosen.filter((each) => sourceOf(each) === source).length < limits[source];
     if (hasRoom && chosen.every(({ happening }) => happening.event !== event)) chosen.push(candidate);
   }
   return chosen.sort(byEvent);

@@ -3,8 +3,8 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
-import type { LinkId, NodeId } from '../../core/model/topology.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 
@@ -31,6 +31,13 @@ function sideCutOff(cut: readonly LinkId[], { links, nodes }: World): NodeId[] |
   return rest.length < side.size ? rest : [...side];
 }
 
+function linkChange({ loss, latency, cost, bandwidth }: Partial<LinkDirection>): NoteArgs {
+  if (typeof loss === 'number') return { form: 'loss', value: loss * 100 };
+  if (latency !== undefined) return { form: 'latency', value: latency / MILLISECOND };
+  if (bandwidth) return { form: 'bandwidth', value: bandwidth / 1000 };
+  return cost === undefined ? {} : { form: 'cost', value: cost };
+}
+
 function actionArgs(action: Intervention, world: World): NoteArgs {
   if (action.kind === 'partition') {
     const link = action.cuts.map((cut) => cut.link);
@@ -40,6 +47,7 @@ function actionArgs(action: Intervention, world: World): NoteArgs {
   if (action.kind === 'heal') return { link: action.links };
   if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
   if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
+  if (action.kind === 'set-link') return { link: action.link, ...linkChange(action.set) };
   if (action.kind === 'configure') return { node: action.node ?? action.process };
   return Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
 }
@@ -47,8 +55,8 @@ function actionArgs(action: Intervention, world: World): NoteArgs {
 /** A message by its kind and its number: `Ack 5`. */
 function messageName(message: Json): string | null {
   const fields: JsonObject = isObject(message) ? message : { kind: message };
-  const { type, kind = type, number } = fields;
-  if (typeof kind !== 'string') return null;
+  const { type, kind = type, number, body } = fields;
+  if (typeof kind !== 'string') return isObject(body) ? messageName(body) : null;
   return kind.slice(0, NAME_MAX) + (typeof number === 'number' ? ` ${number}` : '');
 }
 
@@ -67,7 +75,7 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
   }
   // To its sender, a message at a paused node is as good as lost.
   if (input.kind === 'wait' && input.what === 'message') {
-    found.push({ source: 'lost', key: 'lost.paused', args: { node }, event });
+    found.push({ source: 'lost', key: 'lost.paused', args: { node, form: event.process }, event });
   }
   for (const effect of effects) {
     if (effect.kind === 'note') found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });

@@ -9,6 +9,7 @@ import { createSimulator } from '../../service/simulator.ts';
 import { findKeySteps } from './key-steps.ts';
 import { stepText } from './plain-text.ts';
 import { loadStepsRequest } from './request.ts';
+import { changesNothing, isScripted } from './sentences.ts';
 import { startSuggested } from './suggested.ts';
 import { slotsOf } from './wording.ts';
 
@@ -26,7 +27,7 @@ describe('the rule', () => {
     const { en, zh, steps } = await tell('routing-abilene');
     expect(en).toEqual([
       'The link DNVR–KSCY is cut.',
-      'A packet (Probe 930) for NYCM is lost at the cut.',
+      'A packet (Probe 930) from STTL to NYCM is lost at the cut.',
       'DNVR and KSCY tell the neighbours that a link is dead.',
       'The news is flooded to all 11 nodes.',
       'All 11 nodes recompute routes with Dijkstra.',
@@ -47,8 +48,24 @@ describe('the rule', () => {
     expect(en).toEqual([
       'S2 crashes.',
       'LB sends request 200 to S2.',
-      'S2 is down, so a packet (Request) that reaches it is lost.',
+      'S2 is down, so a packet (Request) from LB is lost.',
     ]);
+  });
+
+  test('gives a lost message the protocol’s reason, and tells how a short run still ends', async () => {
+    const { en, steps } = await tell('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
+    expect(steps[2]!.reason).toMatchObject({ en: 'A proposer needs answers from a majority, not from all.' });
+    expect(en.at(-1)).toBe('S1 hears from a majority: tea is chosen.');
+  });
+
+  test('tells the last of several changes of leader', async () => {
+    const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'cut', link: 'S2-S4' }] });
+    expect(en.filter((text) => text.includes('leads')).map((text) => text.slice(0, 2))).toEqual(['S2', 'S5']);
+  });
+
+  test('says that a cut changes nothing, and which fault is the scenario’s own', async () => {
+    const { steps } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
+    expect(steps.slice(0, 2).map(({ reason }) => reason)).toEqual([changesNothing, isScripted]);
   });
 
   test('names the smaller side of a partition', async () => {
@@ -85,7 +102,13 @@ describe('named steps', () => {
   });
 
   test('are not told of the same action at another time', async () => {
-    const change: Suggestion = { without: ['crash-1'], do: [{ kind: 'crash', node: 'S1' }] };
+    const change: Suggestion = {
+      without: ['crash-1'],
+      do: [
+        { kind: 'crash', node: 'S1' },
+        { kind: 'drop', packet: 'S1.137' },
+      ],
+    };
     const firstAt = async (ms: number) => (await tell('raft-leader-crash', { ...change, at: ms * MILLISECOND })).en[0];
     expect([await firstAt(2005), await firstAt(1990)]).toEqual(['S1 crashes just after sending x ← 7.', 'S1 crashes.']);
   });
@@ -117,7 +140,7 @@ describe('the answer', () => {
       at: 10 * MILLISECOND,
       do: [{ kind: 'cut', link: 'n1-n2' }],
     });
-    expect(en.at(-1)).toBe('n2 does not hear from n1: the Explore is lost at the cut.');
+    expect(en).toContain('A packet (Explore) from n1 to n2 is lost at the cut.');
     expect(answerAt!.time).toBeGreaterThan(steps.at(-1)!.last.time);
     expect(answerAt!.time).toBeLessThan(SECOND);
   });
@@ -132,6 +155,23 @@ test('the worker answers only the latest request of a run', async () => {
   await simulator.close(opened.value.run);
 });
 
+test('the search for the steps after a very late action holds up no chunk of events', async () => {
+  const simulator = createSimulator(catalog);
+  const at = { time: 1e6 * SECOND, done: 0, order: 0 };
+  const opened = await simulator.open({ scenario: 'raft-election' });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const { run } = opened.value;
+  await simulator.keySteps(run, 0);
+  const made = simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'crash', node: 'S1' } });
+  while (!(await simulator.progress('run'))) await new Promise(setImmediate);
+  await Promise.all([simulator.stop('run'), made]);
+  const { events } = await simulator.index(run, 1);
+  const chunk = simulator.chunk({ run, branch: 1, first: events + 30_000, length: 10, watch: null }, 'ahead');
+  void simulator.keySteps(run, 1);
+  expect((await chunk)?.events).toHaveLength(10);
+  await simulator.close(run);
+});
+
 test('the families word only scenarios, notes and slots that exist, alike in both languages', async () => {
   const { sentences = {}, named = {} } = await catalog.keySteps({
     families: families.map(({ id }) => id),
@@ -142,11 +182,8 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
   const wrong = Object.entries(sentences).filter(([name, { says }]) => {
     const [key = '', form = ''] = name.split('_');
     const kind = kinds.get(key);
-    const known = kind
-      ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])]
-      : key.startsWith('lost.')
-        ? ['from', 'to', 'message']
-        : [];
+    if (key === 'lost') return !registry.some(({ protocol }) => protocol.name === form);
+    const known = kind ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])] : [];
     const usedIn = (language: 'en' | 'zh') =>
       [...new Set(Object.values(slotsOf({ says: textInLanguage(language, says) })).flat())].sort();
     return usedIn('en').some((slot) => !known.includes(slot)) || usedIn('en').join() !== usedIn('zh').join();

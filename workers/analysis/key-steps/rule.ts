@@ -1,28 +1,22 @@
 /** Finds key steps for any run, by comparing it with the run without its actions, or with the run beside it. */
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import { KEY_STEPS_MAX, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import {
-  ACTIONS_MAX,
-  byEvent,
-  chooseBest,
-  kindOf,
-  listCandidates,
-  withoutRoutine,
-  type Candidate,
-} from './candidates.ts';
+import { chooseBest, kindOf, listCandidates, occursIn, withoutRoutine, withLastTurn } from './candidates.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
+import { changesNothing, isScripted } from './sentences.ts';
 import { makeSteps } from './step.ts';
 import { wordingOf, type Sentences } from './wording.ts';
 
 /** For each run that is read. */
 const EVENTS_MAX = 30_000;
 /** Routine fills up a list with less news than this. */
-const STEPS_FEW = 4;
+const STEPS_FEW = 5;
 
 /** A story ends where a rule is broken. */
 function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
@@ -53,22 +47,28 @@ function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): S
     : [run, without];
 }
 
-function isSame({ happening: a }: Candidate, { happening: b }: Candidate): boolean {
-  return a.source === 'action' && a.key === b.key && a.event.time === b.event.time && isSameJson(a.args, b.args);
+/** What both runs do at the same time is told once. */
+function joinRuns([a = [], b]: readonly (readonly KeyStep[])[]): KeyStep[] {
+  if (!b) return [...a];
+  const isIn = (steps: readonly KeyStep[], { last, sentence, reason }: KeyStep): boolean =>
+    steps.some((other) => isSameJson([last.time, sentence, reason], [other.last.time, other.sentence, other.reason]));
+  return [
+    ...a.map((step): KeyStep => ({ ...step, run: isIn(b, step) ? null : 'A' })),
+    ...b.filter((step) => !isIn(a, step)).map((step): KeyStep => ({ ...step, run: 'B' })),
+  ];
 }
 
-type Choice = Candidate & Pick<KeyStep, 'run'>;
+function isAlike(run: Reading, without: Reading): boolean {
+  const lacks = (one: Reading, other: Reading): boolean =>
+    !other.happenings.filter(({ source, event }) => source !== 'action' && event.time < run.until).every(occursIn(one));
+  return !lacks(run, without) && !lacks(without, run);
+}
 
-/** An action that both runs have is told once, and each run gets half of the other steps. */
-function chooseForPair(a: readonly Candidate[], b: readonly Candidate[]): Choice[][] {
-  const isShared = (each: Candidate): boolean => [a, b].every((all) => all.some((other) => isSame(each, other)));
-  const shared = chooseBest(a.filter(isShared), 0, ACTIONS_MAX).map((each) => ({ ...each, run: null }));
-  const half = Math.floor((KEY_STEPS_MAX - shared.length) / 2);
-  const ownOf = (run: 'A' | 'B', all: readonly Candidate[]): Choice[] => {
-    const own = all.filter((each) => !isShared(each));
-    return chooseBest(own, STEPS_FEW / 2, half).map((each) => ({ ...each, run }));
-  };
-  return [[...shared, ...ownOf('A', a)].sort(byEvent), ownOf('B', b)];
+/** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
+function explainAction({ event: { input } }: Happening, { scenario }: Setup, isIdle: boolean): Partial<StepWording> {
+  if (input.kind !== 'intervention') return {};
+  if (scenario.interventions.some(({ id }) => id === input.intervention.id)) return { why: isScripted };
+  return isIdle ? { why: changesNothing } : {};
 }
 
 /** @param isActed whether `from` is the time of a user's action */
@@ -80,22 +80,26 @@ export function* findByRule(
 ): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: [Reading, ...Reading[]][] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
-  const [a = [], b] = readings.map(([run, ...without], at) => {
+  const candidates = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
-    const candidates = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
-    return isActed ? withoutRoutine(candidates) : candidates;
+    const all = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
+    return isActed && !run.rests ? withLastTurn(withoutRoutine(all), run, sentences) : all;
   });
-  const choices: Choice[][] = b
-    ? chooseForPair(a, b)
-    : [chooseBest(a, STEPS_FEW, KEY_STEPS_MAX).map((each) => ({ ...each, run: null }))];
-  const steps = choices.flatMap((ofRun, at) => {
-    const chosen = ofRun.map(({ run, happening, kind }) => ({
-      run,
-      members: [happening],
-      wording: wordingOf(happening, sentences) ?? {},
-      isLike: (other: Happening) => kindOf(other, sentences) === kind,
-    }));
-    return makeSteps(chosen, readings[at]![0].happenings, tapes[at]!.setup);
-  });
+  const isIdle = readings.every(([run, without]) => without && isAlike(run, without));
+  const tell = (most: number): KeyStep[] => {
+    const lists = tapes.map(({ setup }, at) => {
+      const best = chooseBest(candidates[at]!, Math.min(most, Math.ceil(STEPS_FEW / tapes.length)), most);
+      const chosen = best.map(({ happening, kind }) => ({
+        run: null,
+        members: [happening],
+        wording: { ...wordingOf(happening, sentences), ...(isActed && explainAction(happening, setup, isIdle)) },
+        isLike: (other: Happening) => kindOf(other, sentences) === kind,
+      }));
+      return makeSteps(chosen, readings[at]![0].happenings, setup);
+    });
+    const joined = joinRuns(lists);
+    return joined.length > KEY_STEPS_MAX ? tell(most - 1) : joined;
+  };
+  const steps = tell(KEY_STEPS_MAX);
   return { steps, until: Math.min(...readings.map(([run]) => run.until)), rests: readings.every(([run]) => run.rests) };
 }

@@ -4,6 +4,13 @@ import { say, type StepWording } from '../../core/model/presentation/key-steps.t
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
 
+/** The reasons of a user's action after which the protocols do the same, and of an action that is not the user's. */
+export const changesNothing = {
+  en: 'The run goes on as it would without this.',
+  zh: '之后的运行与没有这个操作时一样。',
+};
+export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
+
 export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.cut': cut,
   'action.cut_one-way': say(
@@ -23,6 +30,13 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.resume': say('{node+} {node+:runs|run} again.', '{node+} 恢复运行。'),
   'action.set-clock': say('The clock of {node} is changed.', '{node} 的时钟被调整。'),
   'action.set-link': say('The settings of {link+} change.', '{link+} 的链路参数改变。'),
+  'action.set-link_loss': say('The packet loss on {link+} is now {value}%.', '{link+} 的丢包率变为 {value}%。'),
+  'action.set-link_latency': say('The latency of {link+} is now {value} ms.', '{link+} 的时延变为 {value} ms。'),
+  'action.set-link_bandwidth': say(
+    'The bandwidth of {link+} is now {value} kb/s.',
+    '{link+} 的带宽变为 {value} kb/s。',
+  ),
+  'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的开销变为 {value}。'),
   'action.configure': say('The settings of {node+} change.', '{node+} 的设置改变。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
   'action.add-link': say('A link is added.', '新增一条链路。'),
@@ -40,7 +54,10 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     'The link {link} loses a packet ({message}) for {to}.',
     '链路 {link} 丢了一个发往 {to} 的数据包（{message}）。',
   ),
-  'lost.cut': say('A packet ({message}) for {to} is lost at the cut.', '发往 {to} 的数据包（{message}）在断开处丢失。'),
+  'lost.cut': say(
+    'A packet ({message}) from {from} to {to} is lost at the cut.',
+    '{from} 发给 {to} 的数据包（{message}）在断开处丢失。',
+  ),
   'lost.queue': say(
     'A link’s queue is full, and drops a packet ({message}) for {to}.',
     '链路队列已满，发往 {to} 的数据包（{message}）被丢弃。',
@@ -54,7 +71,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     '发往 {to} 的数据包（{message}）跳数耗尽，被丢弃。',
   ),
   'lost.receiver-down': say(
-    '{node} is down, so a packet ({message}) that reaches it is lost.',
-    '{node} 已宕机，发到它那里的数据包（{message}）丢失。',
+    '{node} is down, so a packet ({message}) from {from} is lost.',
+    '{node} 已宕机，{from} 发来的数据包（{message}）丢失。',
   ),
 };

@@ -18,7 +18,10 @@ const LISTED_MAX = 5;
 /** A form of a note may say the opposite of the plain note, so it never borrows that sentence. */
 export function wordingOf({ source, key, args: { form } }: Happening, sentences: Sentences): StepWording | undefined {
   const name = typeof form === 'string' ? `${key}_${form}` : key;
-  return lookUp(sentences, name) ?? (source === 'note' ? undefined : (generalSentences[name] ?? generalSentences[key]));
+  if (source === 'note') return lookUp(sentences, name);
+  const general = generalSentences[name] ?? generalSentences[key];
+  const why = source === 'lost' ? lookUp(sentences, `lost_${String(form)}`)?.says : undefined;
+  return general && why ? { ...general, why } : general;
 }
 
 /** The slots in which the happenings of one step agree, and those whose values are listed. */

@@ -27,7 +27,8 @@ export async function listKeySteps(run: Runnable, written: Scenario, catalog: Ca
   const texts: Texts = Object.assign({}, ...Object.values(captions), ...run.registry.map((entry) => entry.texts?.en));
   const keySteps = steps.map((step) => {
     const { topology } = tapes.at(step.run === 'B' ? -1 : 0)!.setup.scenario;
-    return { time: step.last.time, text: stepText(step, topology, texts, 'en') };
+    const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
+    return { time: step.last.time, text: stepText(step, topology, texts, 'en'), reason };
   });
   return { keySteps, missing };
 }

@@ -70,9 +70,12 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
 function reportText(
   scenario: Scenario,
   answered: Answered,
-  keySteps: readonly { time: number; text: string }[],
+  keySteps: readonly { time: number; text: string; reason: string | undefined }[],
 ): string {
-  const stepRows = keySteps.map(({ time, text }) => [`${(time / SECOND).toFixed(3)} s`, text]);
+  const stepRows = keySteps.flatMap(({ time, text, reason }) => [
+    [`${(time / SECOND).toFixed(3)} s`, text],
+    ...(reason ? [['', `  ${reason}`]] : []),
+  ]);
   const { figures, results, stoppedAt } = answered;
   const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];

@@ -103,10 +103,14 @@ const toldA = step(
   '说谎的 n1 向 n2 提议 A。',
 );
 const toldB = step('own.step', { node: 'n4', input: 'Pre-prepare' }, 'To n4 it proposes B.', '它向 n4 提议的却是 B。');
-const waitsForAll = [
-  'A node must wait for every neighbour before it echoes, and its parent waits for that echo.',
-  '节点要等齐所有邻居才能返回回声，它的父节点也只能跟着等。',
-] as const;
+const lostState = say(
+  'Each message carries the whole state, so any later one makes up for it, also through a third node.',
+  '每条消息都带着完整状态，之后任何一条都能补上，经别的节点转达也行。',
+);
+const lostClock = say(
+  'A clock learns of another node’s events only from the messages that arrive.',
+  '时钟只能从收到的消息得知其他节点的事件。',
+);
 
 export const keySteps: FamilySteps = {
   sentences: {
@@ -121,16 +125,62 @@ export const keySteps: FamilySteps = {
       'Its timer “{input}” has expired.',
       '它的定时器“{input}”到期了。',
     ),
-    'lost.receiver-down_echo': say(
-      '{to} is down, and does not answer the {message} of {from}.',
-      '{to} 已宕机，不会回应 {from} 的 {message}。',
-      ...waitsForAll,
+    'lost_bellman-ford': say(
+      'A node hears a neighbour’s distances only when they change.',
+      '只有距离变了，邻居才会再发一次。',
     ),
-    'lost.cut_echo': say(
-      '{to} does not hear from {from}: the {message} is lost at the cut.',
-      '{message} 在断开处丢失，{to} 等不到 {from} 的消息。',
-      ...waitsForAll,
+    lost_bully: say(
+      'A node that hears nothing from any higher node takes them for dead, and takes over.',
+      '听不到任何编号更大的节点，节点就当它们都已宕机，自己接任。',
     ),
+    'lost_chain-replication': say(
+      'A node skips any server that it cannot reach. The client repeats a write until a tail confirms it.',
+      '节点会跳过联系不上的服务器；客户端反复重发，直到链尾确认。',
+    ),
+    'lost_chandy-lamport': say(
+      'Nothing is sent again. A node’s snapshot is complete only with a marker from every neighbour.',
+      '消息不会重发，而节点要收齐所有邻居的标记才能完成快照。',
+    ),
+    lost_chord: say(
+      'Here nobody repairs a finger table or asks again, so the lookup ends.',
+      '这里不修复指针表，也不重试，这次查找就此中断。',
+    ),
+    lost_echo: say(
+      'A node must wait for every neighbour before it echoes, and its parent waits for that echo.',
+      '节点要等齐所有邻居才能返回回声，它的父节点也只能跟着等。',
+    ),
+    lost_flooding: say(
+      'Nothing is sent again, but any other path can still bring the message.',
+      '消息不会重发，但只要还有别的路，就仍能传到。',
+    ),
+    'lost_go-back-n': say(
+      'Without an acknowledgement the window cannot move, and a timeout resends all of it.',
+      '收不到确认，窗口就不能滑动；超时后整个窗口重发。',
+    ),
+    lost_pbft: say(
+      'Nothing is sent again. A replica needs the primary’s proposal, and a quorum that agrees with it.',
+      '消息不会重发。副本既要收到主节点的提议，又要得到法定人数的一致确认。',
+    ),
+    lost_quorums: say(
+      'The client does not wait for all replicas: only for W to write, and for R to read.',
+      '客户端不必等齐所有副本：写入等 W 个，读取等 R 个。',
+    ),
+    'lost_ricart-agrawala': say(
+      'A node needs everybody’s permission to enter, and never asks twice.',
+      '节点要得到所有人的许可才能进入，而且不会再问第二次。',
+    ),
+    'lost_ring-election': say(
+      'A message must go all the way round the ring, and nobody sends it again.',
+      '消息必须绕环一整圈，丢了也没人重发。',
+    ),
+    'lost_selective-repeat': say(
+      'Each packet is resent until it is acknowledged. The window waits for the oldest.',
+      '每个包都会重发到确认为止，窗口停在最早未确认的包上。',
+    ),
+    'lost_crdt-counter': lostState,
+    'lost_crdt-set': lostState,
+    'lost_lamport-clocks': lostClock,
+    'lost_vector-clocks': lostClock,
   },
   named: {
     'algorithm-flooding': {
@@ -240,7 +290,12 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         sendsClock,
-        step('own.note', { key: 'after' }),
+        step(
+          'own.note',
+          { key: 'after' },
+          '{node} copies the count of n3, and so knows of its event.',
+          '{node} 抄下 n3 的计数，从而得知它的那个事件。',
+        ),
         step(
           'own.step',
           { form: 'expire-sends', since: 0.09 },

@@ -4,6 +4,10 @@ import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts
 export const keySteps: FamilySteps = {
   sentences: {
     'bittorrent.piece_complete': say('{node+} {node+:has|have} all pieces.', '{node+} 已集齐所有分片。'),
+    'lost_multi-primary': say(
+      'Each database confirms writes alone, so they differ until they can exchange them.',
+      '每个数据库独自确认写入，互相同步之前数据并不一致。',
+    ),
   },
   named: {
     'application-lost-write': {

@@ -24,6 +24,10 @@ export const keySteps: FamilySteps = {
       '{node+} 被阻塞：只有 {coordinator} 能做决定。',
     ),
     'commit.pre-committed': say('The pre-commit of {from} reaches {node+}.', '{from} 的预提交到达 {node+}。'),
+    lost_commit: say(
+      'A commit needs everybody’s yes, and whoever has voted yes must learn the outcome.',
+      '提交需要全体赞成；投了赞成票的节点必须得知结果才能继续。',
+    ),
   },
   named: {
     'commit-two-phase': {

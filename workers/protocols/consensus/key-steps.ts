@@ -78,6 +78,10 @@ export const keySteps: FamilySteps = {
       '{node+} 删除冲突的条目，换成 {leader} 的。',
     ),
     'raft.step-down': say('{node} hears of term {term}, and steps down.', '{node} 得知已到任期 {term}，随即退位。'),
+    lost_raft: say(
+      'Raft needs only a majority. But a follower that misses the leader’s heartbeats asks for votes.',
+      'Raft 有多数派就能工作，但收不到领导者心跳的跟随者会发起选举。',
+    ),
   },
   named: {
     'raft-wrong-side': {
@@ -181,15 +185,24 @@ export const keySteps: FamilySteps = {
         step(
           'raft.append',
           { last: 8 },
-          'x ← 7 still reaches {node+}.',
-          'x ← 7 仍然送到了 {node+}。',
+          'x ← 7 reaches only {node+}.',
+          'x ← 7 只送到了 {node+}。',
           'It is not committed yet: only a leader can do that.',
           '它还没有提交，只有领导者才能提交。',
         ),
         step('raft.election'),
-        step('raft.vote'),
-        step('raft.leader'),
-        step('raft.append'),
+        step(
+          'raft.vote-refused-log',
+          {},
+          '{node+} refuse: the log of {for} lacks x ← 7.',
+          '{node+} 拒绝投票：{for} 的日志里没有 x ← 7。',
+        ),
+        step(
+          'raft.leader',
+          {},
+          '{node}, which has x ← 7, wins a later election, in term {term}.',
+          '有 x ← 7 的 {node} 后来在任期 {term} 当选。',
+        ),
         seventhCommitted,
       ],
     },

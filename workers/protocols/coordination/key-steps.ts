@@ -1,6 +1,13 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
+const reachesObserver = step(
+  'zookeeper.deliver',
+  { node: 'O' },
+  'Only now does the write reach the distant observer O.',
+  '写入这时才传到远处的观察者 O。',
+);
+
 export const keySteps: FamilySteps = {
   sentences: {
     'zookeeper.expired': say(
@@ -26,6 +33,10 @@ export const keySteps: FamilySteps = {
     'gossip.alive_back': say(
       '{node+} {node+:takes|take} {member} back as alive.',
       '{node+} 重新把 {member} 标为存活。',
+    ),
+    lost_gossip: say(
+      'A member that does not answer is pinged through others before it is suspected.',
+      '成员没有回应时，先请其他成员代为探测，然后才怀疑它。',
     ),
   },
   named: {
@@ -83,11 +94,29 @@ export const keySteps: FamilySteps = {
         step('zookeeper.store', { form: 'old' }),
       ],
     },
-    'coordination-old-read': withAndWithout([
-      step('zookeeper.propose'),
-      step('zookeeper.wrote'),
-      step('zookeeper.got'),
-    ]),
+    'coordination-old-read': {
+      stepsBefore: [
+        step('zookeeper.wrote'),
+        step('zookeeper.got', {}, 'O answers at once, with the old value {value}.', 'O 立即作答，返回旧值 {value}。'),
+        reachesObserver,
+      ],
+      steps: [
+        step('zookeeper.wrote'),
+        step(
+          'zookeeper.read-ask',
+          {},
+          'reader tells O to catch up with the leader first.',
+          'reader 要求 O 先与领导者同步再作答。',
+        ),
+        reachesObserver,
+        step(
+          'zookeeper.got',
+          {},
+          'After a round trip to the leader, O answers with the new value {value}.',
+          '与领导者往返一次之后，O 返回新值 {value}。',
+        ),
+      ],
+    },
     'coordination-old-leader': {
       stepsBefore: [
         step('zookeeper.wrote'),
@@ -96,7 +125,24 @@ export const keySteps: FamilySteps = {
         step('zookeeper.give-up'),
         step('zookeeper.got'),
       ],
-      steps: [step('action.set-clock'), step('zookeeper.wrote'), step('zookeeper.give-up'), step('zookeeper.refuse')],
+      steps: [
+        step(
+          'action.set-clock',
+          {},
+          'The slow clock of S3 runs normally again.',
+          'S3 走慢的时钟恢复正常。',
+          'S3 is cut off, and times the silence of its followers by this clock.',
+          'S3 已被隔离，它靠这个时钟计算跟随者沉默了多久。',
+        ),
+        step(
+          'zookeeper.wrote',
+          {},
+          'The others have a new leader already, which commits {value}.',
+          '其余服务器已有新的领导者，并提交了 {value}。',
+        ),
+        step('zookeeper.give-up'),
+        step('zookeeper.refuse'),
+      ],
     },
     'coordination-zookeeper-stop': withAndWithout([
       step('action.stop'),

@@ -8,6 +8,8 @@ const allArrived = step(
   '数据全部到达，S 关闭连接。',
 );
 
+const resends = say('{node} gets no acknowledgement, and TCP sends again.', '{node} 收不到确认，TCP 再次发送。');
+
 export const keySteps: FamilySteps = {
   sentences: {
     'patterns.pass': say('{node} passes message {message} on to {to}.', '{node} 把消息 {message} 转发给 {to}。'),
@@ -15,7 +17,29 @@ export const keySteps: FamilySteps = {
       'Message {message} of {origin} reaches {node+}.',
       '{origin} 的消息 {message} 到达 {node+}。',
     ),
+    'tcp.tail-probe': resends,
+    'tcp.tail-probe_new': resends,
+    'tcp.timeout': {
+      ...resends,
+      why: {
+        en: 'Its window falls to one segment, and each further try waits twice as long.',
+        zh: '窗口降到一个报文段，之后每次重试的间隔加倍。',
+      },
+    },
     'calls.stop': say('{node+} {node+:stops|stop} working on a cancelled call.', '调用已取消，{node+} 停止处理。'),
+    lost_tcp: say(
+      'TCP resends data until it is acknowledged or the connection ends. Meanwhile the application only waits.',
+      'TCP 会一直重传，直到收到确认或连接结束；这期间应用只能等待。',
+    ),
+    lost_calls: say(
+      'To the caller, a lost message looks like a slow callee: it waits until its deadline, if it has one.',
+      '调用方分不清消息丢了还是对方太慢，只能等到截止时间，没设就一直等。',
+    ),
+    lost_udp: say('UDP sends nothing again.', 'UDP 不会重传。'),
+    lost_patterns: say(
+      'A sender can notice a loss only if it waits for a reply or an acknowledgement.',
+      '只有等待回复或确认的发送方，才可能发现消息丢了。',
+    ),
   },
   named: {
     'message-receipt': {
@@ -371,7 +395,14 @@ export const keySteps: FamilySteps = {
           'The request for {path} arrives, readable for anybody on the link.',
           '对 {path} 的请求以明文到达，链路上谁都能看到。',
         ),
-        step('http.done'),
+        step(
+          'http.done',
+          {},
+          'The response comes back, just as readable.',
+          '响应同样以明文返回。',
+          'No round trip was spent on keys.',
+          '省去了协商密钥的往返。',
+        ),
         step('http.complete'),
       ],
     },

@@ -53,6 +53,18 @@ export const keySteps: FamilySteps = {
       '{node+} 也开始切换到视图 {view}。',
     ),
     'viewstamped.follow': say('{node+} {node+:takes|take} over the log of {leader}.', '{node+} 采用 {leader} 的日志。'),
+    lost_paxos: say(
+      'A proposer needs answers from a majority, not from all.',
+      '提议者得到多数派的回应即可，不必等齐所有人。',
+    ),
+    'lost_multi-paxos': say(
+      'The leader needs only a majority. But a server that does not hear from it tries to lead.',
+      '领导者有多数派即可，但听不到它的服务器会自己争当领导者。',
+    ),
+    lost_viewstamped: say(
+      'The primary needs only a majority. But a backup that does not hear from it starts a view change.',
+      '主节点有多数派即可，但听不到它的备份节点会发起视图切换。',
+    ),
   },
   named: {
     'paxos-round': {

@@ -130,8 +130,20 @@ export const keySteps: FamilySteps = {
       stepsBefore: startUp,
       steps: [
         step('action.set-link', {}, 'The lines become faster, but no shorter.', '线路带宽提高，长度不变。'),
-        sent,
-        arrived,
+        step(
+          'probe.sent',
+          {},
+          '{node} sends a probe of {size} bytes to {to}.',
+          '{node} 向 {to} 发出 {size} 字节的探测包。',
+          'At 50 kb/s, each line needed 80 ms just for that many bits.',
+          '在 50 kb/s 下，每段线路光发送这些比特就要 80 ms。',
+        ),
+        step(
+          'probe.received',
+          {},
+          'It reaches {node} after 11 ms, over the same distance.',
+          '距离没变，11 ms 就到了 {node}。',
+        ),
       ],
     },
     'routing-ring': {

@@ -32,6 +32,10 @@ export const keySteps: FamilySteps = {
       '连接被拒绝或重置，{node} 调用 {part} 失败。',
     ),
     'service.register': say('{instance+} {instance+:is|are} ready for calls.', '{instance+} 已就绪，可以接收调用。'),
+    lost_service: say(
+      'A caller waits until it gets an answer, a refusal or its timeout.',
+      '调用方会一直等，直到得到应答、被拒绝或超时。',
+    ),
   },
   named: {
     'system-checkout': {
@@ -130,8 +134,20 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('service.request'),
-        step('service.call', { node: 'search' }),
-        step('service.return', { node: 'search' }),
+        step(
+          'service.call',
+          { node: 'search' },
+          'search asks only {to}, not all eight.',
+          'search 只问 {to}，不再问全部八个。',
+        ),
+        step(
+          'service.return',
+          { node: 'search' },
+          'It answers after {took} ms, and search waits for no other.',
+          '{took} ms 后得到应答，不必再等别的分片。',
+          'Among eight shards, one is far more often slow.',
+          '问八个分片，碰上慢的机会大得多。',
+        ),
         step('service.done'),
       ],
     },

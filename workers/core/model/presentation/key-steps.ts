@@ -30,7 +30,10 @@ export type AnswerMoment = 'last-step' | 'end';
 
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
-  /** Short sentences by a note's key, by `KEY_FORM` or by `lost.REASON_PROTOCOL`. Notes that share an entry count as one kind. */
+  /**
+   * Short sentences by a note's key or by `KEY_FORM`. Notes that share an entry count as one kind. `lost_PROTOCOL` says
+   * what a lost message means to that protocol, whatever its settings.
+   */
   readonly sentences?: { readonly [note: string]: StepWording };
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };

@@ -14,22 +14,26 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'The leader crashes just after sending x ← 7. Does that entry survive?',
+      try: 'The leader crashes just after sending x ← 7, which S2 misses. Does that entry survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: '领导者刚发出 x ← 7 就崩溃了。这个条目能保住吗？',
+      try: '领导者刚发出 x ← 7 就崩溃了，S2 没收到。这个条目能保住吗？',
     },
   },
   suggestion: {
     label: { en: 'Crash the leader', zh: '让领导者崩溃' },
     at: 2005 * MILLISECOND,
     without: ['crash-1'],
-    do: [{ kind: 'crash', node: 'S1' }],
+    // The packet is the AppendEntries that carries x ← 7 to S2.
+    do: [
+      { kind: 'crash', node: 'S1' },
+      { kind: 'drop', packet: 'S1.137' },
+    ],
     answer: {
-      en: 'Yes. It still reaches the followers, and the new leader {outcome} commits it. Only x ← 8, sent to the crashed S1, is lost.',
-      zh: '能。它照样送到了跟随者，由新领导者 {outcome} 提交。丢的只有发给已崩溃的 S1 的 x ← 8。',
+      en: 'Yes. Only a server that has it can win the election, and the new leader {outcome} commits it. But x ← 8, sent to the crashed S1, is lost.',
+      zh: '能。有这个条目的服务器才能当选，新领导者 {outcome} 把它提交了。丢的只有发给已崩溃的 S1 的 x ← 8。',
     },
     figures: [
       {
