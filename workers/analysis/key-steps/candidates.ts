@@ -159,7 +159,7 @@ export function chooseBest(candidates: readonly Candidate[], least: number, most
     (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
   const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, note: most };
-  const sourceOf = ({ isBelow, happening }: Candidate) => (isBelow ? 'below' : happening.source);
+  const sourceOf = ({ isBelow, happening }: Candidate): keyof typeof limits => (isBelow ? 'below' : happening.source);
   const chosen: Candidate[] = [];
   for (const candidate of ranked) {
     const [source, { event }] = [sourceOf(candidate), candidate.happening];

@@ -7,14 +7,6 @@ const recomputed = say(
   'Each finds the cheapest paths on its own map, after a wait that is longer if the map has changed lately.',
   '各自先等一会儿，再按拓扑图求代价最小的路径；拓扑不久前变过，就等得更久。',
 );
-const sent = step(
-  'probe.sent',
-  {},
-  '{node} sends a probe to {to}.',
-  '{node} 向 {to} 发出探测包。',
-  'Each router on the way looks up the next hop in its own table.',
-  '沿途每台路由器查自己的转发表，决定下一跳。',
-);
 const arrived = step('probe.received', {}, 'A probe from {from} arrives at {node}.', '{from} 的探测包到达 {node}。');
 const startUp = [
   step(
