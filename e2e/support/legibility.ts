@@ -19,12 +19,12 @@ type Line = {
   /** At how many of five places something opaque lies on it. */
   readonly covered: number;
   readonly isOfNetwork: boolean;
-  readonly isOfKeySteps: boolean;
+  readonly isExplanation: boolean;
 };
 
 export type Reading = {
   readonly faults: readonly string[];
-  /** All that is written outside the network's own labels and the key steps. */
+  /** All that is written outside the network's own labels, its view and the key steps. */
   readonly text: string;
 };
 
@@ -87,8 +87,8 @@ function linesOnScreen(): Line[] {
         isCovered(element, seen.left + part * (seen.right - seen.left), (seen.top + seen.bottom) / 2),
       ).length;
       const isOfNetwork = element.closest('.sheetview') !== null;
-      const isOfKeySteps = element.closest('.keystep, .keystepper, .m-step') !== null;
-      lines.push({ id, text, place: place.join(' < '), ink, scrolled, seen, covered, isOfNetwork, isOfKeySteps });
+      const isExplanation = element.closest('.stageview, .keystep, .keystepper, .m-step') !== null;
+      lines.push({ id, text, place: place.join(' < '), ink, scrolled, seen, covered, isOfNetwork, isExplanation });
     }
   }
   document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== solid);
@@ -124,7 +124,7 @@ export async function readScreen(page: Page): Promise<Reading> {
     return fault ? [`"${line.text}" (${line.place}): ${fault}`] : [];
   });
   const texts = new Map(
-    lines.filter((line) => !line.isOfNetwork && !line.isOfKeySteps).map(({ id, text }) => [id, text]),
+    lines.filter((line) => !line.isOfNetwork && !line.isExplanation).map(({ id, text }) => [id, text]),
   );
   return { faults: [...new Set(faults)], text: [...texts.values()].join(' ') };
 }

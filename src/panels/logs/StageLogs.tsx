@@ -9,7 +9,7 @@ import { classes } from '../../stage/scene/classes.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
-import { markedIndex, shownIndexes } from './columns.ts';
+import { countColumns, markedIndex, shownIndexes, withTerms } from './columns.ts';
 import { useLogRows } from './useLogRows.ts';
 import './stage-logs.css';
 
@@ -17,20 +17,15 @@ const HUES = ['k-blue', 'k-teal', 'k-violet', 'k-orange'];
 const hueOf = (term: number): string => HUES[term % HUES.length]!;
 /** The heights of the indexes above the rows and of the key below, and the largest height of a row (px). */
 const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
-/** The width of a column (px). */
-const [COLUMN_MIN, COLUMN_MAX] = [54, 130];
 
 /** The ends of all logs, aligned by index. The hue is the term, and an uncommitted entry is dashed. */
 export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
-  const rows = useLogRows(session, view.nodes);
+  const rows = useLogRows(session, view.nodes).map((row) => (view.id === 'terms' ? withTerms(row) : row));
   if (rows.length === 0) return <NothingYet session={session} view={view} />;
   const names = sessionNames(session);
   const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
-  const widest = Math.max(
-    ...rows.flatMap(({ entries }) => entries.map((entry) => textWidth(entry.text, 11, true) + 15)),
-  );
-  const count = Math.max(2, Math.floor((width - left) / Math.min(COLUMN_MAX, Math.max(COLUMN_MIN, widest))));
+  const count = countColumns(rows, width - left);
   const marked = markedIndex(rows, view.mark);
   const indexes = shownIndexes(rows, marked, count);
   const column = (width - left - 2) / count;
@@ -40,7 +35,7 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
   const { processes } = session.store.getState().info.scenario;
   const termName = processes.map(({ protocol }) => appearanceOf(protocol)?.termName).find(Boolean) ?? 'stage.node.term';
   const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
-  const size = { width: column - 8, height: pitch * 0.78 };
+  const size = { width: column - 6, height: pitch * 0.78 };
   return (
     <>
       <svg className="stagelogs" viewBox={`0 0 ${width} ${bottom + 4}`}>

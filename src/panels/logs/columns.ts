@@ -1,5 +1,21 @@
-import type { LogRow } from '../../../workers/core/model/presentation/chart.ts';
+import type { LogCell, LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import type { StageView } from '../../../workers/core/model/presentation/stage-view.ts';
+import { textWidth } from '../../stage/layout/geometry.ts';
+
+/** The greatest width that an entry asks for (px), and the number of columns of a log that is still short. */
+const [WIDTH_MAX, COLUMNS_MIN] = [100, 4];
+
+/** A log whose entries show their terms, as in the figures of the Raft paper. */
+export function withTerms(row: LogRow): LogRow {
+  const asTerm = (entry: LogCell): LogCell => ({ ...entry, text: String(entry.term) });
+  return { ...row, entries: row.entries.map(asTerm), deleted: [] };
+}
+
+export function countColumns(rows: readonly LogRow[], width: number): number {
+  const widest = Math.max(8, ...rows.flatMap(({ entries }) => entries.map(({ text }) => textWidth(text, 12, true))));
+  const needed = Math.max(COLUMNS_MIN, ...rows.map(({ lastIndex }) => lastIndex));
+  return Math.max(2, Math.min(needed, Math.floor(width / Math.min(WIDTH_MAX, widest + 16))));
+}
 
 /** The index of the marked entry, once a server has or had it. */
 export function markedIndex(rows: readonly LogRow[], mark: StageView['mark']): number | undefined {

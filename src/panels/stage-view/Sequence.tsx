@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk, KeyStep } from '../../../workers/service/contract.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { useLanguage } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -11,10 +11,10 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
-import { chooseRows, listItems, type Item } from './sequence-rows.ts';
+import { chooseRows, isRepeat, listItems, type Item } from './sequence-rows.ts';
 
 /** The room for the names above and the times at the left, and the least width of a lifeline (px). */
-const [HEAD, TIMES, LIFELINE] = [22, 50, 40];
+const [HEAD, TIMES, LIFELINE] = [22, 52, 30];
 /** The height of a row (px). */
 const [ROW_MIN, ROW_MAX] = [22, 38];
 /** Between two drawings while the run plays (ms). */
@@ -41,12 +41,11 @@ function useItems(session: Session, chunk: EventChunk | null): readonly Item[] {
   }, [chunk, earlier, hidden, language]);
 }
 
-const isOf = ({ packets, last }: KeyStep, { packet, ended }: Item): boolean =>
-  packet ? packets.includes(packet) : ended === last.event;
+const isOf = ({ packets, first, last }: KeyStep, { packet, ended }: Item): boolean =>
+  packet ? packets.includes(packet) : ended === first.event || ended === last.event;
 
 /** Named arrows between lifelines. At a key step, the messages of the steps so far stay in view. */
 export function Sequence({ session, view, width, height }: StageViewProps): ReactNode {
-  const text = useText();
   const frame = useFrame(session, INTERVAL);
   const event = frame?.playhead.event ?? -1;
   const lit = useStore(session.store, ({ litStep }) => litStep);
@@ -56,12 +55,9 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const items = useItems(session, session.player.chunk()).filter(
     ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),
   );
-  const isMarked = ({ label }: Item): boolean => ` ${label.replace(/[,:“”"]/g, ' ')} `.includes(` ${view.mark} `);
-  const rankOf = (item: Item): number => {
-    if (steps?.some((step) => (step.run ?? letter) === letter && isOf(step, item))) return 2;
-    return Number(steps !== undefined && !item.packet);
-  };
-  const rows = chooseRows(items, Math.max(1, Math.floor((height - HEAD - 6) / ROW_MIN)), rankOf);
+  const ownSteps = steps?.filter(({ run }) => (run ?? letter) === letter);
+  const room = Math.max(1, Math.floor((height - HEAD - 6) / ROW_MIN));
+  const rows = chooseRows(items, room, ownSteps && ((item) => ownSteps.some((step) => isOf(step, item))));
   const pitch = Math.min(ROW_MAX, (height - HEAD - 6) / rows.length);
   const column = (width - TIMES) / nodes.length;
   const x = (node: NodeId): number => TIMES + (nodes.indexOf(node) + 0.5) * column;
@@ -73,29 +69,16 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
           <path className="lifeline" d={`M${x(node)} ${HEAD}V${height}`} />
         </g>
       ))}
-      {rows.map(({ items: row, omitted }, at) => (
+      {rows.map(({ items: row, isAfterGap }, at) => (
         <g key={at} transform={`translate(0 ${HEAD + (at + 0.5) * pitch + 8})`}>
           {lit && row.some((item) => isOf(lit, item)) ? (
             <rect className="litrow" y={-6 - pitch / 2} width={width} height={pitch} />
           ) : null}
-          {omitted > 0 ? (
-            <text className="aside omitted halo" x={width} y={-pitch / 2 - 2}>
-              ⋮ {text('view.omitted', { count: omitted })}
-            </text>
-          ) : null}
+          {isAfterGap ? <path className="omitted" d={`M20 ${-pitch / 2 - 7}v7`} /> : null}
           <text className="aside" x={2}>
             {row[0]!.ended <= event ? formatDuration(row[0]!.time) : ''}
           </text>
-          {row.map((item) =>
-            item.packet ? (
-              <Arrow key={item.packet} item={item} x={x} hasEnded={item.ended <= event} />
-            ) : (
-              <Label key={item.from} item={item} x={x(item.from)} width={width} frame="newstate" />
-            ),
-          )}
-          {row[0]!.packet ? (
-            <Label item={row[0]!} x={middleOf(row, x)} width={width} frame={isMarked(row[0]!) ? 'viewmark' : null} />
-          ) : null}
+          <Row row={row} x={x} width={width} event={event} mark={view.mark} />
         </g>
       ))}
     </svg>
@@ -104,9 +87,32 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
 
 type Scale = (node: NodeId) => number;
 
-function middleOf(row: readonly Item[], x: Scale): number {
+type RowProps = Pick<StageViewProps, 'width'> & {
+  readonly row: readonly Item[];
+  readonly x: Scale;
+  readonly event: number;
+  readonly mark: string | number | undefined;
+};
+
+/** The arrows of a row, or a dot at each node in a new state, below their common label. */
+function Row({ row, x, width, event, mark }: RowProps): ReactNode {
+  const [first, second] = [row[0]!, row[1]];
+  const isBurst = second !== undefined && isRepeat(first, second);
+  const label = isBurst ? `${first.label} ×${row.length}` : first.label;
   const ends = row.flatMap(({ from, to }) => [x(from), x(to)]);
-  return (Math.min(...ends) + Math.max(...ends)) / 2;
+  const half = Math.min(width - TIMES, textWidth(label, 12, true) + 12) / 2;
+  const middle = Math.max(TIMES + half, Math.min(width - half, (Math.min(...ends) + Math.max(...ends)) / 2));
+  const isMarked = mark !== undefined && ` ${label.replace(/[,:()]/g, ' ')} `.includes(` ${mark} `);
+  const frame = isMarked ? 'viewmark' : first.packet ? null : 'newstate';
+  return (
+    <g className={first.look}>
+      {frame ? <rect className={frame} x={middle - half} y={-17} width={2 * half} height={16} rx={5} /> : null}
+      <FittedText className={frame ? undefined : 'halo'} x={middle} y={-5} room={2 * half} size={12} text={label} />
+      {(isBurst ? [first] : row).map((item, at) => (
+        <Arrow key={at} item={item} x={x} hasEnded={item.ended <= event} />
+      ))}
+    </g>
+  );
 }
 
 /** A message in flight or lost stops short of its receiver. */
@@ -119,11 +125,12 @@ function Arrow({
   readonly x: Scale;
   readonly hasEnded: boolean;
 }): ReactNode {
+  if (!item.packet) return <circle className="sent" cx={x(item.from)} cy={1} r={2.5} />;
   const length = x(item.to) - x(item.from);
   const end = Math.abs(length) - (hasEnded && !item.isLost ? 1 : 14 + Math.abs(length) / 16);
   return (
     <g
-      className={`sent ${item.look}`}
+      className="sent"
       opacity={hasEnded ? 1 : 0.5}
       transform={`translate(${x(item.from)} 0) scale(${Math.sign(length)} 1)`}
     >
@@ -134,18 +141,6 @@ function Arrow({
       ) : (
         <path d={`M${end} 0l-8 -3.5v7z`} />
       )}
-    </g>
-  );
-}
-
-type LabelProps = { readonly item: Item; readonly x: number; readonly width: number; readonly frame: string | null };
-
-function Label({ item: { label, look }, x, width, frame }: LabelProps): ReactNode {
-  const half = Math.min(width - TIMES, textWidth(label, 12, true) + 12) / 2;
-  return (
-    <g className={look} transform={`translate(${Math.max(TIMES + half, Math.min(width - half, x))} -5)`}>
-      {frame ? <rect className={frame} x={-half} y={-13} width={2 * half} height={18} rx={6} /> : null}
-      <FittedText className={frame ? undefined : 'halo'} room={2 * half} size={12} text={label} />
     </g>
   );
 }

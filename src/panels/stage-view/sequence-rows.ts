@@ -2,12 +2,20 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
+import { runtimeKey } from '../../base/i18n/keys.ts';
 import { plainNameOf } from '../../base/i18n/message-names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
-import { glyphOf } from '../../base/protocols/appearance.ts';
+import {
+  appearanceOf,
+  glyphOf,
+  isAlgorithm,
+  termNameOf,
+  termOf,
+  type ProcessView,
+} from '../../base/protocols/appearance.ts';
 import { indexOf } from '../../run/frames/frame.ts';
 import { isPacketShown } from '../../run/frames/hidden.ts';
-import { pieceOf, type DiagramPiece } from '../spacetime/model/piece.ts';
+import { pieceOf } from '../spacetime/model/piece.ts';
 
 /** A message, or without `packet` a node's new state. `sent` and `ended` are events. */
 export type Item = {
@@ -22,21 +30,45 @@ export type Item = {
   readonly isLost?: boolean;
 };
 
-/** `omitted`: the number of messages that are left out before the row. */
-export type SequenceRow = { readonly items: readonly Item[]; readonly omitted: number };
+/** `isAfterGap`: rows are left out before this one. */
+export type SequenceRow = { readonly items: readonly Item[]; readonly isAfterGap: boolean };
 
-function listStates({ lives, lifeChanges }: DiagramPiece): Item[] {
-  const latest = new Map(lives);
-  return lifeChanges.flatMap(({ node, life, event, time }) => {
-    const before = latest.get(node);
-    if (!life) return [];
-    latest.set(node, life);
-    const place = { from: node, to: node, sent: event, ended: event, time };
-    if (before && life.up !== before.up) {
-      return { ...place, look: 'byhand', label: translate(life.up ? 'view.up' : 'view.down') };
-    }
-    if (time === 0 || life.role === null || life.role === before?.role) return [];
-    return { ...place, look: 'k-slate', label: translateOr(`role.${life.role}`, life.role) };
+/** A node's role with its term, and the variables that an algorithm shows. */
+function describeState(state: ProcessView): string {
+  const { role, table = [] } = state.view;
+  const term = termOf(state);
+  const values = isAlgorithm(state.process) ? table : [];
+  return [
+    role && translateOr(`role.${role}`, role),
+    role && term && translate(runtimeKey(termNameOf(state)), { term }),
+    ...values.map(({ heading, value }) => `${translateOr(`word.${heading}`, heading)} ${value}`.trim()),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function listStates({ opening, events }: EventChunk): Item[] {
+  const latest = new Map(
+    opening.nodes.flatMap(({ spec, processes }) =>
+      processes.map((each) => [`${each.process} ${spec.id}`, describeState(each)]),
+    ),
+  );
+  return events.flatMap(({ node, process, view, effects, event, time, input }) => {
+    const itemOf = (at: NodeId, label: string, look: string): Item => ({
+      from: at,
+      to: at,
+      sent: event,
+      ended: event,
+      time,
+      label,
+      look,
+    });
+    const fault = effects.find((effect) => effect.kind === 'node');
+    if (fault) return itemOf(fault.node, translate(fault.up ? 'view.up' : 'view.down'), 'byhand');
+    if (node === null || process === null || !view) return [];
+    const [label, before] = [describeState({ process, view }), latest.get(`${process} ${node}`)];
+    latest.set(`${process} ${node}`, label);
+    return label === '' || label === before || input.kind === 'start' ? [] : itemOf(node, label, 'k-slate');
   });
 }
 
@@ -46,20 +78,24 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
   const messages = [...piece.arrows, ...piece.open].flatMap(({ packet, from, to, sent, ended, endedAt, lost }) => {
     const carried = packets.get(packet);
     if (!carried || !isPacketShown(carried, hidden)) return [];
-    const { hue } = glyphOf(carried.message, carried.process);
-    const label = plainNameOf(carried.message, carried.process);
+    const { message, process } = appearanceOf(carried.process)?.holds?.(carried.message) ?? carried;
+    const { hue } = glyphOf(message, process);
+    const label = plainNameOf(message, process);
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };
   });
-  return [...messages, ...listStates(piece)].sort((a, b) => a.ended - b.ended || a.sent - b.sent);
+  return [...messages, ...listStates(chunk)].sort((a, b) => a.ended - b.ended || a.sent - b.sent);
 }
 
-/** A broadcast takes one row, and so do like answers to it, and the states of different nodes. */
+export const isRepeat = (a: Item, b: Item): boolean => a.from === b.from && a.to === b.to && a.isLost === b.isLost;
+
+/** Like items share a row: a broadcast, the answers to it, a burst, or the same state at several nodes. */
 function fitsRow(row: readonly Item[], item: Item): boolean {
-  if (!item.packet) return row.every(({ packet, from, time }) => !packet && from !== item.from && time === item.time);
+  if (row[0]!.label !== item.label || !row[0]!.packet !== !item.packet) return false;
+  if (!item.packet) return row.every(({ from, look }) => from !== item.from && look !== 'byhand');
   const fansOut = row.every(({ sent, to }) => sent === item.sent && to !== item.to);
-  const fansIn = row.every(({ from, to, ended }) => to === item.to && from !== item.from && item.sent < ended);
-  return row[0]!.label === item.label && (fansOut || fansIn);
+  const fansIn = row.every(({ from, to }) => to === item.to && from !== item.from);
+  return item.sent < row[0]!.ended && (fansOut || fansIn || row.every((each) => isRepeat(each, item)));
 }
 
 /** The number of rows by which an item may move up to its like. */
@@ -80,14 +116,26 @@ function groupItems(items: readonly Item[]): Item[][] {
   return rows;
 }
 
-/** At most `room` rows: those of the highest rank, and among equals the newest. */
-export function chooseRows(items: readonly Item[], room: number, rankOf: (item: Item) => number): SequenceRow[] {
+/** A message that takes the same way more often is routine, like a heartbeat. */
+const RARE_MAX = 3;
+
+/**
+ * At most `room` rows, the newest. Of a story that does not fit, the rows that it tells come first, and routine is left
+ * out.
+ */
+export function chooseRows(items: readonly Item[], room: number, isTold?: (item: Item) => boolean): SequenceRow[] {
   const rows = groupItems(items);
-  const ranked = rows.map((row, at) => ({ at, rank: Math.max(...row.map(rankOf)) }));
+  const keyOf = ({ from, to, label }: Item): string => `${from} ${to} ${label}`;
+  const counts = new Map<string, number>();
+  for (const key of items.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  const rankOf = (row: readonly Item[]): number => {
+    if (!isTold || rows.length <= room || row.some((item) => isTold(item) || item.look === 'byhand')) return 2;
+    return Number(row.some((item) => counts.get(keyOf(item))! <= RARE_MAX));
+  };
+  const ranked = rows
+    .map((row, at) => ({ at, rank: rankOf(row) }))
+    .filter(({ at, rank }) => rank > 0 || at === rows.length - 1);
   const best = ranked.sort((a, b) => b.rank - a.rank || b.at - a.at).slice(0, room);
   const kept = best.map(({ at }) => at).sort((a, b) => a - b);
-  return kept.map((at, place) => {
-    const between = rows.slice((kept[place - 1] ?? at) + 1, at).flat();
-    return { items: rows[at]!, omitted: between.filter(({ packet }) => packet).length };
-  });
+  return kept.map((at, place) => ({ items: rows[at]!, isAfterGap: at > (kept[place - 1] ?? -1) + 1 }));
 }

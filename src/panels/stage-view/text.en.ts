@@ -17,7 +17,6 @@ export const texts = {
   'view.others': 'This run has: {ids}.',
   'view.down': 'down',
   'view.up': 'restarts',
-  'view.omitted': '{count} more',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -17,5 +17,4 @@ export const texts = {
   'view.others': '本次运行有：{ids}。',
   'view.down': '宕机',
   'view.up': '重启',
-  'view.omitted': '另有 {count} 条',
 } as const;

@@ -4,6 +4,7 @@ export const stageViews: FamilyViews = {
   defaults: { raft: { kind: 'logs' } },
   named: {
     'raft-leader-crash': { kind: 'logs', mark: 'x ← 7' },
+    'raft-figure-7': { kind: 'logs', id: 'terms' },
     'raft-figure-8': { kind: 'logs', mark: 2 },
     'raft-election': { kind: 'sequence' },
     'raft-split-vote': { kind: 'sequence' },

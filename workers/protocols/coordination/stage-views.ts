@@ -1,7 +1,7 @@
 import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 
 export const stageViews: FamilyViews = {
-  defaults: { zookeeper: { kind: 'network' }, gossip: { kind: 'chart' }, consul: { kind: 'table', id: 'catalogue' } },
+  defaults: { zookeeper: { kind: 'network' }, gossip: { kind: 'chart' }, consul: { kind: 'network' } },
   named: {
     'coordination-session': { kind: 'activity' },
     'coordination-fencing': { kind: 'activity', mark: 'A' },
@@ -10,8 +10,6 @@ export const stageViews: FamilyViews = {
     'coordination-old-leader': { kind: 'chart', id: 'values' },
     'coordination-leave-or-die': { kind: 'table', id: 'members', nodes: ['m1'], mark: 'm6' },
     'coordination-gossip-chaos': { kind: 'table', id: 'members', nodes: ['m1', 'm6'] },
-    'coordination-service-gone': { kind: 'table', id: 'catalogue', nodes: ['S1'] },
-    'coordination-split-registry': { kind: 'table', id: 'catalogue', nodes: ['S1', 'S2'] },
     'coordination-lock-delay': { kind: 'chart', id: 'holders' },
     'coordination-consul-leave': { kind: 'chart', id: 'holders' },
   },

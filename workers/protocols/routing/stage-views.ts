@@ -4,7 +4,7 @@ export const stageViews: FamilyViews = {
   defaults: {
     dijkstra: { kind: 'steps' },
     'distance-vector': { kind: 'chart' },
-    'path-vector': { kind: 'table', id: 'ways' },
+    'path-vector': { kind: 'network' },
     'link-state': { kind: 'network' },
   },
   named: {
@@ -18,6 +18,5 @@ export const stageViews: FamilyViews = {
     'routing-maintenance': { kind: 'timeline', id: 'probes' },
     'routing-ospf-and-rip': { kind: 'timeline', id: 'probes' },
     'routing-two-areas': { kind: 'sequence' },
-    'routing-leak': { kind: 'table', id: 'ways', nodes: ['West'] },
   },
 };

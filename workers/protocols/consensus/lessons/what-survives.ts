@@ -9,9 +9,10 @@ export const whatSurvives: CourseLesson = {
   steps: [
     {
       when: { note: 'raft.propose', after: 8 * MILLISECOND },
+      view: { kind: 'logs', mark: 2 },
       says: {
-        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. A leader is elected for a term, and begins with an empty entry. Each box is an entry, and shows its term. The leader {node} has added entry {index}, which the others do not have yet.',
-        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。每位领导者有自己的“任期”，上任时先写一个空条目。图中每个方格是一个条目，数字是它的任期。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
+        en: 'In Raft, each server keeps a log: the clients’ requests in order, one entry each. A leader is elected for a term, and begins with an empty entry. Each box is an entry, and its colour is its term. The leader {node} has added entry {index}, which the others do not have yet.',
+        zh: '在 Raft 里，每台服务器都有一份“日志”，按顺序记录客户端的请求，一个请求一个“条目”。每位领导者有自己的“任期”，上任时先写一个空条目。图中每个方格是一个条目，颜色表示它的任期。领导者 {node} 写入了第 {index} 个条目，其他服务器还没有。',
       },
     },
     {

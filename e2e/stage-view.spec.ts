@@ -1,0 +1,35 @@
+// The view that explains a run stands on the stage with its network.
+import { readFile } from 'node:fs/promises';
+import { isAccessible } from './support/accessible.ts';
+import { button, openScenario, visit } from './support/person.ts';
+import { expect, test } from './support/test.ts';
+
+test('the logs frame the entry in question, also at the crashed leader, and go into a saved picture', async ({
+  page,
+}) => {
+  await openScenario(page, 'raft-leader-crash', '3 s');
+  const logs = page.getByRole('figure', { name: 'Aligned logs' });
+  await expect(logs.getByText('x ← 7')).toHaveCount(5);
+  await expect(logs.locator('.viewmark + text')).toHaveText('8');
+  await isAccessible(page, '.stageview');
+  await button(page, 'More').click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'Save as a picture (SVG)' }).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('x ← 6');
+});
+
+test('a lesson marks its own entry', async ({ page }) => {
+  await visit(page, '#/raft-leader-crash?lesson=what-survives');
+  await expect(page.locator('.viewmark + text')).toHaveText('2');
+});
+
+test('each run of a pair has its keys, with nothing selected', async ({ page }) => {
+  await openScenario(page, 'balance-losing-a-server', '5 s');
+  await expect(page.locator('.stageview .hashring')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.stageview .hashtable')).toBeInViewport({ ratio: 1 });
+});
+
+test('a sequence diagram names the handshake', async ({ page }) => {
+  await openScenario(page, 'message-hello', '1 s');
+  await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(/SYN.*SYN-ACK/);
+});
