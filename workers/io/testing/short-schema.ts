@@ -1,4 +1,5 @@
 /** The JSON Schema of the short form, made of the declarations by which that form is read. */
+import { stageViewKinds } from '../../core/model/presentation/stage-view.ts';
 import { TEMPORARY_KINDS } from '../scenarios/short/temporary-faults.ts';
 import { ROLLING_RESTART, ROLLING_UPDATE, rollingRestartSettings } from '../scenarios/short/rolling-restart.ts';
 import { clientKeys } from '../scenarios/short/clients.ts';
@@ -174,6 +175,7 @@ export function shortSchema(registry: Registry): JsonObject {
       bugs: oneOrList({ enum: [...new Set(registry.flatMap(({ bugs }) => bugs.map((bug) => bug.name)))] }),
       opening: objectOf(propertiesOf(openingKeys)),
       allows: { type: 'object' },
+      view: { anyOf: [{ enum: stageViewKinds }, { type: 'object', properties: { kind: { enum: stageViewKinds } } }] },
       ...propertiesOf(plainKeys),
     }),
     definitions: {

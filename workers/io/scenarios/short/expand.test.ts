@@ -222,7 +222,7 @@ events:
     ['nodes: &a [*a]', 'would contain itself'],
     ['run: raft\n---\nrun: paxos', 'Line 2, column 1: A second YAML document'],
     ['# run: raft', 'The file is empty'],
-    ['run: raft\nview: lgs', 'Line 2, column 7: view.kind'],
+    ['run: raft\nview: lgs', 'Line 2, column 7: kind is "lgs" (did you mean "logs"?)'],
     ['run: raft\nview: { kind: logs, nodes: [Z] }', 'Line 2, column 29: view.nodes[0]'],
     ['run: raft\nopening: { speed: fast }', 'Line 2, column 19: opening.speed'],
     ['- run', 'keys with values are expected'],
