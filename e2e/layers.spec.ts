@@ -44,15 +44,15 @@ test('steps through Kafka follow a key from its hash to its consumer, and with a
   await expect(stepBy.getByRole('button', { pressed: true })).toHaveText(['Kafka', 'Raft', 'TCP']);
 });
 
-test('a legend names what is on the stage, and the rest when it is asked for', async ({ page }) => {
+test('a legend names what has no label on the stage, and the rest when it is asked for', async ({ page }) => {
   await openScenario(page, 'raft-lease');
   const legend = page.getByRole('note', { name: 'Legend' });
   const entries = legend.locator('> span').filter({ visible: true });
-  await expect(entries).toHaveText([/election term 1/, /committed entry of term 1/, 'timer running out']);
+  await expect(entries).toHaveText(['timer running out']);
   await stepUntil(page, /sent its periodic heartbeat/, () => button(page, 'Step forward').click());
-  await expect(entries.filter({ hasText: 'heartbeat' })).toBeVisible();
+  await expect(entries.filter({ hasText: 'Heartbeat' })).toBeHidden();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeHidden();
-  await legend.getByRole('button', { name: 'more symbols' }).click();
+  await legend.getByRole('button', { name: 'all symbols' }).click();
   await expect(entries.filter({ hasText: 'Vote request' })).toBeVisible();
 });
 
@@ -69,9 +69,9 @@ test('the legend lists only what is drawn: no message inside a segment, and none
 }) => {
   await openScenario(page, 'message-eavesdropper');
   const legend = page.getByRole('note', { name: 'Legend' });
-  await expect(legend).toContainText('TLS handshake');
+  await expect(legend).toContainText('ClientHello');
   await page.locator('button.suggestion').click();
-  await expect(legend).not.toContainText('TLS handshake');
+  await expect(legend).not.toContainText('ClientHello');
   await expect(legend).toContainText('Data');
   await expect(legend).not.toContainText('GET');
 });

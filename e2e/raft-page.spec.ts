@@ -203,5 +203,5 @@ test('a message pulled off its link is lost', async ({ page }) => {
   await expect(page.getByText('Release to drop it')).toBeVisible();
   await page.mouse.up();
   await settle(page);
-  await expect(caption(page)).toContainText(/You dropped “(Log entries|heartbeat)”/);
+  await expect(caption(page)).toContainText(/You dropped “(Append|Heartbeat)”/);
 });

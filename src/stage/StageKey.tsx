@@ -9,7 +9,7 @@ import { PHONE } from '../base/ui/useMedia.ts';
 import { useRuns } from '../run/state/runs.ts';
 import { sessionNames } from '../run/state/session-names.ts';
 import type { Frame, NodeAt, Session } from '../run/state/types.ts';
-import { GLYPHS_MAX } from './layout/detail.ts';
+import { GLYPHS_MAX, NAMED_MAX } from './layout/detail.ts';
 import type { Size } from './layout/geometry.ts';
 import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { carriedOf } from './paint/glyphs.ts';
@@ -46,12 +46,13 @@ type Props = {
   readonly measured: (size: Size) => void;
 };
 
-/** The legend: the marks and the messages that are on the stage now, and then the run's other kinds of messages. */
+/** The legend: the marks on the stage that carry no label, and on request all others. */
 export function StageKey({ session, description, measured }: Props): ReactNode {
   const text = useText();
   const onStage = useOnStage(session, marksIn);
   const lines = useLines(session);
   const hasSpacetime = useStore(session.store, (state) => state.drawer === 'spacetime');
+  const hasView = useStore(session.store, (state) => state.hasStageView);
   const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (description.searches) return <SearchKey />;
   // The space-time diagram has a legend of its own.
@@ -62,11 +63,16 @@ export function StageKey({ session, description, measured }: Props): ReactNode {
     <FoldedLegend ref={ref} className="mapkey" role="note" aria-label={text('stage.key')}>
       {description.hasLanes ? null : <PathKey session={session} root={description.root} />}
       {description.hasArrows ? <ArrowKey session={session} /> : null}
-      <TermKey onStage={onStage} />
+      {hasView ? null : <LogKey onStage={onStage} />}
       <MessageKey lines={flying} />
       {description.hasGossip ? <GossipKey session={session} /> : null}
       {description.hasLanes ? <LaneKey session={session} /> : null}
-      <NodeKey onStage={onStage} />
+      {onStage.includes('ring') ? (
+        <KeyEntry name={text('stage.key.ring')} className="node">
+          <circle className="timer-rail" cx="8" r="6.5" />
+          <path className="timer" d="M8 6.5A6.5 6.5 0 1 1 8 -6.5" />
+        </KeyEntry>
+      ) : null}
       <MessageKey lines={others} isMinor />
       {description.spreads && !description.hasLanes ? <VersionKey isMinor={!onStage.includes('version')} /> : null}
     </FoldedLegend>
@@ -81,29 +87,27 @@ function useLines(session: Session): readonly KeyLine[] {
   return linesOf([...own, ...ofAbove.map((kind) => ({ ...kind, isAbove: true as const }))]);
 }
 
-/** The ids of the kinds of messages on the links, and the names of the marks at the run's own nodes. */
+/** The ids of the kinds of messages on crowded links, and the names of the marks at the run's own nodes. */
 function marksIn({ flights, nodes }: Frame, isOwn: boolean): readonly string[] {
   const drawn = flights.slice(0, GLYPHS_MAX);
   const hasVersions = drawn.some(({ process, message }) => carriedOf(process, message).length > 0);
   return [
-    ...drawn.map((flight) => metKindOf(flight).id),
+    ...(drawn.length > NAMED_MAX.playing ? drawn.map((flight) => metKindOf(flight).id) : []),
     ...(hasVersions ? ['version'] : []),
     ...(isOwn ? nodes.flatMap(marksAt) : []),
   ];
 }
 
-/** The legend's keys for a node's marks. A badge and a log are identified by the protocol's text key for them. */
+/** The legend's keys for a node's marks. A log is identified by the protocol's text key for it. */
 function marksAt({ up, processes }: NodeAt): readonly string[] {
   const isDisc = kindOfNode(processes).outline === 'disc';
-  return (up ? processes : []).flatMap(({ process, view: { badge, strip, ring, ticket, isQuorumPast } }) => {
+  return (up ? processes : []).flatMap(({ process, view: { strip, ring, ticket } }) => {
     const log = isDisc ? strip : undefined;
     const marks = [
-      isDisc && badge && `${process}.badge`,
       log?.committed && `${process}.strip`,
       log && log.length > log.committed && 'uncommitted',
       log?.snapshot && 'snapshot',
       ring && (isDisc || ticket) && 'ring',
-      isQuorumPast && 'past-quorum',
     ];
     return marks.filter((mark) => typeof mark === 'string');
   });
@@ -120,7 +124,7 @@ function MessageKey({ lines, isMinor }: { readonly lines: readonly KeyLine[]; re
   ));
 }
 
-/** The legend of routes, trees and loads. A load replaces the tree's line, and a bare cost would read as traffic. */
+/** The legend of routes, trees and loads. A load replaces the tree's line. */
 function PathKey({ session, root }: { readonly session: Session; readonly root: string | null }): ReactNode {
   const text = useText();
   const { loads, route } = session.store.getState().info;
@@ -134,7 +138,6 @@ function PathKey({ session, root }: { readonly session: Session; readonly root: 
           {text('stage.key.load')}
         </span>
       ) : null}
-      {root !== null && loads ? <span>{text('stage.key.distances', args)}</span> : null}
       {root === null ? null : (
         <span className="treekey">
           <i className="kt" />
@@ -147,34 +150,25 @@ function PathKey({ session, root }: { readonly session: Session; readonly root: 
 
 type MarksProps = { readonly onStage: readonly string[] };
 
-/** The numbers in a server's disc and in its log, in the protocol's words. */
+/** The numbers in a server's log, in the protocol's words. */
 function TermKey({ onStage }: MarksProps): ReactNode {
   const text = useText();
-  return onStage.filter(hasText).map((key) =>
-    key.endsWith('.badge') ? (
-      <span key={key}>{text(key)}</span>
-    ) : (
-      <KeyEntry key={key} name={text(key)} className="roleblock" width={14}>
-        <rect className="cell t1" y="-8" width="14" height="12" rx="2" />
-        <text className="term" x="7" y="2">
-          1
-        </text>
-        <path className="committed" d="M0 7H14" />
-      </KeyEntry>
-    ),
-  );
+  return onStage.filter(hasText).map((key) => (
+    <KeyEntry key={key} name={text(key)} className="roleblock" width={14}>
+      <rect className="cell t1" y="-8" width="14" height="12" rx="2" />
+      <text className="term" x="7" y="2">
+        1
+      </text>
+      <path className="committed" d="M0 7H14" />
+    </KeyEntry>
+  ));
 }
 
-function NodeKey({ onStage }: MarksProps): ReactNode {
+function LogKey({ onStage }: MarksProps): ReactNode {
   const text = useText();
   return (
     <>
-      {onStage.includes('ring') ? (
-        <KeyEntry name={text('stage.key.ring')} className="node">
-          <circle className="timer-rail" cx="8" r="6.5" />
-          <path className="timer" d="M8 6.5A6.5 6.5 0 1 1 8 -6.5" />
-        </KeyEntry>
-      ) : null}
+      <TermKey onStage={onStage} />
       {onStage.includes('uncommitted') ? (
         <KeyEntry name={text('stage.key.uncommitted')}>
           <rect className="cell open" x="1" y="-7" width="13" height="14" rx="2" />
@@ -185,7 +179,6 @@ function NodeKey({ onStage }: MarksProps): ReactNode {
           <rect className="cell snapshot" x="1" y="-4" width="19" height="8" rx="2" />
         </KeyEntry>
       ) : null}
-      {onStage.includes('past-quorum') ? <span>{text('stage.key.past-quorum')}</span> : null}
     </>
   );
 }

@@ -19,6 +19,8 @@ export const texts = {
   'stage.node.waiting': '{count} waiting',
   'stage.node.serving': '{count} in service',
   'stage.node.rate': 'serves {rate} per second',
+  'stage.link.loss': '{percent}% loss',
+  'stage.node.from': '{distance} from {root}',
   'stage.link.up': 'Link {ends}, up',
   'stage.link.up.cost': 'Link {ends}, up, cost {cost}',
   'stage.link.cut': 'Link {ends}, cut',

@@ -19,6 +19,8 @@ export const texts = {
   'stage.node.waiting': '{count} 个在排队',
   'stage.node.serving': '{count} 个在处理',
   'stage.node.rate': '每秒处理 {rate} 个',
+  'stage.link.loss': '丢包 {percent}%',
+  'stage.node.from': '距 {root} {distance}',
   'stage.link.up': '链路 {ends}，畅通',
   'stage.link.up.cost': '链路 {ends}，畅通，代价 {cost}',
   'stage.link.cut': '链路 {ends}，已切断',

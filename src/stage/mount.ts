@@ -58,7 +58,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   });
   const keyStep = new LazyLayer(
     null,
-    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers.moving.nodes, session),
+    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers.all, session, picture),
     redraw,
   );
   const stepNode = () => player.loadedStep(player.playhead.event + 1, -1)?.event.node ?? null;
@@ -186,6 +186,8 @@ const SHOWN = [
   'hidden',
   'calm',
   'litStep',
+  'hasStageView',
+  'markedEntries',
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Draws each frame, and redraws when other displayed state changes. @returns a function that stops this */

@@ -7,13 +7,14 @@ import type { View } from '../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../base/i18n/text.ts';
 import { appearanceOf } from '../base/protocols/appearance.ts';
 import { importWithRetry } from '../base/util/lazy-import.ts';
+import { findTable } from './scene/node-status.ts';
 import { packetName } from './scene/packet-name.ts';
 import type { Arrangement } from './arrangement.ts';
 import { watchColours } from './paint/colours.ts';
 import { culpritFinder } from './scene/culprits.ts';
 import type { Cuts } from './paint/cut-layers.ts';
 import type { CutGroup } from './scene/cuts.ts';
-import { labelsAll } from './layout/detail.ts';
+import { labelsAll, NAMED_MAX } from './layout/detail.ts';
 import { describer, type StageDescription } from './scene/description.ts';
 import type { Focus } from './input/focus.ts';
 import { cornerOf, type Point, type Size } from './layout/geometry.ts';
@@ -75,7 +76,7 @@ export class StagePicture {
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
-  private labelPlaces: Labels['places'] = new Map();
+  labelPlaces: Labels['places'] = new Map();
   private carried: NodeMark | null = null;
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
@@ -92,7 +93,7 @@ export class StagePicture {
   private readonly arrows;
   private readonly regions;
   private readonly clients;
-  private readonly clientTags: ClientTags = { workload: [], covered: [] };
+  private readonly clientTags: ClientTags = { workload: [], entries: [], covered: [] };
 
   constructor(parts: PictureParts) {
     const { root, layers } = parts;
@@ -182,6 +183,7 @@ export class StagePicture {
       search,
       outlined: this.reducedMotion.matches ? stepNode() : null,
       prefersNames: state.calm && state.branch === 0,
+      hidesLogs: state.hasStageView,
       isPaused: !state.playing,
       showsLatency: !lanes && showsLatency(state.info.scenario),
     });
@@ -189,7 +191,7 @@ export class StagePicture {
       this.loadCuts();
       return;
     }
-    if (!this.loadsBlocks && scene.nodes.some(({ outline }) => outline === 'disc')) this.loadBlocks();
+    if (!this.loadsBlocks && labelsAll(scene.detail) && hasBlocks(scene, frame)) this.loadBlocks();
     this.drawMarks(frame, state, arrangement);
     this.drawPacketButton(frame, state, scene, focus);
     const { root } = this.parts;
@@ -289,6 +291,7 @@ export class StagePicture {
     ];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
     this.clientTags.workload = state.info.scenario.workload;
+    this.clientTags.entries = state.markedEntries ?? [];
     this.clients.draw(scene, frame);
     const labels = this.placeLabels(
       scene,
@@ -323,6 +326,18 @@ export class StagePicture {
     this.arrows.draw(scene, frame);
     this.labelPlaces = labels.places;
     this.regions.draw(scene, frame);
+    this.drawPackets(frame, state, scene, labels);
+    if (!isApart) return;
+    const onCrack = this.over.drawPills(pills, labels.obstacles);
+    const words = [...this.labelPlaces.values()].flatMap(({ box }) => box ?? []);
+    cuts?.drawIslands(
+      this.over.islands,
+      cuts.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, words),
+      scene.detail !== 'full',
+    );
+  }
+
+  private drawPackets(frame: Frame, state: SessionState, scene: Scene, labels: Labels): void {
     const selected = state.selection?.kind === 'packet' ? state.selection.id : null;
     this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), {
       selected,
@@ -332,15 +347,10 @@ export class StagePicture {
       viewOf: this.viewOf,
       matching: state.filter?.packets ?? (state.litStep ? new Set(state.litStep.packets) : null),
       texts: labels.costs,
+      // A key step names its messages along their whole way.
+      namedMax: state.litStep ? 0 : NAMED_MAX[state.playing ? 'playing' : 'paused'],
+      obstacles: labels.obstacles,
     });
-    if (!isApart) return;
-    const onCrack = this.over.drawPills(pills, labels.obstacles);
-    const words = [...this.labelPlaces.values()].flatMap(({ box }) => box ?? []);
-    cuts?.drawIslands(
-      this.over.islands,
-      cuts.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, words),
-      scene.detail !== 'full',
-    );
   }
 
   private readonly viewOf = (node: NodeId, process: string): View | undefined =>
@@ -359,6 +369,10 @@ export class StagePicture {
       focused && focus.shown !== null,
     );
   }
+}
+
+function hasBlocks(scene: Scene, frame: Frame): boolean {
+  return scene.nodes.some(({ outline }) => outline === 'disc') || frame.nodes.some(findTable);
 }
 
 function showsLatency({ runs, source, processes }: Scenario): boolean {

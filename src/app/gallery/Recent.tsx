@@ -5,7 +5,7 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
-import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { loadProtocols, useLanguage, useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { classes } from '../../stage/scene/classes.ts';
@@ -63,6 +63,8 @@ function RunCard({ run, kept, simulator }: CardProps): ReactNode {
     typeof lesson === 'object' ? textInLanguage(language, lesson.title) || text('lesson.untitled') : title;
   const done = run.drafts?.length ? text('gallery.draft') : doneIn(run.recording, text);
   const work = lesson ? text('gallery.lesson.kept', { title: lessonTitle }) : done;
+  // The names of settings are among the protocols' texts.
+  useEffect(() => void loadProtocols(scenario.processes.map(({ protocol }) => protocol)), [scenario]);
   const when = new Date(run.at);
   return (
     <li>
@@ -135,10 +137,8 @@ function followed(follow: () => void): (event: MouseEvent) => void {
 }
 
 /** The current branch's last action and the number of other actions; without actions, the step last viewed. */
-function doneIn(
-  { branches, branch, playhead, scenario: { topology } }: Recording,
-  text: ReturnType<typeof useText>,
-): string {
+function doneIn({ branches, branch, playhead, scenario }: Recording, text: ReturnType<typeof useText>): string {
+  const { topology } = scenario;
   const actions = [];
   for (let at = branches[branch - 1]; at; at = branches[at.parent - 1]) {
     if (at.edit.kind !== 'remove') actions.push(at.edit.do);
@@ -149,6 +149,7 @@ function doneIn(
   const node = (id: string): string => topology.nodes.find((each) => each.id === id)?.label ?? id;
   const names: DisplayNames = {
     node,
+    scenario: () => scenario,
     link: (id) =>
       topology.links
         .find((each) => each.id === id)

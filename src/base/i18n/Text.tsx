@@ -1,5 +1,6 @@
 import { use, type ReactNode } from 'react';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
+import { keepUnits } from './keep-units.tsx';
 import { parseTemplate, type TemplatePiece } from './markup.ts';
 import { NamesContext, pluralText, slotText, type DisplayNames } from './names.ts';
 import { template, useText } from './text.ts';
@@ -24,7 +25,7 @@ export function TemplateText({ text, args = {} }: { readonly text: string; reado
 function draw(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayNames): ReactNode {
   return pieces.map((piece, index) => {
     if (piece.kind === 'text') return piece.text;
-    if (piece.kind === 'slot') return slotText(piece.slot, args, names);
+    if (piece.kind === 'slot') return keepUnits(slotText(piece.slot, args, names));
     if (piece.kind === 'plural') return pluralText(piece, args);
     return <Marked key={index} piece={piece} args={args} names={names} />;
   });

@@ -1,5 +1,6 @@
 import { createContext } from 'react';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from './format.ts';
 import { isolated } from './isolate.ts';
@@ -11,6 +12,8 @@ export type DisplayNames = {
   readonly node: (id: NodeId) => string;
   /** `Denver–Kansas City`. */
   readonly link: (id: LinkId) => string;
+  /** The scenario, which knows the names and units of its settings. */
+  readonly scenario?: () => Scenario;
   /** Highlights a node on the stage while its name is hovered; null clears the highlight. */
   readonly light?: (id: NodeId | null) => void;
 };

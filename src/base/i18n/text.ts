@@ -174,11 +174,15 @@ export function plainOf(text: string, args: NoteArgs, names: DisplayNames): stri
 
 function plain(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayNames, insideNode: boolean): string {
   let text = '';
+  let isAfterVariable = false;
   for (const piece of pieces) {
+    // With markup, the style sheet makes the gap after a variable.
+    if (isAfterVariable && (piece.kind !== 'text' || /^[\p{L}\p{N}\p{S}]/u.test(piece.text))) text += ' ';
     if (piece.kind === 'text') text += piece.text;
     else if (piece.kind === 'slot') text += slotText(piece.slot, args, names, insideNode);
     else if (piece.kind === 'plural') text += pluralText(piece, args);
     else text += plain(piece.pieces, args, names, piece.mark === 'n');
+    isAfterVariable = piece.kind === 'mark' && piece.mark === 'v';
   }
   return text;
 }

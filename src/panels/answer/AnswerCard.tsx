@@ -1,6 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Answer, BranchAnswer } from '../../../workers/service/contract.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
@@ -16,7 +17,7 @@ import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
-import { useActionAnswer, useBranchAnswer } from './useBranchAnswer.ts';
+import { useActionAnswer, useAnswerInStrip, useBranchAnswer } from './useBranchAnswer.ts';
 import './answer.css';
 
 type Props = {
@@ -29,7 +30,9 @@ type Props = {
 export function AnswerCard({ session: focused, compareSettings }: Props): ReactNode {
   const text = useText();
   const runs = useRuns(focused);
-  const { session, answer, isOfPair, actedIn } = useBranchAnswer(runs);
+  const asked = useBranchAnswer(runs);
+  useAnswerInStrip(asked, runs[0]!.session);
+  const { session, answer, isOfPair, actedIn } = asked;
   const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
   const question = words[useLanguage()].try;
   const value = answer?.ok ? answer.value : undefined;
@@ -64,7 +67,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       // The card takes the focus from a button that disappears when pressed.
       tabIndex={-1}
     >
-      {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{heading}</h2>}
+      {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{keepUnits(heading)}</h2>}
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}

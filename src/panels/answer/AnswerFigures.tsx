@@ -7,6 +7,7 @@ import {
 } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
 
 type Props = { readonly answer: RunDifference; readonly headings: readonly [ReactNode, ReactNode] };
@@ -17,9 +18,9 @@ function metricName(name: string): string {
   return /\d$/.test(formatFigure(name, 1)) ? whole : whole.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
 }
 
-/** At most three figures, each without and with the action. */
+/** At most three figures, each without and with the action. Figures over different periods have a heading each. */
 export function AnswerFigures({ answer, headings }: Props): ReactNode {
-  const { figures, written, from, until, stoppedAt } = answer;
+  const { figures, tracks, written, from, until, stoppedAt } = answer;
   const text = useText();
   const language = useLanguage();
   const period = stoppedAt === null ? null : text('answer.until', { time: formatDuration(stoppedAt) });
@@ -27,27 +28,41 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
   const span = text('answer.period', { from: formatDuration(from), until: formatDuration(until) });
   const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
     formatFigure(name, value ?? text('answer.none'));
+  const periods = figures.map((_figure, at) =>
+    written && !(from > 0 && tracks?.[at]?.isSinceAction) ? text('answer.at-end') : span,
+  );
   return (
     <table className="answerfigures">
       <thead>
         <tr>
-          <th scope="col">{written ? text('answer.at-end') : span}</th>
+          <th scope="col">{keepUnits(periods[0]!)}</th>
           <th scope="col">{headings[0]}</th>
           <th scope="col">{headings[1]}</th>
         </tr>
       </thead>
-      <tbody>
-        {figures.map((figure) => (
-          <tr key={figure.name}>
-            <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
-            <td>{cell(figure, figure.without)}</td>
-            <td>
-              <i aria-hidden="true">→</i>
-              {cell(figure, figure.with)}
-            </td>
-          </tr>
-        ))}
-      </tbody>
+      {[...new Set(periods)].map((heading, group) => (
+        <tbody key={heading}>
+          {group === 0 ? null : (
+            <tr className="period">
+              <th scope="rowgroup" colSpan={3}>
+                {heading}
+              </th>
+            </tr>
+          )}
+          {figures
+            .filter((_figure, at) => periods[at] === heading)
+            .map((figure) => (
+              <tr key={figure.name}>
+                <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
+                <td>{cell(figure, figure.without)}</td>
+                <td>
+                  <i aria-hidden="true">→</i>
+                  {cell(figure, figure.with)}
+                </td>
+              </tr>
+            ))}
+        </tbody>
+      ))}
     </table>
   );
 }

@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { slotsOf, splitAnswer, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
@@ -14,7 +15,9 @@ export function AnswerText({ answer: { written, sentences } }: { readonly answer
   const language = useLanguage();
   if (written) {
     const pieces = splitAnswer(textInLanguage(language, written.text));
-    return pieces.map((piece, at) => (at % 2 === 0 ? piece : <b key={at}>{written.slots[piece]}</b>));
+    return pieces.map((piece, at) =>
+      at % 2 === 0 ? keepUnits(piece) : <b key={at}>{keepUnits(written.slots[piece]!)}</b>,
+    );
   }
   return sentences.map((sentence, at) => {
     const { key, args } = sentence;

@@ -1,4 +1,4 @@
-import { use, useCallback, useSyncExternalStore } from 'react';
+import { use, useCallback, useEffect, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { Answer, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
@@ -85,6 +85,17 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   const isUnchanged = waits || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };
+}
+
+/** Hands a written answer to the strip. @param first run A, or the only run */
+export function useAnswerInStrip({ session, answer, isOfPair }: Asked, first: Session): void {
+  const written = answer?.ok && answer.value?.written ? answer.value : null;
+  useEffect(() => {
+    if (!written) return undefined;
+    session.store.setState({ answered: { answer: written, side: 'with' } });
+    if (isOfPair) first.store.setState({ answered: { answer: written, side: 'without' } });
+    return () => [first, session].forEach(({ store }) => store.setState({ answered: undefined }));
+  }, [session, first, written, isOfPair]);
 }
 
 const NOTHING = { ok: true, value: null } as const;

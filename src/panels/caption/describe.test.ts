@@ -259,22 +259,22 @@ function said(input: Input, rest: Partial<TapeEvent> = {}): { readonly sentence:
 group('the arithmetic', () => {
   test('of a receipt adds up the three parts of its delay', () => {
     const [input] = inputs.receive;
-    expect(said(input!).why).toBe('delay= queueing 1 ms + transmission 2 ms + propagation 4 ms = 7 ms');
+    expect(said(input!).why).toBe('delay = queueing 1 ms + transmission 2 ms + propagation 4 ms = 7 ms');
   });
 
   test('of a timer is when it was set, and how long it ran', () => {
     expect(said({ kind: 'timer', timer: 'hello' }, { cause: 0 }).why).toBe(
-      'timer “hello”= set at 0.0000 s + 3 ms = 0.0030 s',
+      'timer “hello” = set at 0.0000 s + 3 ms = 0.0030 s',
     );
   });
 
   test('of a cut counts the packets that have not passed it', () => {
-    expect(said(intervention(actions.cut)).why).toBe('packets on the way there= 1; still before the cut: 1');
+    expect(said(intervention(actions.cut)).why).toBe('packets on the way there = 1; still before the cut: 1');
   });
 
   test('of a loss is the share that the link loses', () => {
     expect(said({ kind: 'drop', packet: 'a.1', reason: 'loss', to: 'b', link: 'a-b', position: 0.25 }).why).toBe(
-      'loss= 10% of all packets; this one got 25% of the way',
+      'loss = 10% of all packets; this one got 25% of the way',
     );
   });
 });

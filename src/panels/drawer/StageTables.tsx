@@ -3,7 +3,7 @@ import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import { actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
-import { describeDrawn } from '../../stage/scene/node-status.ts';
+import { badgeText, describeDrawn } from '../../stage/scene/node-status.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { linkStateKey } from '../inspector/link-state.ts';
@@ -125,7 +125,9 @@ function shows(node: NodeAt, names: DisplayNames): string {
   return node.processes
     .map(({ process, view }) => {
       const numbers = Object.entries(view.numbers).map(([name, value]) => `${name} ${value}`);
-      return [process, view.role, view.badge, ...numbers].filter((part) => part !== undefined && part !== '').join(' ');
+      return [process, view.role, badgeText(view.badge), ...numbers]
+        .filter((part) => part !== undefined && part !== '')
+        .join(' ');
     })
     .concat(describeDrawn(node, names))
     .join('; ');

@@ -1,10 +1,12 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { isWell } from '../../../workers/core/model/work/state.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { sessionNames } from '../../run/state/session-names.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
+import { answerFigures } from './answer-figures.ts';
 import { Curves } from './Curves.tsx';
 import type { Figure } from './figures.ts';
 import { resultFigures } from './result-figures.ts';
@@ -13,22 +15,29 @@ import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
 
+const showsAnswer = ({ showsKeyStep, litStep }: SessionState): boolean => showsKeyStep === true && !litStep;
+
 /** The strip under the bar. A figure opens its chart and formula in the drawer; the state opens "What happened". */
 export function LiveMetrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const { subject, figures, runs, end } = useHeadlines(session);
   const readings = runs.flatMap(({ history, now }) => (now ? [...history, now] : history));
   const ofResult = subject && resultFigures(subject, readings, text, sessionNames(session));
+  const answer = runs.find(({ answered }) => answered)?.answered?.answer;
+  const isAtAnswer = [useStore(runs[0]!.session.store, showsAnswer), useStore(runs.at(-1)!.session.store, showsAnswer)];
+  const ofAnswer = answer ? answerFigures(answer, isAtAnswer.every(Boolean), text) : [];
+  // The answer's figures replace the protocol's own. Delay, throughput and reliability stay.
+  const withAnswer = ofResult ? ofAnswer : [...figures.filter(({ id }) => id !== 'key'), ...ofAnswer.slice(0, 1)];
   const only = runs.length === 1 ? runs[0]! : null;
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length}>
-      {(ofResult ?? figures).map((figure) => (
+      {(ofAnswer.length > 0 ? withAnswer : (ofResult ?? figures)).map((figure) => (
         <Cell key={figure.id} session={session} id={figure.id} title={tooltipOf(figure)}>
           <span className="figurename">{figure.name} </span>
           {runs.map((run) => (
             <Values key={run.letter} figure={figure} run={run} />
           ))}
-          <Curves series={figure.series.slice(-1)} runs={runs} end={end} />
+          {figure.series.length > 0 ? <Curves series={figure.series.slice(-1)} runs={runs} end={end} /> : null}
         </Cell>
       ))}
       {subject && !ofResult && subject.unit !== 'packets' ? (
@@ -67,9 +76,11 @@ function State({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  const { state } = report.headline;
-  const title = text(`headline.state.${state}`);
-  const detail = stateDetail(report, run.hasErrors, text);
+  // Wrong answers can be on time, but are not healthy.
+  const isWrong = run.hasErrors && isWell(report.headline.state);
+  const state = isWrong ? 'failing' : report.headline.state;
+  const title = text(`headline.state.${isWrong ? 'wrong' : state}`);
+  const detail = stateDetail(report, run.hasErrors && !isWrong, text);
   return (
     <>
       <span className="figurevalues" data-run={letter} data-state={state} title={detail}>

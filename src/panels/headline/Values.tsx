@@ -7,7 +7,7 @@ import { RunLabel } from '../settings/RunLabel.tsx';
 /** A figure's number at the playhead, for one run. */
 export function Values({ figure, run }: { readonly figure: Figure; readonly run: RunHeadline }): ReactNode {
   const text = useText();
-  const shown = run.now && figure.shown(run.now);
+  const shown = run.now && figure.shown(run.now, run);
   return (
     <span className="figurevalues" data-run={run.letter} data-alarm={run.now !== null && figure.isAlarming(run.now)}>
       <RunLabel session={run.session} />

@@ -5,6 +5,7 @@ import { isWell } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { bandwidth, formatAmount, latency, type Amount } from '../charts/amounts.ts';
+import type { RunHeadline } from './useHeadlines.ts';
 
 export type Figure = {
   /** `delay`, `throughput`, `reliability`, `key`, or the name of a metric. */
@@ -18,7 +19,7 @@ export type Figure = {
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;
   /** Null while there is nothing to measure. */
-  readonly shown: (reading: HeadlineReading) => Amount | null;
+  readonly shown: (reading: HeadlineReading, run?: RunHeadline) => Amount | null;
   readonly isAlarming: (reading: HeadlineReading) => boolean;
   /** The calculation, with the reading's numbers. Empty while there are none. */
   readonly formula: (reading: HeadlineReading) => string;

@@ -10,7 +10,7 @@ const FIGURES_MAX = 3;
 
 type Drawn = Pick<Figure, 'series' | 'format'>;
 
-function figure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn): Figure {
+export function plainFigure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn): Figure {
   const plain = { period: '', definition: '', series: [], format: formatCount, isAlarming: () => false };
   return { ...plain, id, name, shown, formula: () => '', ...drawn };
 }
@@ -22,31 +22,31 @@ function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[],
   const none = text('headline.result.none');
   if (readings.some(({ leaders = [] }) => leaders.length > 0)) {
     const leading = ({ leaders = [] }: HeadlineReading) => word(leaders.map(names.node).join(', ') || none);
-    return figure('result', text('headline.result.leader'), leading);
+    return plainFigure('result', text('headline.result.leader'), leading);
   }
   if (readings.some(({ agreement }) => agreement)) {
     const outcome = ({ agreement }: HeadlineReading) => {
       const { value = null } = agreement ?? {};
       return word(value === null ? none : translateOr(`outcome.${value}`, value));
     };
-    return figure('result', text('headline.result.outcome'), outcome);
+    return plainFigure('result', text('headline.result.outcome'), outcome);
   }
   if (unit === 'packets') return null;
   const share = ({ done, offered }: HeadlineReading) => word(`${formatCount(done)} / ${formatCount(offered)}`);
   const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
-  return figure('result', text('headline.result.done'), share, { series, format: formatCount });
+  return plainFigure('result', text('headline.result.done'), share, { series, format: formatCount });
 }
 
 function lastArrival(text: Translate): Figure {
   const shown = ({ lastDoneAt }: HeadlineReading) => (lastDoneAt === null ? null : latency(lastDoneAt));
   const format = (time: number): string => formatAmount(time, 'time');
-  return figure('time', text('headline.result.time'), shown, { series: [], format });
+  return plainFigure('time', text('headline.result.time'), shown, { series: [], format });
 }
 
 function messages(text: Translate): Figure {
   const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
   const shown = ({ done }: HeadlineReading) => word(formatCount(done));
-  return figure('messages', text('headline.result.messages'), shown, { series, format: formatCount });
+  return plainFigure('messages', text('headline.result.messages'), shown, { series, format: formatCount });
 }
 
 /** @returns null for a run with ongoing traffic */

@@ -10,11 +10,11 @@ import {
 } from '../../../workers/core/model/headline.ts';
 import type { JudgedExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { TapeIndex } from '../../../workers/service/contract.ts';
+import type { Measures, TapeIndex } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasuresOf } from '../../run/state/measures.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { figuresOf, type Figure } from './figures.ts';
 
 /** A run's report at the playhead, and its readings and outages over its whole computed length. */
@@ -23,6 +23,8 @@ export type RunHeadline = RunOnPage & {
   readonly event: number;
   readonly report: WorkReport | null;
   readonly now: HeadlineReading | null;
+  readonly metrics: Measures['metrics'];
+  readonly answered: SessionState['answered'];
   readonly windows: readonly WorkCounts[];
   readonly expectations: readonly JudgedExpectation[];
   readonly history: readonly HeadlineReading[];
@@ -54,17 +56,20 @@ function withQuietEnd(
   return now && now.time > time && now.recent.done === 0 ? [...history, { ...now, time }] : history;
 }
 
+const answeredIn = ({ answered }: SessionState) => answered;
+
 export function useHeadlines(session: Session): Headlines {
   const text = useText();
   const subject = useStore(session.store, ({ info }) => info.subject);
   const onPage = useRuns(session);
   const measures = useMeasuresOf(onPage.map((run) => run.session));
   const indexes = [useIndex(onPage[0]?.session), useIndex(onPage[1]?.session)];
+  const answers = [useStore(onPage[0]!.session.store, answeredIn), useStore(onPage.at(-1)!.session.store, answeredIn)];
   const horizon = useStore(session.store, ({ info }) => info.scenario.horizon);
   // The tape may be computed far beyond the horizon, where nobody has looked yet.
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
-    const { event = -1, work = null, windows = [], expectations = [] } = measures[at] ?? {};
+    const { event = -1, work = null, metrics = {}, windows = [], expectations = [] } = measures[at] ?? {};
     const { headlines = [], outages: all = [], violations = [], losses = [], periods } = indexes[at] ?? {};
     // A finite job has a result, and no outages.
     const outages = subject?.resultMetrics ? [] : all;
@@ -76,7 +81,19 @@ export function useHeadlines(session: Session): Headlines {
       now,
       subject?.window ?? Infinity,
     );
-    return { ...run, event, report, now, windows, expectations, history, outages, hasErrors };
+    return {
+      ...run,
+      event,
+      report,
+      now,
+      metrics,
+      answered: answers[at],
+      windows,
+      expectations,
+      history,
+      outages,
+      hasErrors,
+    };
   });
   const readings = runs.flatMap(({ now }) => now ?? []);
   const end = Math.max(1, ...runs.flatMap(({ now, history }) => [now?.time ?? 0, history.at(-1)?.time ?? 0]));

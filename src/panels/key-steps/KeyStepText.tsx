@@ -1,5 +1,6 @@
 import { use, type ReactNode } from 'react';
 import type { StepText } from '../../../workers/service/contract.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { NamesContext, type DisplayNames } from '../../base/i18n/names.ts';
 import { currentLanguage, hasText, translate, useText } from '../../base/i18n/text.ts';
 
@@ -8,11 +9,10 @@ export function keyStepText(text: StepText | null, names: DisplayNames): string 
   if (text === null) return '';
   if (!('key' in text)) return text[currentLanguage()];
   const { key, args } = text;
-  // A caption leaves the gap between a variable and its sign to the style sheet.
-  return hasText(key) ? translate(key, args, names).replace(/(?<=\p{L})(?=[=<>≤≥] )/gu, ' ') : '';
+  return hasText(key) ? translate(key, args, names) : '';
 }
 
 export function KeyStepText({ text }: { readonly text: StepText | null }): ReactNode {
   useText();
-  return keyStepText(text, use(NamesContext));
+  return keepUnits(keyStepText(text, use(NamesContext)));
 }

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import type { LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -22,6 +22,7 @@ const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
 export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
   const rows = useLogRows(session, view.nodes).map((row) => (view.id === 'terms' ? withTerms(row) : row));
+  useMarkAtNodes(session, rows, view.mark);
   if (rows.length === 0) return <NothingYet session={session} view={view} />;
   const names = sessionNames(session);
   const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
@@ -84,6 +85,27 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
       </p>
     </>
   );
+}
+
+/** Has the network show the marked entry at the nodes that have it. */
+function useMarkAtNodes(
+  { store }: StageViewProps['session'],
+  rows: readonly LogRow[],
+  mark: StageViewProps['view']['mark'],
+): void {
+  const index = markedIndex(rows, mark);
+  const entries = rows.flatMap(({ node, committed, entries: all }) =>
+    all
+      .filter((entry) => entry.index === index && (mark === index || mark === entry.text))
+      .map((entry) => ({
+        node,
+        text: entry.text,
+        className: classes('entry', hueOf(entry.term), { tentative: entry.index > committed }),
+      })),
+  );
+  const written = JSON.stringify(entries);
+  useEffect(() => store.setState({ markedEntries: JSON.parse(written) }), [store, written]);
+  useEffect(() => () => store.setState({ markedEntries: [] }), [store]);
 }
 
 type Place = { readonly x: number; readonly width: number; readonly height: number };

@@ -38,7 +38,7 @@ export function Legend({ session }: { readonly session: Session }): ReactNode {
       {requests.map(({ process, name, glyph, small }) => (
         <span key={`${process} ${name} ${small}`} data-minor>
           <Glyph glyph={glyph} marks={{ small }} />
-          {plainName(process, name, small)}
+          {plainName(process, name, { small })}
         </span>
       ))}
     </FoldedLegend>

@@ -1,4 +1,4 @@
-import { useRef, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -37,7 +37,9 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
       aria-label={text(`view.${view.kind}`)}
     >
       <NamesContext value={sessionNames(session)}>
-        <Room>{(width, height) => <Body session={session} view={view} width={width} height={height} />}</Room>
+        <Room session={session}>
+          {(width, height) => <Body session={session} view={view} width={width} height={height} />}
+        </Room>
       </NamesContext>
     </figure>
   );
@@ -46,7 +48,13 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
 const widthOf = (box: HTMLElement): number => box.offsetWidth;
 const heightOf = (box: HTMLElement): number => box.offsetHeight;
 
-function Room({ children }: { readonly children: (width: number, height: number) => ReactNode }): ReactNode {
+type RoomProps = { readonly session: Session; readonly children: (width: number, height: number) => ReactNode };
+
+function Room({ session: { store }, children }: RoomProps): ReactNode {
+  useEffect(() => {
+    store.setState({ hasStageView: true });
+    return () => store.setState({ hasStageView: false });
+  }, [store]);
   const box = useRef<HTMLDivElement>(null);
   const [width, height] = [useMeasured(box, widthOf, 0), useMeasured(box, heightOf, 0)];
   return <div ref={box}>{width > 0 && height > 0 ? children(width, height) : null}</div>;

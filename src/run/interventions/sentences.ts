@@ -2,12 +2,15 @@ import { DRIFT_MIN, type ClockError } from '../../../workers/core/model/clock.ts
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
-import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
+import type { Json } from '../../../workers/core/util/json.ts';
 import type { LinkDirection } from '../../../workers/core/model/topology.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatBandwidth, formatBytes, formatDuration, formatNumber, formatPercent } from '../../base/i18n/format.ts';
 import { protocolName } from '../../base/i18n/protocol-names.ts';
-import { hasText, translate, translateOr } from '../../base/i18n/text.ts';
+import { currentLanguage, hasText, translate, translateOr } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
@@ -92,13 +95,6 @@ function actionArgs(action: Action): NoteArgs {
     case 'rename':
       return { label: action.label };
     case 'settings':
-      return {
-        set: settingsText({
-          ...action.set,
-          ...(action.bugs && { bug: action.bugs.join(', ') }),
-          ...(action.seed !== undefined && { seed: action.seed }),
-        }),
-      };
     case 'source':
     case 'run':
       return {};
@@ -113,7 +109,7 @@ function actionArgs(action: Action): NoteArgs {
         node: action.of?.node ?? action.node ?? null,
         process: protocolName(action.process),
         target: action.node ?? protocolName(action.process),
-        set: settingsText(action.set, appearanceOf(action.process)?.times),
+        set: Object.entries(action.set).map(([name, value]) => settingText(action.process, name, value)),
         ...settingArgs(action),
       };
   }
@@ -132,8 +128,33 @@ export function changeText({ kind, id }: Mark, names: DisplayNames): string | nu
 }
 
 export function actionText(action: Action, names: DisplayNames): string {
+  if (action.kind === 'settings') return rerunText(action, names.scenario?.());
   const { key, args } = actionLabel(action);
   return translate(key, args, names);
+}
+
+/** A run that begins again: in the words of the scenario's button if it made the change, or else by its settings. */
+function rerunText({ set, bugs = [], seed }: Extract<Action, { kind: 'settings' }>, scenario?: Scenario): string {
+  const { label, ...asked } = scenario?.suggestion ?? {};
+  if (label && seed === asked.seed && isSameJson([set, bugs], [asked.set ?? {}, asked.bugs ?? []])) {
+    return textInLanguage(currentLanguage(), label);
+  }
+  const all = { ...set, ...(bugs.length > 0 && { bug: bugs }), ...(seed !== undefined && { seed }) };
+  const changes = Object.entries(all).map(([name, value]) => {
+    const { type, sets = [] } = scenario?.parameters.find((each) => each.name === name) ?? {};
+    const { protocol = '', config = name } = sets[0] ?? {};
+    return settingText(
+      protocol,
+      config,
+      type === 'duration'
+        ? [value]
+            .flat()
+            .map(Number)
+            .map((time) => formatDuration(time))
+        : value,
+    );
+  });
+  return translate('action.settings', { set: changes });
 }
 
 /** Who made an intervention. `recording`: it came with a link or a file. */
@@ -254,16 +275,8 @@ export function settingValueText(process: string, name: string, value: Json): st
     : items.map((item) => settingValueText(process, name, item)).join(', ');
 }
 
-/**
- * Formats settings as `name = value, …`.
- * @param times the names of the settings that are durations
- */
-function settingsText(set: JsonObject, times: readonly string[] = []): string {
-  const written = (name: string, value: Json): string => {
-    if (typeof value === 'number' && times.includes(name)) return formatDuration(value);
-    return typeof value === 'string' ? value : JSON.stringify(value);
-  };
-  return Object.entries(set)
-    .map(([name, value]) => `${name} = ${written(name, value)}`)
-    .join(', ');
+/** `name = value`, both in words. */
+function settingText(process: string, name: string, value: Json): string {
+  const words = translateOr(`setting.${process}.${name}`, translateOr(`setting.${name}`, name));
+  return `${withoutRemark(words)} = ${settingValueText(process, name, value)}`;
 }

@@ -5,6 +5,7 @@ import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Setting } from '../../../workers/core/model/setting.ts';
 import { balanceSettings } from '../../../workers/protocols/balancing/balance/settings.ts';
 import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
+import { builtinScenarios } from '../../../workers/protocols/registry.ts';
 import { plainNames } from '../../base/i18n/names.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { actionSentence, actionText } from './sentences.ts';
@@ -39,7 +40,7 @@ describe('a setting', () => {
     [{ ...set({ draining: ['S2'] }, 'LB'), of: { node: 'S2' } }, 'You drained S2: it gets no new requests.'],
     [set({ failing: ['S3'] }, 'S3'), 'You made S3 answer every request with an error.'],
     [set({ failing: [] }, 'S3'), 'You let S3 serve requests again.'],
-    [set({ rate: 200, burst: 3 }), 'You set rate = 200, burst = 3 for Balance.'],
+    [set({ rate: 200, burst: 3 }), 'You set requests per second = 200, burst size = 3 for Balance.'],
     [set({ unheardOf: 7 }), 'You set unheardOf = 7 for Balance.'],
   ])('%j', (action, sentence) => {
     expect(said(action)).toBe(sentence);
@@ -49,4 +50,12 @@ describe('a setting', () => {
     expect(actionText(set({ rate: 2000 }), plainNames)).toBe('Set the requests per second to 2,000');
     expect(actionText(set({ failing: ['S3'] }, 'S3'), plainNames)).toBe('Let S3 fail');
   });
+});
+
+test('a run that begins again is named by its button, or else by its setting in words and with a unit', () => {
+  const names = { ...plainNames, scenario: () => builtinScenarios.find(({ id }) => id === 'broker-slow-joiner')! };
+  const named = (publishFrom: number): string => actionText({ kind: 'settings', set: { publishFrom } }, names);
+  expect(named(100_000_000)).toBe('Let the ticker wait 100 ms');
+  expect(named(50_000_000)).toMatch(/= 50\sms$/);
+  expect(named(50_000_000)).not.toContain('publishFrom');
 });

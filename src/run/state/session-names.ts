@@ -55,6 +55,7 @@ function makeNames(session: Session): SessionNames {
     nodeSpec,
     linkSpec,
     long,
+    scenario: () => session.store.getState().info.scenario,
     node: (id) => nodeSpec(id)?.label ?? id,
     link: (id) => {
       const spec = linkSpec(id);

@@ -1,3 +1,4 @@
+import type { RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type {
   BranchEdit,
@@ -54,6 +55,8 @@ export type TornPacket = {
 
 export type NodeAt = NodeFrame;
 export type LinkAt = LinkFrame;
+
+export type MarkedEntry = { readonly node: NodeId; readonly text: string; readonly className: string };
 
 /** Everything that is drawn at one playhead position. It depends only on the chunk of events and the playhead. */
 export type Frame = {
@@ -143,6 +146,12 @@ export type SessionState = {
   readonly keySteps?: { readonly steps: readonly KeyStep[]; readonly controls: KeyStepControls } | null;
   /** The index of the current key step: −1 before the first, and their number at the answer. */
   readonly keyStep?: number;
+  /** The written answer whose figures the strip follows, and which of its two runs this one is. */
+  readonly answered?: { readonly answer: RunDifference; readonly side: 'without' | 'with' } | undefined;
+  /** A view stands beside the network, which then leaves its nodes' logs to that view or to the inspector. */
+  readonly hasStageView?: boolean;
+  /** The log entry that this view marks, at each node that has it. */
+  readonly markedEntries?: readonly MarkedEntry[];
   /** The key step that this run's stage shows. */
   readonly litStep?: KeyStep | null;
   /** The page shows a key step of either run, or the moment of the answer. */

@@ -13,6 +13,8 @@ const LARGE_MAX = 24;
 export const BOXED_MAX = 80;
 /** Beyond this many packets in flight, links show density instead of glyphs. */
 export const GLYPHS_MAX = 400;
+/** Up to this many packets in flight carry their names. */
+export const NAMED_MAX = { playing: 8, paused: 40 };
 /** Below this width (px) there is no room for names beside boxes. */
 export const ROOMY_WIDTH = 560;
 

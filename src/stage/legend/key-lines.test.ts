@@ -27,10 +27,8 @@ test('looks that have the same name share a line, which shows them all', () => {
   expect(lines.map(({ name, looks }) => [name, looks.length])).toEqual([['Answer', 2]]);
 });
 
-test('a refusal is named as such, unless its kind is always one', () => {
-  const refusal = { marks: { refused: true } };
-  expect(namesOf(met('Answer'), met('Answer', refusal))).toEqual(['Answer', 'refusal or error']);
-  expect(namesOf(met('No vote', refusal))).toEqual(['No vote']);
+test('a refusal has a line of its own', () => {
+  expect(namesOf(met('Answer'), met('Answer', { marks: { refused: true } }))).toEqual(['Answer', 'Refusal']);
 });
 
 test('in the legend of two runs, a kind that only run A sends is marked', () => {

@@ -33,10 +33,7 @@ export function linesOf(met: readonly MetKind[]): readonly KeyLine[] {
 
 /** The joined names of kinds that look alike, unless they are too many. A name that only run A has is marked so. */
 function nameOf(alike: readonly MetKind[], met: readonly MetKind[]): string {
-  const named = ({ process, kind, marks }: MetKind): string =>
-    marks.refused && met.some((other) => other.kind === kind && !other.marks.refused)
-      ? translate('stage.key.refused')
-      : plainName(process, kind, marks.small);
+  const named = ({ process, kind, marks }: MetKind): string => plainName(process, kind, marks);
   const own = new Set(met.filter(({ isAbove }) => !isAbove).map(named));
   const names = [...new Set(alike.map(named))].map((name) => (own.has(name) ? name : `${name} (A)`));
   if (names.length <= NAMES_MAX) return names.join(translate('stage.separator'));

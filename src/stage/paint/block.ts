@@ -47,7 +47,7 @@ function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, a
   addText(group, 'role halo', 0, table ? ROW.words - 5 - halfHeight : ROLE_Y, anchor, role);
   if (table) {
     drawTable(group, table, anchor, halfHeight - ROW.cell - (says === '' ? 0 : ROW.words));
-    addText(group, 'value halo', 0, halfHeight - 2, anchor, says);
+    addText(group, 'status halo', 0, halfHeight - 2, anchor, says);
     return;
   }
   if (strip) drawStrip(group.append('g'), strip, anchor);
@@ -61,9 +61,9 @@ function drawTable(group: Group, table: readonly TableColumn[], anchor: Anchor, 
     anchor,
     widths.reduce((sum, width) => sum + width),
   );
-  for (const [at, { heading, value }] of table.entries()) {
+  for (const [at, { heading, value, isChosen }] of table.entries()) {
     const width = widths[at]!;
-    addBox(group, 'column', x, top, width, ROW.cell);
+    addBox(group, isChosen ? 'column chosen' : 'column', x, top, width, ROW.cell);
     addText(group, 'folded halo', x + width / 2, top - 4, 'middle', heading);
     addText(group, 'value', x + width / 2, top + ROW.cell / 2 + 5, 'middle', value);
     x += width;

@@ -11,6 +11,7 @@ import { cutOf } from '../../run/frames/connection.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
+import { translate } from '../../base/i18n/text.ts';
 
 /** Font size of costs (px). */
 const COST_SIZE = 11;
@@ -79,7 +80,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
-      loss > 0 ? `${Math.round(loss * 100)}%` : '',
+      loss > 0 ? translate('stage.link.loss', { percent: Math.round(loss * 100) }) : '',
     ];
     // Separate with a bar: the link shows through a middle dot's halo, so "4 · 20 ms" would read as a range.
     const text = parts.filter((part) => part !== '').join(' | ');

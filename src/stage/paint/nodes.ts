@@ -236,13 +236,15 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
   group
     .append('text')
     .attr('class', outline === 'tag' ? 'code' : `nid ${size}`)
-    .attr('y', twoLines ? 1 : 4.5)
+    .attr('y', twoLines ? -1 : 4.5)
     .text(spec.label);
   if (twoLines) {
     group
       .append('text')
       .attr('class', 'nterm')
-      .attr('y', disc >= LARGE ? 16 : 13)
+      .attr('y', disc >= LARGE ? 14 : 10)
+      .attr('textLength', textWidth(badge, 11) > 1.6 * disc ? 1.6 * disc : null)
+      .attr('lengthAdjust', 'spacingAndGlyphs')
       .text(badge);
   }
 }

@@ -10,6 +10,8 @@ import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
 import { burstSpreader, freerSide, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
+import type { Obstacles } from './labels.ts';
+import type { mountPacketLabels } from './packet-labels.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
 import {
   angleAt,
@@ -52,6 +54,10 @@ export type PacketOptions = {
   readonly matching: ReadonlySet<PacketId> | null;
   /** The labels on links, which trails and bars pass behind. */
   readonly texts: readonly { readonly place: Box }[];
+  /** With more packets than this, none carries its name. */
+  readonly namedMax: number;
+  /** What those names must not cover. */
+  readonly obstacles: Obstacles;
 };
 
 /** The opacity that packets lose when they do not match the filter. */
@@ -73,6 +79,18 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
   const loadDensity = async (): Promise<void> => {
     density = (await importWithRetry(() => import('./density.ts'))).mountDensity(canvas, moving);
     redraw();
+  };
+  let drawLabels: ReturnType<typeof mountPacketLabels> | undefined;
+  let loadingLabels: Promise<void> | undefined;
+  const loadLabels = async (): Promise<void> => {
+    drawLabels = (await importWithRetry(() => import('./packet-labels.ts'))).mountPacketLabels(context!);
+    redraw();
+  };
+  const label: PacketLayer['draw'] = (frame, scene, colours, options) => {
+    if (places.length === 0 || places.length > options.namedMax) return;
+    loadingLabels ??= loadLabels();
+    const named = frame.flights.filter(({ packet }) => options.matching?.has(packet) ?? true);
+    drawLabels?.(named, places, scene.glyphRadius, options.obstacles, colours);
   };
 
   return {
@@ -105,6 +123,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       else places = drawFiltered(context, frame, scene, colours, options);
       uncover(context, options.texts, places, scene.glyphRadius);
       drawTorn(context, frame.torn, scene, colours);
+      label(frame, scene, colours, options);
       if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * 1.6, colours.cut);
       const chosen = options.selected === null ? undefined : places.find((place) => place.packet === options.selected);
       if (chosen) drawRing(context, chosen, scene.glyphRadius * 1.9, colours.ink);

@@ -20,15 +20,24 @@ const INSIDE = 24;
 type Quorum = {
   readonly of: string;
   readonly members: readonly NodeId[];
-  readonly name?: string;
-  readonly isPast?: boolean;
+  readonly name: string;
+  readonly margin: number;
 };
 
 /** For each node with replies, the nodes that have replied. A single reply is not outlined. */
 function quorumsIn(frame: Frame): readonly Quorum[] {
   return frame.nodes.flatMap(({ spec, up, processes }) =>
-    processes.flatMap(({ view: { quorum = [], isQuorumPast = false } }) =>
-      up && quorum.length > 1 ? [{ of: spec.id, members: quorum, isPast: isQuorumPast }] : [],
+    processes.flatMap(({ view: { quorum = [] } }) =>
+      up && quorum.length > 1
+        ? [
+            {
+              of: spec.id,
+              members: quorum,
+              name: translate('stage.quorum', { name: spec.label }),
+              margin: MARGIN.quorum,
+            },
+          ]
+        : [],
     ),
   );
 }
@@ -44,7 +53,7 @@ function groupsIn(frame: Frame): readonly Quorum[] {
       }
     }
   }
-  return [...members].map(([name, nodes]) => ({ of: name, members: nodes, name }));
+  return [...members].map(([name, nodes]) => ({ of: name, members: nodes, name, margin: MARGIN.group }));
 }
 
 /** The position of a group's name: above its topmost node, the leftmost of several. */
@@ -89,13 +98,12 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
   let written = '';
   return {
     draw(scene, frame) {
-      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name, isPast = false }) => {
+      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name, margin }) => {
         const marks = members.flatMap((member) => scene.node(member) ?? []);
         if (marks.length < 2) return [];
-        const distance =
-          Math.max(...marks.map(({ box }) => box.halfWidth)) + (name === undefined ? MARGIN.quorum : MARGIN.group);
+        const distance = Math.max(...marks.map(({ box }) => box.halfWidth)) + margin;
         const places = marks.map(({ box }) => box);
-        return [{ of, isPast, path: outlineAround(places, distance), name: name ?? '', at: nameAt(places, distance) }];
+        return [{ of, path: outlineAround(places, distance), name, at: nameAt(places, distance) }];
       });
       const next = JSON.stringify(shapes);
       if (next === written) return;
@@ -105,14 +113,10 @@ export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
         .data(shapes, ({ of }) => of)
         .join('path')
         .attr('class', (_shape, at) => (at % 2 === 0 ? 'quorum' : 'quorum other'))
-        .classed('past', ({ isPast }) => isPast)
         .attr('d', ({ path }) => path);
       group
         .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
-        .data(
-          shapes.filter(({ name }) => name !== ''),
-          ({ of }) => of,
-        )
+        .data(shapes, ({ of }) => of)
         .join('text')
         .attr('class', 'quorumname')
         .attr('x', ({ at }) => at.x)

@@ -1,6 +1,5 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { isAlgorithm } from '../../base/protocols/appearance.ts';
 import { capital } from '../../base/i18n/format.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
@@ -34,9 +33,16 @@ export class AccessibleNames {
   of(node: NodeMark, detail: Detail): NodeWords | null {
     const { id } = node.spec;
     const at = this.appearance.nodeAt(id);
+    if (at?.up === false) {
+      return { text: node.inside ? '' : node.spec.label, value: translate('stage.node.crashed'), block: null };
+    }
     if (at && node.inside && node.outline === 'disc') return this.ofRole(at, detail);
     const { search, attention } = this.appearance;
     if (attention.lanes) return this.inLane(node, at, detail);
+    const painter = this.appearance.blockPainter;
+    if (at && painter && node.outline === 'tag' && findTable(at)) {
+      return { text: node.inside ? '' : node.spec.label, value: '', block: this.blockOf(at, painter) };
+    }
     return search?.costSize ? onFace(id, search) : this.plain(node, detail);
   }
 
@@ -48,18 +54,24 @@ export class AccessibleNames {
     // A small disc has no room for its log, so only its role distinguishes it.
     const isDisc = node.outline === 'disc';
     const badge = isDisc ? role : (this.appearance.badgeOf(id) ?? role);
-    const value = joinDistanceAndBadge(distance, badge ?? '');
+    const value = joinDistanceAndBadge(node.inside ? this.fromRoot(distance) : distance, badge ?? '');
     const alone = (this.appearance.attention.prefersNames && name) || label;
     const text = node.inside ? (name === undefined || name === label ? '' : name) : alone;
-    const isShort = distance === undefined && (isDisc || value.length <= SHORT_BADGE);
     // Beside a label, the 0 of the root would read as a part of it.
     const shown =
-      detail === 'compact' && !isShort && (distance === 0 || !this.appearance.isLookedAt(id))
+      detail === 'compact' && distance !== undefined && (distance === 0 || !this.appearance.isLookedAt(id))
         ? shortWord(badge)
         : value;
     // A path begins with its node's name, and `1 1→0` would read as 11.
     if (shown.startsWith(`${text}→`)) return { text, value: shown.slice(text.length), block: null };
     return text || shown ? { text, value: shown, block: null } : null;
+  }
+
+  /** A bare number beside a node would need a legend. */
+  private fromRoot(distance: number | string | undefined): number | string | undefined {
+    const { root, names } = this.appearance;
+    if (root === null) return distance;
+    return distance ? translate('stage.node.from', { distance, root: names.node(root) }) : undefined;
   }
 
   /**
@@ -89,9 +101,8 @@ export class AccessibleNames {
     return statusOf(at, this.appearance.names) || (this.appearance.badgeOf(at.spec.id) ?? strikingRole(at) ?? '');
   }
 
-  /** A role, with the log and a few words below it; on a small stage only a table, or a role that stands out. */
+  /** A role, with the log and a few words below it; on a small stage only a table, a status, or a role that stands out. */
   private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
-    if (!at.up) return { text: capital(translate('stage.node.crashed')), value: '', block: null };
     // A restart is one step, and the start of each process another.
     if (at.processes.length === 0) return { text: translate('stage.node.starting'), value: '', block: null };
     const role = roleOf(at);
@@ -100,8 +111,9 @@ export class AccessibleNames {
     if (!painter) return null;
     const block = this.blockOf(at, painter);
     if (block.table || (role && detail === 'full')) return { text, value: '', block };
+    if (role && block.says) return { text, value: '', block: { ...block, strip: null, isTight: true } };
     const shown = role?.appearance.look === 'open' ? '' : text;
-    const value = at.processes.some(({ process }) => isAlgorithm(process)) ? block.says : '';
+    const value = block.says;
     return shown || value ? { text: shown, value, block: null } : null;
   }
 
@@ -109,13 +121,14 @@ export class AccessibleNames {
   private blockOf(at: NodeAt, painter: BlockPainter): Block {
     const { id } = at.spec;
     const weak = this.appearance.isPowerless(id);
-    const key = `${weak} ${currentLanguage()}`;
+    const { hidesLogs } = this.appearance.attention;
+    const key = `${weak} ${hidesLogs} ${currentLanguage()}`;
     const last = this.blocks.get(id);
     if (last?.at === at && last.key === key) return last.block;
     const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
     const block: Block = {
       painter,
-      strip,
+      strip: hidesLogs ? null : strip,
       table: findTable(at),
       says: weak ? translate('stage.node.powerless') : statusOf(at, this.appearance.names),
     };

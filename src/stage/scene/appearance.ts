@@ -6,7 +6,7 @@ import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { BlockPainter } from './block.ts';
 import { ById } from './by-id.ts';
-import { labelsIn } from './node-status.ts';
+import { badgeText, labelsIn } from './node-status.ts';
 import { islandsOf, powerless, type Islands } from './islands.ts';
 import type { LaneView } from './lane-view.ts';
 import type { SearchView } from './search-view.ts';
@@ -33,6 +33,7 @@ export type Attention = {
   readonly prefersNames?: boolean | undefined;
   /** Playback is paused, so the user has time to look for the nodes that a caption names. */
   readonly isPaused?: boolean;
+  readonly hidesLogs?: boolean | undefined;
 };
 
 type Tree = Extract<Panel, { kind: 'tree' }>;
@@ -229,7 +230,7 @@ export class Appearance {
   }
 
   badgeOf(id: NodeId): string | undefined {
-    return this.nodeAt(id)?.processes.findLast(({ view }) => view.badge !== undefined)?.view.badge;
+    return badgeText(this.nodeAt(id)?.processes.findLast(({ view }) => view.badge)?.view.badge, this.names);
   }
 }
 

@@ -26,6 +26,7 @@ export type BlockSize = { readonly width: number; readonly halfHeight: number; r
 export const ROW = { words: 18, heading: 15, cell: 24 };
 /** The fixed size of a block without a table (px), so that the block does not move when its text changes. */
 const USUAL: BlockSize = { width: 138, halfHeight: 25, lower: 3 };
+const TWO_LINES = { halfHeight: 17, lower: -6 };
 
 export function measureColumn({ heading, value }: TableColumn): number {
   return Math.ceil(Math.max(26, textWidth(heading, 11) + 8, textWidth(value, 14, true) + 10));
@@ -34,9 +35,9 @@ export function measureColumn({ heading, value }: TableColumn): number {
 export function measureBlock(role: string, { strip, table, says, isTight }: Block): BlockSize {
   const last = isTight && strip ? layOutStrip(strip).at(-1) : undefined;
   const least = Math.max(textWidth(role, 13), last ? last.x + last.width : 0, isTight ? 0 : USUAL.width);
-  if (!table) return { ...USUAL, width: Math.max(least, textWidth(says, 12)) };
+  if (!table) return { ...USUAL, ...(!strip && TWO_LINES), width: Math.max(least, textWidth(says, 12)) };
   const columns = table.reduce((sum, column) => sum + measureColumn(column), 0);
   const lines = [role, says].filter((line) => line !== '').length;
   const height = lines * ROW.words + (table.some(({ heading }) => heading !== '') ? ROW.heading : 0) + ROW.cell;
-  return { width: Math.max(columns, textWidth(role, 13), textWidth(says, 14, true)), halfHeight: height / 2, lower: 0 };
+  return { width: Math.max(columns, textWidth(role, 13), textWidth(says, 12)), halfHeight: height / 2, lower: 0 };
 }

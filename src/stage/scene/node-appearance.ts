@@ -175,6 +175,7 @@ export class NodeAppearances {
   ): NodeFacts {
     const { id } = node.spec;
     const role = roleOf(at);
+    const term = termOfNode(at);
     return {
       kind: node.kind.name,
       outline: node.outline,
@@ -190,14 +191,14 @@ export class NodeAppearances {
       paused: at?.paused === true,
       role: role?.name ?? '',
       roleAppearance: role?.appearance ?? null,
-      term: at ? termOfNode(at) : null,
+      term,
       says: at ? statusOf(at, this.appearance.names) : '',
       line: at?.up ? lineText(at) : '',
       drawn: at?.up ? describeDrawn(at, this.appearance.names) : [],
       out,
       badge:
         node.outline === 'disc'
-          ? (this.appearance.badgeOf(id) ?? '')
+          ? (term ?? this.appearance.badgeOf(id) ?? '')
           : node.outline === 'frame'
             ? leadingBelow(at)
             : '',
@@ -274,8 +275,8 @@ function ringOf({ up, processes }: NodeAt): Ring | null {
   return up ? (processes.findLast(({ view }) => view.ring !== undefined)?.view.ring ?? null) : null;
 }
 
-function termOfNode({ processes }: NodeAt): string | null {
-  const found = processes.findLast((shown) => termOf(shown) !== undefined);
+function termOfNode(at: NodeAt | undefined): string | null {
+  const found = at?.processes.findLast((shown) => termOf(shown) !== undefined);
   return found ? translate(runtimeKey(termNameOf(found)), { term: termOf(found) ?? 0 }) : null;
 }
 

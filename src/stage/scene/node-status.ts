@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import type { Search, TableColumn } from '../../../workers/core/model/presentation/view.ts';
+import type { Search, TableColumn, View } from '../../../workers/core/model/presentation/view.ts';
 import { formatPercent } from '../../base/i18n/format.ts';
 import { plainNames, type DisplayNames } from '../../base/i18n/names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
@@ -18,6 +18,10 @@ export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNam
   return translate('stage.node.clock', { speed: formatPercent(1 + clock.drift / 1_000_000) });
 }
 
+export function badgeText(badge: View['badge'], names: DisplayNames = plainNames): string | undefined {
+  return typeof badge === 'object' ? translate(runtimeKey(badge.key), badge.args, names) : badge;
+}
+
 /** Translates a table's heading or an arrow's name, if its author has given a text. */
 export function translateWord(word: string): string {
   return translateOr(`word.${word}`, word);
@@ -26,7 +30,7 @@ export function translateWord(word: string): string {
 /** A node's table, with translated headings. */
 export function findTable({ processes }: NodeAt): readonly TableColumn[] | null {
   const table = processes.findLast(({ view }) => view.table)?.view.table;
-  return table?.map(({ heading, value }) => ({ heading: translateWord(heading), value })) ?? null;
+  return table?.map((column) => ({ ...column, heading: translateWord(column.heading) })) ?? null;
 }
 
 /** A node's table and arrows for screen readers: `clock 4`, `parent n1`. */

@@ -27,9 +27,9 @@ export function* answerChange(
 ): Steps<Answered> {
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax);
-  const { results, written, figures } = judgeWritten(suggestion, runs);
+  const { results, written, figures, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
-  if (written) return { ...period, results, written, sentences: [], figures };
+  if (written) return { ...period, results, written, sentences: [], figures, tracks };
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,

@@ -3,7 +3,12 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { WorkReport, WorkSummary } from '../../core/model/headline.ts';
-import type { AnswerFigure, FigureValue } from '../../core/model/presentation/answer.ts';
+import {
+  figureSources,
+  type AnswerFigure,
+  type FigureHistory,
+  type FigureValue,
+} from '../../core/model/presentation/answer.ts';
 import type { Fact } from '../../core/model/presentation/lesson.ts';
 import type { View } from '../../core/model/presentation/view.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -20,10 +25,26 @@ import { pathBetween } from '../paths.ts';
 export type Wanted = { readonly facts: readonly Fact[]; readonly figures: readonly AnswerFigure[] };
 
 /** The figures that an answer has beyond those of `expect`. */
-export const ANSWER_FIGURES = ['outcome', 'outageMs', 'failedChecks'] as const;
+export const ANSWER_FIGURES = ['outcome', 'outageMs', 'failedChecks', 'allowedLosses'] as const;
 
 type Sighting = { readonly time: Nanoseconds; readonly args: NoteArgs };
 type Sightings = { count: number; first?: Sighting; last?: Sighting };
+
+/** A figure is read at each of its first changes, and then ever more seldom: one more is skipped after this many. */
+const READINGS_EXACT = 200;
+
+type Followed = { changes: number; due: number; readonly history: FigureHistory[number][] };
+
+/** The metric of every run that a figure stands for; null if only a `RunWatch` can measure the figure. */
+export function metricOf(figure: AnswerFigure): string | null {
+  const { name, metric = name } = figure;
+  const hasOtherSource = figureSources.some((source) => source !== 'metric' && source in figure);
+  return hasOtherSource || ANSWER_FIGURES.some((each) => each === metric) ? null : metric;
+}
+
+export function isSinceAction({ name, metric = name, since, count, first, last, sent }: AnswerFigure): boolean {
+  return (since ?? count ?? first ?? last ?? sent) !== undefined || metric === 'outageMs';
+}
 
 /** The notes or messages of an event that a figure counts, each with its arguments. */
 function matchesOf(event: TapeEvent, { count, first, last, slots = {}, sent, node }: AnswerFigure): NoteArgs[] {
@@ -47,6 +68,7 @@ export class RunWatch {
   readonly #workBefore: Outcomes;
   readonly #figures: readonly AnswerFigure[];
   readonly #sightings = new Map<AnswerFigure, Sightings>();
+  readonly #followed = new Map<AnswerFigure, Followed>();
 
   /** @param kernel paused just before the action, whose time is `from` */
   constructor(kernel: Kernel, from: Nanoseconds, { facts, figures }: Wanted) {
@@ -58,6 +80,9 @@ export class RunWatch {
     this.#figures = figures;
     for (const figure of figures) {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
+      if (figure.label === undefined || metricOf(figure) !== null) continue;
+      this.#followed.set(figure, { changes: 0, due: 0, history: [] });
+      this.#record(figure, { event: -1, time: from });
     }
   }
 
@@ -75,8 +100,27 @@ export class RunWatch {
         seen.count++;
         seen.last = { time: event.time, args };
         seen.first ??= seen.last;
+        this.#record(figure, event);
       }
     }
+    if (!event.effects.some(({ kind }) => kind === 'note') && event.input.kind !== 'intervention') return;
+    for (const figure of this.#followed.keys()) if (!this.#sightings.has(figure)) this.#record(figure, event);
+  }
+
+  historyOf(figure: AnswerFigure): FigureHistory {
+    return this.#followed.get(figure)?.history ?? [];
+  }
+
+  /** Adds to the history of a figure that an event may have changed. */
+  #record(figure: AnswerFigure, { event, time }: Pick<TapeEvent, 'event' | 'time'>): void {
+    const followed = this.#followed.get(figure);
+    if (!followed) return;
+    const isDue = ++followed.changes > followed.due;
+    if (isDue) followed.due = followed.changes + Math.floor(followed.changes / READINGS_EXACT);
+    // A count costs nothing to read, so its latest value is always exact.
+    else if (this.#sightings.has(figure)) followed.history.pop();
+    else return;
+    followed.history.push([event, this.#read(figure, () => this.#ownFigures(time), time) ?? null]);
   }
 
   report(until: Nanoseconds): WorkReport {
@@ -92,18 +136,22 @@ export class RunWatch {
     return summariseWork(since, until - this.#from, this.report(until).headline.state);
   }
 
-  /** The standard figures of every run, plus the requested ones. */
-  figures(until: Nanoseconds): Figures {
+  #ownFigures(until: Nanoseconds): Figures {
     const { headline, outages } = this.report(until);
     const lengths = outages.map(({ from, to }) => Math.max(0, (to ?? until) - Math.max(from, this.#from)));
     const { value = null } = headline.agreement ?? {};
-    const usual = {
+    return {
       outcome: value === null ? null : this.nameOf(value),
       outageMs: lengths.reduce((sum, length) => sum + length, 0) / MILLISECOND,
       failedChecks: listFailedChecks(this.kernel).length,
-      ...readFigures(this.kernel, this.kernel.readingTime(until)),
+      allowedLosses: this.kernel.world.losses.length,
     };
-    const wanted = this.#figures.map((figure) => [figure.name, this.#read(figure, usual, until)]);
+  }
+
+  /** The standard figures of every run, plus the requested ones. */
+  figures(until: Nanoseconds): Figures {
+    const usual = { ...this.#ownFigures(until), ...readFigures(this.kernel, this.kernel.readingTime(until)) };
+    const wanted = this.#figures.map((figure) => [figure.name, this.#read(figure, () => usual, until)]);
     return { ...usual, ...Object.fromEntries(wanted) };
   }
 
@@ -121,7 +169,7 @@ export class RunWatch {
   }
 
   /** @returns undefined for a metric that the run does not have */
-  #read(figure: AnswerFigure, usual: Figures, until: Nanoseconds): FigureValue | undefined {
+  #read(figure: AnswerFigure, usual: () => Figures, until: Nanoseconds): FigureValue | undefined {
     const { name, metric = name, since, first, last, slot, role, number, node, route } = figure;
     const seen = this.#sightings.get(figure);
     if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
@@ -129,7 +177,7 @@ export class RunWatch {
     if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
     const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
     if (role) return nodes.filter((views) => views.some((view) => view.role === role)).length;
-    if (!number) return lookUp(usual, metric);
+    if (!number) return lookUp(usual(), metric);
     const numbers = nodes.flat().flatMap((view) => lookUp(view.numbers, number) ?? []);
     return numbers.length === 0 ? null : numbers.reduce((sum, each) => sum + each, 0);
   }

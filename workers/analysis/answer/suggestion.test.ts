@@ -65,3 +65,12 @@ test('a suggestion goes silently with the node that it names', () => {
   expect([fewer.suggestion, expandShort(fewer.source!.document, registry).warnings]).toEqual([undefined, []]);
   expect(drawn(scenario, { kind: 'remove-node', node: 'n5' }, registry).suggestion).toBeUndefined();
 });
+
+test('a count is followed from the action to the value of the answer, and a metric by its name', () => {
+  const { scenario } = read(`{ at: 1s, do: { crash: n1 }, answer: Fewer., figures: [
+    { name: sends, sent: raft, label: Sent }, { name: leaderElections, label: Elections } ] }`);
+  const { figures, tracks: [sends, elections] = [] } = finish(answerSuggestion({ scenario, registry }));
+  expect(sends).toMatchObject({ isSinceAction: true, metric: null });
+  expect([sends!.with[0]![1], sends!.with.at(-1)![1]]).toEqual([0, figures[0]!.with]);
+  expect(elections).toEqual({ isSinceAction: false, metric: 'leaderElections', without: [], with: [] });
+});

@@ -17,7 +17,7 @@ import { checkExpectation } from '../../io/scenarios/expectations.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import type { Figures } from '../figures.ts';
 import { checkFacts } from '../runs/fact-names.ts';
-import { ANSWER_FIGURES, type Wanted } from './run-watch.ts';
+import { ANSWER_FIGURES, isSinceAction, metricOf, type Wanted } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 /** One expected result with the suggestion, and `without` it. */
@@ -115,7 +115,9 @@ function fillIn({ answer }: Suggestion, known: Known): RunDifference['written'] 
   return { text: answer, slots: Object.fromEntries(slots) };
 }
 
-type WrittenAnswer = Pick<RunDifference, 'written' | 'figures'> & { readonly results: readonly JudgedResult[] };
+type WrittenAnswer = Required<Pick<RunDifference, 'written' | 'figures' | 'tracks'>> & {
+  readonly results: readonly JudgedResult[];
+};
 
 /** @throws InputError for a figure that neither run has */
 export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnswer {
@@ -131,8 +133,21 @@ export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnsw
     return { text: JSON.stringify(each), value: null, met: runs.with.facts.allHold([each]), without };
   });
   const holds = !runs.isCutShort && results.every(({ met }) => met);
-  const listed = figures.flatMap(({ name, label }) =>
-    label === undefined ? [] : [{ name, label, without: known(`before.${name}`) ?? null, with: known(name) ?? null }],
-  );
-  return { results, written: holds ? fillIn(suggestion, known) : null, figures: listed.slice(0, FIGURES_SHOWN) };
+  const listed = figures.filter(({ label }) => label !== undefined).slice(0, FIGURES_SHOWN);
+  return {
+    results,
+    written: holds ? fillIn(suggestion, known) : null,
+    figures: listed.map(({ name, label }) => ({
+      name,
+      label: label!,
+      without: known(`before.${name}`) ?? null,
+      with: known(name) ?? null,
+    })),
+    tracks: listed.map((figure) => ({
+      isSinceAction: isSinceAction(figure),
+      metric: metricOf(figure),
+      without: runs.without.historyOf(figure),
+      with: runs.with.historyOf(figure),
+    })),
+  };
 }

@@ -1,6 +1,7 @@
 /**
  * Clients that exist only as a scenario's workload: a tag on the server to which each writes. It quotes the latest write
- * only if that server leads and has appended it, so a refused write never looks accepted.
+ * only if that server leads and has appended it, so a refused write never looks accepted. The log entry that the
+ * question is about takes the place of that tag.
  */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
@@ -9,14 +10,15 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import { weakCache } from '../../../base/util/weak-cache.ts';
+import type { MarkedEntry } from '../../../run/state/types.ts';
 import { textWidth, type Box } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import './clients.css';
 
 type Workload = Scenario['workload'];
 
-/** The stage sets `workload` before it draws, and then keeps labels clear of the `covered` areas. */
-export type ClientTags = { workload: Workload; covered: readonly Box[] };
+/** The stage sets `workload` and `entries` before it draws, and then keeps labels clear of the `covered` areas. */
+export type ClientTags = { workload: Workload; entries: readonly MarkedEntry[]; covered: readonly Box[] };
 
 type Write = { readonly time: Nanoseconds; readonly data: string };
 
@@ -47,20 +49,23 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
   let written = '[]';
   return {
     draw(scene, { playhead, nodes }) {
-      const { workload } = shared;
-      const tags = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
-        const node = scene.node(id);
+      const { workload, entries } = shared;
+      const clients = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
         const latest = writes.findLast(({ time }) => time <= playhead.time);
         const server = nodes.find(({ spec }) => spec.id === id);
         // The kernel makes no request of a server that is down.
-        if (!node?.inside || !latest || !server?.up) return [];
+        if (!latest || !server?.up || entries.some(({ node }) => node === id)) return [];
         const { time, data } = latest;
         const isTaken =
           playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
         if (!isTaken && latest === writes.at(-1)) return [];
         const isQuoted = isTaken && scene.detail === 'full' && data.length <= DATA_MAX;
         const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
-        return [{ text, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }];
+        return [{ node: id, text, className: '' }];
+      });
+      const tags = [...clients, ...entries].flatMap((tag) => {
+        const node = scene.node(tag.node);
+        return node?.inside ? [{ ...tag, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }] : [];
       });
       const next = JSON.stringify(tags);
       if (next === written) return;
@@ -72,8 +77,8 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
         halfHeight: HALF_HEIGHT,
       }));
       layer.selectChildren().remove();
-      for (const { text, x, y } of tags) {
-        const tag = layer.append('g').attr('transform', `translate(${x} ${y})`);
+      for (const { text, className, x, y } of tags) {
+        const tag = layer.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
         tag.append('path').attr('d', outlineOf(textWidth(text, 11) / 2));
         tag.append('text').attr('y', 4).text(text);
       }

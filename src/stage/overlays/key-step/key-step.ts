@@ -1,21 +1,27 @@
 /** Lights a key step's nodes and links, and names its messages along the links that they take. */
 import { select } from 'd3-selection';
 import type { EventChunk, KeyStep, PacketInFlight } from '../../../../workers/service/contract.ts';
-import { plainNameOf } from '../../../base/i18n/message-names.ts';
-import { glyphOf } from '../../../base/protocols/appearance.ts';
+import { messageLabel } from '../../../base/i18n/message-names.ts';
+import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import { indexOf } from '../../../run/frames/frame.ts';
 import { isPacketShown } from '../../../run/frames/hidden.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import type { StagePicture } from '../../picture.ts';
+import { classes } from '../../scene/classes.ts';
 import type { Scene } from '../../scene/scene.ts';
 import './key-step.css';
 
 /** More messages than this are lit, but not named. */
-const NAMED_MAX = 8;
+const NAMED_MAX = 24;
+/** A flood repeats its name only so often. */
+const REPEATS_MAX = 4;
 const FONT_SIZE = 13;
 /** The places that a name tries, as fractions of its message's way. */
-const PLACES = [0.5, 0.35, 0.65];
+const PLACES = [0.5, 0.35, 0.65, 0.2, 0.8];
+/** On a short link, a name moves up or down by this much (px). */
+const SHIFTS = [0, -22, 22, -40, 40];
 
 /** `lostAt`: the fraction of the link at which the message is lost. */
 type Hop = PacketInFlight & { readonly lostAt: number | undefined };
@@ -31,22 +37,24 @@ function listHops(chunk: EventChunk, packets: ReadonlySet<string>, event: number
 }
 
 /** @param taken the boxes that a name avoids, to which this name's is added */
-function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: Box[]) {
+function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: (Box & { name?: string })[]) {
   const { curve, spec } = scene.link(flight.link)!;
   const isForward = spec.ends[0] === flight.from;
   const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
-  const name = plainNameOf(message, process);
+  const name = messageLabel(message, process);
   const size = { halfWidth: textWidth(name, FONT_SIZE, true) / 2 + 9, halfHeight: 11 };
-  const boxes = PLACES.map((part) => ({ ...pointAt(curve, along(part)), ...size }));
-  const box = boxes.find((each) => taken.every((other) => overlap(each, other) === 0));
-  if (box) taken.push(box);
+  const points = PLACES.map((part) => pointAt(curve, along(part)));
+  const boxes = SHIFTS.flatMap((shift) => points.map((point) => ({ x: point.x, y: point.y + shift, ...size })));
+  const isSaid = taken.filter((other) => other.name === name).length >= REPEATS_MAX;
+  const box = isSaid ? undefined : boxes.find((each) => taken.every((other) => overlap(each, other) === 0));
+  if (box) taken.push({ ...box, name });
   const { x, y } = pointAt(curve, along(1));
   const degrees = (angleAt(curve, along(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
   const { hue, hollow } = glyphOf(message, process);
   return {
     name,
     box,
-    className: `k-${hue} ${hollow ? 'reply' : ''}`,
+    className: classes(`k-${hue}`, { reply: hollow === true, refusal: marksOf(message, process).refused === true }),
     way: pathOf(isForward ? piece(curve, 0, along(1)) : piece(curve, along(1), 1)),
     tip: lostAt === undefined ? 'M-2 0l-9 -4.5v9z' : 'M-5 -5l10 10m0 -10l-10 10',
     tipAt: `translate(${x} ${y}) rotate(${degrees})`,
@@ -83,8 +91,19 @@ function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void 
   }
 }
 
-export function mountKeyStep(root: HTMLElement, svg: SVGSVGElement, { store, player }: Session): DrawnLayer {
-  const group = select(svg).append('g').attr('class', 'stepmessages').attr('aria-hidden', 'true').node()!;
+export function mountKeyStep(
+  root: HTMLElement,
+  layers: HTMLElement,
+  { store, player }: Session,
+  picture: Pick<StagePicture, 'labelPlaces'>,
+): DrawnLayer {
+  // Above the packets, which would cover the names.
+  const svg = select(layers)
+    .append('svg')
+    .attr('class', 'scene')
+    .attr('aria-hidden', 'true')
+    .style('pointer-events', 'none');
+  const group = svg.append('g').attr('class', 'stepmessages').node()!;
   let drawn = { step: null as KeyStep | null, scene: null as Scene | null, shapes: '' };
   return {
     draw(scene, { playhead }) {
@@ -94,7 +113,7 @@ export function mountKeyStep(root: HTMLElement, svg: SVGSVGElement, { store, pla
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event).filter(
         (hop) => scene.link(hop.flight.link) && isPacketShown(hop, hidden),
       );
-      const taken = scene.nodes.map(({ box }) => box);
+      const taken = [...scene.nodes, ...picture.labelPlaces.values()].flatMap(({ box }) => box ?? []);
       const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken));
       const described = JSON.stringify(shapes);
       if (described !== drawn.shapes) drawShapes(group, shapes);

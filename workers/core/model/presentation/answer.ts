@@ -51,6 +51,18 @@ export type ComparedFigure = {
   readonly with: FigureValue;
 };
 
+/** A figure's values from the action on, each with the event after which it was read. */
+export type FigureHistory = readonly (readonly [event: number, value: FigureValue])[];
+
+/** How a written answer's figure is followed during its runs: as one of their metrics, or else by its histories. */
+export type FigureTrack = {
+  /** The figure counts from the action, and not from the beginning of the run. */
+  readonly isSinceAction: boolean;
+  readonly metric: string | null;
+  readonly without: FigureHistory;
+  readonly with: FigureHistory;
+};
+
 /** A sentence of `workers/analysis/answer/text.en.ts`. */
 export type AnswerSentence = {
   readonly key: `answer.${string}`;
@@ -70,6 +82,8 @@ export type RunDifference = {
   /** The differences, in generic sentences. Empty if there is a written answer. */
   readonly sentences: readonly AnswerSentence[];
   readonly figures: readonly ComparedFigure[];
+  /** For a written answer: one for each of the `figures`. */
+  readonly tracks?: readonly FigureTrack[];
   /** The time of the action, or 0 for a change that begins the run again. */
   readonly from: Nanoseconds;
   /** The time up to which the runs are compared. */

@@ -12,8 +12,8 @@ export type View = {
    * drawn as a lower protocol layer on the same node specifies.
    */
   readonly glyph: string;
-  /** A few characters beside the node, such as a distance or a term. */
-  readonly badge?: string;
+  /** A few characters beside the node, such as a distance. A disc has them inside, unless it has a term. */
+  readonly badge?: string | TextRef;
   /**
    * The node's role, such as leader: a key of the protocol's `roles`. Its name has the translation key `role.<role>`.
    */
@@ -61,10 +61,8 @@ export type View = {
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
   /** In a wait queue such as a ZooKeeper lock's: the node whose entry this process watches for deletion. */
   readonly watches?: NodeId;
-  /** The nodes that have answered the process's current round of requests. The page draws an outline around them. */
+  /** The nodes that have promised the process's current ballot. The page draws a named outline around them. */
   readonly quorum?: readonly NodeId[];
-  /** `quorum` is the majority of an earlier round, since the current round has none yet. Its outline is faint. */
-  readonly isQuorumPast?: boolean;
   /** The named groups to which the node belongs, such as OSPF areas. The page draws an outline around each group. */
   readonly groups?: readonly TextRef[];
   /** Labels for the node's links that give each neighbour's relationship, such as "customer" or "provider". */
@@ -107,7 +105,7 @@ export type GossipState = {
   readonly gone?: readonly NodeId[];
 };
 
-export type TableColumn = { readonly heading: string; readonly value: string };
+export type TableColumn = { readonly heading: string; readonly value: string; readonly isChosen?: boolean };
 
 /** The start and expiry of a timer, in the node's monotonic time (`ownTime` in clock.ts). */
 export type Ring = { readonly from: Nanoseconds; readonly until: Nanoseconds };

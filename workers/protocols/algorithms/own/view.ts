@@ -16,6 +16,16 @@ function nameOf(message: Json): string {
   return typeof name === 'string' ? name.slice(0, 40) : 'Message';
 }
 
+/** A message's numbers and texts with their names: `(id 5)`. */
+function fieldsOf(message: Json): string {
+  if (!isObject(message)) return '';
+  const names = Object.keys(message)
+    .sort()
+    .filter((name) => name !== 'kind' && name !== 'type');
+  const fields = names.flatMap((name) => (typeof message[name] === 'object' ? [] : `${name} ${message[name]}`));
+  return fields.length === 0 ? '' : `(${fields.join(', ')})`;
+}
+
 /** The appearance of every algorithm that is written with the public interface. */
 export const ownAppearance: ProtocolAppearance<Json> = {
   nodes: { disc: { name: 'own.node', outline: 'disc' } },
@@ -28,6 +38,7 @@ export const ownAppearance: ProtocolAppearance<Json> = {
   glyphs: {},
   glyphsInTurn,
   called: nameOf,
+  detail: fieldsOf,
   seenThrough: true,
   remembers: true,
   versionsIn: () => [],

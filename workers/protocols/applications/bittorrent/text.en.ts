@@ -2,7 +2,12 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English texts for BitTorrent. */
 export const texts = {
-  'bittorrent.message.other': 'Peer agreement',
+  'bittorrent.message.Cancel': 'Cancel',
+  'bittorrent.message.Unchoke': 'Unchoke',
+  'bittorrent.message.Choke': 'Choke',
+  'bittorrent.message.NotInterested': 'Not interested',
+  'bittorrent.message.Interested': 'Interested',
+  'bittorrent.message.Handshake': 'Handshake',
   'bittorrent.message.Bitfield': 'What I have',
   'bittorrent.message.Have': 'What I have',
   'bittorrent.message.Request': 'Request',

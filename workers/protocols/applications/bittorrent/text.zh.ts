@@ -3,7 +3,12 @@ import type { texts as english } from './text.en.ts';
 
 /** 共享文件的文字。 */
 export const texts = {
-  'bittorrent.message.other': '节点间协商',
+  'bittorrent.message.Cancel': '取消',
+  'bittorrent.message.Unchoke': '解除阻塞',
+  'bittorrent.message.Choke': '阻塞',
+  'bittorrent.message.NotInterested': '不感兴趣',
+  'bittorrent.message.Interested': '感兴趣',
+  'bittorrent.message.Handshake': '握手',
   'bittorrent.message.Bitfield': '我有哪些分片',
   'bittorrent.message.Have': '我有哪些分片',
   'bittorrent.message.Request': '请求',

@@ -2,7 +2,7 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English texts for sensors, their gateways and the log. */
 export const texts = {
-  'fleet.message.Stored': 'Receipt',
+  'fleet.message.Stored': 'Ack',
   'fleet.message.Alarm': 'Alarm',
   'fleet.message.Batch': 'Readings',
   'fleet.layer': 'Sensors',

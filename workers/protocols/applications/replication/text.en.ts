@@ -2,18 +2,19 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English texts for primary-replica replication. */
 export const texts = {
+  'replication.message.Follow': 'Follow',
+  'replication.message.Promote': 'Promote',
   'replication.message.other': 'Failover',
-  'replication.message.ReadOnly': 'Refusal',
-  'replication.message.Alive': 'Health check',
+  'replication.message.Alive': 'Alive',
   'replication.message.Check': 'Health check',
   'replication.message.Write': 'Write',
   'replication.message.Written': 'Saved',
   'replication.message.Read': 'Read',
   'replication.message.Row': 'Value read',
   'replication.message.Log': 'Copy',
-  'replication.message.Received': 'Receipt',
+  'replication.message.Received': 'Ack',
   'replication.layer': 'Replication',
-  'replication.message.Log.small': 'heartbeat',
+  'replication.message.Log.small': 'Heartbeat',
   'replication.strip': 'applied write of the first primary',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',
   'replication.write.sentence':

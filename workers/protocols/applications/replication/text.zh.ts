@@ -3,9 +3,10 @@ import type { texts as english } from './text.en.ts';
 
 /** 数据库复制的文字。 */
 export const texts = {
+  'replication.message.Follow': '跟随主库',
+  'replication.message.Promote': '提升为主库',
   'replication.message.other': '故障切换',
-  'replication.message.ReadOnly': '拒绝',
-  'replication.message.Alive': '健康检查',
+  'replication.message.Alive': '存活',
   'replication.message.Check': '健康检查',
   'replication.message.Write': '写入',
   'replication.message.Written': '已保存',

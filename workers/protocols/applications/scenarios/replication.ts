@@ -93,12 +93,8 @@ export const lostWrite = replicationScenario({
       zh: '能。确认过的写入副本上都有，所以一条也不丢。代价是断开期间 shop 要等 {slowestMs} 才有答复。',
     },
     figures: [
-      {
-        name: 'alone',
-        count: 'replication.confirm',
-        slots: { copies: 0 },
-        label: { en: 'Confirmed without replica', zh: '未经副本就确认' },
-      },
+      { name: 'allowedLosses', label: { en: 'Confirmed writes lost', zh: '已确认却丢失的写入' } },
+      { name: 'alone', count: 'replication.confirm', slots: { copies: 0 } },
       { name: 'slowestMs', metric: 'shop.delayP99Ms', label: { en: 'Shop’s slowest write', zh: 'shop 最慢的写入' } },
     ],
     expect: [{ kind: 'check', invariant: 'replication.kept', violated: false }, 'alone = 0', 'slowestMs > 2 * before'],

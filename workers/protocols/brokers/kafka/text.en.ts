@@ -2,9 +2,8 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English texts for Kafka's brokers, partitions and clients. */
 export const texts = {
-  'kafka.message.other': 'Coordination',
   'kafka.message.Produce': 'Write',
-  'kafka.message.ProduceResponse': 'Receipt',
+  'kafka.message.ProduceResponse': 'Ack',
   'kafka.message.Fetch': 'Fetch',
   'kafka.message.FetchResponse': 'Fetched records',
   'kafka.send.sentence':

@@ -3,7 +3,6 @@ import type { texts as english } from './text.en.ts';
 
 /** 对 Kafka 的说明：broker、分区，以及读写它们的程序。 */
 export const texts = {
-  'kafka.message.other': '协调消息',
   'kafka.message.Produce': '写入',
   'kafka.message.ProduceResponse': '确认',
   'kafka.message.Fetch': '拉取',

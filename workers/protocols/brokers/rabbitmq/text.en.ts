@@ -2,17 +2,24 @@ import type { Captions } from '../../../core/model/presentation/texts.ts';
 
 /** English texts for RabbitMQ. */
 export const texts = {
+  'rabbitmq.message.GetEmpty': 'Queue empty',
+  'rabbitmq.message.Get': 'Get',
+  'rabbitmq.message.Close': 'Close',
+  'rabbitmq.message.Unblocked': 'Unblocked',
+  'rabbitmq.message.Blocked': 'Blocked',
+  'rabbitmq.message.Cancel': 'Unsubscribe',
+  'rabbitmq.message.Consume': 'Subscribe',
   'rabbitmq.message.other': 'Set-up',
   'rabbitmq.message.Forward': 'Between brokers',
   'rabbitmq.message.Reply': 'Between brokers',
   'rabbitmq.message.Command': 'Between brokers',
   'rabbitmq.message.Heartbeat': 'Heartbeat',
   'rabbitmq.message.Tick': 'Heartbeat',
-  'rabbitmq.message.Return': 'Refusal',
-  'rabbitmq.message.Nack': 'Refusal',
-  'rabbitmq.message.Publish': 'Message',
-  'rabbitmq.message.Deliver': 'Message',
-  'rabbitmq.message.Ack': 'Receipt',
+  'rabbitmq.message.Return': 'Returned',
+  'rabbitmq.message.Nack': 'Nack',
+  'rabbitmq.message.Publish': 'Publish',
+  'rabbitmq.message.Deliver': 'Deliver',
+  'rabbitmq.message.Ack': 'Ack',
   'rabbitmq.gone.sentence':
     'The channel of <n>{from}</n> is closed. Its unacknowledged messages (no. <b>{numbers}</b>) go back to the queue.',
   'rabbitmq.gone.sentence_elsewhere':

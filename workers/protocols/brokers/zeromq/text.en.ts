@@ -3,9 +3,9 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 /** English texts for ZeroMQ. */
 export const texts = {
   'zeromq.message.other': 'Handshake',
-  'zeromq.message.CANCEL': 'Subscription',
-  'zeromq.message.SUBSCRIBE': 'Subscription',
-  'zeromq.message.Answer': 'Answer',
+  'zeromq.message.CANCEL': 'Unsubscribe',
+  'zeromq.message.SUBSCRIBE': 'Subscribe',
+  'zeromq.message.Answer': 'Reply',
   'zeromq.message.Message': 'Message',
   'zeromq.connect.sentence': '<n>{node}</n> begins to connect to <n>{peer}</n>.',
   'zeromq.open.sentence': '<n>{node}</n> has completed the handshake with <n>{peer}</n>.',

@@ -4,7 +4,7 @@ import type { texts as english } from './text.en.ts';
 /** 关于 ZeroMQ 的说法。 */
 export const texts = {
   'zeromq.message.other': '握手',
-  'zeromq.message.CANCEL': '订阅',
+  'zeromq.message.CANCEL': '取消订阅',
   'zeromq.message.SUBSCRIBE': '订阅',
   'zeromq.message.Answer': '应答',
   'zeromq.message.Message': '消息',

@@ -42,14 +42,14 @@ export function prepare(self: Process, state: ManagerState): ManagerState {
   self.note('commit.prepared', { node: self.id, coordinator: self.config.coordinator });
   self.send(self.config.coordinator, { kind: 'Prepared' });
   waitForOutcome(self);
-  return { ...state, phase: 'prepared' };
+  return { ...state, phase: 'prepared', vote: 'yes' };
 }
 
 /** Aborts before the vote, which is always allowed. */
 export function refuse(self: Process, state: ManagerState): ManagerState {
   if (state.phase !== 'working') return state;
   if (self.config.refusals) self.send(self.config.coordinator, { kind: 'Refused' });
-  return end(self, state, 'aborted', 'commit.refuse');
+  return end(self, self.config.refusals ? { ...state, vote: 'no' } : state, 'aborted', 'commit.refuse');
 }
 
 export function receiveAtManager(self: Process, state: ManagerState, from: NodeId, message: Message): ManagerState {

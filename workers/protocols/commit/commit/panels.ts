@@ -12,11 +12,13 @@ export function roleOf(state: State): string {
 
 function project(state: State): View {
   const isBackup = state.role === 'manager' && state.termination !== null && state.termination.step !== 'electing';
+  // The role of a prepared manager already says its vote.
+  const vote = state.role === 'manager' && roleOf(state) !== 'prepared' ? state.vote : undefined;
   return {
     glyph: 'disc',
     role: roleOf(state),
     numbers: { coordinator: state.role === 'coordinator' ? 1 : 0 },
-    says: { key: `commit.says.${isBackup ? 'backup' : state.role}` },
+    says: { key: `commit.says.${isBackup ? 'backup' : (vote ?? state.role)}` },
   };
 }
 

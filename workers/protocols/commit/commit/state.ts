@@ -49,6 +49,8 @@ export type ManagerState = {
   readonly recovered: boolean;
   /** With three phases: the manager's progress in replacing the coordinator. */
   readonly termination: Termination | null;
+  /** The vote that the manager has sent since its start, for the drawing. */
+  readonly vote?: 'yes' | 'no';
 };
 
 export type State = CoordinatorState | ManagerState;

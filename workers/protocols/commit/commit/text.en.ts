@@ -2,16 +2,16 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for atomic commit. */
 export const texts = {
-  'commit.message.PreCommitted': 'Receipt',
+  'commit.message.Refused.refused': 'No vote',
+  'commit.message.PreCommitted': 'Ack',
   'commit.message.PreCommit': 'Pre-commit',
   'commit.message.Commit': 'Commit',
   'commit.message.Abort': 'Abort',
   'commit.message.Ask': 'Outcome?',
-  'commit.message.Answer': 'Answer',
+  'commit.message.Answer': 'Status',
   'commit.node.manager': 'resource manager',
   'commit.message.Begin': 'Vote request',
   'commit.message.Prepared': 'Yes vote',
-  'commit.message.Refused': 'No vote',
   'commit.begin.sentence':
     '<n>{node}</n> asks all {managers} resource managers to do their part of the transaction and to vote.',
   'commit.work.sentence':
@@ -99,6 +99,8 @@ export const texts = {
   'commit.timer.decide.next': '{node} finishes writing to its disk',
   'commit.timer.silence.next': 'the timeout of {node} expires',
 
+  'commit.says.no': 'voted no',
+  'commit.says.yes': 'voted yes',
   'commit.says.coordinator': 'coordinator',
   'commit.says.backup': 'backup coordinator',
   'commit.says.manager': 'resource manager',

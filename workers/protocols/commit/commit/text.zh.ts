@@ -3,16 +3,16 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for atomic commit. */
 export const texts = {
+  'commit.message.Refused.refused': '反对票',
   'commit.message.PreCommitted': '确认',
   'commit.message.PreCommit': '预提交',
   'commit.message.Commit': '提交',
   'commit.message.Abort': '中止',
   'commit.message.Ask': '询问结果',
-  'commit.message.Answer': '答复',
+  'commit.message.Answer': '当前状态',
   'commit.node.manager': '资源管理器',
   'commit.message.Begin': '投票请求',
   'commit.message.Prepared': '赞成票',
-  'commit.message.Refused': '反对票',
   'commit.begin.sentence': '<n>{node}</n> 请全部 {managers} 个资源管理器执行事务中各自的部分，然后投票。',
   'commit.work.sentence': '<n>{node}</n> 执行事务中自己的部分。投票之前，它仍可以自行中止。',
   'commit.prepared.sentence': '<n>{node}</n> 向 <n>{coordinator}</n> 投了赞成票，此后必须持锁等待结果。',
@@ -73,6 +73,8 @@ export const texts = {
   'commit.timer.decide.next': '{node} 写完磁盘',
   'commit.timer.silence.next': '{node} 等待超时',
 
+  'commit.says.no': '投了反对票',
+  'commit.says.yes': '投了赞成票',
   'commit.says.coordinator': '协调者',
   'commit.says.backup': '后备协调者',
   'commit.says.manager': '资源管理器',

@@ -50,7 +50,7 @@ export const refused = commitScenario({
       title: 'Two-phase commit: one no aborts all',
       watch:
         'R1, R2 and R3 each have 25 ms for their part of a transaction. R3 needs 40 ms, so it votes no. The coordinator TM aborts, and the two that had voted yes undo their part.',
-      try: 'R3 runs out of time, and its no aborts everything. What if it gets more time?',
+      try: 'R3 runs out of time and votes no, so all abort. What if it gets more time?',
     },
     zh: {
       title: '两阶段提交：一票否决',

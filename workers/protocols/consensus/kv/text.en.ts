@@ -2,7 +2,8 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for the replicated store and its clients. */
 export const texts = {
-  'kv.message.other': 'Answer',
+  'kv.message.RegisterClientReply': 'Registered',
+  'kv.message.other': 'Result',
   'kv.message.RegisterClient': 'Registration',
   'kv.message.ClientRequest': 'Client request',
   'kv.message.ClientQuery': 'Client read',

@@ -3,7 +3,8 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for the replicated store and its clients. */
 export const texts = {
-  'kv.message.other': '应答',
+  'kv.message.RegisterClientReply': '已注册',
+  'kv.message.other': '结果',
   'kv.message.RegisterClient': '客户端注册',
   'kv.message.ClientRequest': '客户端请求',
   'kv.message.ClientQuery': '客户端读取',

@@ -44,7 +44,10 @@ const rules = { bug: () => false };
 
 function saysOf(state: State): TextRef | null {
   if (state.role === 'leader') return hearsMajority(state) ? null : { key: 'raft.says.alone' };
-  if (state.role === 'follower') return null;
+  if (state.role === 'follower') {
+    const { leaderId, votedFor: node } = state;
+    return leaderId === null && node !== null ? { key: 'raft.says.voted', args: { node } } : null;
+  }
   return { key: state.role === 'candidate' ? 'raft.says.votes' : 'raft.says.pre-votes', args: votesOf(rules, state) };
 }
 
@@ -70,7 +73,6 @@ function project(state: State): View {
   const lastWrite = lastWriteOf(state);
   return {
     glyph: 'disc',
-    badge: `T${currentTerm}`,
     role,
     strip: stripOf(state),
     ...(lastWrite !== null && { lastWrite }),

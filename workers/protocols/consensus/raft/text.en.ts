@@ -4,15 +4,18 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
  * English UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
-  'raft.message.RequestVoteReply': 'Vote reply',
-  'raft.message.other': 'Answer',
+  'raft.message.ForwardReply': 'Result',
+  'raft.message.InstallSnapshotReply': 'Snapshot ack',
+  'raft.message.AppendEntriesReply.refused': 'Rejected',
+  'raft.message.AppendEntriesReply': 'Ack',
+  'raft.message.RequestVoteReply.refused': 'Vote refused',
+  'raft.message.RequestVoteReply': 'Vote',
   'raft.message.Forward': 'Forwarded request',
-  'raft.message.AppendEntries': 'Log entries',
+  'raft.message.AppendEntries': 'Append',
   'raft.message.RequestVote': 'Vote request',
   'raft.message.InstallSnapshot': 'Snapshot',
   'raft.message.TimeoutNow': 'Handover',
-  'raft.message.AppendEntries.small': 'heartbeat',
-  'raft.badge': '“T1”: election term 1',
+  'raft.message.AppendEntries.small': 'Heartbeat',
   'raft.strip': 'committed entry of term 1',
   'raft.start.sentence': '<n>{node}</n> starts as a follower and waits for a leader.',
   'raft.start.why': '<v>election timeout</v>= random({min}, {max}) = <b>{timeout}</b> ms; own term <b>{term}</b>',
@@ -366,6 +369,7 @@ export const texts = {
   'raft.read-lease.why':
     '<v>lease</v>= <b>{left}</b> ms left; it lasts an election timeout of <b>{timeout}</b> ms, less {drift}% for clock drift; read index <b>{index}</b>',
 
+  'raft.says.voted': 'voted for {node}',
   'raft.says.alone': 'hears from no majority',
   'raft.says.votes': '{count} of {servers} votes',
   'raft.says.votes_joint': '{countOld} of {serversOld} old, {count} of {servers} new votes',

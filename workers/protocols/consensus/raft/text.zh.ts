@@ -5,15 +5,18 @@ import type { texts as english } from './text.en.ts';
  * Chinese UI text for Raft: a caption (`.sentence`) and an explanation (`.why`) for each step, in the paper's terms.
  */
 export const texts = {
-  'raft.message.RequestVoteReply': '投票应答',
-  'raft.message.other': '应答',
+  'raft.message.ForwardReply': '结果',
+  'raft.message.InstallSnapshotReply': '快照确认',
+  'raft.message.AppendEntriesReply.refused': '拒绝追加',
+  'raft.message.AppendEntriesReply': '确认',
+  'raft.message.RequestVoteReply.refused': '拒绝投票',
+  'raft.message.RequestVoteReply': '赞成票',
   'raft.message.Forward': '转发的请求',
-  'raft.message.AppendEntries': '日志条目',
+  'raft.message.AppendEntries': '追加',
   'raft.message.RequestVote': '投票请求',
   'raft.message.InstallSnapshot': '快照',
   'raft.message.TimeoutNow': '移交领导权',
   'raft.message.AppendEntries.small': '心跳',
-  'raft.badge': '“T1”：第 1 个任期',
   'raft.strip': '任期 1 的已提交条目',
   'raft.start.sentence': '<n>{node}</n> 以跟随者的身份启动，等待领导者。',
   'raft.start.why': '<v>选举超时</v>= random({min}, {max}) = <b>{timeout}</b> ms；当前任期 <b>{term}</b>',
@@ -283,6 +286,7 @@ export const texts = {
   'raft.read-lease.why':
     '<v>租约</v>= 还剩 <b>{left}</b> ms；全长为选举超时 <b>{timeout}</b> ms，再减 {drift}% 的时钟漂移；读取索引 <b>{index}</b>',
 
+  'raft.says.voted': '已投给 {node}',
   'raft.says.alone': '未收到多数派回应',
   'raft.says.votes': '{servers} 票中得 {count} 票',
   'raft.says.votes_joint': '旧 {serversOld} 票中得 {countOld} 票，新 {servers} 票中得 {count} 票',

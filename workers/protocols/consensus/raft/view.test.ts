@@ -24,7 +24,6 @@ describe('beside the node', () => {
     server.appendEntries('S2', { prevLogIndex: 10, prevLogTerm: 4, leaderCommit: 9 });
     expect(raftView.project(server.state)).toEqual({
       glyph: 'disc',
-      badge: 'T4',
       role: 'follower',
       strip: { length: 10, committed: 9, terms: [2, 2, 2, 3, 3, 3, 3, 4] },
       voters: ['S1', 'S2', 'S3', 'S4', 'S5'],

@@ -2,6 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { server } from '../nodes.ts';
 import { clientWrites, raftAsks, requestText } from './user-requests.ts';
 import type { Message } from './state.ts';
+import { commandLabel } from './command.ts';
 import { notes } from './notes.ts';
 
 /** How the page draws Raft. */
@@ -21,6 +22,7 @@ export const raftAppearance: ProtocolAppearance<Message> = {
     ForwardReply: { shape: 'circle', hue: 'blue', hollow: true },
   },
   versionsIn: () => [],
+  detail: (message) => (message.kind === 'AppendEntries' ? message.entries.map(commandLabel).join(', ') : ''),
   asks: raftAsks,
   challenges: [
     { id: 'raft.two-leaders', goal: [{ kind: 'check', invariant: 'raft.election-safety', violated: true }] },

@@ -14,13 +14,13 @@ export const small = raftScenario({
       title: 'Raft: model checking three servers',
       watch:
         'Three servers elect a leader; each election begins a new term. “Try every order” in the ⋯ menu goes through the orders in which messages, timeouts and one crash can happen.',
-      try: 'S1 votes for S2, restarts and forgets it. Then S3 asks too. Can one term have two leaders?',
+      try: 'S1 votes for S2, restarts and forgets it. S3, cut off from S2, asks too. Can both lead one term?',
     },
     zh: {
       title: 'Raft：对三个节点做模型检测',
       watch:
         '三台服务器选举领导者，每次选举都开始一个新任期。⋯ 菜单里的“穷举所有顺序”会逐一尝试消息、超时和一次崩溃的各种先后顺序。',
-      try: 'S1 投票给 S2，重启后忘了这回事，这时 S3 也来拉票。同一任期会出现两个领导者吗？',
+      try: 'S1 投票给 S2，重启后忘了这回事，这时与 S2 断开的 S3 也来拉票。同一任期会出现两个领导者吗？',
     },
   },
   suggestion: {

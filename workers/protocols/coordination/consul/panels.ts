@@ -57,6 +57,7 @@ function project(state: State): View {
   return {
     glyph: 'instance',
     ...(state.works ? state.holds && { role: 'holder' } : { role: 'unhealthy' }),
+    ...(state.works && !state.holds && state.session !== null && { says: { key: 'consul.says.waits' } }),
     numbers: { asked: state.number },
   };
 }

@@ -2,11 +2,11 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Consul. */
 export const texts = {
-  'consul.message.Answer': 'Answer',
+  'consul.message.Answer': 'Result',
   'consul.message.Health.ServiceNodes': 'Lookup',
   'consul.message.KVS.Get': 'Read',
   'consul.message.KVS.Apply': 'Write',
-  'consul.message.Session.Renew': 'Session',
+  'consul.message.Session.Renew': 'Renew session',
   'consul.message.Session.Apply': 'Session',
   'consul.message.Catalog.Register': 'Registration',
   'consul.node.server': 'server',
@@ -87,6 +87,7 @@ export const texts = {
   'consul.timer.watch.next': '{node} checks its blocking query on the lock',
   'consul.timer.reconcile.next': '{node} compares the catalogue with the gossip member list',
   'consul.timer.sessions.next': '{node} checks sessions for expiry, if it leads',
+  'consul.says.waits': 'wants the lock',
   'consul.says.silence': 'no answer',
   'consul.says.no-leader': 'no leader',
   'consul.says.locked': 'holds the lock',

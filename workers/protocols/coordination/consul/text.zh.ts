@@ -3,11 +3,11 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Consul. */
 export const texts = {
-  'consul.message.Answer': '应答',
+  'consul.message.Answer': '结果',
   'consul.message.Health.ServiceNodes': '查询服务',
   'consul.message.KVS.Get': '读取',
   'consul.message.KVS.Apply': '写入',
-  'consul.message.Session.Renew': '会话',
+  'consul.message.Session.Renew': '续期会话',
   'consul.message.Session.Apply': '会话',
   'consul.message.Catalog.Register': '服务注册',
   'consul.node.server': '服务器',
@@ -72,6 +72,7 @@ export const texts = {
   'consul.timer.watch.next': '{node} 检查对锁的阻塞查询',
   'consul.timer.reconcile.next': '{node} 比对目录与 gossip 的成员列表',
   'consul.timer.sessions.next': '{node} 若是领导者，就检查会话是否到期',
+  'consul.says.waits': '等待锁',
   'consul.says.silence': '没有回答',
   'consul.says.no-leader': '没有领导者',
   'consul.says.locked': '持有锁',

@@ -5,7 +5,7 @@ export const texts = {
   'gossip.message.PushPull': 'Full exchange',
   'gossip.message.Nack': 'No answer',
   'gossip.message.IndirectPing': 'Probe by others',
-  'gossip.message.Ack': 'Answer',
+  'gossip.message.Ack': 'Ack',
   'gossip.message.Ping': 'Probe',
   'gossip.message.Gossip': 'Rumour',
   'gossip.message.IndirectPing.small': 'Probe by others',

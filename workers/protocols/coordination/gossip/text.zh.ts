@@ -6,7 +6,7 @@ export const texts = {
   'gossip.message.PushPull': '全量同步',
   'gossip.message.Nack': '探测无应答',
   'gossip.message.IndirectPing': '间接探测',
-  'gossip.message.Ack': '应答',
+  'gossip.message.Ack': '确认',
   'gossip.message.Ping': '探测',
   'gossip.message.Gossip': '流言',
   'gossip.message.IndirectPing.small': '间接探测',

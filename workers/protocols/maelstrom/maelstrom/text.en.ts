@@ -4,6 +4,7 @@ import { texts as findings } from '../workloads/text.en.ts';
 
 export const texts = {
   ...findings,
+  'maelstrom.message.error.refused': 'error',
   'maelstrom.node.program': 'node',
   'maelstrom.node.clients': 'clients of the test',
   'maelstrom.node.service': 'service',

@@ -5,6 +5,7 @@ import { texts as findings } from '../workloads/text.zh.ts';
 
 export const texts = {
   ...findings,
+  'maelstrom.message.error.refused': '错误',
   'maelstrom.node.program': '节点',
   'maelstrom.node.clients': '测试客户端',
   'maelstrom.node.service': '服务',

@@ -2,9 +2,10 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English texts for remote procedure calls. */
 export const texts = {
+  'calls.message.Reply.refused': 'Error',
   'calls.message.Refuse': 'Refusal',
   'calls.message.Cancel': 'Cancellation',
-  'calls.message.Reply': 'Answer',
+  'calls.message.Reply': 'Reply',
   'calls.message.Call': 'Call',
   'calls.call.sentence': '<n>{node}</n> calls <n>{to}</n> and will wait {timeout} ms for the answer.',
   'calls.call.sentence_patient':

@@ -3,6 +3,7 @@ import type { texts as english } from './text.en.ts';
 
 /** 对远程过程调用的说明。 */
 export const texts = {
+  'calls.message.Reply.refused': '错误',
   'calls.message.Refuse': '拒绝',
   'calls.message.Cancel': '取消',
   'calls.message.Reply': '应答',

@@ -3,7 +3,7 @@ import type { Captions } from '../../../core/model/presentation/texts.ts';
 /** English texts for QUIC. */
 export const texts = {
   'quic.message.Reset': 'Reset',
-  'quic.message.ACK': 'Receipt (ACK)',
+  'quic.message.ACK': 'ACK',
   'quic.message.Stream': 'Data',
   'quic.message.Handshake': 'Handshake',
   'quic.message.Initial': 'Handshake',

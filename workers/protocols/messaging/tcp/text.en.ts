@@ -6,7 +6,7 @@ export const texts = {
   'tcp.message.FIN': 'Close (FIN)',
   'tcp.message.SYN-ACK': 'Accept (SYN-ACK)',
   'tcp.message.SYN': 'Open (SYN)',
-  'tcp.message.ACK': 'Receipt (ACK)',
+  'tcp.message.ACK': 'ACK',
   'tcp.message.Segment': 'Data',
   'tcp.connect.sentence': '<n>{node}</n> sends a SYN to open a connection to <n>{peer}</n>.',
   'tcp.connect.why': '<v>SYN</v> without data: nothing is sent before {peer} has answered',

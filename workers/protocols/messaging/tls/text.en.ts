@@ -4,9 +4,6 @@ import type { Captions } from '../../../core/model/presentation/texts.ts';
 export const texts = {
   'tls.message.Alert': 'TLS error',
   'tls.message.Record': 'Encrypted data',
-  'tls.message.Finished': 'TLS handshake',
-  'tls.message.ServerHello': 'TLS handshake',
-  'tls.message.ClientHello': 'TLS handshake',
   'tls.hello.sentence':
     '<n>{node}</n> starts the TLS handshake with <n>{peer}</n>. Application data waits until it is done.',
   'tls.hello.why': '<v>ClientHello</v>a public key share and the supported options, not encrypted',

@@ -5,9 +5,6 @@ import type { texts as english } from './text.en.ts';
 export const texts = {
   'tls.message.Alert': 'TLS 告警',
   'tls.message.Record': '加密数据',
-  'tls.message.Finished': 'TLS 握手',
-  'tls.message.ServerHello': 'TLS 握手',
-  'tls.message.ClientHello': 'TLS 握手',
   'tls.hello.sentence': '<n>{node}</n> 向 <n>{peer}</n> 发起 TLS 握手，完成后才发送应用数据。',
   'tls.hello.why': '<v>ClientHello</v> 用于密钥交换的公钥和支持的选项，明文传输',
   'tls.answer.sentence': '<n>{node}</n> 回复用于密钥交换的公钥，并附上已加密的证书。',

@@ -20,7 +20,6 @@ function project(state: State): View {
   const { ballot, role, lastSlot, chosen } = state;
   return {
     glyph: 'disc',
-    badge: `B${ballot}`,
     role,
     strip: stripOf(shown(state)),
     voters: state.servers,

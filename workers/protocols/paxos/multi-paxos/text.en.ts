@@ -2,15 +2,14 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Multi-Paxos. */
 export const texts = {
+  'multi-paxos.message.Chosen': 'Chosen',
+  'multi-paxos.message.HeartbeatReply': 'Ack',
   'multi-paxos.message.Promise': 'Promise',
   'multi-paxos.message.Accepted': 'Accepted',
-  'multi-paxos.message.Refused': 'Refusal',
-  'multi-paxos.message.other': 'Answer',
   'multi-paxos.message.Fetch': 'Catch-up',
   'multi-paxos.message.Heartbeat': 'Heartbeat',
   'multi-paxos.message.Accept': 'Accept',
   'multi-paxos.message.Prepare': 'Prepare',
-  'multi-paxos.badge': '“B1”: ballot 1, an attempt to lead',
   'multi-paxos.strip': 'chosen entry of ballot 1',
   'multi-paxos.recover.sentence': '<n>{node}</n> restarted and read its promise and its accepted slots from disk.',
   'multi-paxos.recover.why':

@@ -3,15 +3,14 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Multi-Paxos. */
 export const texts = {
+  'multi-paxos.message.Chosen': '已选定',
+  'multi-paxos.message.HeartbeatReply': '确认',
   'multi-paxos.message.Promise': '承诺',
   'multi-paxos.message.Accepted': '已接受',
-  'multi-paxos.message.Refused': '拒绝',
-  'multi-paxos.message.other': '应答',
   'multi-paxos.message.Fetch': '补齐日志',
   'multi-paxos.message.Heartbeat': '心跳',
-  'multi-paxos.message.Accept': '接受请求',
-  'multi-paxos.message.Prepare': '准备请求',
-  'multi-paxos.badge': '“B1”：轮次 1，即一次竞选',
+  'multi-paxos.message.Accept': '请求接受',
+  'multi-paxos.message.Prepare': '准备',
   'multi-paxos.strip': '轮次 1 的已选定条目',
   'multi-paxos.recover.sentence': '<n>{node}</n> 重启，从磁盘读出了自己的承诺和各槽位已接受的命令。',
   'multi-paxos.recover.why': '<v>ballot</v>= <b>{ballot}</b>；最新槽位 <b>{slots}</b>。哪些已选定，需要重新得知',

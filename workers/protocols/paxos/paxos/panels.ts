@@ -1,7 +1,7 @@
 /** What the page shows of a Paxos node: beside the node, and in the inspector. */
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { TextRef, View } from '../../../core/model/presentation/view.ts';
+import type { TableColumn, TextRef, View } from '../../../core/model/presentation/view.ts';
 import type { Message, Proposal, ServerState, State, Request } from './state.ts';
 import { paxosAppearance } from './view.ts';
 
@@ -11,7 +11,7 @@ function isInBallot({ wish, chosen, ballot, share }: ServerState): boolean {
 }
 
 function saysOf(state: ServerState): TextRef | null {
-  const { acceptor, ballot, wish, chosen, accepted, promises, majority, accepts } = state;
+  const { ballot, wish, chosen, accepted, promises, majority, accepts } = state;
   if (chosen) return { key: 'paxos.says.chosen', args: { value: accepted!.wish.value } };
   if (wish && !isInBallot(state)) return { key: 'paxos.says.outdone', args: { value: wish.value, ballot } };
   // After a retry, `majority` still lists the acceptors that promised the previous ballot, so it does not prove that
@@ -22,8 +22,14 @@ function saysOf(state: ServerState): TextRef | null {
       ? { key: 'paxos.says.accepts', args: { value: wish.value, accepts: accepts.length } }
       : { key: 'paxos.says.promises', args: { value: wish.value, promises: promises.length } };
   }
-  if (accepted) return { key: 'paxos.says.accepted', args: { ballot: accepted.ballot, value: accepted.wish.value } };
-  return acceptor && ballot > 0 ? { key: 'paxos.says.nothing' } : null;
+  return null;
+}
+
+function tableOf({ ballot, accepted }: ServerState): readonly TableColumn[] {
+  return [
+    { heading: 'paxos-promised', value: ballot > 0 ? String(ballot) : '–' },
+    { heading: 'paxos-accepted', value: proposalText(accepted) },
+  ];
 }
 
 function roleOf({ chosen, wish, acceptor, proposer }: ServerState): string {
@@ -45,11 +51,11 @@ function project(state: State): View {
   return {
     glyph: 'disc',
     role: roleOf(state),
-    ...(state.ballot > 0 && !state.chosen && { badge: `B${state.ballot}` }),
+    ...(state.acceptor && !state.chosen && { table: tableOf(state) }),
     ...(says && { says }),
     ...(isInBallot(state) && {
-      quorum: state.majority.length > 0 ? state.majority : state.promises.map(({ from }) => from),
-      isQuorumPast: state.promises.length < state.majority.length,
+      badge: { key: 'paxos.badge', args: { ballot: state.ballot } },
+      quorum: state.promises.map(({ from }) => from),
     }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };

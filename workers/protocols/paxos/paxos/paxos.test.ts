@@ -223,18 +223,18 @@ test('a server that is no acceptor has promised nothing: after a restart it only
 test('a proposer that has promised a higher ballot does not seem to propose in it', () => {
   const done = run(count, 20 * MILLISECOND);
   expect(['S1', 'S2'].map((node) => paxosView.project(stateOf(done, node)))).toMatchObject([
-    { badge: 'B4', says: { key: 'paxos.says.outdone' } },
-    { badge: 'B4', says: { key: 'paxos.says.accepts' } },
+    { says: { key: 'paxos.says.outdone', args: { ballot: 4 } } },
+    { badge: { args: { ballot: 4 } }, says: { key: 'paxos.says.accepts' } },
   ]);
 });
 
-test('a proposer that tries again shows the majority of its previous ballot as past, until it has a new one', () => {
+test('a proposer that tries again shows only the promises of its new ballot', () => {
   const viewAt = (ms: number): unknown =>
     paxosView.project(stateOf(run(twoProposersNoDecision, ms * MILLISECOND), 'S1'));
   expect([1100, 1150, 1240].map(viewAt)).toMatchObject([
-    { badge: 'B2', quorum: ['S3', 'S4'], isQuorumPast: false },
-    { badge: 'B4', quorum: ['S3', 'S4'], isQuorumPast: true },
-    { badge: 'B4', quorum: ['S3', 'S4'], isQuorumPast: false },
+    { badge: { args: { ballot: 2 } }, quorum: ['S3', 'S4'] },
+    { badge: { args: { ballot: 4 } }, quorum: [] },
+    { badge: { args: { ballot: 4 } }, quorum: ['S3', 'S4'] },
   ]);
 });
 

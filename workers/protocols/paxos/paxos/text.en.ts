@@ -2,10 +2,10 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.ReadReply': 'Value read',
+  'paxos.message.Proposed': 'Done',
   'paxos.message.Promise': 'Promise',
   'paxos.message.Accepted': 'Accepted',
-  'paxos.message.Refused': 'Refusal',
-  'paxos.message.other': 'Answer',
   'paxos.message.Read': 'Read',
   'paxos.message.Propose': 'Client request',
   'paxos.message.Prepare': 'Prepare',
@@ -13,7 +13,7 @@ export const texts = {
   'paxos.message.Chosen': 'Chosen',
   'paxos.node.server': 'server',
   'paxos.node.client': 'client',
-  'paxos.badge': '“B3”: highest ballot seen',
+  'paxos.badge': 'ballot {ballot}',
   'paxos.recover.sentence': '<n>{node}</n> restarted, and read from disk what it had promised and accepted.',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>; accepted <b>{value}</b> in ballot <b>{accepted}</b>',
   'paxos.recover-chosen.sentence': '<n>{node}</n> restarted, and read from disk that <b>{value}</b> is chosen.',
@@ -106,11 +106,11 @@ export const texts = {
   'paxos.timer.timeout.next': '{node} gives up waiting and tries a higher ballot',
   'paxos.timer.backoff.next': '{node} has waited long enough',
 
+  'word.paxos-promised': 'promised',
+  'word.paxos-accepted': 'accepted',
   'paxos.says.promises': 'wants {value}, promises: {promises}',
   'paxos.says.accepts': 'proposes {value}, accepts: {accepts}',
   'paxos.says.outdone': 'wants {value}, outbid by ballot {ballot}',
-  'paxos.says.accepted': 'accepted {ballot}: {value}',
-  'paxos.says.nothing': 'accepted nothing yet',
   'paxos.says.chosen': 'chosen: {value}',
   'role.proposer': 'Proposer',
   'role.idle-proposer': 'Idle proposer',
@@ -172,7 +172,7 @@ export const texts = {
   'metric.paxosBytes': 'Bytes sent',
   'metric.ballots': 'Ballots begun',
   'metric.ballotRefusals': 'Refusals',
-  'metric.firstChosenMs': 'Time to outcome (ms)',
+  'metric.firstChosenMs': 'Outcome known at (ms)',
   'paxos.over.sentence':
     '<n>{node}</n> cannot propose <b>{value}</b> any more: it knows that <b>{chosen}</b> is chosen.',
   'paxos.disagree': 'Make two servers decide differently.',

@@ -3,10 +3,10 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Paxos, in the terms of "Paxos Made Simple". */
 export const texts = {
+  'paxos.message.ReadReply': '读到的值',
+  'paxos.message.Proposed': '完成',
   'paxos.message.Promise': '承诺',
   'paxos.message.Accepted': '已接受',
-  'paxos.message.Refused': '拒绝',
-  'paxos.message.other': '应答',
   'paxos.message.Read': '读取',
   'paxos.message.Propose': '客户端请求',
   'paxos.message.Prepare': '准备',
@@ -14,7 +14,7 @@ export const texts = {
   'paxos.message.Chosen': '已选定',
   'paxos.node.server': '服务器',
   'paxos.node.client': '客户端',
-  'paxos.badge': '“B3”：见过的最高轮次',
+  'paxos.badge': '第 {ballot} 轮',
   'paxos.recover.sentence': '<n>{node}</n> 恢复运行，从磁盘读出了自己的承诺和已接受的值。',
   'paxos.recover.why': '<v>promised</v>= <b>{promised}</b>；在第 <b>{accepted}</b> 轮接受了 <b>{value}</b>',
   'paxos.recover-chosen.sentence': '<n>{node}</n> 恢复运行，从磁盘读出 <b>{value}</b> 已被选定。',
@@ -94,11 +94,11 @@ export const texts = {
   'paxos.timer.timeout.next': '{node} 不再等待，改用更高的轮次',
   'paxos.timer.backoff.next': '{node} 等待结束',
 
+  'word.paxos-promised': '已承诺',
+  'word.paxos-accepted': '已接受',
   'paxos.says.promises': '想要 {value}，承诺：{promises}',
   'paxos.says.accepts': '提议 {value}，已接受：{accepts}',
   'paxos.says.outdone': '想要 {value}，已被第 {ballot} 轮超过',
-  'paxos.says.accepted': '已接受 {ballot}：{value}',
-  'paxos.says.nothing': '尚未接受任何值',
   'paxos.says.chosen': '已选定：{value}',
   'role.proposer': '提议者',
   'role.idle-proposer': '空闲的提议者',

@@ -21,6 +21,14 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
     ReadReply: { shape: 'square', hue: 'slate', hollow: true },
   },
   versionsIn: () => [],
+  detail(message) {
+    if (message.kind === 'Accept') return `${message.ballot}: ${message.wish.value}`;
+    if (message.kind === 'Promise' && message.accepted) {
+      return `${message.ballot} (${message.accepted.ballot}: ${message.accepted.wish.value})`;
+    }
+    if ('wish' in message) return message.wish.value;
+    return 'ballot' in message ? String(message.ballot) : '';
+  },
   remembers: true,
   marks(message) {
     if (message.kind === 'Refused') return { refused: true };

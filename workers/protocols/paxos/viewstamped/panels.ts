@@ -23,7 +23,6 @@ function project(state: State): View {
   if (role === 'recovering') {
     return {
       glyph: 'replica',
-      badge: '?',
       role,
       says: { key: 'viewstamped.says.recovering', args: { responses: state.responses.length } },
       numbers: { op, commit },
@@ -31,7 +30,6 @@ function project(state: State): View {
   }
   return {
     glyph: 'replica',
-    badge: `V${view}`,
     role: role === 'primary' ? 'view-primary' : role,
     strip: stripOf(shown(state)),
     voters: state.servers,

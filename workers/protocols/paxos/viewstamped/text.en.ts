@@ -2,15 +2,16 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for Viewstamped Replication. */
 export const texts = {
-  'viewstamped.message.other': 'Answer',
+  'viewstamped.message.NewState': 'Missing entries',
+  'viewstamped.message.RecoveryResponse': 'Recovery response',
+  'viewstamped.message.PrepareOk': 'PrepareOK',
   'viewstamped.message.GetState': 'Catch-up',
   'viewstamped.message.Recovery': 'Recovery',
   'viewstamped.message.StartView': 'New view',
-  'viewstamped.message.DoViewChange': 'View change',
-  'viewstamped.message.StartViewChange': 'View change',
+  'viewstamped.message.DoViewChange': 'Do view change',
+  'viewstamped.message.StartViewChange': 'Start view change',
   'viewstamped.message.Commit': 'Heartbeat',
-  'viewstamped.message.Prepare': 'Log entry',
-  'viewstamped.badge': '“V1”: view 1, a primary’s turn',
+  'viewstamped.message.Prepare': 'Prepare',
   'viewstamped.strip': 'committed entry of view 1',
   'viewstamped.term': 'view {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> logged <b>{command}</b> as operation {op} and sent it to all backups.',

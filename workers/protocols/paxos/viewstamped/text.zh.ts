@@ -3,15 +3,16 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for Viewstamped Replication. */
 export const texts = {
-  'viewstamped.message.other': '应答',
+  'viewstamped.message.NewState': '缺失的条目',
+  'viewstamped.message.RecoveryResponse': '恢复应答',
+  'viewstamped.message.PrepareOk': '准备确认',
   'viewstamped.message.GetState': '补齐日志',
   'viewstamped.message.Recovery': '恢复',
   'viewstamped.message.StartView': '新视图',
-  'viewstamped.message.DoViewChange': '视图更换',
-  'viewstamped.message.StartViewChange': '视图更换',
+  'viewstamped.message.DoViewChange': '执行视图更换',
+  'viewstamped.message.StartViewChange': '发起视图更换',
   'viewstamped.message.Commit': '心跳',
-  'viewstamped.message.Prepare': '日志条目',
-  'viewstamped.badge': '“V1”：视图 1，即一任主副本',
+  'viewstamped.message.Prepare': '准备',
   'viewstamped.strip': '视图 1 的已提交条目',
   'viewstamped.term': '视图 {term}',
   'viewstamped.prepare.sentence': '<n>{node}</n> 把 <b>{command}</b> 编为第 {op} 号操作，发给所有备份副本。',

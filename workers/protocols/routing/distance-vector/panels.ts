@@ -20,7 +20,10 @@ export const distanceVectorView: ProtocolView<State, Message, Request> = {
     if (distance === null) return { glyph: 'router', numbers };
     return {
       glyph: 'router',
-      badge: distance === Infinity ? '∞' : String(distance),
+      badge: {
+        key: 'distance-vector.badge',
+        args: { to: state.destination, distance: distance === Infinity ? '∞' : distance },
+      },
       arrows: [
         { name: 'next-hop', to: tableGet(state.entries, state.destination)?.ways.map(({ node }) => node) ?? [] },
       ],

@@ -2,6 +2,7 @@ import type { Captions } from '../../../core/model/presentation/texts.ts';
 
 /** English captions and labels for distance-vector routing. */
 export const texts = {
+  'distance-vector.badge': 'to {to}: {distance}',
   'distance-vector.message.Response': 'Route update',
   'distance-vector.message.Request': 'Request for routes',
   'distance-vector.on-graphs':

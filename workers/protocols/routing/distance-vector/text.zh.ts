@@ -3,6 +3,7 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for distance-vector routing. */
 export const texts = {
+  'distance-vector.badge': '到 {to}：{distance}',
   'distance-vector.message.Response': '路由更新',
   'distance-vector.message.Request': '路由请求',
   'distance-vector.on-graphs': '每台路由器向邻居通告自己的距离向量，并在收到的距离上加上链路代价。',

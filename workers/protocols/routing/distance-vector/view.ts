@@ -13,6 +13,8 @@ export const distanceVectorAppearance: ProtocolAppearance<Message> = {
     Request: { shape: 'hexagon', hue: 'violet', hollow: true },
   },
   versionsIn: () => [],
+  detail: (message) =>
+    message.kind === 'Response' ? message.routes.map(([to, metric]) => `${to}=${metric}`).join(' ') : '',
   pseudocode: true,
   notes,
 };

@@ -3,11 +3,11 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 /** English captions and labels for Link-State routing. */
 export const texts = {
   'link-state.message.LinkStateUpdate': 'Route update',
-  'link-state.message.Database': 'Route update',
-  'link-state.message.DatabaseDescription': 'Route update',
-  'link-state.message.LinkStateAck': 'Receipt',
-  'link-state.message.DatabaseAck': 'Receipt',
-  'link-state.message.LinkStateRequest': 'Request',
+  'link-state.message.Database': 'Database',
+  'link-state.message.DatabaseDescription': 'Database summary',
+  'link-state.message.LinkStateAck': 'Ack',
+  'link-state.message.DatabaseAck': 'Ack',
+  'link-state.message.LinkStateRequest': 'LSA request',
   'link-state.message.Hello': 'Hello',
   'link-state.on-graphs': 'Every router floods the state of its links and computes its own forwarding table.',
   'link-state.hello-sent.sentence':

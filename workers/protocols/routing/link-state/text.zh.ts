@@ -4,11 +4,11 @@ import type { texts as english } from './text.en.ts';
 /** Chinese captions and labels for Link-State routing. */
 export const texts = {
   'link-state.message.LinkStateUpdate': '路由更新',
-  'link-state.message.Database': '路由更新',
-  'link-state.message.DatabaseDescription': '路由更新',
+  'link-state.message.Database': '链路状态数据库',
+  'link-state.message.DatabaseDescription': '数据库摘要',
   'link-state.message.LinkStateAck': '确认',
   'link-state.message.DatabaseAck': '确认',
-  'link-state.message.LinkStateRequest': '请求',
+  'link-state.message.LinkStateRequest': 'LSA 请求',
   'link-state.message.Hello': 'Hello 问候',
   'link-state.on-graphs': '每台路由器泛洪自己的链路状态，再各自计算转发表。',
   'link-state.hello-sent.sentence': '<n>{node}</n> 在 {count} 个接口上发送了 Hello，每 {interval} s 一次。',

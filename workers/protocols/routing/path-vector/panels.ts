@@ -1,7 +1,8 @@
 import { tableForEach, tableGet } from '../../../core/util/table.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import type { Panel } from '../../../core/model/presentation/panel.ts';
-import type { View } from '../../../core/model/presentation/view.ts';
+import type { TextRef, View } from '../../../core/model/presentation/view.ts';
+import { splitNames } from '../../../core/util/names.ts';
 import { costVia, relationOf } from './policy.ts';
 import type { Message, State } from './state.ts';
 import { pathVectorAppearance } from './view.ts';
@@ -51,12 +52,12 @@ function waysPanel({ choices, neighbours }: State): Panel {
 }
 
 /** The path to the followed network, as `1→3→0`. If that is too long, only the path's length. */
-function badgeOf({ id, destination, choices }: State): string | null {
+function badgeOf({ id, destination, choices }: State): string | TextRef | null {
   if (destination === '' || destination === id) return null;
   const choice = tableGet(choices, destination);
-  if (!choice) return '—';
+  if (!choice) return { key: 'path-vector.badge.none' };
   const way = choice.path.join('→');
-  return way.length <= 9 ? way : String(choice.cost);
+  return way.length <= 9 ? way : { key: 'path-vector.badge', args: { to: destination, cost: choice.cost } };
 }
 
 /** Both ends of a link report the same label, so it stays visible while one end is down. */
@@ -73,6 +74,17 @@ function relationsOf(state: State): Pick<View, 'relations'> {
   return { relations };
 }
 
+/** The paths that a network ranks, the best first, with the one in use marked. */
+function rankingOf({ id, rankings }: State, used: readonly string[]): Pick<View, 'table'> {
+  const paths = rankings.map((each) => splitNames(each)).filter(([first]) => first === id);
+  const table = paths.map((path, at) => ({
+    heading: at === 0 ? 'path-preferred' : 'path-fallback',
+    value: path.join('→'),
+    isChosen: path.join() === used.join(),
+  }));
+  return table.length > 0 ? { table } : {};
+}
+
 export const pathVectorView: ProtocolView<State, Message> = {
   ...pathVectorAppearance,
   project(state) {
@@ -82,6 +94,7 @@ export const pathVectorView: ProtocolView<State, Message> = {
       glyph: 'network',
       numbers: { routes: state.routes.size, sessions: state.neighbours.filter(({ open }) => open).length },
       ...relationsOf(state),
+      ...rankingOf(state, path),
       ...(badge !== null && { badge, arrows: [{ name: 'next-hop', to: path.slice(1, 2) }] }),
     };
   },

@@ -123,7 +123,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
   size: sizeOf,
   noticesLossAfter,
 
-  start(self, { origins, keepaliveInterval, destination, providers }) {
+  start(self, { origins, keepaliveInterval, destination, providers, rankings }) {
     const own: Choice = { path: [self.id], cost: 0, link: null };
     const choices =
       origins.length === 0 || origins.includes(self.id)
@@ -136,6 +136,7 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
       routes: emptyTable(),
       destination,
       providers,
+      rankings,
       isReconfigured: false,
     };
     self.installRoutes(state.routes);
@@ -169,7 +170,8 @@ export const pathVector: Protocol<Config, State, Message, Timer, never> = {
       ...neighbour,
       waiting: [...new Set([...neighbour.waiting, ...every])],
     }));
-    return advertiseAll(self, { ...state, neighbours, destination: self.config.destination, isReconfigured: true });
+    const { destination, rankings } = self.config;
+    return advertiseAll(self, { ...state, neighbours, destination, rankings, isReconfigured: true });
   },
   stop: cease,
   linkChanged: (self, state) => linksChanged(self, state),

@@ -64,6 +64,8 @@ export type State = {
   readonly destination: NodeId;
   /** The setting of that name, for the view. */
   readonly providers: readonly string[];
+  /** The setting `rankings`, for the drawing. */
+  readonly rankings: readonly string[];
   /** Settings have changed during the run, so a route may stem from earlier ones. */
   readonly isReconfigured: boolean;
 };

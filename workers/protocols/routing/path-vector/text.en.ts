@@ -2,10 +2,15 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 
 /** English captions and labels for path-vector routing. */
 export const texts = {
+  'word.path-preferred': 'prefers',
+  'word.path-fallback': 'or else',
+  'path-vector.badge.none': 'no route',
+  'path-vector.badge': 'to {to}: {cost}',
+  'path-vector.message.Update.refused': 'Withdrawal',
   'path-vector.message.Update': 'Route update',
   'path-vector.message.Open': 'Session start',
   'path-vector.message.Notification': 'Session end',
-  'path-vector.message.Keepalive': 'Heartbeat',
+  'path-vector.message.Keepalive': 'Keepalive',
   'path-vector.on-graphs':
     'Every node is an autonomous system: it announces whole paths to its neighbours, and rejects those that contain itself.',
   'path-vector.link.customer': 'customer of {node}',

@@ -3,10 +3,15 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese captions and labels for path-vector routing. */
 export const texts = {
+  'word.path-preferred': '首选',
+  'word.path-fallback': '其次',
+  'path-vector.badge.none': '无路由',
+  'path-vector.badge': '到 {to}：{cost}',
+  'path-vector.message.Update.refused': '撤销路由',
   'path-vector.message.Update': '路由更新',
   'path-vector.message.Open': '建立会话',
   'path-vector.message.Notification': '结束会话',
-  'path-vector.message.Keepalive': '心跳',
+  'path-vector.message.Keepalive': '保活',
   'path-vector.on-graphs': '每个节点是一个自治系统：它向邻居通告完整的路径，并拒绝包含自己的路径。',
   'path-vector.link.customer': '{node} 的客户',
   'path-vector.link.peers': '对等',

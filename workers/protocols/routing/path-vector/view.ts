@@ -14,5 +14,9 @@ export const pathVectorAppearance: ProtocolAppearance<Message> = {
     Keepalive: { shape: 'dot', hue: 'slate' },
   },
   versionsIn: () => [],
+  marks: (message) =>
+    message.kind === 'Update' && message.offers.every(([, offer]) => offer === null) ? { refused: true } : {},
+  detail: (message) =>
+    message.kind === 'Update' && message.offers.length === 1 ? (message.offers[0]![1]?.path.join('→') ?? '') : '',
   notes,
 };

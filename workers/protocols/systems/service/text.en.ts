@@ -5,11 +5,12 @@ import { texts as policyTexts } from '../../balancing/text.en.ts';
 
 /** English captions and labels for services, caches and databases. */
 export const texts = {
+  'service.message.Response.refused': 'Error',
   'service.message.Reset': 'Connection reset',
   'service.message.Members': 'Member list',
   'service.message.Report': 'Load report',
   'service.message.Request': 'Request',
-  'service.message.Response': 'Answer',
+  'service.message.Response': 'Response',
   'service.message.HealthCheck': 'Health check',
   'service.message.Probe': 'Health check',
   'service.message.HealthReply': 'Health answer',

@@ -5,11 +5,12 @@ import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
 import { texts as policyTexts } from '../../balancing/text.zh.ts';
 
 export const texts = {
+  'service.message.Response.refused': '错误',
   'service.message.Reset': '连接重置',
   'service.message.Members': '成员列表',
   'service.message.Report': '负载报告',
   'service.message.Request': '请求',
-  'service.message.Response': '应答',
+  'service.message.Response': '响应',
   'service.message.HealthCheck': '健康检查',
   'service.message.Probe': '健康检查',
   'service.message.HealthReply': '健康应答',

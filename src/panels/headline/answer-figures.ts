@@ -1,0 +1,52 @@
+/** The figures of a scenario's answer at the playhead. */
+import { summaryFields } from '../../../workers/core/model/headline.ts';
+import { formatFigure, type FigureValue, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
+import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
+import { lookUp } from '../../../workers/core/util/names.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
+import type { Figure } from './figures.ts';
+import { plainFigure } from './result-figures.ts';
+import type { RunHeadline } from './useHeadlines.ts';
+
+/** @param metric named as in `expect` */
+function readMetric(metric: string, { report, metrics }: RunHeadline): FigureValue {
+  const group = report?.groups.find(({ name }) => name === metric.replace(/\.[^.]*$/, '') && name !== metric);
+  const all: { readonly [name: string]: unknown } = group ?? {
+    ...metrics,
+    ...report?.headline,
+    lost: report?.headline.failed,
+    outages: report?.outages.length,
+  };
+  const value = lookUp(all, group ? metric.slice(group.name.length + 1) : metric);
+  return typeof value === 'number' ? value : null;
+}
+
+/** At the answer, and beyond its period, a figure has the answer's value. */
+export function answerFigures(
+  { figures, tracks = [], from, until }: RunDifference,
+  isAtAnswer: boolean,
+  text: Translate,
+): Figure[] {
+  return tracks.map((track, at) => {
+    const { name, label = name, ...final } = figures[at]!;
+    const start = track.isSinceAction ? from : 0;
+    // Beside the live delay, a delay of the whole run needs its period too.
+    const saysStart = start > 0 || summaryFields.some((field) => field === track.metric);
+    const since = saysStart ? text('headline.since', { time: formatDuration(start) }) : '';
+    return plainFigure(`answer-${name}`, textInLanguage(currentLanguage(), label), ({ time }, run) => {
+      if (!run?.answered) return null;
+      const { side } = run.answered;
+      const recorded = time < from ? null : track[side].findLast(([event]) => event <= run.event)?.[1];
+      const live = track.metric === null ? (recorded ?? null) : readMetric(track.metric, run);
+      const value = isAtAnswer || time >= until ? final[side] : live;
+      if (value === null) return null;
+      const isLive = value === live && time <= until;
+      const period = isLive ? since : text('headline.until', { time: formatDuration(until) });
+      return {
+        number: formatFigure(name, value),
+        unit: period || (value === final[side] ? '' : text('headline.so-far')),
+      };
+    });
+  });
+}
