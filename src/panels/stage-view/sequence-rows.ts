@@ -3,7 +3,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { plainNameOf } from '../../base/i18n/message-names.ts';
+import { messageLabel } from '../../base/i18n/message-names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
 import {
   appearanceOf,
@@ -80,7 +80,7 @@ export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[]
     if (!carried || !isPacketShown(carried, hidden)) return [];
     const { message, process } = appearanceOf(carried.process)?.holds?.(carried.message) ?? carried;
     const { hue } = glyphOf(message, process);
-    const label = plainNameOf(message, process);
+    const label = messageLabel(message, process);
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };
   });

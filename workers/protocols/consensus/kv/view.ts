@@ -58,6 +58,11 @@ export const kvAppearance: ProtocolAppearance<Message> = {
     ClientQueryReply: { shape: 'square', hue: 'slate', hollow: true },
   },
   versionsIn: () => [],
+  detail(message) {
+    if ('operation' in message) return operationText(message.operation);
+    if ('result' in message) return message.result.ok ? '✓' : '✗';
+    return 'key' in message ? message.key : 'value' in message ? (message.value ?? '') : '';
+  },
   asks,
   requestText: (request) => (isRequest(request) ? operationText(request.operation) : JSON.stringify(request)),
   marks: (message) => ('status' in message && message.status !== 'OK' ? { refused: true } : {}),

@@ -20,6 +20,10 @@ export const httpAppearance: ProtocolAppearance<Message> = {
       ? `${message.outcome?.status ?? 200} ${message.path}, ${message.from}–${message.to}`
       : '';
   },
+  detail(message) {
+    if (message.kind === 'Data') return String(message.outcome?.status ?? message.path);
+    return message.kind === 'POST' ? message.body : message.kind === 'GET' ? message.path : '';
+  },
   versionsIn: () => [],
   roles: { server: { look: 'open', hue: 'slate' } },
   notes,
