@@ -77,7 +77,7 @@ export class Run {
         (fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config)),
       ),
     );
-    const charts = folds.some(({ logs: ofLogs, activity: ofActivity, tracks }) => !ofLogs && !ofActivity && !tracks);
+    const charts = folds.some((fold) => !fold.logs && !fold.activity && !fold.tracks && !fold.messages);
     const logs = entries
       .filter((entry) => entry.charts?.some((fold) => fold.logs && folds.includes(fold)))
       .map(({ protocol }) => protocol.name);

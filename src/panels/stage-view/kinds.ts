@@ -16,6 +16,7 @@ const lazyView = <Name extends string>(name: Name, load: () => Promise<Record<No
 
 /** The text `view.KIND` names each. */
 export const kinds: Record<Exclude<StageViewKind, 'network'>, Kind> = {
+  messages: { Body: lazyView('StageMessages', () => import('../messages/StageMessages.tsx')), isWide: true },
   logs: { Body: lazyView('StageLogs', () => import('../logs/StageLogs.tsx')) },
   sequence: { Body: lazyView('Sequence', () => import('./Sequence.tsx')) },
   ring: { Body: lazyView('NodePanels', () => import('./Tables.tsx')) },

@@ -1,5 +1,6 @@
 /** The views on the stage. */
 export const texts = {
+  'view.messages': 'Numbered messages',
   'view.logs': 'Aligned logs',
   'view.network': 'The network alone',
   'view.sequence': 'Sequence diagram',

@@ -1,5 +1,6 @@
 /** 舞台上的视图。 */
 export const texts = {
+  'view.messages': '按编号排列的消息',
   'view.logs': '对齐的日志',
   'view.network': '仅网络',
   'view.sequence': '时序图',

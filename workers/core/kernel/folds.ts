@@ -568,6 +568,7 @@ export class Folds {
       tracks: readings.flatMap(({ tracks = [] }) => tracks),
       loads: readings.flatMap(({ loads = [] }) => loads),
       streams: readings.flatMap(({ streams = [] }) => streams),
+      messages: readings.flatMap(({ messages = [] }) => messages),
       waterfalls: readings.flatMap(({ waterfalls = [] }) => waterfalls),
       ...readings.flatMap(({ delays }) => (delays ? [{ delays }] : []))[0],
       ...readings.flatMap(({ route }) => (route ? [{ route }] : []))[0],

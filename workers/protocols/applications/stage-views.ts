@@ -2,8 +2,9 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 
 export const stageViews: FamilyViews = {
   defaults: {
+    replication: { kind: 'messages' },
     'multi-primary': { kind: 'table', id: 'versions' },
-    bittorrent: { kind: 'chart', id: 'progress' },
+    bittorrent: { kind: 'network' },
     fleet: { kind: 'chart', id: 'alarms' },
   },
   named: {

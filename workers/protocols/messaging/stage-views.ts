@@ -2,6 +2,7 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 
 export const stageViews: FamilyViews = {
   defaults: {
+    patterns: { kind: 'messages' },
     tcp: { kind: 'window' },
     http: { kind: 'activity' },
     grpc: { kind: 'activity' },
@@ -12,6 +13,9 @@ export const stageViews: FamilyViews = {
     udp: { kind: 'sequence' },
   },
   named: {
+    'message-receipt': { kind: 'messages', mark: 1 },
+    'message-delivery': { kind: 'messages', mark: 3 },
+    'message-storm': { kind: 'network' },
     'message-end-to-end': { kind: 'activity' },
     'message-wait-or-send': { kind: 'activity' },
     'message-encodings': { kind: 'activity' },
@@ -19,7 +23,7 @@ export const stageViews: FamilyViews = {
     'message-post': { kind: 'sequence' },
     'message-phases': { kind: 'sequence' },
     'message-eavesdropper': { kind: 'sequence' },
-    'message-chunks': { kind: 'sequence' },
+    'message-chunks': { kind: 'messages', mark: 1 },
     'message-go-away': { kind: 'sequence', nodes: ['S', 'C', 'T'] },
     'message-over-udp': { kind: 'activity', mark: 'file-6' },
     'message-pipelining': { kind: 'activity', mark: 'file-2' },

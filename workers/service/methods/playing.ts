@@ -8,7 +8,7 @@ import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
 import type { Service } from './service.ts';
 
-const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity'];
+const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity', 'messages'];
 
 type Method = 'chunk' | 'locate' | 'interrupt' | 'index' | 'computeTo' | 'inspect' | 'measure';
 

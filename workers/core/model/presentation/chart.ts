@@ -6,6 +6,7 @@ import type { Nanoseconds } from '../time.ts';
 import type { AccountReading } from '../work/reading.ts';
 import type { LinkId, NodeId } from '../topology.ts';
 import type { TextRef } from './view.ts';
+import type { MessageRow } from './messages.ts';
 
 /** The unit of a chart's values: a count, virtual time (ns), a rate per second, or a fraction (0 to 1). */
 export type ChartUnit = 'count' | 'time' | 'rate' | 'part';
@@ -313,6 +314,7 @@ export type ChartReading = {
   readonly panels?: readonly NodePanel[];
   readonly tracks?: readonly Track[];
   readonly delays?: Delays;
+  readonly messages?: readonly MessageRow[];
   readonly waterfalls?: readonly Waterfall[];
   /** Link loads, which are drawn as the width of each link. */
   readonly loads?: readonly LinkLoad[];
@@ -336,6 +338,8 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
   readonly activity?: true;
   /** This reducer produces only timeline charts (`ChartReading.tracks`). */
   readonly tracks?: true;
+  /** This reducer produces only the rows of numbered messages. */
+  readonly messages?: true;
   /**
    * This reducer measures the load on each link. The page draws the loads as link widths only if the scenario has
    * several data flows (it lists this protocol more than once).

@@ -5,6 +5,7 @@ import type { NodeId } from '../topology.ts';
 export const stageViewKinds = [
   'network',
   'logs',
+  'messages',
   'sequence',
   'activity',
   'ring',

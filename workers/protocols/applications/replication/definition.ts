@@ -7,6 +7,7 @@ import { replicationView } from './panels.ts';
 import { replication } from './protocol.ts';
 import { replicationRequests, replicationSettings } from './settings.ts';
 import { replicationResult } from './result.ts';
+import { replicationMessages } from './messages.ts';
 
 export const replicationDefinition = defineEntry({
   protocol: replication,
@@ -16,7 +17,7 @@ export const replicationDefinition = defineEntry({
   requests: replicationRequests,
   invariants: replicationInvariants,
   metrics: replicationMetrics,
-  charts: replicationCharts,
+  charts: [...replicationCharts, replicationMessages],
   headline: replicationHeadline,
   keyMetric: 'staleReads',
   hasKeyMetric: ({ processes }) =>

@@ -10,11 +10,13 @@ import { fold } from './delivery.ts';
 import { deliveryHeadline } from './headline.ts';
 import type { CopyName } from './in-flight.ts';
 import { copyKey, noLedger, record, recorded, type Ledger } from './ledger.ts';
+import { messageRows } from './messages.ts';
 
 export type Accounting = {
   readonly metrics: readonly Metric[];
   readonly invariant: Invariant;
   readonly deliveries: ChartFold;
+  readonly messages: ChartFold;
   readonly headline: Headline;
 };
 
@@ -44,7 +46,13 @@ export function accounting(holdings: Holdings): Accounting {
     metric('messagesOffline', ({ offline }) => offline),
     ...(holdings.compacts ? [metric('messagesSuperseded', ({ superseded }) => superseded)] : []),
   ];
-  return { metrics, invariant: accounted(holdings), deliveries: chart, headline: deliveryHeadline(holdings) };
+  return {
+    metrics,
+    invariant: accounted(holdings),
+    deliveries: chart,
+    messages: messageRows(holdings),
+    headline: deliveryHeadline(holdings),
+  };
 }
 
 /** All metrics of one reading share one `WorldView`, so the search runs once per view. */

@@ -125,10 +125,17 @@ function placeOf({ group, end }: Awaited, found: readonly Found[]): Found['place
   return places.find((place) => serving.some((held) => held.place === place));
 }
 
+export type Fate = Found['place'] | NonNullable<Awaited['end']>;
+
 const noRefusals = { refused: 0, returned: 0, abandoned: 0, aborted: 0 };
 
 /** @returns the accounts, and a measure of the work that they took */
-export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldView): Accounts & { size: number } {
+export function accountsOf(
+  ledger: Ledger,
+  holdings: Holdings,
+  worldView: WorldView,
+  visit?: (copy: CopyName, fate: Fate) => void,
+): Accounts & { size: number } {
   const counts = { ...noRefusals, underWay: 0, stored: 0, offline: 0, superseded: 0, lost: 0, lostMessages: 0 };
   const vanished: CopyName[] = [];
   const skipped: CopyName[] = [];
@@ -140,7 +147,9 @@ export function accountsOf(ledger: Ledger, holdings: Holdings, worldView: WorldV
       const held = placeOf(copy, found.get(key) ?? []);
       // An uncompacted replica may hold a superseded message: before its group's offset, or on a crashed node.
       const place = copy.end === 'superseded' && (held === 'lost' || held === 'offline') ? undefined : held;
-      counts[place ?? copy.end ?? 'lost'] += copy.group === '' ? readers : 1;
+      const fate = place ?? copy.end ?? 'lost';
+      visit?.({ origin, number, group: copy.group }, fate);
+      counts[fate] += copy.group === '' ? readers : 1;
       if (place === undefined && copy.end === null) vanished.push({ origin, number, group: copy.group });
       if (place === 'lost') skipped.push({ origin, number, group: copy.group });
     }

@@ -29,7 +29,7 @@ export const mqttDefinition = defineEntry({
   requests: mqttRequests,
   invariants: mqttInvariants,
   metrics: mqttAccounting.metrics,
-  charts: [mqttDeliveries, retainedDeliveries, publishedRate, handledRate],
+  charts: [mqttDeliveries, retainedDeliveries, publishedRate, handledRate, mqttAccounting.messages],
   headline: { ...mqttAccounting.headline, concerns: hasOwnMessages },
   keyMetric: 'messagesStored',
   result: metricResult('messagesHandledAgain'),

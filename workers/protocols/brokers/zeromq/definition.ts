@@ -18,7 +18,7 @@ export const zeromqDefinition = defineEntry({
   requests: zeromqRequests,
   invariants: zeromqInvariants,
   metrics: zeromqMetrics,
-  charts: [zeromqAccounting.deliveries, publishedRate, handledRate],
+  charts: [zeromqAccounting.deliveries, publishedRate, handledRate, zeromqAccounting.messages],
   headline: zeromqAccounting.headline,
   keyMetric: 'messagesUnderWay',
   bugs: zeromqBugs,

@@ -8,6 +8,7 @@ import { http } from './protocol.ts';
 import { httpSettings } from './settings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
 import { httpResult } from './result.ts';
+import { httpParts } from './parts.ts';
 
 export const httpDefinition = defineEntry({
   protocol: http,
@@ -15,7 +16,7 @@ export const httpDefinition = defineEntry({
   settings: httpSettings,
   invariants: httpInvariants,
   metrics: httpMetrics,
-  charts: httpCharts,
+  charts: [...httpCharts, httpParts],
   headline: httpHeadline,
   keyMetric: 'pageCompleteMs',
   resultMetrics: () => ['pageCompleteMs'],

@@ -11,6 +11,7 @@ import { deliveredAgain, patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
 import { metricResult } from '../../shared/results.ts';
+import { patternsMessages } from './charts/messages.ts';
 
 /** Up to this many messages per sender count as one finite job. More, or 0 (unlimited), count as steady traffic. */
 const FEW = 20;
@@ -26,7 +27,7 @@ export const patternsDefinition = defineEntry({
   requests: patternsRequests,
   invariants: patternsInvariants,
   metrics: patternsMetrics,
-  charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain],
+  charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain, patternsMessages],
   bytes: patternsBytes,
   headline: patternsHeadline,
   keyMetric: 'messageCopies',

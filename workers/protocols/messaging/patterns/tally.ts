@@ -129,7 +129,7 @@ function tally(before: Tally, event: TapeEvent): Tally {
 }
 
 /** The packets that arrive or are dropped in this event. */
-function endedBy({ input, effects }: TapeEvent): readonly string[] {
+export function endedBy({ input, effects }: TapeEvent): readonly string[] {
   if (input.kind === 'receive' || input.kind === 'drop') return [input.packet];
   return input.kind === 'intervention'
     ? effects.flatMap((effect) => (effect.kind === 'lost' ? [effect.packet] : []))
@@ -190,7 +190,7 @@ function first({ time, effects }: TapeEvent, { origin, bytes }: Data): Open {
 type Received = Extract<Input<Message>, { kind: 'receive' }>;
 
 /** The notes with which a receiver accepts a message. */
-const takenIn: ReadonlySet<string> = new Set(['patterns.handle', 'patterns.wait', 'patterns.hold']);
+export const takenIn: ReadonlySet<string> = new Set(['patterns.handle', 'patterns.wait', 'patterns.hold']);
 
 function arrive(draft: Draft, { node, time, effects }: TapeEvent, input: Received): void {
   const { message } = input;

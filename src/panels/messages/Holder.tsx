@@ -1,0 +1,118 @@
+import { use, type ReactNode } from 'react';
+import { countMessages, type MessageRow } from '../../../workers/core/model/presentation/messages.ts';
+import { NamesContext } from '../../base/i18n/names.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { classes } from '../../stage/scene/classes.ts';
+import { FittedText } from '../shared/FittedText.tsx';
+import { slotAt, type Slot, type Span } from './columns.ts';
+import { Cross } from './Trail.tsx';
+import { placeWords, SMALL, totalsOf, wordOf } from './words.ts';
+
+export type Column = Span & { readonly x: number; readonly width: number };
+
+/** `left` is the width of the names, and `cell` the size of a message (px). */
+export type Grid = {
+  readonly columns: readonly Column[];
+  readonly left: number;
+  readonly width: number;
+  readonly cell: { readonly width: number; readonly height: number };
+};
+
+/** Above the messages, and the height of a line of words (px). */
+const [PAD, LINE] = [4, 14];
+export const MARGINS = PAD + LINE;
+
+/** Duplicates stand in a second line, under their originals. */
+export function linesOf({ ranges }: MessageRow): number {
+  const { again, dropped } = countMessages(ranges);
+  return again + dropped > 0 ? 2 : 1;
+}
+
+/** A node or a group with its messages. */
+export function Holder({ row, grid }: { readonly row: MessageRow; readonly grid: Grid }): ReactNode {
+  const text = useText();
+  const names = use(NamesContext);
+  const { columns, left, width, cell } = grid;
+  const height = linesOf(row) * cell.height + MARGINS;
+  const slots = columns.map((column) => ({ x: column.x, slot: slotAt(row, column) }));
+  const words = slots.map(({ x, slot }) => ({ x, text: '', isBad: false, ...(slot && wordOf(slot)) }));
+  const [role, totals] = [{ text: `${text(`messages.role.${row.role}`)} ${row.topic}`, isBad: false }, totalsOf(row)];
+  const room = Math.floor((height - 2) / LINE) - 1;
+  const lines = totals.length < room ? [role, ...totals] : totals.slice(0, room);
+  const top = (height - lines.length * LINE) / 2;
+  return (
+    <>
+      <rect className="holder" x={0.5} width={width - 1} height={height} rx={8} />
+      <g textAnchor="start">
+        <FittedText className="holdername" x={8} y={top} room={left - 8} size={13} text={names.node(row.holder)} />
+        {lines.map((line, at) => (
+          <FittedText
+            key={at}
+            className={classes('', { 'is-bad': line.isBad })}
+            x={8}
+            y={top + (at + 1) * LINE}
+            room={left}
+            size={SMALL}
+            text={line.text}
+          />
+        ))}
+      </g>
+      {slots.map(({ x, slot }) =>
+        slot ? (
+          <g key={x} transform={`translate(${x} ${PAD})`}>
+            <Message slot={slot} {...cell} />
+          </g>
+        ) : null,
+      )}
+      {placeWords(words, left, width).map((word) => (
+        <text
+          key={word.x}
+          className={classes('halo', { 'is-bad': word.isBad })}
+          x={word.x}
+          y={height - LINE / 2 - 1}
+          fontSize={SMALL}
+        >
+          {word.text}
+        </text>
+      ))}
+    </>
+  );
+}
+
+function Message({ slot, ...size }: Grid['cell'] & { readonly slot: Slot }): ReactNode {
+  const { from, to, count, cell, counts } = slot;
+  // Dots stand for a range in which some numbers were meant for others.
+  const name = from === to ? String(from) : `${from}${count > to - from ? '–' : '…'}${to}`;
+  const copies = counts.again! || counts.dropped!;
+  const look = classes(`is-${cell.state}`, { 'is-odd': Boolean(cell.overtaken ?? cell.remark ?? cell.failures) });
+  return (
+    <>
+      <Box look={look} name={name} label={cell.label} {...size} />
+      {counts.lost ? <Cross x={size.width / 2 - 2} y={2} arm={4} /> : null}
+      {copies > 0 ? (
+        <g transform={`translate(0 ${size.height})`}>
+          <Box
+            look={counts.again ? 'is-duplicate' : 'is-dropped'}
+            name={copies === count && (cell.again ?? cell.dropped) ? name : `+${copies}`}
+            label={cell.againBy}
+            {...size}
+          />
+        </g>
+      ) : null}
+    </>
+  );
+}
+
+type BoxProps = Grid['cell'] & { readonly look: string; readonly name: string; readonly label: string | undefined };
+
+function Box({ look, name, label, width, height }: BoxProps): ReactNode {
+  const middle = height / 2 - 1;
+  const hasLabel = label && height >= 28;
+  return (
+    <g className={`numbered ${look}`}>
+      <rect x={-width / 2} width={width} height={height - 2} rx={5} />
+      <FittedText y={middle - (hasLabel ? 6 : 0)} room={width} size={Math.min(15, height / 2)} text={name} />
+      {hasLabel ? <FittedText className="owner" y={middle + 7} room={width + 4} size={SMALL} text={label} /> : null}
+    </g>
+  );
+}

@@ -1,0 +1,111 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { MessageRow } from '../../../workers/core/model/presentation/messages.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { useMeasures } from '../../run/state/measures.ts';
+import { textWidth } from '../../stage/layout/geometry.ts';
+import type { StageViewProps } from '../shared/stage-view.ts';
+import { chooseColumns, slotAt } from './columns.ts';
+import { Holder, linesOf, MARGINS, type Grid } from './Holder.tsx';
+import { Trail } from './Trail.tsx';
+import { SMALL } from './words.ts';
+import './messages.css';
+
+/** Heights (px): of a message, between two holders, and of the trails, in messages. */
+const [CELL_MIN, CELL_MAX, GAP, TRAIL_LINES] = [15, 42, 4, 2.4];
+const NAMED_CROSSING = 58;
+
+const isSameStream = (a: MessageRow, b: MessageRow): boolean => a.origin === b.origin && a.topic === b.topic;
+
+/** Each sender, followed by its receivers. Their messages are aligned by number. */
+export function StageMessages({ session, view, width, height }: StageViewProps): ReactNode {
+  const text = useText();
+  const all = (useMeasures(session, 'messages')?.messages ?? []).filter(
+    ({ holder }) => view.nodes?.includes(holder) ?? true,
+  );
+  const isAtStep = useStore(session.store, ({ litStep }) => Boolean(litStep));
+  if (all.length === 0) return <p className="viewkey">{text('messages.none')}</p>;
+  const streamOf = (row: MessageRow): number => all.findIndex((other) => isSameStream(row, other));
+  const hasTrails = all.length === 2 && all[0]!.ranges.some(({ cell }) => cell.trail);
+  const { rows, tops, line } = stack(
+    all.toSorted((a, b) => streamOf(a) - streamOf(b)),
+    hasTrails,
+    height,
+  );
+  const ofStep = isAtStep ? numberInEvent(session, rows[0]!) : undefined;
+  const marked = [ofStep, view.mark].map(Number).filter((number) => number > 0);
+  const grid = gridOf(rows, marked, hasTrails, width, line);
+  const frame = grid.columns.find(({ from, to }) => from === marked[0] && to === from);
+  const framed = tops[rows.findLastIndex((row) => isSameStream(row, rows[0]!)) + 1]!;
+  return (
+    <>
+      <svg className="stagemessages" viewBox={`0 -2 ${width} ${tops.at(-1)!}`}>
+        {frame ? (
+          <rect className="viewmark" x={frame.x - frame.width / 2} width={frame.width} height={framed - GAP} rx={8} />
+        ) : null}
+        {rows.map((row, at) => (
+          <g key={at} data-holder={row.holder} transform={`translate(0 ${tops[at]})`}>
+            <Holder row={row} grid={grid} />
+          </g>
+        ))}
+        <g transform={`translate(0 ${line + MARGINS + GAP / 2})`} fontSize={SMALL}>
+          {(hasTrails ? grid.columns : []).map((column) => (
+            <Trail
+              key={column.from}
+              {...column}
+              trail={slotAt(rows[0]!, column)?.cell.trail ?? []}
+              number={column.from}
+              height={TRAIL_LINES * line}
+              isNamed={column === frame}
+            />
+          ))}
+        </g>
+      </svg>
+      {rows.length < all.length ? <p className="viewkey">{text('messages.more')}</p> : null}
+    </>
+  );
+}
+
+/** The sender's message that the event at the playhead is about. */
+function numberInEvent({ player }: StageViewProps['session'], { origin }: MessageRow): unknown {
+  const notes = player.frame()?.current?.effects.flatMap((effect) => (effect.kind === 'note' ? [effect.args] : [])) ?? [];
+  const own = notes.filter((args) => (args['origin'] ?? args['client'] ?? args['node']) === origin);
+  const numbers = new Set(own.flatMap((args) => Number(args['number'] ?? args['message']) || []));
+  return numbers.size === 1 ? [...numbers][0] : undefined;
+}
+
+/** As many rows as fit, their upper edges followed by the end, and the height of a message. */
+function stack(all: readonly MessageRow[], hasTrails: boolean, height: number) {
+  const lines = all.map((row, at) => linesOf(row) + (hasTrails && at === 0 ? TRAIL_LINES : 0));
+  const linesIn = (count: number): number => lines.slice(0, count).reduce((sum, each) => sum + each, 0);
+  const lineFor = (count: number): number =>
+    (height - (count + Number(count < all.length)) * (MARGINS + GAP)) / linesIn(count);
+  const rows = all.filter((_, at) => at < 2 || lineFor(at + 1) >= CELL_MIN);
+  const line = Math.max(CELL_MIN, Math.min(CELL_MAX, lineFor(rows.length)));
+  const tops = Array.from({ length: rows.length + 1 }, (_, at) => linesIn(at) * line + at * (MARGINS + GAP));
+  return { rows, tops, line };
+}
+
+function gridOf(
+  rows: readonly MessageRow[],
+  marked: readonly number[],
+  hasTrails: boolean,
+  width: number,
+  height: number,
+): Grid {
+  const left = width < 500 ? 82 : 104;
+  const ranges = rows.flatMap((row) => row.ranges);
+  const last = Math.max(10, ...ranges.map(({ to }) => to));
+  const labels = [`${last}…${last}`, ...new Set(ranges.map(({ cell }) => cell.label?.slice(0, 12) ?? ''))];
+  const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 3)) + 6;
+  const [focus = 0] = marked;
+  const crossings = hasTrails ? (slotAt(rows[0]!, { from: focus, to: focus })?.cell.trail?.length ?? 0) : 0;
+  const extra = Math.max(0, Math.min(crossings * NAMED_CROSSING, 0.55 * (width - left)) - pitch);
+  let end = left;
+  const columns = chooseColumns(rows, marked, Math.floor((width - left - extra - GAP) / pitch)).map((span) => {
+    const own = pitch + (span.from === focus ? extra : 0);
+    end += own;
+    return { ...span, x: end - own / 2, width: own };
+  });
+  return { columns, left, width, cell: { width: pitch - 6, height } };
+}

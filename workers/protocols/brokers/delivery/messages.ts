@@ -1,0 +1,103 @@
+/** The numbered messages of each producer, and of each group that is to get them. The accounts say which are lost. */
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { Note, Notes } from '../../../core/model/note.ts';
+import type { ChartFold } from '../../../core/model/presentation/chart.ts';
+import type { MessageCell, MessageRow } from '../../../core/model/presentation/messages.ts';
+import { tableValues } from '../../../core/util/table.ts';
+import { MessageRows, type RowName } from '../../shared/charts/message-rows.ts';
+import { notesIn } from '../../shared/folds/notes.ts';
+import { accountsOf, type Fate, type Holdings } from './accounts.ts';
+import type { CopyName } from './in-flight.ts';
+import { isHandled, noLedger, record, recorded, type Ledger } from './ledger.ts';
+
+type Value = { readonly ledger: Ledger; readonly rows: readonly MessageRow[] };
+
+/** A copy without a group is shown at its producer. */
+function rowOf({ origin, group = '' }: { readonly origin: string; readonly group?: string }): RowName {
+  return { origin, topic: '', holder: group || origin, role: group === '' ? 'sends' : 'handles' };
+}
+
+function recordHandling(rows: MessageRows, args: Notes['broker.handle'], before: Ledger): void {
+  const { node, group, number } = args;
+  const [row, label] = [rowOf(args), node === group ? '' : node];
+  if (rows.get(row, number)?.state === 'done' || isHandled(before, args)) {
+    return rows.set(row, number, ({ again = 0 }) => ({ again: again + 1, againBy: label }));
+  }
+  const { partition } = rows.get(row, number) ?? {};
+  const isAhead = (cell: MessageCell) => cell.state === 'done' && cell.label === label && cell.partition === partition;
+  rows.set(row, number, { state: 'done', label, ...(rows.hasLater(row, number, isAhead) && { overtaken: 1 }) });
+}
+
+function recordNote(rows: MessageRows, { key, args }: Note, before: Ledger): void {
+  switch (key) {
+    case 'broker.publish':
+      return rows.set(rowOf({ origin: args.node }), args.number, {
+        state: args.sure ? 'unconfirmed' : 'done',
+        label: String(args.key ?? ''),
+      });
+    case 'broker.confirm':
+      return rows.set(rowOf({ origin: args.node }), args.number, { state: 'done' });
+    case 'broker.repeat':
+      return rows.set(rowOf({ origin: args.node }), args.number, { remark: 'again' });
+    case 'broker.deliver':
+      return rows.set(rowOf(args), args.number, { partition: args.partition ?? '' });
+    case 'broker.handle':
+      return recordHandling(rows, args, before);
+    case 'broker.reject':
+      return rows.set(rowOf(args), args.number, ({ failures = 0 }) => ({ failures: failures + 1 }));
+    case 'broker.return':
+      return rows.set(rowOf(args), args.number, { remark: 'requeued' });
+    case 'broker.lose':
+      return rows.set(rowOf(args), args.number, { reason: args.form ?? '' });
+    case 'broker.settle':
+      if (args.dead && !isHandled(before, args))
+        rows.set(rowOf(args), args.number, { state: 'removed', reason: 'dead' });
+      return;
+    default:
+  }
+}
+
+/** No note tells of the copies that go down with a node or a connection. */
+function recordFault(rows: MessageRows, { time }: TapeEvent, { done }: Ledger): void {
+  for (const copy of tableValues(done)) {
+    if (copy.lost?.at === time) rows.set(rowOf(copy), copy.number, { reason: copy.lost.reason });
+  }
+}
+
+function showFate(rows: MessageRows, copy: CopyName, fate: Fate): void {
+  const show = (cell: MessageCell): void => rows.set(rowOf(copy), copy.number, cell);
+  if (fate === 'lost') {
+    const reason =
+      rows.get(rowOf(copy), copy.number)?.reason ?? rows.get(rowOf({ origin: copy.origin }), copy.number)?.reason;
+    show({ state: 'lost', reason: reason ?? '' });
+  } else if (fate !== 'stored' && fate !== 'offline' && fate !== 'underWay') show({ state: 'removed', reason: fate });
+  else if (copy.group !== '') show({ state: fate === 'underWay' ? 'expected' : 'queued' });
+}
+
+function read({ ledger, rows: kept }: Value, holdings: Holdings, worldView: WorldView): MessageRows {
+  const rows = new MessageRows(kept);
+  accountsOf(ledger, holdings, worldView, (copy, fate) => showFate(rows, copy, fate));
+  for (const copy of tableValues(ledger.open)) {
+    const last = copy.attempts.at(-1);
+    if (last?.end !== null || last.node === copy.group) continue;
+    rows.set(rowOf(copy), copy.number, ({ state }) => (state === 'done' ? {} : { label: last.node }));
+  }
+  return rows;
+}
+
+export function messageRows(holdings: Holdings): ChartFold<Value> {
+  return {
+    name: 'broker.messages',
+    messages: true,
+    on: recorded,
+    initial: { ledger: noLedger, rows: [] },
+    step(before, event) {
+      const [ledger, rows] = [record(before.ledger, event), new MessageRows(before.rows)];
+      for (const note of notesIn(event)) recordNote(rows, note, before.ledger);
+      if (ledger.lost > before.ledger.lost) recordFault(rows, event, ledger);
+      return { ledger, rows: rows.rows };
+    },
+    read: (value, _time, worldView) => read(value, holdings, worldView).reading,
+  };
+}

@@ -1,0 +1,19 @@
+import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
+
+const messages = { kind: 'messages' } as const;
+
+export const stageViews: FamilyViews = {
+  defaults: { kafka: messages, rabbitmq: messages, mqtt: messages, zeromq: messages },
+  named: {
+    'broker-poison': { ...messages, mark: 4 },
+    'broker-expiry': { ...messages, mark: 6 },
+    'broker-rabbitmq-rpc': { ...messages, mark: 3 },
+    'broker-slow-joiner': { ...messages, mark: 1 },
+    'broker-last-will': { kind: 'sequence' },
+    'broker-retained': { kind: 'sequence' },
+    'broker-lag': { kind: 'chart', id: 'lag' },
+    'broker-rebalance': { kind: 'chart', id: 'lag' },
+    'broker-static-membership': { kind: 'chart', id: 'lag' },
+    'broker-partitions': { kind: 'network' },
+  },
+};

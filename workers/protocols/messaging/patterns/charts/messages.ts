@@ -1,0 +1,149 @@
+/** The numbered messages at each sender and receiver. A message is recorded as lost until it arrives. */
+import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
+import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
+import type { MessageCell, MessageRow, Transmission } from '../../../../core/model/presentation/messages.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
+import { MessageRows, type RowName } from '../../../shared/charts/message-rows.ts';
+import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../../shared/folds/access.ts';
+import { notesIn, notesOf } from '../../../shared/folds/notes.ts';
+import { messageIdOf, messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
+import { receiversOf } from '../next-hops.ts';
+import { patterns } from '../protocol.ts';
+import type { Data, Message, State } from '../state.ts';
+import { endedBy, originalOf, takenIn, tallied, type Tally } from '../tally.ts';
+
+/** The packets in flight. */
+type Flying = Table<MessageId & { readonly isAck: boolean }>;
+type Value = { readonly tally: Tally; readonly rows: readonly MessageRow[]; readonly flying: Flying };
+
+const LOST: MessageCell = { state: 'lost' };
+const TRAIL_MAX = 12;
+
+type Stream = Omit<MessageId, 'number'>;
+const senderOf = ({ origin, topic }: Stream): RowName => ({ origin, topic, holder: origin, role: 'sends' });
+const receiver = ({ origin, topic }: Stream, holder: NodeId): RowName => ({ origin, topic, holder, role: 'receives' });
+
+function recordSending(rows: MessageRows, event: TapeEvent, worldView: WorldView): void {
+  for (const { node, topic, number } of notesOf(event, ['patterns.send', 'patterns.reply'])) {
+    const [stream, config] = [{ origin: node, topic }, configOf(patterns, worldView, node)!];
+    const peers = worldView.nodes.filter((peer) => configOf(patterns, worldView, peer));
+    rows.set(senderOf(stream), number, { state: 'done', ...(config.pattern === 'point-to-point' && { trail: [] }) });
+    for (const to of receiversOf({ id: node, config, peers }, topic)) rows.set(receiver(stream, to), number, LOST);
+  }
+}
+
+/** @param isAgain whether the tally has counted a duplicate, which a folded cell cannot tell */
+function recordArrival(rows: MessageRows, event: ProcessEvent<Message>, data: Data, isAgain: boolean): void {
+  const { number } = originalOf(data);
+  const row = receiver(originalOf(data), event.node);
+  const state = rows.get(row, number)?.state;
+  if (!state) return;
+  const keys = notesIn(event).map(({ key }) => key);
+  if (keys.includes('patterns.known')) rows.set(row, number, ({ dropped = 0 }) => ({ dropped: dropped + 1 }));
+  if (keys.includes('patterns.full')) rows.set(row, number, { reason: 'full' });
+  if (!keys.some((key) => takenIn.has(key))) return;
+  if (state === 'folded' ? isAgain : state === 'done') {
+    return rows.set(row, number, ({ again = 0 }) => ({ again: again + 1 }));
+  }
+  rows.set(row, number, { state: 'done' }, LOST);
+  const lacksQuestion = data.re !== null && rows.get(receiver(data.re, event.node), data.re.number)?.state === 'lost';
+  if (keys.includes('patterns.hold')) rows.set(row, number, { remark: 'held' });
+  else if (lacksQuestion) rows.set(row, number, { remark: 'early' });
+  else if (rows.hasLater(row, number, (cell) => cell.state === 'done' && cell.remark !== 'held')) {
+    rows.set(row, number, { overtaken: 1 });
+  }
+}
+
+function recordPackets(rows: MessageRows, event: TapeEvent, before: Flying): Flying {
+  let flying = before;
+  const changeTrail = (id: MessageId, change: (trail: readonly Transmission[]) => readonly Transmission[]): void =>
+    rows.set(senderOf(id), id.number, ({ trail }) => (trail ? { trail: change(trail).slice(-TRAIL_MAX) } : {}));
+  for (const packet of endedBy(event)) {
+    const id = tableGet(flying, packet);
+    const end = event.input.kind === 'receive' ? {} : ({ isLost: true } as const);
+    if (id) changeTrail(id, (trail) => trail.map((one) => (one.packet === packet ? { kind: one.kind, ...end } : one)));
+    flying = tableRemove(flying, packet);
+  }
+  if (!isEventOf(patterns, event)) return flying;
+  const { input, effects } = event;
+  if (input.kind === 'receive' && input.message.kind === 'Message' && !tableGet(before, input.packet)) {
+    changeTrail(originalOf(input.message), (trail) => [...trail, { kind: 'copy' }]);
+  }
+  for (const effect of effects) {
+    if ((effect.kind !== 'send' && effect.kind !== 'flight') || effect.message.kind === 'Graft') continue;
+    const { message, packet } = effect;
+    const isAck = message.kind !== 'Message';
+    const id = messageIdOf(isAck ? message : originalOf(message));
+    const kind = isAck ? 'ack' : effect.kind === 'flight' ? 'copy' : message.attempt > 1 ? 'again' : 'message';
+    if (rows.get(senderOf(id), id.number)) changeTrail(id, (trail) => [...trail, { kind, packet }]);
+    flying = tableSet(flying, packet, { ...id, isAck });
+  }
+  return flying;
+}
+
+function showState(rows: MessageRows, node: NodeId, state: State, topics: readonly string[]): void {
+  for (const { from, name } of tableValues(state.tasks)) {
+    if (from === null) rows.set(senderOf(name), name.number, { state: 'unconfirmed' });
+  }
+  for (const id of [...tableValues(state.line), ...tableValues(state.held)].map(({ data }) => originalOf(data))) {
+    rows.set(receiver(id, node), id.number, ({ again }) => (again ? {} : { state: 'queued' }));
+  }
+  topics.forEach((topic, at) => {
+    const among = (count: number): number => Math.ceil((count - at) / topics.length);
+    const unsent = among(state.due) - among(state.begun);
+    const sent = tableGet(state.numbers, topic) ?? 0;
+    if (unsent > 0) rows.append(senderOf({ origin: node, topic }), sent + unsent, 'unsent');
+  });
+}
+
+/** A message that is in flight, or that a sender will repeat, is not lost yet. */
+function showExpected(rows: MessageRows, { tally, flying }: Value, states: readonly State[]): void {
+  const repeated = states.flatMap(({ underway }) => tableValues(underway).map(({ data }) => originalOf(data)));
+  const ids = [...tableValues(flying).filter(({ isAck }) => !isAck), ...repeated];
+  for (const [key, { origin, topic, number }] of new Map(ids.map((id) => [messageKey(id), id]))) {
+    const got = tableGet(tally.open, key)?.got;
+    for (const row of rows.rows) {
+      if (row.role !== 'receives' || row.origin !== origin || row.topic !== topic) continue;
+      const state = rows.get(row, number)?.state;
+      const isLacking = state === 'folded' ? got?.includes(row.holder) === false : state === 'lost';
+      if (isLacking) rows.set(row, number, { state: 'expected' }, LOST);
+    }
+  }
+}
+
+export const patternsMessages: ChartFold<Value> = {
+  name: 'patterns.messages',
+  messages: true,
+  on: [...tallied.on, 'start', 'told'],
+  initial: { tally: tallied.initial, rows: [], flying: emptyTable() },
+  step(before, event, worldView) {
+    const rows = new MessageRows(before.rows);
+    const tally = tallied.on.includes(event.input.kind) ? tallied.step(before.tally, event) : before.tally;
+    recordSending(rows, event, worldView);
+    const flying = recordPackets(rows, event, before.flying);
+    if (isEventOf(patterns, event) && event.input.kind === 'receive' && event.input.message.kind === 'Message') {
+      recordArrival(rows, event, event.input.message, tally.again > before.tally.again);
+    }
+    // A sequencer's own message does not cross the network.
+    for (const args of notesOf(event, 'patterns.handled')) {
+      if (args.node === args.origin) rows.set(receiver(args, args.node), args.number, { state: 'done' });
+    }
+    return { tally, rows: rows.rows, flying };
+  },
+  read(value, _time, worldView) {
+    const rows = new MessageRows(value.rows);
+    showExpected(
+      rows,
+      value,
+      worldView.nodes.flatMap((node) => stateOf(patterns, worldView, node) ?? []),
+    );
+    for (const node of worldView.nodes) {
+      const state = stateOf(patterns, worldView, node);
+      const { topics = [] } = configOf(patterns, worldView, node) ?? {};
+      if (state) showState(rows, node, state, topics.length > 0 ? topics : ['']);
+    }
+    return rows.reading;
+  },
+};

@@ -1,0 +1,88 @@
+import { expect, test } from 'vitest';
+import { countMessages, type MessageRow } from '../../../core/model/presentation/messages.ts';
+import { KernelWorldView } from '../../../core/kernel/folds.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { metric, notes, run, type Run } from '../../../dev/testing/run.ts';
+import { builtinScenarios } from '../../registry.ts';
+import { MessageRows, RANGES_MAX } from './message-rows.ts';
+
+function runOf(id: string, settings: JsonObject = {}, until?: number): Run {
+  const scenario = builtinScenarios.find((each) => each.id === id)!;
+  const top = scenario.processes.at(-1)!;
+  const processes = scenario.processes.with(-1, { ...top, config: { ...top.config, ...settings } });
+  return run({ ...scenario, processes }, until ?? scenario.horizon);
+}
+
+function rowsOf({ kernel: { folds, world } }: Run): readonly MessageRow[] {
+  return folds.chartReading(world, new KernelWorldView(world)).messages!;
+}
+
+const rangesOf = (done: Run) => rowsOf(done).flatMap(({ ranges }) => ranges);
+const countsOf = (done: Run) => countMessages(rangesOf(done));
+
+test('a row of 20,000 messages stays bounded, and keeps its one loss in the middle by number', () => {
+  const [rows, row] = [new MessageRows(), { origin: 'a', topic: '', holder: 'b', role: 'handles' } as const];
+  for (let number = 1; number <= 20_000; number++) {
+    rows.set(row, number, { state: number === 9000 ? 'lost' : 'done', label: `w${number % 2}` });
+  }
+  expect(rows.rows[0]!.ranges.length).toBeLessThanOrEqual(RANGES_MAX);
+  expect(rows.get(row, 9000)?.state).toBe('lost');
+});
+
+test.each(['at-most-once', 'at-least-once', 'exactly-once'])(
+  '%s: 2,000 messages show the losses and duplicates that the protocol counts',
+  (delivery) => {
+    const done = runOf('message-delivery', { delivery, messages: 2000, retries: 1 }, 200 * SECOND);
+    expect(rangesOf(done).some(({ cell }) => cell.state === 'folded')).toBe(true);
+    expect(countsOf(done)).toMatchObject({
+      lost: 2000 - metric(done, 'messagesDelivered')!,
+      again: metric(done, 'messagesAgain'),
+      dropped: notes(done, 'patterns.known').length,
+    });
+  },
+);
+
+test('a message that will be sent again is never shown as lost', () => {
+  for (let time = 0; time < 400; time += 10)
+    expect(countsOf(runOf('message-delivery', {}, time * MILLISECOND)).lost).toBe(0);
+});
+
+test('a repeated message is out of order, unless the receiver holds the later ones back', () => {
+  expect(countsOf(runOf('message-delivery')).overtaken).toBeGreaterThan(0);
+  expect(countsOf(runOf('message-delivery', { order: 'fifo' })).overtaken).toBe(0);
+});
+
+test('a topic that was not subscribed leaves no gap', () => {
+  const done = runOf('message-slow-subscriber', { topics: ['a', 'b'], filters: ['a', 'b', '#'] });
+  expect(rowsOf(done).flatMap(({ holder, topic }) => (holder === 'mail' ? topic : []))).toEqual(['b']);
+  expect(countsOf(done).lost).toBe(0);
+});
+
+const brokers = builtinScenarios.filter(({ id }) => id.startsWith('broker-'));
+
+test.each(brokers)('$id shows the losses and duplicates that the broker counts', ({ id, processes }) => {
+  const done = runOf(id);
+  const readers = new Map(notes(done, 'broker.publish').map(({ node, args }) => [node, Number(args['readers']) || 1]));
+  // A message that is lost before it is copied has one cross, and counts once for each reader.
+  const lost = rowsOf(done).map(
+    (row) => countMessages(row.ranges).lost * (row.role === 'sends' ? readers.get(row.origin)! : 1),
+  );
+  expect(lost.reduce((sum, count) => sum + count, 0)).toBe(metric(done, 'messagesLost'));
+  expect(countsOf(done).again).toBe(metric(done, 'messagesHandledAgain'));
+  expect(processes.some(({ protocol }) => protocol === 'kafka') && countsOf(done).overtaken > 0).toBe(false);
+});
+
+test('the new primary lacks exactly the confirmed writes that the check reports', () => {
+  const done = runOf('application-lost-write');
+  expect(countsOf(done).lost).toBeGreaterThan(0);
+  expect(countsOf(done).lost).toBe(done.kernel.world.losses.length);
+});
+
+test.each([
+  ['chunked', 'done', 'done'],
+  ['buffered', 'unsent', 'expected'],
+])('the first part of a %s response is %s at the server and %s at the browser', (body, ...states) => {
+  const rows = rowsOf(runOf('message-chunks', { body }, 200 * MILLISECOND));
+  expect(rows.map(({ ranges }) => ranges[0]!.cell.state)).toEqual(states);
+});

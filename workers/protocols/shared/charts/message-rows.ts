@@ -1,0 +1,106 @@
+/** Records the rows of numbered messages, in bounded memory. */
+import type { ChartReading } from '../../../core/model/presentation/chart.ts';
+import {
+  countMessages,
+  foldRanges,
+  isEventful,
+  type MessageCell,
+  type MessageRange,
+  type MessageRow,
+} from '../../../core/model/presentation/messages.ts';
+import { hasSameJsonText } from '../../../core/util/json.ts';
+
+export type RowName = Omit<MessageRow, 'ranges'>;
+type Change = Partial<MessageCell> | ((cell: MessageCell) => Partial<MessageCell>);
+
+/** More rows than any stage has room for. */
+const ROWS_MAX = 48;
+export const RANGES_MAX = 256;
+/** Folding spares this many of the oldest ranges, of the newest, and of the first eventful ones between them. */
+const SPARED = 48;
+const EXPECTED: MessageCell = { state: 'expected' };
+
+/** A draft of the rows, which leaves the given ones unchanged. */
+export class MessageRows {
+  rows: readonly MessageRow[];
+
+  constructor(rows: readonly MessageRow[] = []) {
+    this.rows = rows;
+  }
+
+  get reading(): ChartReading {
+    return { charts: [], warnings: [], messages: this.rows };
+  }
+
+  get(name: RowName, number: number): MessageCell | undefined {
+    return this.rows[this.#find(name)]?.ranges.findLast(({ from, to }) => from <= number && number <= to)?.cell;
+  }
+
+  /** Whether the row has a higher number with such a cell. */
+  hasLater(name: RowName, number: number, matches: (cell: MessageCell) => boolean): boolean {
+    return this.rows[this.#find(name)]?.ranges.some(({ to, cell }) => to > number && matches(cell)) ?? false;
+  }
+
+  /** Adds messages after the last one. */
+  append(name: RowName, to: number, state: MessageCell['state']): void {
+    this.#change(name, (ranges) => {
+      const from = (ranges.at(-1)?.to ?? 0) + 1;
+      return from > to ? ranges : [...ranges, { from, to, cell: { state } }];
+    });
+  }
+
+  /** @param presumed the cell before the change, if it is new or has been folded */
+  set(name: RowName, number: number, change: Change, presumed = EXPECTED): void {
+    this.#change(name, (ranges) => withChange(ranges, number, change, presumed));
+  }
+
+  #change(name: RowName, change: (ranges: readonly MessageRange[]) => readonly MessageRange[]): void {
+    if (this.rows.length < ROWS_MAX && this.#find(name) < 0) this.rows = [...this.rows, { ...name, ranges: [] }];
+    const at = this.#find(name);
+    if (at >= 0) this.rows = this.rows.with(at, { ...name, ranges: bounded(change(this.rows[at]!.ranges)) });
+  }
+
+  #find({ origin, topic, holder, role }: RowName): number {
+    return this.rows.findIndex(
+      (row) => row.holder === holder && row.origin === origin && row.topic === topic && row.role === role,
+    );
+  }
+}
+
+function withChange(ranges: readonly MessageRange[], number: number, change: Change, presumed: MessageCell) {
+  const only = (cell: MessageCell): MessageRange => ({ from: number, to: number, cell });
+  const changed = (cell: MessageCell) => only({ ...cell, ...(typeof change === 'function' ? change(cell) : change) });
+  const at = ranges.findLastIndex(({ to }) => to < number) + 1;
+  const old = ranges[at];
+  if (!old || old.from > number) return replaced(ranges, at, 0, [changed(presumed)]);
+  if (old.cell.state === 'folded') {
+    const counts = countMessages([old, changed(presumed)]);
+    const lost = counts.lost - countMessages([only(presumed)]).lost;
+    return ranges.with(at, { ...old, cell: { state: 'folded', ...counts, lost } });
+  }
+  return replaced(ranges, at, 1, [{ ...old, to: number - 1 }, changed(old.cell), { ...old, from: number + 1 }]);
+}
+
+/** Like `toSpliced`, but drops empty ranges and joins equal neighbours. */
+function replaced(ranges: readonly MessageRange[], at: number, count: number, added: readonly MessageRange[]) {
+  const first = Math.max(0, at - 1);
+  const joined: MessageRange[] = [];
+  for (const range of [ranges[at - 1], ...added, ranges[at + count]]) {
+    if (!range || range.from > range.to) continue;
+    const last = joined.at(-1);
+    const continues = last?.to === range.from - 1 && hasSameJsonText(last.cell, range.cell);
+    joined.push(continues ? { ...joined.pop()!, to: range.to } : range);
+  }
+  return ranges.toSpliced(first, at + count + 1 - first, ...joined);
+}
+
+function bounded(ranges: readonly MessageRange[]): readonly MessageRange[] {
+  if (ranges.length <= RANGES_MAX) return ranges;
+  const kept = ranges.slice(0, SPARED);
+  let eventful = 0;
+  for (const range of ranges.slice(SPARED, -SPARED)) {
+    if (isEventful(range.cell) && ++eventful <= SPARED) kept.push(range);
+    else kept.push(foldRanges(kept.at(-1)!.cell.state === 'folded' ? [kept.pop()!, range] : [range]));
+  }
+  return [...kept, ...ranges.slice(-SPARED)];
+}
