@@ -1,5 +1,6 @@
 /** The stage's texts: accessible names of marks, tools, chips and legend. */
 export const texts = {
+  'stage.log.copy': '{name} follower: {length}',
   'stage.log.empty': 'empty',
   'stage.network': 'Network',
   'stage.separator': ', ',

@@ -1,5 +1,6 @@
 /** 画面上的文字：各个标记的名称、工具、状态条和图例。 */
 export const texts = {
+  'stage.log.copy': '{name} 副本：{length} 条',
   'stage.log.empty': '空',
   'stage.network': '网络',
   'stage.separator': '，',

@@ -68,7 +68,8 @@ export function StageMessages({ session, view, width, height }: StageViewProps):
 
 /** The sender's message that the event at the playhead is about. */
 function numberInEvent({ player }: StageViewProps['session'], { origin }: MessageRow): unknown {
-  const notes = player.frame()?.current?.effects.flatMap((effect) => (effect.kind === 'note' ? [effect.args] : [])) ?? [];
+  const notes =
+    player.frame()?.current?.effects.flatMap((effect) => (effect.kind === 'note' ? [effect.args] : [])) ?? [];
   const own = notes.filter((args) => (args['origin'] ?? args['client'] ?? args['node']) === origin);
   const numbers = new Set(own.flatMap((args) => Number(args['number'] ?? args['message']) || []));
   return numbers.size === 1 ? [...numbers][0] : undefined;

@@ -107,7 +107,13 @@ export function drawLogs(
   led.forEach((log, at) => {
     const row = { left: isRoomy ? chips.right + PAD : left, right, middle: top + (at + 0.5) * pitch, height: pitch };
     // Committed offsets refer to the new leader's records.
-    drawLed(groupOf(log), log, row, isRoomy, log.isStale ? undefined : committed.get(log.name));
+    drawLed(
+      groupOf(log),
+      2 * halfWidth >= ROOMY / 2 ? { ...log, name: fullName(log) } : log,
+      row,
+      isRoomy,
+      log.isStale ? undefined : committed.get(log.name),
+    );
   });
 }
 
@@ -148,9 +154,15 @@ export function placeChips(texts: readonly string[], first: Row, bottom: number,
   return chips;
 }
 
-/** Draws a chip for each log, with its log end offset. */
+function fullName({ name, title }: Queue): string {
+  return title ? translate(runtimeKey(title.key), title.args ?? {}) : name;
+}
+
+/** Draws a chip for each log, with its log end offset: in words, if all then fit. */
 function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first: Row, bottom: number): void {
-  const texts = logs.map(({ name, length }) => `${name} ${length}`);
+  const worded = logs.map((log) => translate('stage.log.copy', { name: fullName(log), length: log.length }));
+  const fits = placeChips(worded, first, bottom).at(-1)?.text === worded.at(-1);
+  const texts = fits ? worded : logs.map(({ name, length }) => `${name}: ${length}`);
   placeChips(texts, first, bottom).forEach((chip, at) => {
     const log: Queue = chip.text === texts[at] ? logs[at]! : { ...logs[at]!, name: '', look: 'open' };
     drawLabel(groupOf(log).append('g').attr('class', 'tag'), chip.text, chip);

@@ -186,12 +186,26 @@ function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, appearan
       .attr('d', brackets(halfWidth + 9, halfHeight + 9));
   }
   if (roomy) drawAround(element, appearance, ringRadius(node));
-  outlined(node.round ? 'disc' : 'box', node.round ? disc - halfWidth : 0, detail === 'full' ? 8 : 5);
+  const look = node.outline === 'frame' && node.kind.look;
+  if (look) group.append('path').attr('class', `box as-${look}`).attr('d', looks[look](halfWidth, halfHeight));
+  else outlined(node.round ? 'disc' : 'box', node.round ? disc - halfWidth : 0, detail === 'full' ? 8 : 5);
   if (node.inside) drawInside(element, node, appearance.badge);
   if (appearance.beside && labelsAll(detail)) {
     drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', appearance.beside);
   }
 }
+
+/** The outlines of frames, by half their width and height. */
+const looks = {
+  cylinder(x: number, y: number): string {
+    const [right, left] = [`a${x} 5 0 0 0 ${2 * x} 0`, `a${x} 5 0 0 0 ${-2 * x} 0`];
+    return `M${-x} ${-y}V${y - 2}${right}V${-y}${left}${right}`;
+  },
+  chip(x: number, y: number): string {
+    const pins = [-0.75, -0.45, -0.15, 0.15, 0.45, 0.75].map((at) => `M${at * x - 3} ${-y}v-4h6v4m0 ${2 * y}v4h-6v-4`);
+    return `M${-x} ${-y}H${x}V${y}H${-x}z${pins.join('')}`;
+  },
+};
 
 function diamond(radius: number): string {
   return `M0 ${-radius}L${radius} 0 0 ${radius} ${-radius} 0z`;

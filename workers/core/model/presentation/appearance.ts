@@ -35,6 +35,8 @@ export type NodeKind = {
    * A `box` shows requests in service and waiting (`View.line`). A `frame` holds queues (`View.queues`).
    */
   readonly outline: 'tag' | 'disc' | 'circle' | 'diamond' | 'box' | 'frame';
+  /** Tells frames apart: a `cylinder` has a lid, and a `chip` has pins. */
+  readonly look?: 'cylinder' | 'chip';
   /** The layout column for nodes of this kind. A network with several columns is drawn from left to right. */
   readonly column?: number;
   /**

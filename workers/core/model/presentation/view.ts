@@ -150,6 +150,8 @@ export type Tickets = { readonly title: TextRef; readonly version: number; reado
 /** A queue of messages, drawn as a row of cells. */
 export type Queue = {
   readonly name: string;
+  /** For a log: its abbreviated name in full, drawn where there is room. */
+  readonly title?: TextRef;
   /**
    * A description of the messages that are routed into the queue, such as its binding keys. Drawn below the name if
    * there is room.

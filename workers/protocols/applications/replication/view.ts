@@ -26,6 +26,12 @@ export const replicationAppearance: ProtocolAppearance<Message> = {
     Stopped: { shape: 'triangle', hue: 'orange', hollow: true },
     Promote: { shape: 'triangle', hue: 'orange', line: 'solid' },
   },
+  detail: (message) =>
+    message.kind === 'Log'
+      ? message.entries.map(({ number }) => number).join(', ')
+      : 'number' in message
+        ? String(message.number)
+        : '',
   versionsIn: () => [],
   opensAtCharts: true,
   marks(message) {

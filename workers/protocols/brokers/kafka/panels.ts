@@ -87,7 +87,11 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
   // Partitions of several topics need their whole names.
   return hasSeveralTopics(tableKeys(state.metadata.partitions))
     ? rows
-    : rows.map((row) => ({ ...row, name: shortName(row.name) }));
+    : rows.map((row) => ({
+        ...row,
+        name: shortName(row.name),
+        title: { key: 'kafka.says.partition', args: { index: shortName(row.name).slice(1) } },
+      }));
 }
 
 /** The committed offsets of the groups that this broker coordinates. */

@@ -116,6 +116,8 @@ export const texts = {
   'kafka.timeout.sentence': '<n>{node}</n> gets no answer from <n>{broker}</n> in time, and closes the connection.',
   'kafka.timeout.why': '<v>{request}</v> sent <b>{waited}</b> ms ago; requests in flight <b>{requests}</b>',
 
+  'kafka.cell.over': 'handled by the consumer',
+  'kafka.says.partition': 'Partition {index}',
   'kafka.says.leads': 'leader',
   'kafka.says.in-sync': 'in sync',
   'kafka.says.out': 'out of sync',

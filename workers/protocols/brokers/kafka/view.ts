@@ -29,6 +29,10 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
   requestText,
   opensAtCharts: true,
   times: ['handling'],
+  detail: (message) =>
+    batchesIn(message)
+      .flatMap(({ entries }) => entries.flatMap(({ number }) => number ?? []))
+      .join(', '),
   versionsIn: () => [],
   asks: [
     {
@@ -53,3 +57,8 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
   ],
   notes: { ...deliveryNotes, ...notes },
 };
+
+function batchesIn(message: Message) {
+  if (message.kind === 'Produce') return message.batches.map(({ batch }) => batch);
+  return message.kind === 'FetchResponse' ? message.partitions.flatMap(({ batches }) => batches) : [];
+}

@@ -14,9 +14,13 @@ const RETAINED_MAX = 3;
 /** The maximum number of characters drawn of a retained message. */
 const LETTERS_MAX = 8;
 
-/** A last will has no number, and a cell has no room for its text. */
+/** A last will has no number, but a text. */
 function cellOf({ content }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
-  return { text: content.number > 0 ? String(content.number) : '•', state, attempt };
+  return {
+    text: content.number > 0 ? String(content.number) : (content.text ?? '').slice(0, LETTERS_MAX),
+    state,
+    attempt,
+  };
 }
 
 /** The next message is at the right. */
@@ -63,7 +67,8 @@ function projectBroker({ sessions, retained }: BrokerState): View {
     readers.reduce((total, session) => total + count(session), 0);
   const queues = readers.slice(0, QUEUES_MAX).map(({ node, connection, sending, queue, subscriptions }): Queue => ({
     ...rowOf(node, sending, queue),
-    takes: subscriptions.map(filterOf).join(', '),
+    // The filter that takes everything tells nothing apart.
+    takes: subscriptions.map(filterOf).join(', ').replace(/^#$/, ''),
     says:
       connection === null
         ? { key: 'mqtt.says.away', args: { waiting: sending.flight.size + queue.size } }

@@ -89,7 +89,7 @@ export const texts = {
   'mqtt.says.retained': 'retained',
   'mqtt.says.apart': 'not connected',
   'mqtt.says.away': 'offline, {waiting} kept',
-  'mqtt.says.session': '{waiting} queued, {held} unacked',
+  'mqtt.says.session': '{waiting} queued, {held} awaiting ack',
   'mqtt.panel.sessions': 'Sessions',
   'mqtt.panel.retained': 'Retained messages',
   'mqtt.panel.sending': 'Messages in flight',

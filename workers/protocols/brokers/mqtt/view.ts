@@ -29,6 +29,8 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     PINGREQ: { shape: 'dot', hue: 'slate' },
     PINGRESP: { shape: 'dot', hue: 'slate', hollow: true },
   },
+  detail: (message) =>
+    message.kind === 'PUBLISH' ? String(message.number || `${message.topic}: ${message.text}`) : '',
   versionsIn: () => [],
   times: ['handling'],
   seenThrough: true,

@@ -38,6 +38,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
     Heartbeat: { shape: 'circle', hue: 'slate', hollow: true },
   },
   called: (message) => (message.kind === 'Handshake' ? handshake[message.step]!.name : message.kind),
+  detail: (message) => ('number' in message ? String(message.number) : ''),
   versionsIn: () => [],
   marks: (message) => (message.kind === 'Deliver' && message.attempt > 1 ? { attempt: message.attempt } : {}),
   remembers: true,

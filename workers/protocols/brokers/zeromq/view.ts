@@ -22,6 +22,7 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
     SUBSCRIBE: { shape: 'hexagon', hue: 'orange' },
     CANCEL: { shape: 'hexagon', hue: 'orange', hollow: true },
   },
+  detail: (message) => ('number' in message ? String(message.number) : ''),
   versionsIn: () => [],
   times: ['handling'],
   seenThrough: true,

@@ -17,6 +17,8 @@ export const patternsAppearance: ProtocolAppearance<Message> = {
     Prune: { shape: 'diamond', hue: 'slate', hollow: true },
     Graft: { shape: 'diamond', hue: 'orange' },
   },
+  detail: (message) =>
+    'number' in message ? String((message.kind === 'Message' && message.of ? message.of : message).number) : '',
   versionsIn: () => [],
   marks: (each) => ('attempt' in each && each.attempt > 1 ? { attempt: each.attempt } : {}),
   notes,

@@ -16,8 +16,15 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     },
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, end: true, setting: 'balancers' },
     service: { name: 'service.node.service', outline: 'frame', column: 2, end: true },
-    cache: { name: 'service.node.cache', outline: 'frame', column: 3, end: true, setting: 'caches' },
-    database: { name: 'service.node.database', outline: 'frame', column: 4, end: true, setting: 'databases' },
+    cache: { name: 'service.node.cache', outline: 'frame', look: 'chip', column: 3, end: true, setting: 'caches' },
+    database: {
+      name: 'service.node.database',
+      outline: 'frame',
+      look: 'cylinder',
+      column: 4,
+      end: true,
+      setting: 'databases',
+    },
     control: { name: 'service.node.control', outline: 'frame', column: 2, end: true },
   },
   glyphs: {
