@@ -13,6 +13,7 @@ export type Column = Span & { readonly x: number; readonly width: number };
 /** `left` is the width of the names, and `cell` the size of a message (px). */
 export type Grid = {
   readonly columns: readonly Column[];
+  readonly hasSeveralOrigins: boolean;
   readonly left: number;
   readonly width: number;
   readonly cell: { readonly width: number; readonly height: number };
@@ -20,7 +21,7 @@ export type Grid = {
 
 /** Above the messages, and the height of a line of words (px). */
 const [PAD, LINE] = [4, 14];
-export const MARGINS = PAD + LINE;
+export const MARGINS = PAD + LINE + 2;
 
 /** Duplicates stand in a second line, under their originals. */
 export function linesOf({ ranges }: MessageRow): number {
@@ -36,13 +37,18 @@ export function Holder({ row, grid }: { readonly row: MessageRow; readonly grid:
   const height = linesOf(row) * cell.height + MARGINS;
   const slots = columns.map((column) => ({ x: column.x, slot: slotAt(row, column) }));
   const words = slots.map(({ x, slot }) => ({ x, text: '', isBad: false, ...(slot && wordOf(slot)) }));
-  const [role, totals] = [{ text: `${text(`messages.role.${row.role}`)} ${row.topic}`, isBad: false }, totalsOf(row)];
+  const isSender = row.role === 'sends' || row.role === 'writes';
+  const does =
+    grid.hasSeveralOrigins && !isSender
+      ? text('messages.from', { name: names.node(row.origin) })
+      : text(`messages.role.${row.role}`);
+  const [role, totals] = [{ text: `${does} ${row.topic}`, isBad: false }, totalsOf(row)];
   const room = Math.floor((height - 2) / LINE) - 1;
   const lines = totals.length < room ? [role, ...totals] : totals.slice(0, room);
   const top = (height - lines.length * LINE) / 2;
   return (
     <>
-      <rect className="holder" x={0.5} width={width - 1} height={height} rx={8} />
+      <rect className={classes('holder', { 'is-origin': isSender })} x={0.5} width={width - 1} height={height} rx={8} />
       <g textAnchor="start">
         <FittedText className="holdername" x={8} y={top} room={left - 8} size={13} text={names.node(row.holder)} />
         {lines.map((line, at) => (
@@ -69,7 +75,7 @@ export function Holder({ row, grid }: { readonly row: MessageRow; readonly grid:
           key={word.x}
           className={classes('halo', { 'is-bad': word.isBad })}
           x={word.x}
-          y={height - LINE / 2 - 1}
+          y={height - LINE / 2 - 3}
           fontSize={SMALL}
         >
           {word.text}
@@ -93,7 +99,13 @@ function Message({ slot, ...size }: Grid['cell'] & { readonly slot: Slot }): Rea
         <g transform={`translate(0 ${size.height})`}>
           <Box
             look={counts.again ? 'is-duplicate' : 'is-dropped'}
-            name={copies === count && (cell.again ?? cell.dropped) ? name : `+${copies}`}
+            name={
+              copies === count && (cell.again ?? cell.dropped)
+                ? name
+                : count === 1
+                  ? `${name} ×${copies}`
+                  : `+${copies}`
+            }
             label={cell.againBy}
             {...size}
           />
@@ -111,7 +123,8 @@ function Box({ look, name, label, width, height }: BoxProps): ReactNode {
   return (
     <g className={`numbered ${look}`}>
       <rect x={-width / 2} width={width} height={height - 2} rx={5} />
-      <FittedText y={middle - (hasLabel ? 6 : 0)} room={width} size={Math.min(15, height / 2)} text={name} />
+      <FittedText y={middle - (hasLabel ? 6 : 0)} room={width - 4} size={Math.min(15, height / 2)} text={name} />
+      {/removed|dropped/.test(look) ? <Cross x={width / 2 - 2} y={2} arm={3} /> : null}
       {hasLabel ? <FittedText className="owner" y={middle + 7} room={width + 4} size={SMALL} text={label} /> : null}
     </g>
   );

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { MessageRow } from '../../../workers/core/model/presentation/messages.ts';
+import { isEventful, type MessageRow } from '../../../workers/core/model/presentation/messages.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
@@ -8,30 +8,32 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { chooseColumns, slotAt } from './columns.ts';
 import { Holder, linesOf, MARGINS, type Grid } from './Holder.tsx';
 import { Trail } from './Trail.tsx';
-import { SMALL } from './words.ts';
+import { sharesOf, SMALL } from './words.ts';
 import './messages.css';
 
 /** Heights (px): of a message, between two holders, and of the trails, in messages. */
 const [CELL_MIN, CELL_MAX, GAP, TRAIL_LINES] = [15, 42, 4, 2.4];
 const NAMED_CROSSING = 58;
+/** In more room than this, everything is drawn larger (px). */
+const ROOMY = { width: 680, height: 300 };
 
 const isSameStream = (a: MessageRow, b: MessageRow): boolean => a.origin === b.origin && a.topic === b.topic;
 
 /** Each sender, followed by its receivers. Their messages are aligned by number. */
-export function StageMessages({ session, view, width, height }: StageViewProps): ReactNode {
+export function StageMessages({ session, view, ...room }: StageViewProps): ReactNode {
   const text = useText();
-  const all = (useMeasures(session, 'messages')?.messages ?? []).filter(
-    ({ holder }) => view.nodes?.includes(holder) ?? true,
-  );
+  const all = (useMeasures(session, 'messages')?.messages ?? [])
+    .filter(({ origin, holder }) => origin === (view.id ?? origin) && (view.nodes?.includes(holder) ?? true))
+    .map(withoutSoleKey);
+  const zoom = Math.max(1, Math.min(room.width / ROOMY.width, room.height / ROOMY.height));
+  const [width, height] = [room.width / zoom, room.height / zoom];
   const isAtStep = useStore(session.store, ({ litStep }) => Boolean(litStep));
   if (all.length === 0) return <p className="viewkey">{text('messages.none')}</p>;
   const streamOf = (row: MessageRow): number => all.findIndex((other) => isSameStream(row, other));
   const hasTrails = all.length === 2 && all[0]!.ranges.some(({ cell }) => cell.trail);
-  const { rows, tops, line } = stack(
-    all.toSorted((a, b) => streamOf(a) - streamOf(b)),
-    hasTrails,
-    height,
-  );
+  const shares = all.length === 2 ? sharesOf(all[1]!) : '';
+  const sorted = all.toSorted((a, b) => streamOf(a) - streamOf(b));
+  const { rows, tops, line } = stack(sorted, hasTrails, height - (shares ? MARGINS : 0));
   const ofStep = isAtStep ? numberInEvent(session, rows[0]!) : undefined;
   const marked = [ofStep, view.mark].map(Number).filter((number) => number > 0);
   const grid = gridOf(rows, marked, hasTrails, width, line);
@@ -61,9 +63,16 @@ export function StageMessages({ session, view, width, height }: StageViewProps):
           ))}
         </g>
       </svg>
+      {shares ? <p className="viewkey">{shares}</p> : null}
       {rows.length < all.length ? <p className="viewkey">{text('messages.more')}</p> : null}
     </>
   );
+}
+
+/** A key that all messages share tells nothing. */
+function withoutSoleKey(row: MessageRow): MessageRow {
+  if (row.role !== 'sends' || new Set(row.ranges.flatMap(({ cell }) => cell.label || [])).size > 1) return row;
+  return { ...row, ranges: row.ranges.map((range) => ({ ...range, cell: { ...range.cell, label: '' } })) };
 }
 
 /** The sender's message that the event at the playhead is about. */
@@ -75,14 +84,20 @@ function numberInEvent({ player }: StageViewProps['session'], { origin }: Messag
   return numbers.size === 1 ? [...numbers][0] : undefined;
 }
 
-/** As many rows as fit, their upper edges followed by the end, and the height of a message. */
+/** The rows that fit, their upper edges followed by the end, and the height of a message. Uneventful rows go first. */
 function stack(all: readonly MessageRow[], hasTrails: boolean, height: number) {
-  const lines = all.map((row, at) => linesOf(row) + (hasTrails && at === 0 ? TRAIL_LINES : 0));
-  const linesIn = (count: number): number => lines.slice(0, count).reduce((sum, each) => sum + each, 0);
-  const lineFor = (count: number): number =>
-    (height - (count + Number(count < all.length)) * (MARGINS + GAP)) / linesIn(count);
-  const rows = all.filter((_, at) => at < 2 || lineFor(at + 1) >= CELL_MIN);
-  const line = Math.max(CELL_MIN, Math.min(CELL_MAX, lineFor(rows.length)));
+  const rows = [...all];
+  const linesIn = (count: number): number =>
+    rows.slice(0, count).reduce((sum, row) => sum + linesOf(row), hasTrails && count > 0 ? TRAIL_LINES : 0);
+  const fitting = (): number =>
+    (height - Math.min(all.length, rows.length + 1) * (MARGINS + GAP)) / linesIn(rows.length);
+  while (rows.length > 2 && fitting() < CELL_MIN) {
+    rows.splice(
+      rows.findLastIndex(({ ranges }, at) => at > 0 && !ranges.some(({ cell }) => isEventful(cell))),
+      1,
+    );
+  }
+  const line = Math.max(CELL_MIN, Math.min(CELL_MAX, fitting()));
   const tops = Array.from({ length: rows.length + 1 }, (_, at) => linesIn(at) * line + at * (MARGINS + GAP));
   return { rows, tops, line };
 }
@@ -98,7 +113,7 @@ function gridOf(
   const ranges = rows.flatMap((row) => row.ranges);
   const last = Math.max(10, ...ranges.map(({ to }) => to));
   const labels = [`${last}…${last}`, ...new Set(ranges.map(({ cell }) => cell.label?.slice(0, 12) ?? ''))];
-  const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 3)) + 6;
+  const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 5)) + 6;
   const [focus = 0] = marked;
   const crossings = hasTrails ? (slotAt(rows[0]!, { from: focus, to: focus })?.cell.trail?.length ?? 0) : 0;
   const extra = Math.max(0, Math.min(crossings * NAMED_CROSSING, 0.55 * (width - left)) - pitch);
@@ -108,5 +123,6 @@ function gridOf(
     end += own;
     return { ...span, x: end - own / 2, width: own };
   });
-  return { columns, left, width, cell: { width: pitch - 6, height } };
+  const hasSeveralOrigins = rows.some(({ origin }) => origin !== rows[0]!.origin);
+  return { columns, hasSeveralOrigins, left, width, cell: { width: pitch - 6, height } };
 }

@@ -13,18 +13,20 @@ export type Word = { readonly text: string; readonly isBad: boolean; readonly x:
 export function wordOf({ cell, counts }: Slot): Omit<Word, 'x'> {
   const bad = (text: string) => ({ text, isBad: true });
   const reason = optional(`messages.reason.${cell.reason}`);
-  if (cell.state === 'lost')
+  if (cell.state === 'lost') {
     return bad(reason ? translate('messages.lost-because', { reason }) : translate('messages.lost'));
+  }
   if (counts.lost) return bad(translate('messages.count.lost', { count: counts.lost }));
   if (counts.again) return bad(translate('messages.duplicate'));
   if (counts.dropped) return { text: translate('messages.dropped'), isBad: false };
   if (cell.state === 'removed') return { text: reason, isBad: cell.reason !== 'superseded' };
   if (cell.failures) return bad(translate('messages.failures', { count: cell.failures }));
-  if (cell.remark)
+  if (cell.remark) {
     return {
       text: optional(`messages.remark.${cell.remark}`),
       isBad: ['early', 'stale', 'late'].includes(cell.remark),
     };
+  }
   return { text: optional(cell.overtaken ? 'messages.overtaken' : `messages.state.${cell.state}`), isBad: false };
 }
 
@@ -43,6 +45,17 @@ export function placeWords(words: readonly Word[], left: number, right: number):
     if (placed.every((other) => Math.abs(other.x - word.x) >= half(other) + half(word))) placed.push(word);
   }
   return placed;
+}
+
+/** How many messages each member of a group has handled. A folded range does not say. */
+export function sharesOf({ role, ranges }: MessageRow): string {
+  if (role !== 'handles' || ranges.some(({ cell }) => cell.state === 'folded')) return '';
+  const shares = new Map<string | undefined, number>();
+  for (const { from, to, cell } of ranges) {
+    if (cell.state === 'done') shares.set(cell.label, (shares.get(cell.label) ?? 0) + to - from + 1);
+  }
+  const listed = [...shares].map(([name = '', count]) => translate('messages.share', { name, count }));
+  return shares.size > 1 ? listed.sort().join(' · ') : '';
 }
 
 export function totalsOf({ ranges }: MessageRow): readonly Omit<Word, 'x'>[] {

@@ -52,7 +52,7 @@ export function LaneKey({ session }: { readonly session: Session }): ReactNode {
           <circle className="eye" cx="19" r="3.5" />
         </KeyEntry>
       ))}
-      {onStage.filter(hasText).map((key) => (
+      {[...new Map(onStage.filter(hasText).map((key) => [text(key), key])).values()].map((key) => (
         <span key={key}>
           <i className={`logmark k-blue ${key.split('.').slice(-2).join('-')}`} aria-hidden="true" />
           {text(key)}

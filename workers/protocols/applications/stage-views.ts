@@ -8,6 +8,9 @@ export const stageViews: FamilyViews = {
     fleet: { kind: 'chart', id: 'alarms' },
   },
   named: {
+    'application-lost-write': { kind: 'messages', id: 'shop', mark: 10 },
+    'application-semi-synchronous': { kind: 'messages', id: 'shop', mark: 10 },
+    'application-own-writes': { kind: 'messages', id: 'shop' },
     'application-layers': { kind: 'network' },
   },
 };

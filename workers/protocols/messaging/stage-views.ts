@@ -13,7 +13,8 @@ export const stageViews: FamilyViews = {
     udp: { kind: 'sequence' },
   },
   named: {
-    'message-receipt': { kind: 'messages', mark: 1 },
+    'message-receipt': { kind: 'messages', mark: 2 },
+    'message-causal-order': { kind: 'messages', nodes: ['Cid'] },
     'message-delivery': { kind: 'messages', mark: 3 },
     'message-storm': { kind: 'network' },
     'message-end-to-end': { kind: 'activity' },

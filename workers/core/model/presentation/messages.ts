@@ -11,12 +11,12 @@ export type Transmission = {
 
 export type MessageCell = {
   /** `removed`: gone, but not lost, such as a refused message. `folded`: various messages, of which counts remain. */
-  readonly state: 'unsent' | 'unconfirmed' | 'expected' | 'queued' | 'done' | 'lost' | 'removed' | 'folded';
+  readonly state: 'unsent' | 'unconfirmed' | 'expected' | 'arrived' | 'queued' | 'done' | 'lost' | 'removed' | 'folded';
   /** What happened to it: the text `messages.remark.REMARK`. */
   readonly remark?: string;
   /** Why it is gone, if it is: the text `messages.reason.REASON`. */
   readonly reason?: string;
-  /** Its key at a sender, or the member of a group that has it, and the one that had it again. */
+  /** Written below the number, such as a key or the member of a group that has it. */
   readonly label?: string;
   readonly againBy?: NodeId;
   /** Only messages of the same partition have an order. */

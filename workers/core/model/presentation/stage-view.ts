@@ -21,7 +21,7 @@ export type StageViewKind = (typeof stageViewKinds)[number];
 
 export type StageView = {
   readonly kind: StageViewKind;
-  /** Which chart, timeline, table or waterfall. Default: the first. */
+  /** Which chart, timeline, table or waterfall. Default: the first. Of numbered messages: whose. */
   readonly id?: string;
   /** The nodes that the view is about, in its order. Default: all that fit. */
   readonly nodes?: readonly NodeId[];

@@ -5,8 +5,8 @@ import { slice } from './log.ts';
 import type { ClientState, Message, ServerState, State } from './state.ts';
 import { replicationAppearance } from './view.ts';
 
-/** The number of log entries shown on the stage, and in the inspector. */
-const [SHOWN, LISTED] = [8, 40];
+/** The number of log entries shown in the inspector. */
+const LISTED = 40;
 
 function project(state: State): View {
   if (state.role === 'monitor') {
@@ -20,12 +20,10 @@ function project(state: State): View {
   }
   if (state.role === 'client') return { glyph: 'client', numbers: { confirmed: state.confirmed } };
   const { role, log, timeline, applied, pending } = state;
-  const last = slice(log, Math.max(0, log.length - SHOWN), SHOWN);
   const behind = role === 'replica' ? log.length - applied : pending.length;
   return {
     glyph: 'database',
     role,
-    strip: { length: log.length, committed: applied, terms: last.map((entry) => entry.timeline) },
     ...(behind > 0 && {
       says: { key: role === 'replica' ? 'replication.says.behind' : 'replication.says.waits', args: { count: behind } },
     }),

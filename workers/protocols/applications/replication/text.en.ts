@@ -15,7 +15,6 @@ export const texts = {
   'replication.message.Received': 'Ack',
   'replication.layer': 'Replication',
   'replication.message.Log.small': 'Heartbeat',
-  'replication.strip': 'applied write of the first primary',
   'replication.ask.sentence': '<n>{node}</n> sends write {number} to <n>{to}</n>.',
   'replication.write.sentence':
     '<n>{node}</n> appends write {number} from {client} to its log and sends it to any replicas that it knows of.',

@@ -16,7 +16,6 @@ export const texts = {
   'replication.message.Received': '确认',
   'replication.layer': '数据库复制',
   'replication.message.Log.small': '心跳',
-  'replication.strip': '第 1 任主库的已应用写入',
   'replication.ask.sentence': '<n>{node}</n> 把第 {number} 次写入发给 <n>{to}</n>。',
   'replication.write.sentence': '<n>{node}</n> 把 {client} 的第 {number} 次写入追加到日志，如有已知的副本就发给它们。',
   'replication.write.why': '<v>位置</v>= 时间线 {timeline} 的 <b>{index}</b>',

@@ -2,7 +2,6 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';
 
-/** Databases are drawn large, with their logs. A cell's shade and number show the entry's timeline. */
 export const replicationAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Database replication', zh: '数据库复制' },
   nodes: {

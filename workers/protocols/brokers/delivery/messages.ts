@@ -18,9 +18,10 @@ function rowOf({ origin, group = '' }: { readonly origin: string; readonly group
   return { origin, topic: '', holder: group || origin, role: group === '' ? 'sends' : 'handles' };
 }
 
+const memberIn = ({ node, group }: Notes['broker.handle' | 'broker.deliver']): string => (node === group ? '' : node);
+
 function recordHandling(rows: MessageRows, args: Notes['broker.handle'], before: Ledger): void {
-  const { node, group, number } = args;
-  const [row, label] = [rowOf(args), node === group ? '' : node];
+  const [row, label, { number }] = [rowOf(args), memberIn(args), args];
   if (rows.get(row, number)?.state === 'done' || isHandled(before, args)) {
     return rows.set(row, number, ({ again = 0 }) => ({ again: again + 1, againBy: label }));
   }
@@ -41,7 +42,9 @@ function recordNote(rows: MessageRows, { key, args }: Note, before: Ledger): voi
     case 'broker.repeat':
       return rows.set(rowOf({ origin: args.node }), args.number, { remark: 'again' });
     case 'broker.deliver':
-      return rows.set(rowOf(args), args.number, { partition: args.partition ?? '' });
+      return rows.set(rowOf(args), args.number, ({ state }) =>
+        state === 'done' ? {} : { partition: args.partition ?? '', label: memberIn(args) },
+      );
     case 'broker.handle':
       return recordHandling(rows, args, before);
     case 'broker.reject':
@@ -51,8 +54,9 @@ function recordNote(rows: MessageRows, { key, args }: Note, before: Ledger): voi
     case 'broker.lose':
       return rows.set(rowOf(args), args.number, { reason: args.form ?? '' });
     case 'broker.settle':
-      if (args.dead && !isHandled(before, args))
+      if (args.dead && !isHandled(before, args)) {
         rows.set(rowOf(args), args.number, { state: 'removed', reason: 'dead' });
+      }
       return;
     default:
   }
@@ -66,22 +70,34 @@ function recordFault(rows: MessageRows, { time }: TapeEvent, { done }: Ledger): 
 }
 
 function showFate(rows: MessageRows, copy: CopyName, fate: Fate): void {
-  const show = (cell: MessageCell): void => rows.set(rowOf(copy), copy.number, cell);
+  const [row, sender, { number }] = [rowOf(copy), rowOf({ origin: copy.origin }), copy];
   if (fate === 'lost') {
-    const reason =
-      rows.get(rowOf(copy), copy.number)?.reason ?? rows.get(rowOf({ origin: copy.origin }), copy.number)?.reason;
-    show({ state: 'lost', reason: reason ?? '' });
-  } else if (fate !== 'stored' && fate !== 'offline' && fate !== 'underWay') show({ state: 'removed', reason: fate });
-  else if (copy.group !== '') show({ state: fate === 'underWay' ? 'expected' : 'queued' });
+    const reason = rows.get(row, number)?.reason ?? rows.get(sender, number)?.reason ?? '';
+    rows.set(row, number, { state: 'lost', reason });
+  } else if (fate === 'stored' || fate === 'offline' || fate === 'underWay') {
+    if (copy.group !== '') rows.set(row, number, { state: fate === 'underWay' ? 'expected' : 'queued' });
+  } else {
+    // A producer hears of a refusal.
+    for (const each of fate === 'superseded' ? [row] : [row, sender]) {
+      rows.set(each, number, { state: 'removed', reason: fate });
+    }
+  }
 }
 
 function read({ ledger, rows: kept }: Value, holdings: Holdings, worldView: WorldView): MessageRows {
   const rows = new MessageRows(kept);
+  for (const row of kept.filter(({ role }) => role === 'sends')) {
+    const producer = worldView.state(row.origin, holdings.protocol);
+    for (const { origin, number } of producer ? holdings.inState(producer, row.origin, worldView) : []) {
+      if (origin === row.origin && rows.get(row, number)?.state === 'done') rows.set(row, number, { state: 'queued' });
+    }
+  }
   accountsOf(ledger, holdings, worldView, (copy, fate) => showFate(rows, copy, fate));
   for (const copy of tableValues(ledger.open)) {
-    const last = copy.attempts.at(-1);
-    if (last?.end !== null || last.node === copy.group) continue;
-    rows.set(rowOf(copy), copy.number, ({ state }) => (state === 'done' ? {} : { label: last.node }));
+    if (copy.attempts.at(-1)?.end !== null) continue;
+    rows.set(rowOf(copy), copy.number, ({ state }) =>
+      state === 'queued' || state === 'expected' ? { state: 'arrived' } : {},
+    );
   }
   return rows;
 }

@@ -222,9 +222,7 @@ function readingOf({ reading, uncommitted, polled, fetched }: ConsumerState): re
   return reading.map(({ partition }) => {
     const of = (records: readonly Taken[], state: QueueCell['state']): readonly QueueCell[] =>
       records.flatMap((record) =>
-        record.partition === partition
-          ? [{ text: record.entry.key.slice(0, 3) || String(record.entry.number ?? record.offset), state }]
-          : [],
+        record.partition === partition ? [{ text: String(record.entry.number ?? record.offset), state }] : [],
       );
     const done = of(uncommitted, 'over');
     const open = [...of(polled.slice(0, 1), 'works'), ...of([...polled.slice(1), ...fetched], 'waits')];

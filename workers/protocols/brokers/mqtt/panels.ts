@@ -14,10 +14,10 @@ const RETAINED_MAX = 3;
 /** The maximum number of characters drawn of a retained message. */
 const LETTERS_MAX = 8;
 
-/** A last will has no number, but a text. */
+/** A last will has no number, and a cell has no room for its text. */
 function cellOf({ content }: Copy, state: QueueCell['state'], attempt = 1): QueueCell {
   return {
-    text: content.number > 0 ? String(content.number) : (content.text ?? '').slice(0, LETTERS_MAX),
+    text: content.number > 0 ? String(content.number) : '•',
     state,
     attempt,
   };
@@ -46,7 +46,8 @@ function projectClient({ role, phase, line, sending, waiting, published, receivi
   });
   const queues: Queue[] = [];
   const apart = phase !== 'connected' && { says: { key: 'mqtt.says.apart' } };
-  if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length, ...apart });
+  const will = line[0]?.number === 0 && { says: { key: 'mqtt.says.will', args: { text: line[0].text ?? '' } } };
+  if (role === 'consumer') queues.push({ name: '', cells: places, length: line.length, ...will, ...apart });
   else if (unfinished > 0) queues.push({ ...rowOf('', sending, waiting), ...apart });
   return { glyph: role, ...(apart && { role: 'away' }), ...(queues.length > 0 && { queues }), numbers };
 }

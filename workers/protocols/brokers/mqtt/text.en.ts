@@ -87,6 +87,7 @@ export const texts = {
   'mqtt.cell.attempt': 'delivery attempt',
   'mqtt.delivery.retained': 'retained, reached {node}',
   'mqtt.says.retained': 'retained',
+  'mqtt.says.will': 'last will: {text}',
   'mqtt.says.apart': 'not connected',
   'mqtt.says.away': 'offline, {waiting} kept',
   'mqtt.says.session': '{waiting} queued, {held} awaiting ack',

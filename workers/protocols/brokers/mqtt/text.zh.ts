@@ -76,6 +76,7 @@ export const texts = {
   'mqtt.cell.attempt': '第几次投递',
   'mqtt.delivery.retained': '保留消息，{node} 已收到',
   'mqtt.says.retained': '保留消息',
+  'mqtt.says.will': '遗嘱：{text}',
   'mqtt.says.apart': '未连接',
   'mqtt.says.away': '离线，暂存 {waiting}',
   'mqtt.says.session': '排队 {waiting}，未确认 {held}',

@@ -4,6 +4,7 @@ import { MessageRows } from '../../shared/charts/message-rows.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { http } from './protocol.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 
 /** The latest response. `of` and `read` are bytes. */
 type Response = {
@@ -11,8 +12,11 @@ type Response = {
   readonly path: string;
   readonly at: number;
   readonly of: number;
-  readonly read: number;
+  readonly arrivals: readonly { readonly read: number; readonly time: number }[];
 };
+
+/** The first arrivals are shown with their times. */
+const TIMED = 32;
 
 const on = ['http.answer', 'http.read', 'http.done', 'http.drop'] as const;
 
@@ -23,15 +27,16 @@ export const httpParts: ChartFold<Response | null> = {
   initial: null,
   step: (before, event) =>
     notesIn(event, on).reduce((last, { key, args }) => {
-      if (key === 'http.answer') return { node: args.node, path: args.path, at: event.time, of: args.of, read: 0 };
+      if (key === 'http.answer') return { node: args.node, path: args.path, at: event.time, of: args.of, arrivals: [] };
       if (last?.path !== args.path) return last;
-      return key === 'http.drop' ? null : { ...last, read: key === 'http.read' ? args.read : last.of };
+      const arrival = { read: key === 'http.read' ? args.read : last.of, time: event.time };
+      return key === 'http.drop' ? null : { ...last, arrivals: [...last.arrivals.slice(0, TIMED), arrival] };
     }, before),
   read(response, time, worldView) {
     const rows = new MessageRows();
     const state = response && stateOf(http, worldView, response.node);
     if (!response || !state || !('answers' in state)) return rows.reading;
-    const { node, path, at, of, read } = response;
+    const { node, path, at, of, arrivals } = response;
     const { browser, body, pieceBytes, pieceInterval } = configOf(http, worldView, node)!;
     const parts = (bytes: number): number => Math.ceil(bytes / pieceBytes);
     const sender = { origin: node, topic: '', holder: node, role: 'sends' } as const;
@@ -40,7 +45,10 @@ export const httpParts: ChartFold<Response | null> = {
     const ready = Math.min(parts(of), 1 + Math.floor((time - at) / Math.max(1, pieceInterval)));
     rows.append(sender, sent, 'done');
     if (body === 'buffered') rows.append(sender, ready, 'unsent');
-    rows.append(receiver, parts(read), 'done');
+    arrivals.forEach((arrival, place) => {
+      const label = place < TIMED ? `${Math.round(arrival.time / MILLISECOND)} ms` : '';
+      rows.append(receiver, parts(arrival.read), 'done', label);
+    });
     rows.append(receiver, parts(of), 'expected');
     return rows.reading;
   },

@@ -10,7 +10,7 @@ import { MessageRows, RANGES_MAX } from './message-rows.ts';
 function runOf(id: string, settings: JsonObject = {}, until?: number): Run {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
   const top = scenario.processes.at(-1)!;
-  const processes = scenario.processes.with(-1, { ...top, config: { ...top.config, ...settings } });
+  const processes = scenario.processes.toSpliced(-1, 1, { ...top, config: { ...top.config, ...settings } });
   return run({ ...scenario, processes }, until ?? scenario.horizon);
 }
 
@@ -44,8 +44,9 @@ test.each(['at-most-once', 'at-least-once', 'exactly-once'])(
 );
 
 test('a message that will be sent again is never shown as lost', () => {
-  for (let time = 0; time < 400; time += 10)
+  for (let time = 0; time < 400; time += 10) {
     expect(countsOf(runOf('message-delivery', {}, time * MILLISECOND)).lost).toBe(0);
+  }
 });
 
 test('a repeated message is out of order, unless the receiver holds the later ones back', () => {

@@ -42,10 +42,10 @@ export class MessageRows {
   }
 
   /** Adds messages after the last one. */
-  append(name: RowName, to: number, state: MessageCell['state']): void {
+  append(name: RowName, to: number, state: MessageCell['state'], label = ''): void {
     this.#change(name, (ranges) => {
       const from = (ranges.at(-1)?.to ?? 0) + 1;
-      return from > to ? ranges : [...ranges, { from, to, cell: { state } }];
+      return from > to ? ranges : [...ranges, { from, to, cell: { state, label } }];
     });
   }
 
