@@ -181,14 +181,15 @@ export function planLanes(
   const discs = ground.narrow ? narrowDiscs : wideDiscs;
   // All columns share one vertical centre, whatever their bottom margins.
   const roomFor = ({ top, bottom }: Discs): number => 2 * Math.min(middle - top, size.height - bottom - middle);
+  const hasFrames = columns.some(({ shape }) => shape === 'frame');
   const pitchOf = ({ shape, nodes: { length } }: Column): number => {
     if (shape === 'frame') return room / length;
     if (shape !== 'box') return pitchOfDiscs(length, roomFor(discs[shape]), discs[shape]);
-    return length < 2 ? room : Math.min(BOX_PITCH, room / (length - 1));
+    // Beside frames, the last box has its status below it.
+    return length < 2 ? room : Math.min(BOX_PITCH, room / (hasFrames && !ground.narrow ? length : length - 1));
   };
   const closest = (shape: Shape): number =>
     Math.min(...columns.filter((column) => column.shape === shape).map(pitchOf));
-  const hasFrames = columns.some(({ shape }) => shape === 'frame');
   const boxHalfWidth = (hasFrames && ground.narrow ? BOX_BESIDE_FRAMES : boxWidthOf(ground, kinds, size)) / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);

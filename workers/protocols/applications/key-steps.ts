@@ -30,7 +30,7 @@ export const keySteps: FamilySteps = {
         ),
         step('replication.promote'),
         step('replication.give-up'),
-        step('replication.confirm'),
+        step('replication.done', { node: 'shop' }),
       ],
     },
     'application-semi-synchronous': {

@@ -171,7 +171,7 @@ export const keySteps: FamilySteps = {
         inA(
           'patterns.handle',
           { message: '3' },
-          'The bank books payment {message} a second time.',
+          'The bank books payment {message} once more.',
           '银行把付款 {message} 又记了一次账。',
         ),
         inB(
