@@ -58,7 +58,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   });
   const keyStep = new LazyLayer(
     null,
-    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers.all, session, picture),
+    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers, session, picture),
     redraw,
   );
   const stepNode = () => player.loadedStep(player.playhead.event + 1, -1)?.event.node ?? null;

@@ -63,12 +63,14 @@ export class StagePicture {
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
   splits = unsplit;
+  /** What the last draw has covered. */
+  obstacles: Labels['obstacles'] | null = null;
   /** The legend's extent from the lower left corner. */
   key: Size = { width: 0, height: 0 };
   /** How far the run's name and the chips reach from the upper left corner. */
   head: Size = { width: 0, height: 0 };
   private readonly parts: PictureParts;
-  private readonly quorums;
+  private readonly groups;
   private readonly dragLayers;
   private readonly nodeAppearances = new NodeAppearances(this.appearance, this.versions);
   private readonly linkAppearances = new LinkAppearances(this.appearance);
@@ -76,7 +78,7 @@ export class StagePicture {
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
-  labelPlaces: Labels['places'] = new Map();
+  private labelPlaces: Labels['places'] = new Map();
   private carried: NodeMark | null = null;
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
@@ -100,9 +102,9 @@ export class StagePicture {
     this.parts = parts;
     this.nodes = mountNodes(layers.nodes, layers.moving.nodes);
     this.dragLayers = { nodes: mountDragLayer(layers.moving.nodes), links: mountDragLayer(layers.moving.links) };
-    this.quorums = new LazyLayer(
-      ({ quorum, groups }) => (quorum ?? groups) !== undefined,
-      async () => (await import('./paint/quorums.ts')).mountQuorums(layers.links),
+    this.groups = new LazyLayer(
+      ({ groups }) => groups !== undefined,
+      async () => (await import('./paint/groups.ts')).mountGroups(layers.links),
       parts.redraw,
     );
     this.gossip = new LazyLayer(
@@ -312,7 +314,7 @@ export class StagePicture {
     );
     lanes?.draw(size.width);
     search?.draw(scene);
-    this.quorums.draw(scene, frame);
+    this.groups.draw(scene, frame);
     this.links.draw(
       scene,
       (link) => this.linkAppearances.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)),
@@ -324,6 +326,7 @@ export class StagePicture {
     this.links.drawTexts(labels.costs);
     this.gossip.draw(scene, frame);
     this.arrows.draw(scene, frame);
+    this.obstacles = labels.obstacles;
     this.labelPlaces = labels.places;
     this.regions.draw(scene, frame);
     this.drawPackets(frame, state, scene, labels);

@@ -52,7 +52,7 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
           {figures
             .filter((_figure, at) => periods[at] === heading)
             .map((figure) => (
-              <tr key={figure.name}>
+              <tr key={figure.name} data-wraps={typeof (figure.with ?? figure.without) === 'string'}>
                 <th scope="row">{figure.label ? textInLanguage(language, figure.label) : metricName(figure.name)}</th>
                 <td>{cell(figure, figure.without)}</td>
                 <td>

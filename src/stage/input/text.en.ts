@@ -24,7 +24,6 @@ export const texts = {
   'stage.chip.agree': '{agree} of {of} routers are in sync',
   'stage.message.refused': 'Refusal',
   'stage.message.attempt': '{name}, attempt {attempt}',
-  'stage.quorum': 'promised to {name}',
   'stage.key': 'Legend',
   'stage.key.other-answers': 'other answers',
   'stage.key.others': 'other messages',

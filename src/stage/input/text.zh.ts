@@ -24,7 +24,6 @@ export const texts = {
   'stage.chip.agree': '{of} 台路由器中有 {agree} 台已同步',
   'stage.message.refused': '拒绝',
   'stage.message.attempt': '{name}（第 {attempt} 次）',
-  'stage.quorum': '已向 {name} 承诺',
   'stage.key': '图例',
   'stage.key.other-answers': '其他应答',
   'stage.key.others': '其他消息',

@@ -2,6 +2,7 @@ import { select, type Selection } from 'd3-selection';
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
 import type { LabelOffset } from '../layout/geometry.ts';
 import { measureBlock, measureColumn, ROW, type Block, type BlockPainter } from '../scene/block.ts';
+import { blockWords, shortenBlock } from '../scene/block-words.ts';
 import { layOutStrip } from '../scene/strip.ts';
 
 type Group = Selection<SVGGElement, unknown, null, undefined>;
@@ -34,7 +35,12 @@ function addText(group: Group, className: string, x: number, y: number, anchor: 
   group.append('text').attr('class', className).attr('x', x).attr('y', y).attr('text-anchor', anchor).text(text);
 }
 
-export const blockPainter: BlockPainter = { measure: measureBlock, draw: drawBlock };
+export const blockPainter: BlockPainter = {
+  words: blockWords,
+  shorten: shortenBlock,
+  measure: measureBlock,
+  draw: drawBlock,
+};
 
 /** Writes a role, the log's strip or a table, and a few words beside a node. */
 function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, anchor }: LabelOffset): void {

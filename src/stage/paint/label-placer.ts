@@ -203,7 +203,7 @@ function placeWords(
         width: textWidth(`${text} `, 12) + textWidth(value, 12, true),
         block: block && block.painter.measure(text, block),
         side: hasBlocks ? outward(scene.node(id)!, scene) : 'right',
-        others: block?.table ? nodes : [],
+        others: block ? nodes : [],
       })),
       obstacles,
     );

@@ -99,6 +99,7 @@ function candidatesOfBlock(node: Box, { width, halfHeight, lower }: BlockSize, f
     ...(first === 'right' ? sides : sides.toReversed()),
     at(0, -away - lower, 'middle'),
     at(0, away - lower + 6, 'middle'),
+    ...[0, corner, -corner].map((dx) => at(dx, away - lower - 4, 'middle')),
     at(corner, away - lower + 6, 'start'),
     at(corner, -away - lower + 6, 'start'),
     at(-corner, away - lower + 6, 'end'),

@@ -2,7 +2,7 @@
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { messageLabel } from '../../base/i18n/message-names.ts';
 import { glyphOf } from '../../base/protocols/appearance.ts';
-import { overlap, textWidth, type Box, type Point } from '../layout/geometry.ts';
+import { distance, overlap, textWidth, type Box, type Point } from '../layout/geometry.ts';
 import type { Colours } from './colours.ts';
 import type { Obstacles } from './labels.ts';
 import type { PacketPlace } from './packets.ts';
@@ -12,8 +12,14 @@ const HALF_HEIGHT = 9;
 /** The directions that a label tries from its message. */
 const SIDES = [0, 1, -1].flatMap((dx) => [-1, 1, 0].map((dy) => ({ dx, dy }))).filter(({ dx, dy }) => dx || dy);
 
-/** The first place beside a glyph of this radius that is on the stage and covers nothing. */
-export function placeLabel(at: Point, halfWidth: number, radius: number, room: Omit<Obstacles, 'segments'>) {
+/** The first place beside a glyph of this radius that is on the stage, covers nothing, and is nearest to it. */
+export function placeLabel(
+  at: Point,
+  halfWidth: number,
+  radius: number,
+  room: Omit<Obstacles, 'segments'>,
+  glyphs: readonly Point[] = [],
+) {
   return SIDES.map(({ dx, dy }): Box => ({
     x: at.x + dx * (halfWidth + (dy === 0 ? radius + 2 : 0)),
     y: at.y + dy * (HALF_HEIGHT + radius + 2),
@@ -23,6 +29,7 @@ export function placeLabel(at: Point, halfWidth: number, radius: number, room: O
     (box) =>
       Math.min(box.x, room.width - box.x) >= halfWidth &&
       Math.min(box.y, room.height - box.y) >= HALF_HEIGHT &&
+      glyphs.every((other) => distance(other, box) > distance(at, box) - radius / 2) &&
       room.boxes.every((other) => overlap(box, other) === 0),
   );
 }
@@ -42,7 +49,7 @@ export function mountPacketLabels(context: CanvasRenderingContext2D) {
       const place = places.find((each) => each.packet === packet);
       const label = messageLabel(message, process);
       const halfWidth = textWidth(label, FONT_SIZE, true) / 2 + 6;
-      const box = place && placeLabel(place, halfWidth, radius, { ...obstacles, boxes });
+      const box = place && placeLabel(place, halfWidth, radius, { ...obstacles, boxes }, places);
       if (!box) continue;
       boxes.push(box);
       context.beginPath();

@@ -31,9 +31,8 @@ export function isLegible(text: Box, { nodes }: Scene, others: readonly Box[], {
 
 /** Shortens a node's text by one stage. A label that is not inside its node is dropped last. */
 function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeWords | null {
-  if (block && !block.isTight && !block.table) return { text, value, block: { ...block, isTight: true } };
+  if (block) return block.painter.shorten(text, block, inside);
   if (!inside && value) return { text, value: '', block: null };
-  if (block) return text === '' ? null : { text, value, block: null };
   return text && value ? { text: '', value, block } : null;
 }
 

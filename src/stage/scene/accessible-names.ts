@@ -1,10 +1,9 @@
 import type { NodeAt } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { capital } from '../../base/i18n/format.ts';
-import { currentLanguage, translate } from '../../base/i18n/text.ts';
+import { translate } from '../../base/i18n/text.ts';
 import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
-import type { Block, BlockPainter } from './block.ts';
+import type { Block } from './block.ts';
 import { roleOf, roleText } from './roles.ts';
 import { findTable, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
@@ -23,7 +22,6 @@ export type NodeWords = { readonly text: string; readonly value: string; readonl
 /** Computes the text beside each node. */
 export class AccessibleNames {
   private readonly appearance: Appearance;
-  private readonly blocks = new Map<NodeId, { readonly at: NodeAt; readonly key: string; readonly block: Block }>();
 
   constructor(appearance: Appearance) {
     this.appearance = appearance;
@@ -36,13 +34,10 @@ export class AccessibleNames {
     if (at?.up === false) {
       return { text: node.inside ? '' : node.spec.label, value: translate('stage.node.crashed'), block: null };
     }
-    if (at && node.inside && node.outline === 'disc') return this.ofRole(at, detail);
+    const hasBlock = at && (node.outline === 'tag' ? findTable(at) : node.inside && node.outline === 'disc');
+    if (hasBlock) return this.appearance.blockPainter?.words(node, at, detail, this.appearance) ?? null;
     const { search, attention } = this.appearance;
     if (attention.lanes) return this.inLane(node, at, detail);
-    const painter = this.appearance.blockPainter;
-    if (at && painter && node.outline === 'tag' && findTable(at)) {
-      return { text: node.inside ? '' : node.spec.label, value: '', block: this.blockOf(at, painter) };
-    }
     return search?.costSize ? onFace(id, search) : this.plain(node, detail);
   }
 
@@ -99,41 +94,6 @@ export class AccessibleNames {
   /** A node's status, or else its badge, or else a role that stands out. */
   private saidBy(at: NodeAt): string {
     return statusOf(at, this.appearance.names) || (this.appearance.badgeOf(at.spec.id) ?? strikingRole(at) ?? '');
-  }
-
-  /** A role, with the log and a few words below it; on a small stage only a table, a status, or a role that stands out. */
-  private ofRole(at: NodeAt, detail: Detail): NodeWords | null {
-    // A restart is one step, and the start of each process another.
-    if (at.processes.length === 0) return { text: translate('stage.node.starting'), value: '', block: null };
-    const role = roleOf(at);
-    const text = role ? capital(roleText(role.name)) : '';
-    const painter = this.appearance.blockPainter;
-    if (!painter) return null;
-    const block = this.blockOf(at, painter);
-    if (block.table || (role && detail === 'full')) return { text, value: '', block };
-    if (role && block.says) return { text, value: '', block: { ...block, strip: null, isTight: true } };
-    const shown = role?.appearance.look === 'open' ? '' : text;
-    const value = block.says;
-    return shown || value ? { text: shown, value, block: null } : null;
-  }
-
-  /** A node's block, memoised until its content changes. */
-  private blockOf(at: NodeAt, painter: BlockPainter): Block {
-    const { id } = at.spec;
-    const weak = this.appearance.isPowerless(id);
-    const { hidesLogs } = this.appearance.attention;
-    const key = `${weak} ${hidesLogs} ${currentLanguage()}`;
-    const last = this.blocks.get(id);
-    if (last?.at === at && last.key === key) return last.block;
-    const strip = at.processes.findLast(({ view }) => view.strip !== undefined)?.view.strip ?? null;
-    const block: Block = {
-      painter,
-      strip: hidesLogs ? null : strip,
-      table: findTable(at),
-      says: weak ? translate('stage.node.powerless') : statusOf(at, this.appearance.names),
-    };
-    this.blocks.set(id, { at, key, block });
-    return block;
   }
 }
 

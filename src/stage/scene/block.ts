@@ -1,6 +1,7 @@
 /** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
 import { textWidth, type LabelOffset } from '../layout/geometry.ts';
+import type { blockWords, shortenBlock } from './block-words.ts';
 import { layOutStrip } from './strip.ts';
 
 /** The details below a node's role. The table's headings are translated. */
@@ -15,6 +16,8 @@ export type Block = {
 };
 
 export type BlockPainter = {
+  readonly words: typeof blockWords;
+  readonly shorten: typeof shortenBlock;
   measure(role: string, block: Block): BlockSize;
   draw(element: SVGGElement, role: string, block: Block, place: LabelOffset): void;
 };

@@ -5,6 +5,8 @@
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
+import { currentLanguage, translate } from '../../../base/i18n/text.ts';
+import { labelsAll } from '../../layout/detail.ts';
 import { rimPoint } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { Scene } from '../../scene/scene.ts';
@@ -91,7 +93,7 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         return path === null ? [] : [{ node, path }];
       });
       const around = ringsOf(scene, holders);
-      const next = JSON.stringify([told, around]);
+      const next = JSON.stringify([told, around, currentLanguage()]);
       if (next === written) return;
       written = next;
       arrows
@@ -108,6 +110,22 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
         .attr('transform', ({ x, y, from }) => `translate(${x} ${y}) rotate(${3.6 * from - 90})`)
         .attr('r', ({ radius }) => radius);
+      rings
+        .selectAll<SVGTextElement, Ring>('text')
+        .data(
+          around.filter(
+            ({ node, from }) => from === 0 && scene.node(node)!.outline !== 'frame' && labelsAll(scene.detail),
+          ),
+        )
+        .join('text')
+        .attr('class', 'halo')
+        .attr('x', ({ x }) => x)
+        .attr('y', ({ y, radius }) => y - radius - GAP)
+        .text(({ node, status }) =>
+          translate(`gossip.by.${status}`, {
+            count: holders.filter(({ gossip }) => gossip[status]?.includes(node)).length,
+          }),
+        );
     },
   };
 }

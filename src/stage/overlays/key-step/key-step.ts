@@ -7,6 +7,8 @@ import { indexOf } from '../../../run/frames/frame.ts';
 import { isPacketShown } from '../../../run/frames/hidden.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
+import type { Obstacles } from '../../paint/labels.ts';
+import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
@@ -37,16 +39,28 @@ function listHops(chunk: EventChunk, packets: ReadonlySet<string>, event: number
 }
 
 /** @param taken the boxes that a name avoids, to which this name's is added */
-function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: (Box & { name?: string })[]) {
+function shapeHop(
+  { flight, message, process, lostAt }: Hop,
+  scene: Scene,
+  taken: (Box & { name?: string })[],
+  room: Obstacles,
+) {
   const { curve, spec } = scene.link(flight.link)!;
   const isForward = spec.ends[0] === flight.from;
   const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
   const name = messageLabel(message, process);
   const size = { halfWidth: textWidth(name, FONT_SIZE, true) / 2 + 9, halfHeight: 11 };
+  const inward = (x: number): number => Math.max(size.halfWidth, Math.min(room.width - size.halfWidth, x));
   const points = PLACES.map((part) => pointAt(curve, along(part)));
-  const boxes = SHIFTS.flatMap((shift) => points.map((point) => ({ x: point.x, y: point.y + shift, ...size })));
-  const isSaid = taken.filter((other) => other.name === name).length >= REPEATS_MAX;
-  const box = isSaid ? undefined : boxes.find((each) => taken.every((other) => overlap(each, other) === 0));
+  const boxes = SHIFTS.flatMap((shift) => points.map((point) => ({ x: inward(point.x), y: point.y + shift, ...size })));
+  const repeats = taken.filter((other) => other.name === name).length;
+  const covered = (box: Box): number => room.boxes.reduce((sum, other) => sum + overlap(box, other), 0);
+  const free = boxes.filter((each) => taken.every((other) => overlap(each, other) === 0));
+  // Only the first of equal names may cover another label.
+  const [box] =
+    repeats === 0
+      ? free.toSorted((a, b) => covered(a) - covered(b))
+      : free.filter((each) => repeats < REPEATS_MAX && covered(each) === 0);
   if (box) taken.push({ ...box, name });
   const { x, y } = pointAt(curve, along(1));
   const degrees = (angleAt(curve, along(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
@@ -63,10 +77,11 @@ function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken
 
 type Shape = ReturnType<typeof shapeHop>;
 
-function drawShapes(group: SVGGElement, shapes: readonly Shape[]): void {
+function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shape[]): void {
+  ways.replaceChildren();
   group.replaceChildren();
   for (const { name, box, className, way, tip, tipAt } of shapes) {
-    const arrow = select(group).insert('g', ':first-child').attr('class', className);
+    const arrow = select(ways).append('g').attr('class', className);
     arrow.append('path').attr('d', way).attr('fill', 'none');
     arrow.append('path').attr('d', tip).attr('transform', tipAt);
     if (!box) continue;
@@ -93,12 +108,13 @@ function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void 
 
 export function mountKeyStep(
   root: HTMLElement,
-  layers: HTMLElement,
+  layers: Layers,
   { store, player }: Session,
-  picture: Pick<StagePicture, 'labelPlaces'>,
+  picture: Pick<StagePicture, 'obstacles'>,
 ): DrawnLayer {
-  // Above the packets, which would cover the names.
-  const svg = select(layers)
+  // The arrows pass below the nodes' labels, and the names lie above the packets.
+  const ways = select(layers.moving.links).append('g').attr('class', 'stepmessages').node()!;
+  const svg = select(layers.all)
     .append('svg')
     .attr('class', 'scene')
     .attr('aria-hidden', 'true')
@@ -108,15 +124,16 @@ export function mountKeyStep(
   return {
     draw(scene, { playhead }) {
       const { litStep: step = null, hidden } = store.getState();
-      if (!step && !drawn.step) return;
+      const { obstacles } = picture;
+      if (!obstacles || (!step && !drawn.step)) return;
       if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event).filter(
         (hop) => scene.link(hop.flight.link) && isPacketShown(hop, hidden),
       );
-      const taken = [...scene.nodes, ...picture.labelPlaces.values()].flatMap(({ box }) => box ?? []);
-      const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken));
+      const taken = scene.nodes.map(({ box }) => box);
+      const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, obstacles));
       const described = JSON.stringify(shapes);
-      if (described !== drawn.shapes) drawShapes(group, shapes);
+      if (described !== drawn.shapes) drawShapes(ways, group, shapes);
       drawn = { step, scene, shapes: described };
     },
   };

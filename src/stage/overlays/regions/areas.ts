@@ -1,7 +1,7 @@
 /** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { anyOverlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
-import { outlineAround } from '../../paint/quorums.ts';
+import { outlineAround } from '../../paint/groups.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
 

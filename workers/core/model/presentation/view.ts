@@ -61,8 +61,6 @@ export type View = {
   readonly ticket?: Ticket & { readonly version: number; readonly watchesAll: boolean };
   /** In a wait queue such as a ZooKeeper lock's: the node whose entry this process watches for deletion. */
   readonly watches?: NodeId;
-  /** The nodes that have promised the process's current ballot. The page draws a named outline around them. */
-  readonly quorum?: readonly NodeId[];
   /** The named groups to which the node belongs, such as OSPF areas. The page draws an outline around each group. */
   readonly groups?: readonly TextRef[];
   /** Labels for the node's links that give each neighbour's relationship, such as "customer" or "provider". */

@@ -92,6 +92,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
   seenThrough: true,
   drawsTickets: ({ recipe }) => recipe === 'lock' || recipe === 'leader',
   called,
+  detail: (message) => (message.kind === 'Write' ? `(token ${message.token})` : ''),
   marks,
   versionsIn: () => [],
   roles: {

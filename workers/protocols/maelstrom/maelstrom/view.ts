@@ -42,6 +42,10 @@ export const maelstromAppearance: ProtocolAppearance<Message, NodeRequest> = {
   marks: ({ body }) => (body['type'] === 'error' ? { refused: true } : {}),
   called: ({ body }) => typeOf(body),
   line: ({ src, dest, body }) => `${src} → ${dest} ${summaryOf(body)}`,
+  detail({ body }) {
+    const carried = body['message'] ?? body['messages'] ?? body['value'];
+    return carried === undefined ? '' : JSON.stringify(carried);
+  },
   versionsIn: () => [],
   asks: [ask('pause', undefined), ask('resume', 'maelstrom-paused')],
   requestText: ({ kind }) => kind,

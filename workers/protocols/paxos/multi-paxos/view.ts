@@ -24,6 +24,7 @@ export const multiPaxosAppearance: ProtocolAppearance<Message> = {
     Chosen: { shape: 'square', hue: 'teal', hollow: true },
   },
   versionsIn: () => [],
+  detail: (message) => (message.kind === 'Prepare' || message.kind === 'Promise' ? String(message.ballot) : ''),
   marks(message) {
     if (message.kind === 'Refused') return { refused: true };
     const entries =

@@ -53,10 +53,7 @@ function project(state: State): View {
     role: roleOf(state),
     ...(state.acceptor && !state.chosen && { table: tableOf(state) }),
     ...(says && { says }),
-    ...(isInBallot(state) && {
-      badge: { key: 'paxos.badge', args: { ballot: state.ballot } },
-      quorum: state.promises.map(({ from }) => from),
-    }),
+    ...(isInBallot(state) && { badge: { key: 'paxos.badge', args: { ballot: state.ballot } } }),
     numbers: { ballot: state.ballot, accepted: state.accepted?.ballot ?? 0 },
   };
 }

@@ -232,9 +232,9 @@ test('a proposer that tries again shows only the promises of its new ballot', ()
   const viewAt = (ms: number): unknown =>
     paxosView.project(stateOf(run(twoProposersNoDecision, ms * MILLISECOND), 'S1'));
   expect([1100, 1150, 1240].map(viewAt)).toMatchObject([
-    { badge: { args: { ballot: 2 } }, quorum: ['S3', 'S4'] },
-    { badge: { args: { ballot: 4 } }, quorum: [] },
-    { badge: { args: { ballot: 4 } }, quorum: ['S3', 'S4'] },
+    { badge: { args: { ballot: 2 } }, says: { key: 'paxos.says.accepts' } },
+    { badge: { args: { ballot: 4 } }, says: { args: { promises: 0 } } },
+    { badge: { args: { ballot: 4 } }, says: { key: 'paxos.says.accepts' } },
   ]);
 });
 

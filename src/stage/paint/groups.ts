@@ -1,4 +1,4 @@
-/** Outlines around quorums and groups of nodes. Two majorities, or two areas, overlap where they share a member. */
+/** Outlines around groups of nodes. Two areas overlap where they share a member. */
 import { polygonArea, polygonHull } from 'd3-polygon';
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
@@ -8,8 +8,8 @@ import type { Point } from '../layout/geometry.ts';
 import type { DrawnLayer } from './lazy-layer.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
-/** The gap between an outline and its discs (px). A quorum's outline passes between a disc and its label. */
-const MARGIN = { group: 18, quorum: 6 };
+/** The gap between an outline and its discs (px). */
+const MARGIN = 18;
 /** Between the outline and its name (px). */
 const NAME_GAP = 6;
 /** Chips cover the stage down to here. A name in that area moves down this far, into its outline (px). */
@@ -17,33 +17,10 @@ const CHIPS = 50;
 const INSIDE = 24;
 
 /** `name`: the label beside the outline. */
-type Quorum = {
-  readonly of: string;
-  readonly members: readonly NodeId[];
-  readonly name: string;
-  readonly margin: number;
-};
-
-/** For each node with replies, the nodes that have replied. A single reply is not outlined. */
-function quorumsIn(frame: Frame): readonly Quorum[] {
-  return frame.nodes.flatMap(({ spec, up, processes }) =>
-    processes.flatMap(({ view: { quorum = [] } }) =>
-      up && quorum.length > 1
-        ? [
-            {
-              of: spec.id,
-              members: quorum,
-              name: translate('stage.quorum', { name: spec.label }),
-              margin: MARGIN.quorum,
-            },
-          ]
-        : [],
-    ),
-  );
-}
+type Group = { readonly members: readonly NodeId[]; readonly name: string };
 
 /** Groups by their names, each with its nodes, whether they are up or not. */
-function groupsIn(frame: Frame): readonly Quorum[] {
+function groupsIn(frame: Frame): readonly Group[] {
   const members = new Map<string, NodeId[]>();
   for (const { spec, processes } of frame.nodes) {
     for (const { view } of processes) {
@@ -53,7 +30,7 @@ function groupsIn(frame: Frame): readonly Quorum[] {
       }
     }
   }
-  return [...members].map(([name, nodes]) => ({ of: name, members: nodes, name, margin: MARGIN.group }));
+  return [...members].map(([name, nodes]) => ({ members: nodes, name }));
 }
 
 /** The position of a group's name: above its topmost node, the leftmost of several. */
@@ -92,31 +69,31 @@ export function outlineAround(places: readonly Point[], distance: number): strin
   );
 }
 
-/** Mounts the quorums' layer below the links. */
-export function mountQuorums(svg: SVGSVGElement): DrawnLayer {
+/** Mounts the groups' layer below the links. */
+export function mountGroups(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).insert('g', 'g').attr('aria-hidden', 'true');
   let written = '';
   return {
     draw(scene, frame) {
-      const shapes = [...quorumsIn(frame), ...groupsIn(frame)].flatMap(({ of, members, name, margin }) => {
+      const shapes = groupsIn(frame).flatMap(({ members, name }) => {
         const marks = members.flatMap((member) => scene.node(member) ?? []);
         if (marks.length < 2) return [];
-        const distance = Math.max(...marks.map(({ box }) => box.halfWidth)) + margin;
+        const distance = Math.max(...marks.map(({ box }) => box.halfWidth)) + MARGIN;
         const places = marks.map(({ box }) => box);
-        return [{ of, path: outlineAround(places, distance), name, at: nameAt(places, distance) }];
+        return [{ path: outlineAround(places, distance), name, at: nameAt(places, distance) }];
       });
       const next = JSON.stringify(shapes);
       if (next === written) return;
       written = next;
       group
         .selectAll<SVGPathElement, (typeof shapes)[number]>('path')
-        .data(shapes, ({ of }) => of)
+        .data(shapes, ({ name }) => name)
         .join('path')
         .attr('class', (_shape, at) => (at % 2 === 0 ? 'quorum' : 'quorum other'))
         .attr('d', ({ path }) => path);
       group
         .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
-        .data(shapes, ({ of }) => of)
+        .data(shapes, ({ name }) => name)
         .join('text')
         .attr('class', 'quorumname')
         .attr('x', ({ at }) => at.x)

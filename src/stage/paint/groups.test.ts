@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outlineAround } from './quorums.ts';
+import { outlineAround } from './groups.ts';
 
 const at = (x: number, y: number): { x: number; y: number } => ({ x, y });
 
