@@ -33,3 +33,11 @@ test('a sequence diagram names the handshake', async ({ page }) => {
   await openScenario(page, 'message-hello', '1 s');
   await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(/SYN.*SYN-ACK/);
 });
+
+test('on a phone one button switches both runs between their networks and their views', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openScenario(page, 'balance-losing-a-server');
+  await expect(page.locator('.stageview')).toHaveCount(0);
+  await button(page, 'View on the stage').click();
+  await expect(page.locator('.viewring')).toHaveCount(2);
+});

@@ -11,8 +11,8 @@ export function NothingYet({ session, view, ids = [] }: Props): ReactNode {
   const listsIds = ids.length > 0 && view === session.store.getState().info.scenario.view;
   return (
     <p className="viewkey">
-      {text('view.empty', { view: text(`view.${view.kind}`) })}{' '}
-      {listsIds ? text('view.others', { ids: [...new Set(ids)].join(', ') }) : null}
+      {text('stage-view.empty', { view: text(`stage-view.${view.kind}`) })}{' '}
+      {listsIds ? text('stage-view.others', { ids: [...new Set(ids)].join(', ') }) : null}
     </p>
   );
 }

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
 import { useMeasured } from '../../base/ui/useMeasured.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -15,6 +16,9 @@ import { kinds } from './kinds.ts';
 import './stage-view.css';
 import './views.css';
 
+/** A frame in which the view would leave the network too little height. */
+const LOW = '(max-height: 639px)';
+
 /** The view that explains a run, beside or below its network. */
 export function StageView({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
@@ -25,16 +29,21 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
   const isPair = useRuns(session).length > 1;
   // The cards of a system show its loads themselves, and leave room only for a view that the file names.
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
-  if (view.kind === 'network' || hasCards) return null;
-  const { Body, isWide = false } = kinds[view.kind];
+  const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged) && isPhone;
+  const isLowFrame = useMedia(LOW) && Boolean(embedding);
+  const kind = kinds[view.kind];
+  if (!kind || hasCards || isEnlarged) return null;
+  const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
+  const needsHeight = isWide || isMain || isPair || isPhone;
+  const isCramped = (isLowFrame && needsHeight) || (isPhone && isPair);
   // Above an open drawer there is height only for one network with a view beside it.
-  if (hasDrawer && !isPhone && (isWide || isMain || isPair)) return null;
-  return (
+  if (hasDrawer && !isPhone && needsHeight) return null;
+  const figure = (
     <figure
       className={classes('stageview', { wideview: isWide, mainview: isMain })}
       data-view={view.kind}
-      aria-label={text(`view.${view.kind}`)}
+      aria-label={text(`stage-view.${view.kind}`)}
     >
       <NamesContext value={sessionNames(session)}>
         <Room session={session}>
@@ -42,6 +51,36 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
         </Room>
       </NamesContext>
     </figure>
+  );
+  return isCramped ? (
+    <InTurn session={session} isMain={isMain}>
+      {figure}
+    </InTurn>
+  ) : (
+    figure
+  );
+}
+
+type TurnProps = { readonly session: Session; readonly isMain: boolean; readonly children: ReactNode };
+
+/** Without room for both, the view takes the network's place at the key steps, and a button switches between them. */
+function InTurn({ session, isMain, children }: TurnProps): ReactNode {
+  const text = useText();
+  const isAtStep = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
+  const { store } = useRuns(session)[0]!.session;
+  const chosen = useStore(store, (now) => now.showsView);
+  const showsView = chosen ?? (isMain || isAtStep);
+  return (
+    <>
+      {showsView ? <div className="viewcover">{children}</div> : null}
+      <IconButton
+        icon="table"
+        className="viewswitch"
+        name={text('stage-view.choose')}
+        aria-pressed={showsView}
+        onClick={() => store.setState({ showsView: !showsView })}
+      />
+    </>
   );
 }
 

@@ -23,5 +23,5 @@ function defaultView({ processes, topology: { nodes }, runs }: Scenario): StageV
   // A sheet must not shrink under the hand that draws on it.
   if (runs || nodes.length > SHARING_MAX) return NETWORK;
   const view = processes.map(({ protocol }) => defaults.get(folderOfProtocol(protocol))).findLast(Boolean) ?? NETWORK;
-  return view.kind === 'network' && nodes.length === 2 ? SEQUENCE : view;
+  return view.kind === NETWORK.kind && nodes.length === 2 ? SEQUENCE : view;
 }

@@ -14,8 +14,9 @@ type Kind = {
 const lazyView = <Name extends string>(name: Name, load: () => Promise<Record<NoInfer<Name>, Body>>): Body =>
   lazyComponent(load, (module): Body => module[name]);
 
-/** The text `view.KIND` names each. */
-export const kinds: Record<Exclude<StageViewKind, 'network'>, Kind> = {
+/** The text `stage-view.KIND` names each. */
+export const kinds: Record<StageViewKind, Kind | null> = {
+  network: null,
   messages: { Body: lazyView('StageMessages', () => import('../messages/StageMessages.tsx')), isWide: true },
   logs: { Body: lazyView('StageLogs', () => import('../logs/StageLogs.tsx')) },
   sequence: { Body: lazyView('Sequence', () => import('./Sequence.tsx')) },

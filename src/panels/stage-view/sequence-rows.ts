@@ -41,7 +41,9 @@ function describeState(state: ProcessView): string {
   return [
     role && translateOr(`role.${role}`, role),
     role && term && translate(runtimeKey(termNameOf(state)), { term }),
-    ...values.map(({ heading, value }) => `${translateOr(`word.${heading}`, heading)} ${value}`.trim()),
+    ...values.map(({ heading, value }) =>
+      heading === '' ? value : `${translateOr(`word.${heading}`, heading)}: ${value}`,
+    ),
   ]
     .filter(Boolean)
     .join(', ');
@@ -64,10 +66,10 @@ function listStates({ opening, events }: EventChunk): Item[] {
       look,
     });
     const fault = effects.find((effect) => effect.kind === 'node');
-    if (fault) return itemOf(fault.node, translate(fault.up ? 'view.up' : 'view.down'), 'byhand');
+    if (fault) return itemOf(fault.node, translate(fault.up ? 'stage-view.up' : 'stage-view.down'), 'byhand');
     if (node === null || process === null || !view) return [];
     const [label, before] = [describeState({ process, view }), latest.get(`${process} ${node}`)];
-    latest.set(`${process} ${node}`, label);
+    if (label !== '') latest.set(`${process} ${node}`, label);
     return label === '' || label === before || input.kind === 'start' ? [] : itemOf(node, label, 'k-slate');
   });
 }

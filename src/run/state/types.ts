@@ -180,6 +180,8 @@ export type SessionState = {
   /** The live metric that was clicked last. Each click stores a new object, so that a repeated click is noticed. */
   readonly figure?: { readonly id: string };
   readonly lesson?: LessonState | null;
+  /** The user's choice between the network and its view, on a stage too small for both. */
+  readonly showsView?: boolean;
   /** The view that the lesson's current step names. */
   readonly lessonView?: StageView | undefined;
   /** The packet filter that the user has typed, and the packets that match it (null while they are not known yet). */

@@ -3,7 +3,7 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 export const stageViews: FamilyViews = {
   defaults: {
     replication: { kind: 'messages' },
-    'multi-primary': { kind: 'table', id: 'versions' },
+    'multi-primary': { kind: 'network' },
     bittorrent: { kind: 'network' },
     fleet: { kind: 'chart', id: 'alarms' },
   },

@@ -95,13 +95,13 @@ function ViewField({ step: { view, ...step }, change }: Pick<Props, 'step' | 'ch
     const kind = stageViewKinds.find((each) => each === chosen);
     change(kind ? { ...step, view: { kind } } : step);
   };
-  const options = stageViewKinds.map((kind) => [kind, text(`view.${kind}`)] as const);
+  const options = stageViewKinds.map((kind) => [kind, text(`stage-view.${kind}`)] as const);
   return (
     <div className="editrow">
       <Select
-        label={text('view.choose')}
+        label={text('stage-view.choose')}
         value={view?.kind ?? ''}
-        options={[['', text('view.same')], ...options]}
+        options={[['', text('stage-view.same')], ...options]}
         change={choose}
       />
     </div>

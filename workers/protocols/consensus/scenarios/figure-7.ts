@@ -48,7 +48,6 @@ export const figure7 = raftScenario({
   suggestion: {
     label: { en: 'Go back entry by entry', zh: '逐条回退' },
     set: { conflictBackup: false },
-    open: 'logs',
     answer: {
       en: 'The logs still become equal, but L is refused {refusals} times instead of {before.refusals} before it finds where they match.',
       zh: '日志最终仍会一致，但 L 要被拒绝 {refusals} 次才找到吻合的位置，原来只要 {before.refusals} 次。',
