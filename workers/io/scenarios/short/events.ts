@@ -346,6 +346,7 @@ export function readEvents(
       ...stage,
       path,
       index,
+      configured: item['configure'],
       time: time + stage.after,
     }));
   });
@@ -353,7 +354,8 @@ export function readEvents(
   // instant at which another ends.
   const read = timed
     .toSorted((a, b) => a.time - b.time || Number(b.suffix === END) - Number(a.suffix === END))
-    .flatMap(({ write, path, index, time, suffix, isTemporary = false }) => {
+    .flatMap(({ write, path, index, configured, time, suffix, isTemporary = false }) => {
+      if (typeof configured === 'string') context.parts?.willChange(configured, time);
       const item = write();
       const id =
         (item['id'] === undefined ? eventId(index) : (reader.name(item['id'], [...path, 'id']) ?? '')) + suffix;

@@ -1,6 +1,7 @@
 /** Follows the settings of the parts through the events that change them. */
 import type { ProtocolWarning, Registry } from '../../../core/model/protocol.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
+import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
@@ -43,6 +44,7 @@ export class PartChanges {
   readonly #own = new Map<NodeId, JsonObject>();
   readonly #draining = new Set<NodeId>();
   readonly #warnings = new Map<string, ProtocolWarning>();
+  readonly #history: { readonly time: Nanoseconds; readonly undo: () => void }[] = [];
   readonly #system: System;
   readonly #registry: Registry;
 
@@ -82,6 +84,17 @@ export class PartChanges {
         else this.#own.delete(node);
       }
     };
+  }
+
+  /** Takes note that the part or instance of this name is about to change. */
+  willChange(name: string, time: Nanoseconds): void {
+    const part = this.find(name);
+    if (part) this.#history.push({ time, undo: this.remember(part.name)! });
+  }
+
+  /** Forgets the changes after a time, so that the next one is worked out from the settings of that time. */
+  rewind(time: Nanoseconds): void {
+    for (const change of this.#history.toReversed()) if (change.time > time) change.undo();
   }
 
   /** The interventions that tell the callers of these instances to stop choosing them, or to go on. */

@@ -48,6 +48,7 @@ function withActions(read: JsonObject, { interventions, opening }: Scenario, con
   if (read['do'] === undefined) return read;
   const time = typeof read['at'] === 'number' ? read['at'] : opening.time;
   const earlier = interventions.filter(({ id, at }) => at.time <= time && ![read['without']].flat().includes(id));
+  context.parts?.rewind(time);
   const actions = readDo(read['do'], earlier, context);
   if ('later' in actions && 'later' in read) context.reader.unknownKey([KEY, 'later'], []);
   return { ...read, ...actions };
