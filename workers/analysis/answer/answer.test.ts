@@ -42,6 +42,30 @@ describe('any action has an answer', () => {
     ]);
   });
 
+  test('a setting that returns to its first value ends the scenario’s own fault early', () => {
+    const file = `${SHOP}events: [{ at: 1s, configure: db, set: { errors: 100% }, for: 2s }]\n`;
+    const { sentences } = answerFile(file, '{ at: 2s, do: { configure: db, set: { errors: 0% } } }');
+    expect(sentences[0]!.key).toBe('answer.work.better');
+  });
+
+  test('a stall of clients that send one request at a time is told by its longest wait', () => {
+    const { sentences } = answerBuiltin('application-semi-synchronous', {
+      at: 1e9,
+      do: [{ kind: 'crash', node: 'monitor' }],
+    });
+    expect(sentences.map(({ key }) => key)).toEqual([
+      'answer.primary.new',
+      'answer.work.counts',
+      'answer.work.longest',
+    ]);
+  });
+
+  test('a balancer in panic mode says so, and not that all servers are in rotation', () => {
+    expect(answerBuiltin('message-refused', { at: 2e9, ...cuts('LB-S1') }).sentences[0]!.key).toBe(
+      'answer.balancer.panic',
+    );
+  });
+
   test('a dead database fails the requests that the run without it serves', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
     const [failed, done] = figures;

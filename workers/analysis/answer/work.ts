@@ -1,5 +1,6 @@
 /** Tells the weightiest finding about the work of two runs, with its figures. */
 import type { Finding, GroupCounts } from '../../core/contract/effect.ts';
+import { percentile } from '../../core/model/histogram.ts';
 import {
   FIGURES_SHOWN,
   formatFigure,
@@ -7,8 +8,11 @@ import {
   type ComparedFigure,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
-import { countBad, FEW_UNITS, isClear, isNotable, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
-import { countHarmed, nameHarm, nameWork } from '../runs/effect/words.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
+import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
+import { countBad, FEW_UNITS, findGroup, isClear, isNotable, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
+import { noUnits } from '../runs/effect/units.ts';
+import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
 import { tellRecovery } from './recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
@@ -18,7 +22,8 @@ const formatCount = (count: number): string => formatFigure('', count);
 
 const countInTime = (counts: GroupCounts): number => counts.judged - countBad(counts);
 
-function sentenceOf(finding: Finding): AnswerSentence {
+/** @param isStalled an outage or a long wait is told too, so the counts stand without a verdict */
+function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
   if (without.offered + changed.offered === 0) return { key: 'answer.work.idle', args: {} };
   if (kind === 'slower') {
@@ -37,7 +42,7 @@ function sentenceOf(finding: Finding): AnswerSentence {
     before: formatCount(countHarmed(finding, 'without')),
     allBefore: formatCount(without.judged),
   };
-  if (kind === 'none' || kind === 'not-tested') return { key: `answer.work.${kind}`, args };
+  if (kind === 'none' || kind === 'not-tested') return { key: `answer.work.${isStalled ? 'counts' : kind}`, args };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
 }
 
@@ -98,16 +103,35 @@ function withVerdict(told: readonly Finding[]): readonly Finding[] {
   return isServedAlike ? [only, { ...only, kind: 'none' }] : told;
 }
 
+/** A client that waits before it sends again has one late unit in an outage, too few for a finding. */
+function tellLongestWait({ without, with: changed, until }: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
+  const records = [without, changed].map(({ work }) => work.read(until));
+  const sentences = findings.flatMap(({ group }): AnswerSentence[] => {
+    const [before = 0, now = 0] = records.map((record) => {
+      const { done, waiting } = findGroup(record, group)?.units ?? noUnits;
+      return Math.max(percentile(done, 100) ?? 0, percentile(waiting, 100) ?? 0);
+    });
+    if (before === 0 || now <= Math.max(DEADLINE_MIN, 2 * before)) return [];
+    const args = { now: formatTime(now / MILLISECOND), before: formatTime(before / MILLISECOND) };
+    return [{ key: 'answer.work.longest', args, words: { work: nameWork(group, findings) } }];
+  });
+  return sentences.slice(0, 1);
+}
+
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   const told = findings.some(isClear)
     ? withVerdict(withNewFailures(chooseClear(findings.filter(isClear)), findings))
     : chooseUnclear(findings);
+  const stall = [
+    ...(told.some(isClear) ? [] : tellLongestWait(runs, findings)),
+    ...tellRecovery(runs, told.find(isUnserved)),
+  ];
   const sentences = told.map((finding) => ({
-    ...sentenceOf(finding),
+    ...sentenceOf(finding, stall.length > 0),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },
   }));
   return {
-    sentences: [...sentences, ...tellRecovery(runs, told.find(isUnserved)), ...tellOthers(told, findings)],
+    sentences: [...sentences, ...stall, ...tellOthers(told, findings)],
     figures: told[0] ? listFigures(told[0]) : [],
   };
 }

@@ -17,6 +17,9 @@ export const serviceResult: ResultTeller<State> = (changed, without) => {
   const counts = before
     .filter((part) => parts.has(part))
     .map((part) => ({ part, count: count(now, part), before: count(before, part) }));
-  const [fewest] = counts.filter((each) => each.count !== each.before).sort((a, b) => a.count - b.count);
-  return fewest ? { key: fewest.count === 0 ? 'answer.instances.none' : 'answer.instances', args: fewest } : null;
+  const change = (each: (typeof counts)[number]): number => Math.abs(each.count - each.before);
+  const gone = counts.find((each) => each.count === 0);
+  if (gone) return { key: 'answer.instances.none', args: gone };
+  const [most] = counts.filter(change).sort((a, b) => change(b) - change(a));
+  return most ? { key: 'answer.instances', args: most } : null;
 };
