@@ -1,12 +1,13 @@
 /** Ranks what a run does: first the heaviest kinds of happening that another run does not have. */
 import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
+import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Happening, Reading } from './happenings.ts';
 import { slotsOf, wordingOf, type Sentences } from './wording.ts';
 
 /** On the scale of the notes' weights. */
-const WEIGHTS = { action: 130, check: 130, lost: 110 } as const;
+const WEIGHTS = { action: 130, check: 130, lost: 110, stuck: 90 } as const;
 /** A protocol gives short sentences to the notes that carry its ideas. */
 const IDEA_BONUS = 25;
 /** Lighter notes stay routine, however rare they are. */
@@ -70,15 +71,17 @@ function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happe
 /** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
 const isInternal = (name: unknown): boolean => typeof name === 'string' && name.startsWith('__');
 
-/** The weights of a run's notes. Its subject is its scenario's family, or else the family of its top layer. */
+/** The weights of a run's notes. Its subject is its scenario's family, and the family of its top layer. */
 function listNotes({ scenario, registry }: Setup): ReadonlyMap<string, NoteRank> {
   const entries = scenario.processes.flatMap((spec) =>
     registry.filter(({ protocol }) => protocol.name === spec.protocol),
   );
-  const subject = entries.some(({ family }) => family === scenario.family) ? scenario.family : entries.at(-1)?.family;
+  const subjects = [scenario.family, entries.at(-1)?.family];
   return new Map(
     entries.flatMap(({ family, view }) =>
-      Object.entries(view.notes).map(([key, { weight }]) => [key, { weight, isBelow: family !== subject }] as const),
+      Object.entries(view.notes).map(
+        ([key, { weight }]) => [key, { weight, isBelow: !subjects.includes(family) }] as const,
+      ),
     ),
   );
 }
@@ -112,6 +115,7 @@ export function listCandidates(
     const isAfter = event.event >= (action?.event.event ?? 0);
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
+    if (source === 'stuck' && news === 0) continue;
     if (rank <= (best.get(kind)?.rank ?? -1)) continue;
     best.set(kind, {
       happening,
@@ -125,16 +129,16 @@ export function listCandidates(
   return [...best.values()];
 }
 
-/** Where an action loses packets, ongoing traffic would read as if all were well. Only the sending of the lost packet stays. */
+/** Where an action loses packets or holds up work, ongoing traffic would read as if all were well. Only the sending of the lost packet stays. */
 export function withoutRoutine(candidates: readonly Candidate[]): readonly Candidate[] {
   const loss = candidates.find(({ happening, isNews }) => isNews && happening.source === 'lost')?.happening.event.input;
-  if (!loss) return candidates;
+  if (!loss && candidates.every(({ happening }) => happening.source !== 'stuck')) return candidates;
   const sendsLost = ({ event }: Happening): boolean =>
-    loss.kind === 'drop' && event.effects.some((effect) => effect.kind === 'send' && effect.packet === loss.packet);
+    loss?.kind === 'drop' && event.effects.some((effect) => effect.kind === 'send' && effect.packet === loss.packet);
   return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));
 }
 
-/** If the weightiest news comes again and ends at another node, as a change of leader may, its end is told too. */
+/** If the weightiest news comes a few times and ends at another node, as a change of leader may, its end is told too. */
 export function withLastTurn(
   candidates: readonly Candidate[],
   run: Reading,
@@ -143,7 +147,9 @@ export function withLastTurn(
   const notes = candidates.filter(({ happening, isNews }) => isNews && happening.source === 'note');
   const [top] = notes.sort((a, b) => b.score - a.score);
   if (!top) return candidates;
-  const last = run.happenings.findLast((each) => kindOf(each, sentences) === top.kind)!;
+  const turns = run.happenings.filter((each) => kindOf(each, sentences) === top.kind);
+  if (top.isBelow || turns.length > KEY_STEPS_MAX) return candidates;
+  const last = turns.at(-1)!;
   const isElsewhere = subjectOf(last, sentences) !== subjectOf(top.happening, sentences);
   return isElsewhere ? [...candidates, { ...top, happening: last }] : candidates;
 }
@@ -158,7 +164,7 @@ export function chooseBest(candidates: readonly Candidate[], least: number, most
   const ranked = candidates.toSorted(
     (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
-  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, note: most };
+  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, stuck: 1, below: 2, note: most };
   const sourceOf = ({ isBelow, happening }: Candidate): keyof typeof limits => (isBelow ? 'below' : happening.source);
   const chosen: Candidate[] = [];
   for (const candidate of ranked) {

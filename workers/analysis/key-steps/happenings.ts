@@ -11,9 +11,9 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 const PAUSE_EVENTS = 64;
 const NAME_MAX = 40;
 
-/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON` or `check.NAME`. */
+/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON`, `stuck.UNIT` or `check.NAME`. */
 export type Happening = {
-  readonly source: 'note' | 'action' | 'lost' | 'check';
+  readonly source: 'note' | 'action' | 'lost' | 'stuck' | 'check';
   readonly key: string;
   readonly args: NoteArgs;
   readonly event: TapeEvent;
@@ -73,9 +73,10 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
     const args = { node, ...way, message: messageName(message) ?? process, form: process };
     found.push({ source: 'lost', key: `lost.${input.reason}`, args, event });
   }
+  if (input.kind === 'resume') found.push({ source: 'action', key: 'action.resume', args: { node }, event });
   // To its sender, a message at a paused node is as good as lost.
   if (input.kind === 'wait' && input.what === 'message') {
-    found.push({ source: 'lost', key: 'lost.paused', args: { node, form: event.process }, event });
+    found.push({ source: 'lost', key: 'lost.paused', args: { node }, event });
   }
   for (const effect of effects) {
     if (effect.kind === 'note') found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });
@@ -106,11 +107,12 @@ export function* readHappenings(
   kernel: Kernel,
   until: Nanoseconds,
   isEnough: (event: TapeEvent, found: readonly Happening[]) => boolean,
+  findMore: (event: TapeEvent) => Happening[] = () => [],
 ): Steps<Reading> {
   const happenings: Happening[] = [];
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     const found = happeningsOf(event, kernel);
-    happenings.push(...found);
+    happenings.push(...found, ...findMore(event));
     if (isEnough(event, found)) return { happenings, until: event.time, rests: false };
     if (event.event % PAUSE_EVENTS === 0) yield;
   }

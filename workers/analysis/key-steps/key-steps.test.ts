@@ -54,7 +54,7 @@ describe('the rule', () => {
 
   test('gives a lost message the protocol’s reason, and tells how a short run still ends', async () => {
     const { en, steps } = await tell('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
-    expect(steps[2]!.reason).toMatchObject({ en: 'A proposer needs answers from a majority, not from all.' });
+    expect(steps[2]!.reason).toMatchObject({ en: expect.stringMatching(/^A proposer needs answers from a majority/) });
     expect(en.at(-1)).toBe('S1 hears from a majority: tea is chosen.');
   });
 
@@ -66,6 +66,14 @@ describe('the rule', () => {
   test('says that a cut changes nothing, and which fault is the scenario’s own', async () => {
     const { steps } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
     expect(steps.slice(0, 2).map(({ reason }) => reason)).toEqual([changesNothing, isScripted]);
+  });
+
+  test('tells the work that waits for a frozen node, and the end of the pause', async () => {
+    const { en } = await tell('balance-black-hole', {
+      at: 4 * SECOND,
+      do: [{ kind: 'pause', node: 'S1', for: 3 * SECOND }],
+    });
+    expect(en.slice(-2)).toEqual(['A request has now been waiting for over a second.', 'S1 runs again.']);
   });
 
   test('names the smaller side of a partition', async () => {
@@ -182,7 +190,7 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
   const wrong = Object.entries(sentences).filter(([name, { says }]) => {
     const [key = '', form = ''] = name.split('_');
     const kind = kinds.get(key);
-    if (key === 'lost') return !registry.some(({ protocol }) => protocol.name === form);
+    if (key === 'lost' || key === 'stuck') return !registry.some(({ protocol }) => protocol.name === form);
     const known = kind ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])] : [];
     const usedIn = (language: 'en' | 'zh') =>
       [...new Set(Object.values(slotsOf({ says: textInLanguage(language, says) })).flat())].sort();

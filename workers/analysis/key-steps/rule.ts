@@ -11,12 +11,16 @@ import { chooseBest, kindOf, listCandidates, occursIn, withoutRoutine, withLastT
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { changesNothing, isScripted } from './sentences.ts';
 import { makeSteps } from './step.ts';
+import { watchStuckWork } from './stuck-work.ts';
 import { wordingOf, type Sentences } from './wording.ts';
 
 /** For each run that is read. */
 const EVENTS_MAX = 30_000;
 /** Routine fills up a list with less news than this. */
 const STEPS_FEW = 5;
+
+/** A run, and the same run without its action if it has one. */
+type Readings = [Reading, ...Reading[]];
 
 /** A story ends where a rule is broken. */
 function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
@@ -25,19 +29,22 @@ function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
     kernel,
     until,
     ({ event }) => event >= start + EVENTS_MAX || kernel.world.violations.length > broken,
+    watchStuckWork(kernel),
   );
 }
 
 /** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
-function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Steps<[Reading, ...Reading[]]> {
+function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Steps<Readings> {
   const start = yield* firstEventAt(tape, from);
-  const kernel = (yield* tape.replayFrom(start))!;
+  // Stuck work is sought only after a user's action: it needs the metrics.
+  const setup: Setup = { ...tape.setup, ...(!isActed && { folds: 'invariants' }), isUnwatched: false };
+  const kernel = new Kernel(setup, (yield* tape.kernelAt(start))!.world);
   // The protocol's own timeouts may outlast a short scenario.
   const end = Math.max(deadlineAfter(from, tape.setup.scenario), isActed ? from + 2 * kernel.settling : 0);
   const run = yield* read(kernel, end);
   const action = run.happenings.findIndex(({ source }) => source === 'action');
   if (action < 0) return [run];
-  const { setup, world } = (yield* tape.replayFrom(start))!;
+  const { world } = (yield* tape.kernelAt(start))!;
   const interventions = setup.interventions.filter(({ at }) => (isActed ? at.time !== from : at.time < from));
   const without = yield* read(new Kernel({ ...setup, interventions }, world), run.until);
   // A user may act in the middle of an instant. Up to there both runs are the same.
@@ -58,10 +65,13 @@ function joinRuns([a = [], b]: readonly (readonly KeyStep[])[]): KeyStep[] {
   ];
 }
 
-function isAlike(run: Reading, without: Reading): boolean {
-  const lacks = (one: Reading, other: Reading): boolean =>
-    !other.happenings.filter(({ source, event }) => source !== 'action' && event.time < run.until).every(occursIn(one));
-  return !lacks(run, without) && !lacks(without, run);
+/** Whether the run without the action has all that is told, and no news of its own. */
+function isAlike(told: readonly Candidate[], [run, without]: Readings, setup: Setup, sentences: Sentences): boolean {
+  const later = told.map(({ happening }) => happening).filter(({ source }) => source !== 'action');
+  if (!without || later.length === 0 || !later.every(occursIn(without))) return false;
+  return listCandidates(without, [run], setup, sentences).every(
+    ({ happening, isNews }) => !isNews || happening.source === 'action',
+  );
 }
 
 /** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
@@ -78,14 +88,18 @@ export function* findByRule(
   isActed: boolean,
   sentences: Sentences,
 ): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
-  const readings: [Reading, ...Reading[]][] = [];
+  const readings: Readings[] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
   const candidates = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
     const all = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
     return isActed && !run.rests ? withLastTurn(withoutRoutine(all), run, sentences) : all;
   });
-  const isIdle = readings.every(([run, without]) => without && isAlike(run, without));
+  const isIdle =
+    isActed &&
+    tapes.every(({ setup }, at) =>
+      isAlike(chooseBest(candidates[at]!, STEPS_FEW, KEY_STEPS_MAX), readings[at]!, setup, sentences),
+    );
   const tell = (most: number): KeyStep[] => {
     const lists = tapes.map(({ setup }, at) => {
       const best = chooseBest(candidates[at]!, Math.min(most, Math.ceil(STEPS_FEW / tapes.length)), most);

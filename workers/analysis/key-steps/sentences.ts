@@ -3,11 +3,13 @@ import { say, type StepWording } from '../../core/model/presentation/key-steps.t
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
+const stuckWrite = say('A write has now been waiting for over a second.', '有写入已经等了一秒以上。');
+const stuckMessage = say('A message has now been waiting for over a second.', '有消息已经等了一秒以上。');
 
 /** The reasons of a user's action after which the protocols do the same, and of an action that is not the user's. */
 export const changesNothing = {
-  en: 'The run goes on as it would without this.',
-  zh: '之后的运行与没有这个操作时一样。',
+  en: 'The next steps happen without this too.',
+  zh: '没有这个操作，后面几步也照样发生。',
 };
 export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
 
@@ -49,7 +51,17 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.change': say('A message is changed on its way.', '一条消息在途中被改写。'),
   'action.damage': say('A packet is damaged on its way.', '一个数据包在途中损坏。'),
   'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
-  'lost.paused': say('A message waits unread at the frozen {node}.', '{node} 已暂停，发给它的消息无人处理。'),
+  'lost.paused': say(
+    'A message waits unread at the frozen {node}.',
+    '{node} 已暂停，发给它的消息无人处理。',
+    'A frozen node refuses nothing, so others notice it only by a timeout.',
+    '暂停的节点不会拒绝任何请求，别人只能靠超时发现它。',
+  ),
+  'stuck.requests': say('A request has now been waiting for over a second.', '有请求已经等了一秒以上。'),
+  'stuck.writes': stuckWrite,
+  'stuck.entries': stuckWrite,
+  'stuck.messages': stuckMessage,
+  'stuck.deliveries': stuckMessage,
   'lost.loss': say(
     'The link {link} loses a packet ({message}) for {to}.',
     '链路 {link} 丢了一个发往 {to} 的数据包（{message}）。',

@@ -47,9 +47,10 @@ function litBy(
   members: readonly Happening[],
   { nodes, links }: Topology,
 ): Pick<KeyStep, 'nodes' | 'links' | 'packets'> {
-  const parts = members.flatMap(({ event }) => [event.input, ...event.effects]);
+  const own = members.filter(({ source }) => source !== 'stuck');
+  const parts = own.flatMap(({ event }) => [event.input, ...event.effects]);
   const named = new Set<unknown>([
-    ...members.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
+    ...own.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
     ...parts.map((part) => 'link' in part && part.link),
   ]);
   return {
@@ -72,10 +73,10 @@ export function makeSteps(chosen: readonly Chosen[], all: readonly Happening[], 
   const topology = wholeTopology(setup);
   const steps: KeyStep[] = [];
   let before = Infinity;
-  // Backwards, because a step has to end before the one that it leads to. A lost packet follows from none.
+  // Backwards, because a step has to end before the one that it leads to. A lost packet or a wait follows from none.
   for (const each of chosen.toReversed()) {
     const members = joinLike(each, all, before);
-    if (members[0]!.source !== 'lost') before = members.at(-1)!.event.event;
+    if (!['lost', 'stuck'].includes(members[0]!.source)) before = members.at(-1)!.event.event;
     const { says, why } = each.wording;
     steps.unshift({
       run: each.run,

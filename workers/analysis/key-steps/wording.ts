@@ -20,7 +20,7 @@ export function wordingOf({ source, key, args: { form } }: Happening, sentences:
   const name = typeof form === 'string' ? `${key}_${form}` : key;
   if (source === 'note') return lookUp(sentences, name);
   const general = generalSentences[name] ?? generalSentences[key];
-  const why = source === 'lost' ? lookUp(sentences, `lost_${String(form)}`)?.says : undefined;
+  const why = lookUp(sentences, `${source}_${String(form)}`)?.says;
   return general && why ? { ...general, why } : general;
 }
 

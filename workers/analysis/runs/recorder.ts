@@ -14,7 +14,7 @@ export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds };
 type Tallied = ReturnType<AccountFold['readOpen']>[number];
 
 /** The accounts whose work counts in a run's state. */
-function judgedAccounts({ folds, world }: Kernel) {
+export function judgedAccounts({ folds, world }: Kernel) {
   return folds.accounts(world).filter(({ account }, at) => at === 0 || account.countsBelow);
 }
 

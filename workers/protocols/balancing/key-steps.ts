@@ -41,6 +41,10 @@ export const keySteps: FamilySteps = {
       'A balancer uses a server until checks or failed requests take it out. A lost request waits for its timeout, if it has one.',
       '在健康检查或失败的请求把服务器摘除之前，均衡器会照常用它。丢失的请求只能等到超时，没设超时就一直等。',
     ),
+    'balance.panic': say(
+      '{node} panics: too few servers are healthy, so it uses all.',
+      '健康的服务器太少，{node} 进入恐慌模式，所有服务器照用。',
+    ),
   },
   named: {
     'balance-turns': {

@@ -54,8 +54,8 @@ export const keySteps: FamilySteps = {
     ),
     'viewstamped.follow': say('{node+} {node+:takes|take} over the log of {leader}.', '{node+} 采用 {leader} 的日志。'),
     lost_paxos: say(
-      'A proposer needs answers from a majority, not from all.',
-      '提议者得到多数派的回应即可，不必等齐所有人。',
+      'A proposer needs answers from a majority, not from all. With fewer it cannot go on.',
+      '提议者得到多数派的回应即可，不必等齐所有人；不够多数就无法继续。',
     ),
     'lost_multi-paxos': say(
       'The leader needs only a majority. But a server that does not hear from it tries to lead.',

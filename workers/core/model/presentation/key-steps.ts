@@ -32,7 +32,7 @@ export type AnswerMoment = 'last-step' | 'end';
 export type FamilySteps = {
   /**
    * Short sentences by a note's key or by `KEY_FORM`. Notes that share an entry count as one kind. `lost_PROTOCOL` says
-   * what a lost message means to that protocol, whatever its settings.
+   * what a lost message means to that protocol, and `stuck_PROTOCOL` what its work waits for, whatever its settings.
    */
   readonly sentences?: { readonly [note: string]: StepWording };
   /** By the id of a built-in scenario. */

@@ -1,0 +1,29 @@
+/** Work that waits writes no note, so the accounts of work are asked for it. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { judgedAccounts } from '../runs/recorder.ts';
+import type { Happening } from './happenings.ts';
+
+const INTERVAL = SECOND / 4;
+
+/**
+ * @param kernel has no accounts unless it computes metrics
+ * @returns a function that is given each event, and tells once of each account that it has work older than a second
+ */
+export function watchStuckWork(kernel: Kernel): (event: TapeEvent) => Happening[] {
+  const told = new Set<number>();
+  let next = 0;
+  return (event) => {
+    if (event.time < next) return [];
+    next = event.time + INTERVAL;
+    return judgedAccounts(kernel).flatMap(({ account, kept }, at): Happening[] => {
+      if (told.has(at)) return [];
+      account.readOpen(kept, event.time, ({ how, since }) => {
+        if (how === 'waiting' && event.time - since > SECOND) told.add(at);
+      });
+      const args = { form: account.entry.protocol.name };
+      return told.has(at) ? [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }] : [];
+    });
+  };
+}
