@@ -44,7 +44,7 @@ test('contact sheets', async ({ page, browser }) => {
   expect(ids, 'scenarios whose ids begin so').not.toEqual([]);
   const folder = options.out ?? mkdtempSync(path.join(tmpdir(), 'netsplit-sheets-'));
   process.stdout.write(`Writing to ${folder}\n`);
-  const sheet = await browser.newPage({ viewport: { width: 2000, height: 100 } });
+  const sheet = await browser.newPage({ viewport: { width: 2000, height: 100 }, colorScheme: 'light' });
   const figures: string[] = [];
   let sheets = 0;
   const writeSheet = async (): Promise<void> => {

@@ -49,7 +49,7 @@ export function Holder({ row, grid }: { readonly row: MessageRow; readonly grid:
   return (
     <>
       <rect className={classes('holder', { 'is-origin': isSender })} x={0.5} width={width - 1} height={height} rx={8} />
-      <g textAnchor="start">
+      <g className="holderwords">
         <FittedText className="holdername" x={8} y={top} room={left - 8} size={13} text={names.node(row.holder)} />
         {lines.map((line, at) => (
           <FittedText

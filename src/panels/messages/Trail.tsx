@@ -19,6 +19,7 @@ export function Trail({ trail, number, x, width, height, isNamed }: Props): Reac
   return trail.map(({ kind, packet, isLost }, at) => {
     const [start, sign] = kind === 'ack' ? [height, -1] : [0, 1];
     const end = start + sign * height * (packet || isLost ? 0.62 : 1);
+    const isFirstOfKind = kind !== 'copy' && trail.findIndex((other) => other.kind === kind) === at;
     const arm = isNamed ? 6 : 3.5;
     return (
       <g
@@ -32,7 +33,7 @@ export function Trail({ trail, number, x, width, height, isNamed }: Props): Reac
         ) : (
           <path d={`M${-arm} ${end - sign * arm}L0 ${end}l${arm} ${-sign * arm}`} />
         )}
-        {isNamed && pitch >= 30 ? (
+        {isNamed && (pitch >= 48 || isFirstOfKind) ? (
           <text className="halo" y={start + sign * height * (kind === 'copy' ? 0.5 : 0.25)}>
             {text(`messages.trail.${kind}`, { number })}
           </text>

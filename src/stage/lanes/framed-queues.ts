@@ -190,7 +190,7 @@ function drawRows(
   // Stacked frames have captions of similar length, so their cells are aligned.
   const words = isRoomy
     ? Math.min(
-        0.3 * 2 * halfWidth,
+        0.42 * 2 * halfWidth,
         Math.ceil(Math.max(...said.map((text) => textWidth(text, SMALL))) / STEP) * STEP + PAD,
       )
     : 0;

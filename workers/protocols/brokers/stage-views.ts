@@ -10,7 +10,7 @@ export const stageViews: FamilyViews = {
     'broker-rabbitmq-rpc': { ...messages, id: 'caller', mark: 3 },
     'broker-zeromq-pipeline': { ...messages, id: 'source' },
     'broker-slow-joiner': { ...messages, mark: 1 },
-    'broker-last-will': { kind: 'sequence', nodes: ['fan', 'broker', 'screen'], mark: 'status/fan' },
+    'broker-last-will': { kind: 'sequence', mark: 'offline' },
     'broker-retained': { kind: 'sequence' },
     'broker-lag': { kind: 'chart', id: 'lag' },
     'broker-rebalance': { kind: 'network' },
