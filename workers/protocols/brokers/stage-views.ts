@@ -16,7 +16,6 @@ export const stageViews: FamilyViews = {
     'broker-rebalance': { kind: 'network' },
     'broker-static-membership': { kind: 'network' },
     'broker-consumer-protocol': { kind: 'network' },
-    'broker-unclean-election': { kind: 'network' },
     'broker-partitions': { kind: 'network' },
   },
 };
