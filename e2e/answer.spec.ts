@@ -213,14 +213,18 @@ test('a result that is far away is answered before it is reached, and the button
   await expect(inCard(page, 'Do not pass removals on')).toBeHidden();
 });
 
-test('of two runs a button changes only the one that it names', async ({ page }) => {
-  const encodings = builtinScenarios.find(({ id }) => id === 'message-encodings')!;
-  const own = { ...encodings, id: 'own', suggestion: { set: { encoding: 'messagepack' }, in: 'B' } };
+async function openOwn(page: Page, own: object): Promise<void> {
   await openGallery(page);
   const buffer = Buffer.from(JSON.stringify(own));
   await page.locator('input[type=file]').setInputFiles({ name: 'own.json', mimeType: 'application/json', buffer });
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await untilOpened(page);
+}
+
+test('of two runs a button changes only the one that it names', async ({ page }) => {
+  const encodings = builtinScenarios.find(({ id }) => id === 'message-encodings')!;
+  const own = { ...encodings, id: 'own', suggestion: { set: { encoding: 'messagepack' }, in: 'B' } };
+  await openOwn(page, own);
   await button(page, /MessagePack in B$/).click();
   await expect(run(page, 'B').getByRole('button', { name: /: MessagePack$/ })).toBeVisible(WORK);
   await expect(run(page, 'A').getByRole('button', { name: /: JSON$/ })).toBeVisible();
@@ -228,7 +232,8 @@ test('of two runs a button changes only the one that it names', async ({ page })
 
 test('on a phone the page that a button opens takes the place of the inspector', async ({ page }) => {
   await page.setViewportSize(PHONE);
-  await openScenario(page, 'raft-figure-7');
+  const figure = builtinScenarios.find(({ id }) => id === 'raft-figure-7')!;
+  await openOwn(page, { ...figure, id: 'own', suggestion: { ...figure.suggestion, open: 'logs' } });
   await inCard(page, 'Go back entry by entry').click();
   await expect(page.locator('.logs table')).toBeVisible();
 });
