@@ -103,7 +103,14 @@ export class Drawing {
     if (node instanceof SVGSVGElement) return this.drawing(node);
     if (node instanceof HTMLCanvasElement) return this.image(node);
     const inside = [...node.childNodes].map((child) => this.of(child)).join('');
-    return this.ground(node, style) + inside;
+    return this.ground(node, style) + (style.contain === 'strict' ? this.clipped(node, inside) : inside);
+  }
+
+  private clipped(element: Element, inside: string): string {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const box = { x: left - this.left, y: top - this.top, width, height };
+    const place = Object.entries(box).map(([name, value]) => attribute(name, value));
+    return `<svg${place.join('')}${attribute('viewBox', Object.values(box).join(' '))}>${inside}</svg>`;
   }
 
   /** The box of an element, where it has a colour or a border of its own. */

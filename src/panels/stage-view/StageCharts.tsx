@@ -6,6 +6,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { Aside, Drawing } from '../charts/Charts.tsx';
 import { groupsOf } from '../charts/groups.ts';
 import { summaryOf } from '../charts/text-alternatives.ts';
+import { Delays } from '../charts/tracks/Delays.tsx';
 import { Waterfall } from '../charts/Waterfall.tsx';
 import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
@@ -66,4 +67,9 @@ export function StageWaterfall({ session, view, height }: StageViewProps): React
   const spans = request.spans.filter((span, at) => at === 0 || longest.indexOf(span) < room);
   const omitted = request.omitted + request.spans.length - spans.length;
   return <Waterfall requests={[{ ...request, spans, omitted }]} run={null} />;
+}
+
+export function StageDelays({ session, view }: StageViewProps): ReactNode {
+  const delays = useMeasures(session)?.delays;
+  return delays ? <Delays session={session} delays={delays} /> : <NothingYet session={session} view={view} />;
 }

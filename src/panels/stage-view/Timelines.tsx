@@ -21,7 +21,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { storyWindow } from './story-window.ts';
 
 /** The height of the legend, the room for the names of a track's lanes, and for the last tick (px). */
-const [KEY, LANE_NAMES, RIGHT] = [40, 78, 16];
+const [KEY, LANE_NAMES, RIGHT] = [40, 78, 26];
 
 /** An axis that holds all key steps. Without any it holds a run that ends, or else a part of it. */
 function useStoryAxis(session: Session, now: number, range: readonly [number, number]) {

@@ -27,5 +27,6 @@ export const kinds: Record<StageViewKind, Kind | null> = {
   timeline: { Body: lazyView('StageTrack', () => import('./Timelines.tsx')), isWide: true },
   chart: { Body: lazyView('StageChart', () => import('./StageCharts.tsx')), isWide: true },
   window: { Body: lazyView('StageWindow', () => import('./StageCharts.tsx')), isWide: true },
+  delays: { Body: lazyView('StageDelays', () => import('./StageCharts.tsx')) },
   waterfall: { Body: lazyView('StageWaterfall', () => import('./StageCharts.tsx')), isWide: true },
 };

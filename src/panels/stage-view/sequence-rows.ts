@@ -33,11 +33,11 @@ export type Item = {
 /** `isAfterGap`: rows are left out before this one. */
 export type SequenceRow = { readonly items: readonly Item[]; readonly isAfterGap: boolean };
 
-/** A node's role with its term, and the variables that an algorithm shows. */
+/** A node's role with its term, or else the variables that an algorithm shows. */
 function describeState(state: ProcessView): string {
   const { role, table = [] } = state.view;
   const term = termOf(state);
-  const values = isAlgorithm(state.process) ? table : [];
+  const values = isAlgorithm(state.process) && !role ? table : [];
   return [
     role && translateOr(`role.${role}`, role),
     role && term && translate(runtimeKey(termNameOf(state)), { term }),

@@ -12,6 +12,7 @@ export const texts = {
   'stage-view.timeline': 'Over time',
   'stage-view.window': 'TCP’s window',
   'stage-view.waterfall': 'Waterfall of a request',
+  'stage-view.delays': 'Parts of the delay',
   'stage-view.choose': 'View on the stage',
   'stage-view.same': 'The same view as before',
   'stage-view.empty': '{view}: nothing so far.',

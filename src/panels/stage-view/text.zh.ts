@@ -12,6 +12,7 @@ export const texts = {
   'stage-view.timeline': '随时间的变化',
   'stage-view.window': 'TCP 窗口',
   'stage-view.waterfall': '请求的瀑布图',
+  'stage-view.delays': '时延的组成',
   'stage-view.choose': '舞台上的视图',
   'stage-view.same': '沿用之前的视图',
   'stage-view.empty': '{view}：暂无内容。',

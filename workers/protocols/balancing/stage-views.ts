@@ -3,7 +3,7 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 export const stageViews: FamilyViews = {
   defaults: { balance: { kind: 'network' } },
   named: {
-    'balance-losing-a-server': { kind: 'ring', nodes: ['LB'] },
+    'balance-losing-a-server': { kind: 'ring', nodes: ['LB'], mark: 'user-14' },
     'balance-black-hole': { kind: 'chart', id: 'shares' },
     'balance-herd': { kind: 'chart', id: 'waiting' },
     'balance-weighted': { kind: 'chart', id: 'waiting', mark: 'S1' },

@@ -26,8 +26,8 @@ export const stageViews: FamilyViews = {
     'message-eavesdropper': { kind: 'sequence' },
     'message-chunks': { kind: 'messages', mark: 1 },
     'message-go-away': { kind: 'sequence', nodes: ['S', 'C', 'T'] },
-    'message-over-udp': { kind: 'activity', mark: 'file-6' },
-    'message-pipelining': { kind: 'activity', mark: 'file-2' },
+    'message-over-udp': { kind: 'activity', mark: '/file-6' },
+    'message-pipelining': { kind: 'activity', mark: '/file-2' },
     'message-raft-over-tcp': { kind: 'timeline', id: 'leader' },
   },
 };

@@ -10,8 +10,8 @@ export const stageViews: FamilyViews = {
   named: {
     'routing-textbook': { kind: 'steps', mark: '(z)' },
     'routing-two-ways': { kind: 'table', id: 'forwarding', nodes: ['A'], mark: 'B' },
-    'routing-ring': { kind: 'timeline', id: 'probes' },
-    'routing-arpanet-1969': { kind: 'timeline', id: 'probes' },
+    'routing-ring': { kind: 'sequence' },
+    'routing-arpanet-1969': { kind: 'delays' },
     'routing-two-cuts': { kind: 'timeline', id: 'probes' },
     'routing-flapping-link': { kind: 'timeline', id: 'probes' },
     'routing-lost-hello': { kind: 'timeline', id: 'probes' },

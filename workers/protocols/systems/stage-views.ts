@@ -8,7 +8,6 @@ export const stageViews: FamilyViews = {
     'system-metastable': { kind: 'chart', id: 'queues' },
     'system-retry-amplification': { kind: 'chart', id: 'calls', mark: 'db' },
     'system-chain-or-queue': { kind: 'chart', id: 'outcomes' },
-    'system-connection-pool': { kind: 'waterfall', id: 'slowest' },
     'system-late-autoscaler': { kind: 'chart', id: 'utilisation' },
     'system-scale-out': { kind: 'chart', id: 'outcomes' },
     'system-grpc-one-pod': { kind: 'network' },

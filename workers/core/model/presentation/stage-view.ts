@@ -15,6 +15,7 @@ export const stageViewKinds = [
   'timeline',
   'window',
   'waterfall',
+  'delays',
 ] as const;
 
 export type StageViewKind = (typeof stageViewKinds)[number];
