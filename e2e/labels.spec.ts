@@ -24,7 +24,7 @@ test('Raft’s servers show their term and the entry in question, and leave thei
 
 test('an acceptor shows its promise and value, and a count says its period', async ({ page }) => {
   await showStep(page, 'paxos-two-proposers', 1);
-  await expect(node(page, 'S3')).toContainText(/promised\d+accepted\d+: tea/);
+  await expect(node(page, 'S3')).toContainText(/promised ?\d+accepted ?\d+: tea/);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/Messages \d+ since/);
   await expect(page.locator('.answerfigures')).toContainText(/At the end.*Ballots.*s to .*Messages/);
 });
@@ -37,5 +37,7 @@ test('a participant still shows its vote after the outcome', async ({ page }) =>
 test('at the answer, the strip has the figures of the answer', async ({ page }) => {
   await showStep(page, 'message-chunks', -1);
   const cells = await page.locator('.answerfigures td').allTextContents();
-  await expect(page.locator('[data-figure^=answer] b')).toHaveText(cells.map((cell) => cell.replace('→', '')));
+  await expect(page.locator('[data-figure^=answer] b:not(.runlabel)')).toHaveText(
+    cells.map((cell) => cell.replace('→', '')),
+  );
 });

@@ -68,6 +68,8 @@ test('the legend lists only what is drawn: no message inside a segment, and none
   page,
 }) => {
   await openScenario(page, 'message-eavesdropper');
+  // Above an open drawer, the network has the stage and its legend.
+  await button(page, /^(Timeline|Metrics|Packets)$/).click();
   const legend = page.getByRole('note', { name: 'Legend' });
   await expect(legend).toContainText('ClientHello');
   await page.locator('button.suggestion').click();

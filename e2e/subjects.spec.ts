@@ -50,7 +50,7 @@ test('the clients that write to Raft stand at their servers, from their first wr
 
 test('a client leaves the stage after its last write', async ({ page }) => {
   await openScenario(page, 'raft-leader-crash', '2.015 s');
-  const clients = network(page).locator('.clients text');
+  const clients = network(page).locator('.clients g:not(.entry) text');
   await expect(clients).toHaveText([/x ← 8/]);
   await goTo(page, '5 s');
   await expect(clients).toHaveCount(0);

@@ -1,7 +1,7 @@
 /**
  * Clients that exist only as a scenario's workload: a tag on the server to which each writes. It quotes the latest write
  * only if that server leads and has appended it, so a refused write never looks accepted. The log entry that the
- * question is about takes the place of that tag.
+ * question is about has such a tag too, below the client's.
  */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
@@ -54,7 +54,7 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
         const latest = writes.findLast(({ time }) => time <= playhead.time);
         const server = nodes.find(({ spec }) => spec.id === id);
         // The kernel makes no request of a server that is down.
-        if (!latest || !server?.up || entries.some(({ node }) => node === id)) return [];
+        if (!latest || !server?.up) return [];
         const { time, data } = latest;
         const isTaken =
           playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
@@ -63,9 +63,11 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
         const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
         return [{ node: id, text, className: '' }];
       });
-      const tags = [...clients, ...entries].flatMap((tag) => {
+      const tags = [...entries, ...clients].flatMap((tag, at, all) => {
+        const below = all.slice(0, at).filter((other) => other.node === tag.node).length;
+        const lift = TIP + HALF_HEIGHT + below * (TIP + 2 * HALF_HEIGHT);
         const node = scene.node(tag.node);
-        return node?.inside ? [{ ...tag, x: node.box.x, y: node.box.y - node.disc - TIP - HALF_HEIGHT }] : [];
+        return node?.inside ? [{ ...tag, x: node.box.x, y: node.box.y - node.disc - lift }] : [];
       });
       const next = JSON.stringify(tags);
       if (next === written) return;

@@ -8,7 +8,7 @@ import { isPacketShown } from '../../../run/frames/hidden.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
 import type { Obstacles } from '../../paint/labels.ts';
-import type { Layers } from '../../paint/layers.ts';
+import { coveredBy, type Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
@@ -130,7 +130,7 @@ export function mountKeyStep(
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event).filter(
         (hop) => scene.link(hop.flight.link) && isPacketShown(hop, hidden),
       );
-      const taken = scene.nodes.map(({ box }) => box);
+      const taken = [...scene.nodes.map(({ box }) => box), ...coveredBy(obstacles, scene.detail)];
       const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, obstacles));
       const described = JSON.stringify(shapes);
       if (described !== drawn.shapes) drawShapes(ways, group, shapes);
