@@ -66,6 +66,11 @@ describe('any action has an answer', () => {
     );
   });
 
+  test('an algorithm that falls silent says so, although its nodes show the same', () => {
+    const { sentences } = answerBuiltin('algorithm-chord', { at: 5e6, do: [{ kind: 'crash', node: 'N42' }] });
+    expect(sentences.at(-1)).toEqual({ key: 'answer.ends-early', args: { now: 0, before: 10 } });
+  });
+
   test('a dead database fails the requests that the run without it serves', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
     const [failed, done] = figures;

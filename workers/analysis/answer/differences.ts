@@ -1,5 +1,5 @@
 /** The answer to any change: the checks, the protocol's result, and what became of the work. */
-import type { Effect } from '../../core/contract/effect.ts';
+import type { Effect, RunRecord } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
@@ -9,18 +9,25 @@ import { tellWork, type Told } from './work.ts';
 
 const nothing: Told = { sentences: [], figures: [] };
 
-function tellChecks({ broken: [broken], mended: [mended] }: Effect): AnswerSentence | null {
+function tellChecks(
+  { broken: [broken], mended: [mended] }: Effect,
+  { failedChecks: [failed] }: RunRecord,
+): AnswerSentence | null {
   if (broken !== undefined) return { key: 'answer.check.fails', args: { violation: broken } };
-  return mended === undefined ? null : { key: 'answer.check.mended', args: { violation: mended } };
+  if (mended !== undefined) return { key: 'answer.check.mended', args: { violation: mended } };
+  return failed === undefined ? null : { key: 'answer.check.same', args: { violation: failed } };
 }
 
 /** A finite job has too few units for a mean delay, so its time is that of its last message. */
 function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   const [usual, now] = [without.report(until).headline, changed.report(until).headline];
-  const [before, after] = [usual.lastDoneAt, now.lastDoneAt];
-  if (!before || !after || !isNotable(before, after)) return nothing;
+  const [before, after] = [usual.lastDoneAt, now.lastDoneAt ?? 0];
+  if (!before || !isNotable(before, after)) return nothing;
   // A job that breaks off is no quicker.
-  if (after < before && now.done < usual.done) return nothing;
+  if (after < before && now.done < usual.done) {
+    const early = { key: 'answer.ends-early', args: { now: now.done, before: usual.done } };
+    return changed.kernel.folds.subject.unit === 'packets' ? { ...nothing, sentences: [early] } : nothing;
+  }
   const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
   const args = { now: formatFigure('Ms', figure.with), before: formatFigure('Ms', figure.without) };
   return { sentences: [{ key: 'answer.lastArrivalMs', args }], figures: [figure] };
@@ -35,9 +42,12 @@ function tellCost(runs: TwoRuns, { findings }: Effect): Told {
 }
 
 export function tellDifferences(runs: TwoRuns): Told {
-  const effect = findEffect(runs.without.work.read(runs.until), runs.with.work.read(runs.until));
+  const changed = runs.with.work.read(runs.until);
+  const effect = findEffect(runs.without.work.read(runs.until), changed);
   const cost = tellCost(runs, effect);
-  const sentences = [tellChecks(effect), ...tellResults(runs), ...cost.sentences].filter((each) => each !== null);
+  const sentences = [tellChecks(effect, changed), ...tellResults(runs), ...cost.sentences].filter(
+    (each) => each !== null,
+  );
   if (sentences.length > 0) return { sentences, figures: cost.figures };
   return { sentences: [{ key: 'answer.nothing', args: {} }], figures: [] };
 }

@@ -3,21 +3,27 @@ import type { Finding } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { countBad, findEffect, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
-import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import { isOfferedSince, outagesSince, recoveredAt } from '../runs/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 const formatSpan = (from: Nanoseconds, to: Nanoseconds): string => formatFigure('Ms', (to - from) / MILLISECOND);
 
-/** The end of an outage that only the changed run has. */
+/** The end of an outage that only the changed run has, or that only the changed run ends in one. */
 function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSentence | null {
   const report = changed.report(until);
   const outages = outagesSince(report, from);
-  if (outages.length === 0 || outagesSince(without.report(until), from).length > 0) return null;
   const end = recoveredAt(changed.kernel, report, from);
+  if (outages.length === 0 || outagesSince(without.report(until), end < Infinity ? from : until).length > 0)
+    return null;
   if (end < Infinity) {
     return { key: 'answer.outage.ends', args: { time: formatSpan(Math.max(from, outages[0]!.from), end) } };
   }
-  return outages.at(-1)!.to === null ? { key: 'answer.outage.lasts', args: { time: formatSpan(0, until) } } : null;
+  // A cluster that agrees again, and is given no more work, may well have recovered.
+  const isUntested =
+    report.headline.agreement?.value && !isOfferedSince(changed.kernel, changed.tail?.from ?? from, until);
+  return outages.at(-1)!.to === null && !isUntested
+    ? { key: 'answer.outage.lasts', args: { time: formatSpan(0, until) } }
+    : null;
 }
 
 /** The finding about a group in the last stretch of the runs, if it had work there. */

@@ -1,6 +1,7 @@
 /** Sentences that describe the difference between two runs. */
 export const texts = {
   'answer.check.fails': '<b>{violation}</b>.',
+  'answer.check.same': '{violation}, as in the other run.',
   'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',
   'answer.majority.none': '<b>No leader</b> has a majority.',
   'answer.majority.first': '<n>{node}</n> leads, with {count} of {all} servers.',
@@ -29,6 +30,7 @@ export const texts = {
   'answer.outcome.none': 'The nodes reach <b>no agreement</b>.',
   'answer.commit.committed': 'The transaction <b>commits</b> at <n>{nodes}</n>.',
   'answer.commit.aborted': 'The transaction <b>aborts</b> at <n>{nodes}</n>.',
+  'answer.commit.unaware': 'The transaction <b>aborts</b>, but the news does not reach <n>{nodes}</n>.',
   'answer.commit.blocked':
     'The transaction is <b>blocked</b> at <n>{nodes}</n>: the vote was yes, and no decision comes.',
   'answer.commit.split': 'The transaction commits at <n>{committed}</n>, but aborts at <n>{aborted}</n>.',
@@ -66,7 +68,7 @@ export const texts = {
   'answer.nodes_one': '<n>{node}</n> ends with “<b>{now}</b>” instead of “{before}”.',
   'answer.nodes_other': '{count} nodes end differently: <n>{node}</n> with “<b>{now}</b>” instead of “{before}”.',
   'answer.nodes.unfinished': 'The algorithm <b>does not finish</b> at <n>{nodes}</n>.',
-  'answer.nodes.same': 'Every running node ends with the same result as before.',
+  'answer.nodes.same': 'Every running node shows the same at the end as before.',
   'answer.search.unfinished': 'The search <b>does not finish</b>.',
   'answer.distance': '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}.',
   'answer.distance.same': 'All distances from <n>{from}</n> stay the same.',
@@ -91,5 +93,6 @@ export const texts = {
   'answer.outage.lasts': 'At {time} it has not recovered.',
   'answer.tail': 'In the last {time}, {now} of {all} are affected.',
   'answer.lastArrivalMs': 'It ends at <b>{now}</b> instead of {before}.',
+  'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',
   'answer.nothing': 'No check and no result differs.',
 } as const;

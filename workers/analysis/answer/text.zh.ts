@@ -1,5 +1,6 @@
 export const texts = {
   'answer.check.fails': '<b>{violation}</b>。',
+  'answer.check.same': '两次运行都有这个问题：{violation}。',
   'answer.check.mended': '这个问题不再出现：<b>{violation}</b>。',
   'answer.majority.none': '<b>没有领导者</b>得到多数派的支持。',
   'answer.majority.first': '<n>{node}</n> 成为领导者，{all} 台服务器中能联系上 {count} 台。',
@@ -28,6 +29,7 @@ export const texts = {
   'answer.outcome.none': '各节点<b>无法达成一致</b>。',
   'answer.commit.committed': '事务在 <n>{nodes}</n> 上<b>提交</b>。',
   'answer.commit.aborted': '事务在 <n>{nodes}</n> 上<b>中止</b>。',
+  'answer.commit.unaware': '事务<b>中止</b>，但 <n>{nodes}</n> 始终不知道。',
   'answer.commit.blocked': '事务在 <n>{nodes}</n> 上<b>阻塞</b>：已投赞成票，却等不到决定。',
   'answer.commit.split': '事务在 <n>{committed}</n> 上提交，却在 <n>{aborted}</n> 上中止。',
   'answer.commit.none': '在运行的参与者都没有投票，也没有做出决定。',
@@ -63,7 +65,7 @@ export const texts = {
   'answer.nodes_one': '<n>{node}</n> 的结果从“{before}”变为“<b>{now}</b>”。',
   'answer.nodes_other': '{count} 个节点的结果变了，例如 <n>{node}</n> 从“{before}”变为“<b>{now}</b>”。',
   'answer.nodes.unfinished': '算法在 <n>{nodes}</n> 上<b>没能完成</b>。',
-  'answer.nodes.same': '在运行的各节点，结果都和原来一样。',
+  'answer.nodes.same': '在运行的各节点，最后显示的内容和原来一样。',
   'answer.search.unfinished': '搜索<b>没能完成</b>。',
   'answer.distance': '<n>{from}</n> 到 <n>{to}</n> 的距离从 {before} 变为 <b>{now}</b>。',
   'answer.distance.same': '<n>{from}</n> 到各节点的距离都不变。',
@@ -86,5 +88,6 @@ export const texts = {
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
   'answer.tail': '最后 {time} 内有 {now}/{all} 受影响。',
   'answer.lastArrivalMs': '结束的时刻从 {before} 变为 <b>{now}</b>。',
+  'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',
   'answer.nothing': '各项检查和结果都没有变化。',
 } as const;

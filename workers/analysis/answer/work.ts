@@ -65,10 +65,11 @@ function withNewFailures(told: readonly Finding[], findings: readonly Finding[])
   return [{ ...failing, kind: 'lost', size }, ...told.filter((each) => each.size > 0 || each.kind !== 'slower')];
 }
 
-/** The group whose count of bad units has changed most. If none has, the first group, and one that was not tested. */
+/** The group whose count of bad units has changed most. If none has, one that was tested and one that was not. */
 function chooseUnclear(findings: readonly Finding[]): Finding[] {
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
-  const sorted = findings.toSorted((a, b) => change(b) - change(a));
+  const shift = (finding: Finding): number => Math.abs(finding.with.offered - finding.without.offered);
+  const sorted = findings.toSorted((a, b) => change(b) - change(a) || shift(b) - shift(a));
   if (sorted.some(change)) return sorted.slice(0, 1);
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
@@ -123,7 +124,7 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
     ? withVerdict(withNewFailures(chooseClear(findings.filter(isClear)), findings))
     : chooseUnclear(findings);
   const stall = [
-    ...(told.some(isClear) ? [] : tellLongestWait(runs, findings)),
+    ...(told.some(isUnserved) ? [] : tellLongestWait(runs, findings)),
     ...tellRecovery(runs, told.find(isUnserved)),
   ];
   const sentences = told.map((finding) => ({

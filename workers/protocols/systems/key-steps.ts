@@ -31,7 +31,10 @@ export const keySteps: FamilySteps = {
       'A call of {node} to {part} fails on a refused or reset connection.',
       '连接被拒绝或重置，{node} 调用 {part} 失败。',
     ),
-    'service.register': say('{instance+} {instance+:is|are} ready for calls.', '{instance+} 已就绪，可以接收调用。'),
+    'service.register': say(
+      'By now {instance+} {instance+:is|are} ready for calls.',
+      '{instance+} 已就绪，可以接收调用。',
+    ),
     lost_service: say(
       'A caller waits until it gets an answer, a refusal or its timeout.',
       '调用方会一直等，直到得到应答、被拒绝或超时。',

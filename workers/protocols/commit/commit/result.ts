@@ -13,5 +13,7 @@ export const commitResult: ResultTeller<State> = ({ running }) => {
   if (committed.length > 0 && aborted.length > 0) return { key: 'answer.commit.split', args: { committed, aborted } };
   if (blocked.length > 0) return { key: 'answer.commit.blocked', args: { nodes: blocked } };
   if (committed.length > 0) return { key: 'answer.commit.committed', args: { nodes: committed } };
+  const unaware = inPhase('idle', 'working');
+  if (aborted.length > 0 && unaware.length > 0) return { key: 'answer.commit.unaware', args: { nodes: unaware } };
   return { key: aborted.length > 0 ? 'answer.commit.aborted' : 'answer.commit.none', args: { nodes: aborted } };
 };
