@@ -209,6 +209,16 @@ export default defineConfig({
               name: 'shared',
               test: /workers[\\/](wire[\\/](kinds|decoder|encoder)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|givens|reachability)))/,
             },
+            // Small modules that load together compress better as one.
+            ...Object.entries({
+              grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|consensus-services|protobuf|http2-windows)\.ts/,
+              brokers: /protocols[\\/]brokers[\\/](workload|requests|public|\w+[\\/](settings|field-table))\.ts/,
+              consensus:
+                /protocols[\\/](consensus[\\/](public|nodes|(raft|kv)[\\/]settings)|.*(election-timing|command-text))\.ts/,
+              tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
+              traffic:
+                /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,
+            }).map(([name, test]) => ({ name, test, includeDependenciesRecursively: false })),
           ],
         },
       },
