@@ -7,7 +7,15 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import { chooseBest, kindOf, listCandidates, occursIn, withoutRoutine, withLastTurn } from './candidates.ts';
+import {
+  chooseBest,
+  kindOf,
+  listCandidates,
+  occursIn,
+  withoutRoutine,
+  withLastTurn,
+  type Candidate,
+} from './candidates.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { changesNothing, isScripted } from './sentences.ts';
 import { makeSteps } from './step.ts';

@@ -22,7 +22,7 @@ export function watchStuckWork(kernel: Kernel): (event: TapeEvent) => Happening[
       account.readOpen(kept, event.time, ({ how, since }) => {
         if (how === 'waiting' && event.time - since > SECOND) told.add(at);
       });
-      const args = { form: account.entry.protocol.name };
+      const args = { form: account.entry?.protocol.name ?? null };
       return told.has(at) ? [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }] : [];
     });
   };
