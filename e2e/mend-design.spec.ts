@@ -116,12 +116,12 @@ test.describe('on a phone', () => {
   }) => {
     await openScenario(page, 'raft-election', '1 s');
     const touch = await page.context().newCDPSession(page);
-    const place = await placeOfNode(node(page, 'S4'));
+    const place = await placeOfNode(node(page, 'S5'));
     await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [place] });
     await page.waitForFunction(({ x, y }) => document.elementFromPoint(x, y)?.closest('[role=menuitem]'), place);
     await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await page.getByRole('menuitem', { name: 'Inspect' }).tap();
-    await expect(node(page, 'S4')).not.toHaveAccessibleName(/, down/);
+    await expect(node(page, 'S5')).not.toHaveAccessibleName(/, down/);
 
     await node(page, 'S2').tap();
     const crash = page.getByRole('region', { name: 'Inspector' }).getByRole('button', { name: 'Crash', exact: true });

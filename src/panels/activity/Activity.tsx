@@ -135,7 +135,7 @@ function useRows(session: Session): readonly (ActivityRow & { readonly drawn: Ac
 }
 
 /** Clips a row's ongoing spans at `time`, for a row whose future is not known yet. */
-function upTo(row: ActivityRow, time: number): ActivityRow {
+export function upTo(row: ActivityRow, time: number): ActivityRow {
   return { ...row, spans: row.spans.map((span) => ({ ...span, until: span.until ?? time })) };
 }
 

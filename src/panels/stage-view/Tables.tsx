@@ -37,9 +37,16 @@ export function NodePanels({ session, view, width, height }: StageViewProps): Re
   const first = shown[0]?.panel;
   if (!first) return <NothingYet session={session} view={view} ids={all.map(({ panel }) => panel.id)} />;
   if (isHash(first)) {
+    const marked = first.keys.find(({ key }) => key === view.mark);
+    const owners = marked ? [...new Set([marked.was ?? marked.node, marked.node])] : [];
     return (
       <div className="viewring">
         <HashPanel panel={first} markedKey={String(view.mark)} />
+        {marked ? (
+          <p className="viewkey">
+            ◯ {marked.key}: {owners.map((node) => sessionNames(session).node(node)).join(' → ')}
+          </p>
+        ) : null}
       </div>
     );
   }

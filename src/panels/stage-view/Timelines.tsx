@@ -8,7 +8,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
-import { lastActivity } from '../activity/Activity.tsx';
+import { lastActivity, upTo } from '../activity/Activity.tsx';
 import { ActivityKey } from '../activity/ActivityKey.tsx';
 import { Row } from '../activity/Row.tsx';
 import { heightOf, sizesFor } from '../activity/sizes.ts';
@@ -50,7 +50,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
   const drawn = rows.map((row, at) => ({
     key: String(at),
     height: heightOf(row, sizes),
-    marks: <Row row={row} x={x} sizes={sizes} knownUntil={time} />,
+    marks: <Row row={upTo(row, time)} x={x} sizes={sizes} knownUntil={time} />,
     label: (
       <span className={nameOf(row) === String(view.mark) ? 'marked' : undefined} style={{ maxWidth: left }}>
         {nameOf(row)}
@@ -60,7 +60,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
   return (
     <div className="activity keyabove">
       <div className="activityrows" style={{ lineHeight: `${sizes.bar + 4}px` }}>
-        <TimeRows session={session} x={x} rows={drawn} summary={text('stage-view.activity')} knownUntil={0} />
+        <TimeRows session={session} x={x} rows={drawn} summary={text('stage-view.activity')} />
       </div>
       <TimeAxis x={x} width={width} session={session} />
       <ActivityKey session={session} rows={rows} />

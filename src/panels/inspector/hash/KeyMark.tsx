@@ -32,20 +32,13 @@ export function KeyMark({ placed, shading: { lit, shade, markedKey }, x, y, radi
   const moved = hasMoved(placed);
   const dim = lit !== null && lit !== node && lit !== was;
   return (
-    <>
-      <circle
-        className={`keymark ${shade(node)} ${key === markedKey ? 'marked' : ''} ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`}
-        cx={x}
-        cy={y}
-        r={moved ? radius + 1 : radius}
-      >
-        <title>{moved ? `${key}: ${was!} → ${node}` : `${key}: ${node}`}</title>
-      </circle>
-      {key === markedKey ? (
-        <text className="halo" x={x} y={y + 18}>
-          {key}
-        </text>
-      ) : null}
-    </>
+    <circle
+      className={`keymark ${shade(node)} ${key === markedKey ? 'marked' : ''} ${moved ? 'moved' : ''} ${dim ? 'dim' : ''}`}
+      cx={x}
+      cy={y}
+      r={key === markedKey ? 2 * radius : moved ? radius + 1 : radius}
+    >
+      <title>{moved ? `${key}: ${was!} → ${node}` : `${key}: ${node}`}</title>
+    </circle>
   );
 }
