@@ -136,8 +136,9 @@ export class System {
   }
 
   /** The process's new state and sent messages. */
-  #collect(process: number, state: Json): Outcome {
-    const { self, name } = this.members[process]!;
+  #collect(process: number, whole: Json): Outcome {
+    const { protocol, self, name } = this.members[process]!;
+    const state = protocol.withoutDrawing?.(whole) ?? whole;
     const figure = this.figures.numberOf({ process, state, disk: self.disk, timers: [...self.timers].sort() });
     const sent = self.sent.flatMap(({ to, message }) => {
       const receiver = this.processOf(to, name);

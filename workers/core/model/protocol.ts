@@ -172,6 +172,8 @@ export interface Protocol<Config, State, Message, Timer extends string, Request>
   readonly settling: (config: Config) => Nanoseconds;
   /** Exact length of the message's encoding in bytes. */
   readonly size: (message: Message) => number;
+  /** The state without what only the drawing reads, so that the model checker (`explore`) counts no state twice. */
+  readonly withoutDrawing?: (state: State) => State;
   /**
    * Starts the process, and returns its initial state.
    * @param disk the contents last written by `self.persist`, if any

@@ -120,6 +120,12 @@ describe('the states that Gray and Lamport’s specification can reach', () => {
     }),
   );
 
+  test('the vote that a manager shows until it crashes adds no states', () => {
+    const two = applySettings(count, { set: { managers: 2 } }, registry);
+    const explorer = new Explorer(two, registry, { losses: 0, duplicates: 'any', crashes: 1 });
+    expect(explorer.explore({ states: 1000, depth: Infinity }).states).toBe(471);
+  });
+
   test('without a yes from everybody, one commits and another aborts', () => {
     expect(explored({ ...count, bugs: ['commit-without-all'] }).violations.map(({ invariant }) => invariant)).toEqual([
       'commit.all-voted',

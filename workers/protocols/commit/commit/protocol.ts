@@ -22,6 +22,11 @@ export const commit: Protocol<Config, State, Message, Timer, Request> = {
   header: TCP_HEADERS,
   settling: () => 0,
   size: grpcLengths(commitService),
+  withoutDrawing(state) {
+    if (state.role === 'coordinator') return state;
+    const { vote: _vote, ...rest } = state;
+    return rest;
+  },
   start(self, config, disk) {
     const saved = disk as Disk | undefined;
     return self.id === config.coordinator ? startCoordinator(self, saved) : startManager(self, saved);
