@@ -1,5 +1,5 @@
 import { useEffect, type ReactNode } from 'react';
-import type { LogRow } from '../../../workers/core/model/presentation/chart.ts';
+import type { LogCell, LogRow } from '../../../workers/core/model/presentation/chart.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
@@ -22,7 +22,8 @@ const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
 export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
   const rows = useLogRows(session, view.nodes).map((row) => (view.id === 'terms' ? withTerms(row) : row));
-  useMarkAtNodes(session, rows, view.mark);
+  const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
+  useMarkAtNodes(session, rows, view.mark, down);
   if (rows.length === 0) return <NothingYet session={session} view={view} />;
   const names = sessionNames(session);
   const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
@@ -35,7 +36,6 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
   const shown = rows.flatMap(({ entries }) => entries.filter(({ index }) => indexes.includes(index)));
   const { processes } = session.store.getState().info.scenario;
   const termName = processes.map(({ protocol }) => appearanceOf(protocol)?.termName).find(Boolean) ?? 'stage.node.term';
-  const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
   const size = { width: column - 6, height: pitch * 0.78 };
   return (
     <>
@@ -92,15 +92,23 @@ function useMarkAtNodes(
   { store }: StageViewProps['session'],
   rows: readonly LogRow[],
   mark: StageViewProps['view']['mark'],
+  down: ReadonlySet<string>,
 ): void {
   const index = markedIndex(rows, mark);
+  // A server that is down has forgotten what is committed, so the others tell.
+  const committedElsewhere = ({ term }: LogCell): boolean =>
+    rows.some((row) =>
+      row.entries.some((each) => each.index === index && each.term === term && index <= row.committed),
+    );
   const entries = rows.flatMap(({ node, committed, entries: all }) =>
     all
       .filter((entry) => entry.index === index && (mark === index || mark === entry.text))
       .map((entry) => ({
         node,
         text: entry.text,
-        className: classes('entry', hueOf(entry.term), { tentative: entry.index > committed }),
+        className: classes('entry', hueOf(entry.term), {
+          tentative: down.has(node) ? !committedElsewhere(entry) : entry.index > committed,
+        }),
       })),
   );
   const written = JSON.stringify(entries);

@@ -34,13 +34,16 @@ const logs: ChartFold<Deleted> = {
       const state = stateOf(raft, worldView, node);
       return state ? [{ node, state }] : [];
     });
-    const last = Math.max(0, ...servers.map(({ state }) => state.log.lastIndex));
-    const rows = worldView.nodes.flatMap((node) => {
+    const stored = worldView.nodes.flatMap((node) => {
       // A server that is down still has its log, but has forgotten how much of it is committed.
       const disk = worldView.disk(node, raft.name) as Disk | undefined;
       const kept = stateOf(raft, worldView, node) ?? (disk && { log: disk.log, commitIndex: 0 });
-      return kept ? rowOf(node, kept, leaderOf(servers), last, ofServer(value, node) ?? []) : [];
+      return kept ? { node, kept } : [];
     });
+    const last = Math.max(0, ...stored.map(({ kept }) => kept.log.lastIndex));
+    const rows = stored.map(({ node, kept }) =>
+      rowOf(node, kept, leaderOf(servers), last, ofServer(value, node) ?? []),
+    );
     return { charts: [], warnings: [], logs: rows };
   },
 };
