@@ -48,8 +48,10 @@ export const leaderCrash = raftScenario({
         slots: { command: 'x ← 8' },
         label: { en: 'Servers applying x←8', zh: '执行 x←8 的服务器' },
       },
+      // With other settings, the dropped packet is another one, and S2 may win.
+      { name: 'winsOfS2', count: 'raft.leader', slots: { node: 'S2' } },
     ],
-    expect: ['seventh = 5', 'eighth = 0', 'failed = 1', 'leaderElections = 2'],
+    expect: ['seventh = 5', 'eighth = 0', 'failed = 1', 'leaderElections = 2', 'winsOfS2 = 0'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],
