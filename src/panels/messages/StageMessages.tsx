@@ -4,6 +4,7 @@ import { isEventful, type MessageRow } from '../../../workers/core/model/present
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
+import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 import { chooseColumns, slotAt } from './columns.ts';
 import { Holder, linesOf, MARGINS, type Grid } from './Holder.tsx';
@@ -28,7 +29,7 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
   const zoom = Math.max(1, Math.min(room.width / ROOMY.width, room.height / ROOMY.height));
   const [width, height] = [room.width / zoom, room.height / zoom];
   const isAtStep = useStore(session.store, ({ litStep }) => Boolean(litStep));
-  if (all.length === 0) return <p className="viewkey">{text('messages.none')}</p>;
+  if (all.length === 0) return <NothingYet session={session} view={view} />;
   const streamOf = (row: MessageRow): number => all.findIndex((other) => isSameStream(row, other));
   const hasTrails = all.length === 2 && all[0]!.ranges.some(({ cell }) => cell.trail);
   const shares = all.length === 2 ? sharesOf(all[1]!) : '';

@@ -1,6 +1,5 @@
 /** The view of numbered messages. */
 export const texts = {
-  'messages.none': 'No message has been sent yet.',
   'messages.more': 'More nodes do not fit here.',
   'messages.role.sends': 'sends',
   'messages.role.receives': 'receives',

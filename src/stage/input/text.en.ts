@@ -16,7 +16,7 @@ export const texts = {
   'stage.menu.fit': 'Show everything',
   'stage.chip.hold': 'No rule broken',
   'stage.chip.open.named': 'Still open: “{name}”',
-  'stage.chip.open': '{count} rules not yet checked',
+  'stage.chip.open': '{count} rules still open',
   'stage.chip.lapsed': '({count} not checked)',
   'stage.chip.more': '+{count}',
   'stage.chip.powerless': '{node} leads but reaches no majority',

@@ -16,7 +16,7 @@ export const texts = {
   'stage.menu.fit': '显示整个网络',
   'stage.chip.hold': '未违反任何规则',
   'stage.chip.open.named': '尚待确认：{name}',
-  'stage.chip.open': '{count} 条规则尚待检查',
+  'stage.chip.open': '{count} 条规则尚待确认',
   'stage.chip.lapsed': '（{count} 条不再检查）',
   'stage.chip.more': '+{count}',
   'stage.chip.powerless': '{node} 是领导者，但联系不上多数派',

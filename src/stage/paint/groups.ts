@@ -89,13 +89,13 @@ export function mountGroups(svg: SVGSVGElement): DrawnLayer {
         .selectAll<SVGPathElement, (typeof shapes)[number]>('path')
         .data(shapes, ({ name }) => name)
         .join('path')
-        .attr('class', (_shape, at) => (at % 2 === 0 ? 'quorum' : 'quorum other'))
+        .attr('class', (_shape, at) => (at % 2 === 0 ? 'nodegroup' : 'nodegroup other'))
         .attr('d', ({ path }) => path);
       group
         .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
         .data(shapes, ({ name }) => name)
         .join('text')
-        .attr('class', 'quorumname')
+        .attr('class', 'nodegroupname')
         .attr('x', ({ at }) => at.x)
         .attr('y', ({ at }) => at.y)
         .text(({ name }) => name);

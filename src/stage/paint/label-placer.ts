@@ -80,7 +80,7 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
       appearance.search?.sumOf(link.spec, state.directions) ??
         (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
-      loss > 0 ? translate('stage.link.loss', { percent: Math.round(loss * 100) }) : '',
+      loss > 0 ? translate('stage.link.loss', { percent: Number((loss * 100).toPrecision(3)) }) : '',
     ];
     // Separate with a bar: the link shows through a middle dot's halo, so "4 · 20 ms" would read as a range.
     const text = parts.filter((part) => part !== '').join(' | ');

@@ -38,7 +38,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     'The bandwidth of {link+} is now {value} kb/s.',
     '{link+} 的带宽变为 {value} kb/s。',
   ),
-  'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的开销变为 {value}。'),
+  'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
   'action.configure': say('The settings of {node+} change.', '{node+} 的设置改变。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
   'action.add-link': say('A link is added.', '新增一条链路。'),

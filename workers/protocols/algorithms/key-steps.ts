@@ -131,7 +131,7 @@ export const keySteps: FamilySteps = {
     ),
     lost_bully: say(
       'A node that hears nothing from any higher node takes them for dead, and takes over.',
-      '听不到任何编号更大的节点，节点就当它们都已宕机，自己接任。',
+      '编号更大的节点都没有回应时，节点就当它们已宕机，自己接任。',
     ),
     'lost_chain-replication': say(
       'A node skips any server that it cannot reach. The client repeats a write until a tail confirms it.',

@@ -59,11 +59,11 @@ export const keySteps: FamilySteps = {
     ),
     'lost_multi-paxos': say(
       'The leader needs only a majority. But a server that does not hear from it tries to lead.',
-      '领导者有多数派即可，但听不到它的服务器会自己争当领导者。',
+      '领导者得到多数派响应即可，但其他服务器收不到它的消息就会发起竞选。',
     ),
     lost_viewstamped: say(
       'The primary needs only a majority. But a backup that does not hear from it starts a view change.',
-      '主节点有多数派即可，但听不到它的备份节点会发起视图切换。',
+      '主副本得到多数派响应即可，但备份副本收不到它的消息就会发起视图切换。',
     ),
   },
   named: {

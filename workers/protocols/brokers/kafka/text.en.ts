@@ -4,6 +4,7 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 export const texts = {
   'kafka.message.Produce': 'Write',
   'kafka.message.ProduceResponse': 'Ack',
+  'kafka.message.ProduceResponse.refused': 'Write error',
   'kafka.message.Fetch': 'Fetch',
   'kafka.message.FetchResponse': 'Fetched records',
   'kafka.send.sentence':

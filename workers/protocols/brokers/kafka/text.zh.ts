@@ -5,6 +5,7 @@ import type { texts as english } from './text.en.ts';
 export const texts = {
   'kafka.message.Produce': '写入',
   'kafka.message.ProduceResponse': '确认',
+  'kafka.message.ProduceResponse.refused': '写入出错',
   'kafka.message.Fetch': '拉取',
   'kafka.message.FetchResponse': '拉取到的消息',
   'kafka.send.sentence':

@@ -33,6 +33,10 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
     batchesIn(message)
       .flatMap(({ entries }) => entries.flatMap(({ number }) => number ?? []))
       .join(', '),
+  marks: (message) =>
+    message.kind === 'ProduceResponse' && message.results.some(({ error }) => error !== 'NONE')
+      ? { refused: true }
+      : {},
   versionsIn: () => [],
   asks: [
     {

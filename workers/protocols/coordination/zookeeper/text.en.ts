@@ -190,7 +190,7 @@ export const texts = {
   'zookeeper.node.client': 'program',
   'zookeeper.node.storage': 'storage',
   'zookeeper.says.waits': 'waits for {owner}',
-  'zookeeper.says.holds': 'has the lock, token {token}',
+  'zookeeper.says.holds': 'lock token {token}',
   'zookeeper.says.paused': 'paused, token {token}',
   'zookeeper.says.counts': 'knows {value}',
   'zookeeper.says.newest': 'newest token {newest}',

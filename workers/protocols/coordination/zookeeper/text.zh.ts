@@ -165,7 +165,7 @@ export const texts = {
   'zookeeper.node.client': '程序',
   'zookeeper.node.storage': '存储',
   'zookeeper.says.waits': '等待 {owner}',
-  'zookeeper.says.holds': '持有锁，令牌 {token}',
+  'zookeeper.says.holds': '锁的令牌 {token}',
   'zookeeper.says.paused': '停顿中，令牌 {token}',
   'zookeeper.says.counts': '知道的是 {value}',
   'zookeeper.says.newest': '最新令牌 {newest}',
