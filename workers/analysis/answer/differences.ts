@@ -25,7 +25,7 @@ function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   if (!before || !isNotable(before, after)) return nothing;
   // A job that breaks off is no quicker.
   if (after < before && now.done < usual.done) {
-    const early = { key: 'answer.ends-early', args: { now: now.done, before: usual.done } };
+    const early: AnswerSentence = { key: 'answer.ends-early', args: { now: now.done, before: usual.done } };
     return changed.kernel.folds.subject.unit === 'packets' ? { ...nothing, sentences: [early] } : nothing;
   }
   const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
