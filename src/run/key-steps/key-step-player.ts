@@ -150,7 +150,10 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     const { event, time } = place ?? stop;
     if (this.#state.playing && this.#pauseAtViolation(stop.run, move.passage.from, time)) return;
     move.hasArrived = place === null;
-    this.#playback.slideTo(new Map([[stop.run, { branch: stop.run.store.getState().branch, event, time }]]));
+    // B follows A only up to the instant before, but a step of both runs has to show in both.
+    const runs = move.hasArrived && !stop.step?.run && stop.run === this.#runs[0] ? this.#runs : [stop.run];
+    const placeOf = (run: Screen) => ({ branch: run.store.getState().branch, event: run === stop.run ? event : null, time });
+    this.#playback.slideTo(new Map(runs.map((run) => [run, placeOf(run)])));
   }
 
   /** As at any other speed, playing pauses where an invariant is first violated, unless the steps tell it and go on. */
