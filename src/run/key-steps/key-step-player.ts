@@ -152,7 +152,11 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     move.hasArrived = place === null;
     // B follows A only up to the instant before, but a step of both runs has to show in both.
     const runs = move.hasArrived && !stop.step?.run && stop.run === this.#runs[0] ? this.#runs : [stop.run];
-    const placeOf = (run: Screen) => ({ branch: run.store.getState().branch, event: run === stop.run ? event : null, time });
+    const placeOf = (run: Screen) => ({
+      branch: run.store.getState().branch,
+      event: run === stop.run ? event : null,
+      time,
+    });
     this.#playback.slideTo(new Map(runs.map((run) => [run, placeOf(run)])));
   }
 

@@ -13,8 +13,8 @@ function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSen
   const report = changed.report(until);
   const outages = outagesSince(report, from);
   const end = recoveredAt(changed.kernel, report, from);
-  if (outages.length === 0 || outagesSince(without.report(until), end < Infinity ? from : until).length > 0)
-    return null;
+  const usual = outagesSince(without.report(until), end < Infinity ? from : until);
+  if (outages.length === 0 || usual.length > 0) return null;
   if (end < Infinity) {
     return { key: 'answer.outage.ends', args: { time: formatSpan(Math.max(from, outages[0]!.from), end) } };
   }

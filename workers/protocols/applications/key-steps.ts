@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 export const keySteps: FamilySteps = {
   sentences: {
@@ -62,7 +62,11 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('action.cut'),
-        step('link-state.spf-longer'),
+        because(
+          step('link-state.spf-longer'),
+          'The new route is there before the next write needs it.',
+          '下一次写入到来之前，新路由已经就绪。',
+        ),
         step('replication.write'),
         step('replication.receive'),
         step('replication.done'),
@@ -81,7 +85,11 @@ export const keySteps: FamilySteps = {
         step('action.restore'),
         inA('multi-primary.conflict'),
         inB('multi-primary.conflict'),
-        inA('multi-primary.unite'),
+        because(
+          inA('multi-primary.unite'),
+          'So an item comes back if either version still has it.',
+          '只要有一个版本里还有，删掉的商品就会回来。',
+        ),
       ],
     },
     'application-fast-clock': {
@@ -93,11 +101,19 @@ export const keySteps: FamilySteps = {
         step('check.multi-primary.kept'),
       ],
       steps: [
-        step('action.set-clock'),
+        step('action.set-clock', {}, 'The clock of west jumps ahead.', 'west 的时钟跳到了前面。'),
         step('multi-primary.write', { node: 'west' }),
         step('multi-primary.ask', { node: 'M', since: 2.7 }),
-        step('multi-primary.write', { node: 'east' }),
-        step('multi-primary.take', { node: 'west' }),
+        because(
+          step('multi-primary.write', { node: 'east' }),
+          'Its vector says that it has seen Leo’s change.',
+          '它的向量表明：写入前已见过 Leo 的修改。',
+        ),
+        because(
+          step('multi-primary.take', { node: 'west' }),
+          'By the vectors Mia’s change is the later one, although its time of day is earlier.',
+          '按向量看，Mia 的修改在后，尽管它的时间戳更早。',
+        ),
       ],
     },
     'application-file-sharing': {

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const routed = step(
   'broker.store',
@@ -144,7 +144,11 @@ export const keySteps: FamilySteps = {
       step('action.crash'),
       step('broker.publish', { form: 'waiting' }),
       step('rabbitmq.recover'),
-      nextHandled,
+      because(
+        nextHandled,
+        'Persistent messages are on disk. One that was not yet acknowledged comes a second time.',
+        '持久消息都在磁盘上；还没确认的那条会再投递一次。',
+      ),
     ]),
     'broker-quorum-queue': {
       stepsBefore: [
@@ -163,7 +167,11 @@ export const keySteps: FamilySteps = {
     'broker-expiry': withAndWithout([
       step('broker.publish'),
       step('rabbitmq.dead-letter'),
-      step('rabbitmq.dead-letter', { number: 6 }),
+      because(
+        step('rabbitmq.dead-letter', { number: 6 }),
+        'Only the head of a queue is checked, so a message leaves on time unless one before it lives longer.',
+        '只检查队首，所以前面没有活得更久的消息，它才能按时离开。',
+      ),
     ]),
     'broker-rabbitmq-pipeline': {
       steps: [
@@ -281,7 +289,11 @@ export const keySteps: FamilySteps = {
     },
     'broker-lag': withAndWithout([
       shopAt,
-      consumerAt,
+      because(
+        consumerAt,
+        'The lag that Kafka reports also counts orders that are handled, but not yet committed.',
+        'Kafka 报告的积压还包括已处理但尚未提交的订单。',
+      ),
       step('kafka.assigned', { node: 'c2' }),
       step('broker.publish', { since: 35 }, 'The shop is at order {number}.', 'shop 已发到订单 {number}。'),
       consumerAt,
@@ -362,7 +374,11 @@ export const keySteps: FamilySteps = {
     'broker-compaction': withAndWithout([
       step('action.restart'),
       step('kafka.assigned'),
-      step('broker.work'),
+      because(
+        step('broker.work'),
+        'It reads all that the log holds, and only compaction removes old temperatures.',
+        '日志里有多少就得读多少，只有压缩才会清掉旧温度。',
+      ),
       step('broker.work'),
       step('broker.work'),
     ]),
@@ -454,10 +470,21 @@ export const keySteps: FamilySteps = {
         step('action.stop'),
         inB('kafka.shutdown'),
         inB('kafka.lead'),
-        inB('broker.handle'),
+        inB('broker.handle', {}, 'Orders go on almost without a pause.', '订单几乎没有中断。'),
         step('action.restart'),
-        inA('kafka.lead'),
-        inA('broker.handle'),
+        because(
+          inA('kafka.lead'),
+          'b3 left without a word, so the partition had no working leader until now.',
+          'b3 不告而别，这个分区直到现在才有可用的领导者。',
+        ),
+        inA(
+          'broker.handle',
+          {},
+          'Only now do orders go on.',
+          '订单这时才恢复处理。',
+          'The other partitions had waited too, for the copies on b3.',
+          '其他分区也在等 b3 上的副本。',
+        ),
       ],
     },
     'broker-same-job': {
@@ -511,7 +538,11 @@ export const keySteps: FamilySteps = {
       stepsBefore: [step('mqtt.connect'), step('mqtt.subscribed'), step('mqtt.learn'), step('mqtt.retain')],
       steps: [
         step('mqtt.connect'),
-        step('mqtt.subscribed'),
+        because(
+          step('mqtt.subscribed'),
+          'The broker has kept no earlier report to give it.',
+          '代理没有保留之前的上报，没东西可给。',
+        ),
         step('broker.publish'),
         step('broker.deliver', { node: 'phone' }),
       ],
@@ -600,7 +631,11 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('broker.publish', { to: 'recorder' }),
-        step('broker.publish', { to: 'phone' }),
+        because(
+          step('broker.publish', { to: 'phone' }),
+          'PUSH gives each message to one receiver, in turn.',
+          'PUSH 把每条消息轮流交给其中一个接收方。',
+        ),
         step('broker.publish', { form: 'queued' }),
       ],
     },
@@ -630,7 +665,11 @@ export const keySteps: FamilySteps = {
       steps: [
         step('broker.publish'),
         step('action.crash'),
-        step('broker.publish'),
+        because(
+          step('broker.publish'),
+          'The answer to 12 never comes. REQ would wait for it, and DEALER does not.',
+          '请求 12 的应答不会来了。REQ 会一直等，DEALER 不等。',
+        ),
         step('zeromq.answered'),
         step('action.restart'),
         step('zeromq.answered', { from: 's2' }),
@@ -667,7 +706,7 @@ export const keySteps: FamilySteps = {
       steps: [
         step('broker.deliver', { node: 'w2' }),
         step('action.stop'),
-        step('zeromq.close'),
+        because(step('zeromq.close'), 'w2 has kept up, so no job waits in it.', 'w2 跟得上，没有任务积压在它那里。'),
         step('broker.deliver', { node: 'w1' }),
       ],
     },

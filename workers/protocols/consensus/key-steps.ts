@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const seventhCommitted = step(
   'raft.apply',
@@ -251,7 +251,16 @@ export const keySteps: FamilySteps = {
         step('raft.election'),
         step('raft.leader'),
       ],
-      steps: [reconnected, step('raft.concede'), step('raft.append', { node: 'S5' }), step('raft.commit')],
+      steps: [
+        reconnected,
+        because(
+          step('raft.concede'),
+          'While alone, S5 only asked whether it could win, and kept its term.',
+          'S5 被隔离时只做预投票，任期没有增加。',
+        ),
+        step('raft.append', { node: 'S5' }),
+        step('raft.commit'),
+      ],
     },
     'raft-prevote': {
       steps: [

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const reachesObserver = step(
   'zookeeper.deliver',
@@ -59,7 +59,15 @@ export const keySteps: FamilySteps = {
     'coordination-herd': {
       answerAt: 'last-step',
       stepsBefore: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock'), step('zookeeper.wait')],
-      steps: [step('zookeeper.unlock'), step('zookeeper.told'), step('zookeeper.lock')],
+      steps: [
+        step('zookeeper.unlock'),
+        because(
+          step('zookeeper.told'),
+          'Only B watches the node of A, so the others sleep on.',
+          '只有 B 监视 A 的节点，其他程序不会被唤醒。',
+        ),
+        step('zookeeper.lock'),
+      ],
     },
     'coordination-session': withAndWithout([
       step('action.crash', { since: 0 }),

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const allArrived = step(
   'tcp.finish',
@@ -54,7 +54,11 @@ export const keySteps: FamilySteps = {
     },
     'message-end-to-end': withAndWithout([
       step('patterns.send'),
-      step('patterns.handle'),
+      because(
+        step('patterns.handle'),
+        'Its delay is transmission plus propagation, and bandwidth shortens only the first.',
+        '时延等于发送时延加传播时延，带宽只能缩短前者。',
+      ),
       step('patterns.handled'),
       step('patterns.answered', {}, 'The answer is back, {took} ms after sending.', '发出 {took} ms 后，应答返回。'),
     ]),
@@ -225,7 +229,11 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('tcp.send'),
-        step('tcp.send'),
+        because(
+          step('tcp.send'),
+          'Nagle’s algorithm would hold it until byte 1 is acknowledged.',
+          '开着 Nagle 算法的话，它要等第 1 个字节被确认才发。',
+        ),
         step('tcp.read'),
         step('tcp.read'),
         step('tcp.send', { from: 5 }),
@@ -254,7 +262,18 @@ export const keySteps: FamilySteps = {
         ),
         allArrived,
       ],
-      steps: [step('tcp.acknowledged'), step('tcp.send'), allArrived],
+      steps: [
+        step(
+          'tcp.acknowledged',
+          {},
+          'Before the first ACK is back, C has sent all that S has room for.',
+          '第一个 ACK 还没回来，C 就把 S 能收下的数据全发了。',
+          'The usual small window would first have to double several times, once a round trip.',
+          '换成通常的小窗口，得每个往返翻一倍，翻好几次才行。',
+        ),
+        step('tcp.send', {}, 'The second round trip goes on at full speed.', '第二个往返继续全速发送。'),
+        allArrived,
+      ],
     },
     'message-socket': {
       stepsBefore: [
@@ -279,7 +298,11 @@ export const keySteps: FamilySteps = {
     'message-window': {
       answerAt: 'last-step',
       ...withAndWithout([
-        step('tcp.acknowledged'),
+        because(
+          step('tcp.acknowledged'),
+          'C may send one receive window in each round trip, so a larger buffer is faster.',
+          '每个往返最多发一个接收窗口的数据，所以缓冲区越大越快。',
+        ),
         step('tcp.send'),
         step('tcp.acknowledged', { since: 0.9 }),
         allArrived,
@@ -321,7 +344,11 @@ export const keySteps: FamilySteps = {
         step('dns.recurse'),
         step('dns.found'),
         step('tcp.open'),
-        step('http.answer'),
+        because(
+          step('http.answer'),
+          'With TLS, a round trip for the keys would come first.',
+          '用 TLS 的话，这之前还要花一个往返协商密钥。',
+        ),
         step('http.done'),
         step('http.complete'),
       ],

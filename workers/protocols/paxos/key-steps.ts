@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 export const keySteps: FamilySteps = {
   sentences: {
@@ -81,8 +81,8 @@ export const keySteps: FamilySteps = {
         step(
           'action.crash',
           {},
-          'S1 crashes before it hears that tea is chosen.',
-          'S1 还不知道 tea 已被选定，就崩溃了。',
+          'The acceptors have accepted tea, but S1 crashes before it hears so.',
+          '接受者已经接受了 tea，S1 却没等到回音就崩溃了。',
         ),
         step('paxos.prepare'),
         step('paxos.promise-accepted'),
@@ -134,7 +134,11 @@ export const keySteps: FamilySteps = {
         step('action.crash'),
         step('paxos.promise'),
         step('paxos.hand-on'),
-        step('lost.receiver-down', { since: 1.1 }),
+        because(
+          step('lost.receiver-down', { since: 1.1 }),
+          'Nobody else may begin a ballot.',
+          '别的节点都无权发起提案。',
+        ),
       ],
     },
     'paxos-memory': {

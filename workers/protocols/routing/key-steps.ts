@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { inA, inB, step } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, step } from '../shared/scenarios/key-steps.ts';
 
 const recomputed = say(
   '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
@@ -305,6 +305,15 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-loop-of-three': {
+      steps: [
+        step('action.cut'),
+        step('distance-vector.carrier-lost'),
+        because(
+          step('distance-vector.lost'),
+          'Both have heard the warning, so neither has an old route to offer.',
+          '两者都收到了坏消息，谁也没有旧路由可传。',
+        ),
+      ],
       stepsBefore: [
         step('action.cut'),
         step('lost.loss', {}, 'The warning of C to B is lost.', 'C 发给 B 的坏消息丢了。'),
@@ -341,6 +350,19 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-policies-two-outcomes': {
+      steps: [
+        step('action.crash'),
+        step('action.restart'),
+        step('path-vector.choose-only'),
+        step('path-vector.choose-preferred'),
+        step('path-vector.choose-preferred'),
+        step(
+          'path-vector.choose-only',
+          {},
+          '2 hears first that 1 goes through it, and falls back on its direct link.',
+          '2 先得知 1 的路由经过自己，只好退回直连链路。',
+        ),
+      ],
       stepsBefore: [
         step('path-vector.choose-only'),
         step('path-vector.choose-preferred'),

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const slowed = step('action.configure', {}, 'api slows down.', 'api 变慢了。');
 const fastAgain = step('action.configure', {}, 'api is as fast as before.', 'api 恢复了原来的速度。');
@@ -55,7 +55,7 @@ export const keySteps: FamilySteps = {
       steps: [
         step('service.request'),
         step('service.cache', { form: 'miss' }),
-        step('service.queue', { node: 'db' }),
+        because(step('service.queue', { node: 'db' }), 'All its connections are busy.', '它的连接全都被占用了。'),
         step('service.queue', { node: 'api-1' }),
         step('service.done'),
       ],
@@ -92,7 +92,17 @@ export const keySteps: FamilySteps = {
         step('service.fail'),
         step('service.queue', { since: 11 }),
       ],
-      steps: [slowed, step('service.refuse'), step('service.retry'), fastAgain, step('service.done', { since: 7 })],
+      steps: [
+        slowed,
+        because(
+          step('service.refuse'),
+          'Its queue is full. So it spends no time on requests whose clients have given up.',
+          '队列已满，直接拒绝，就不会把时间花在客户端已经放弃的请求上。',
+        ),
+        step('service.retry'),
+        fastAgain,
+        step('service.done', { since: 7 }),
+      ],
     },
     'system-retry-amplification': {
       stepsBefore: [
@@ -205,7 +215,7 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('service.queue', { since: 10 }),
-        step('service.done'),
+        because(step('service.done'), 'Four instances already share the spike.', '已经有四个实例在分担高峰。'),
         step('service.scale'),
         step('service.register'),
         step('service.done'),
@@ -223,7 +233,11 @@ export const keySteps: FamilySteps = {
         step('service.queue'),
         step('service.scale'),
         step('service.register'),
-        step('service.call', { node: 'api-4' }),
+        because(
+          step('service.call', { node: 'api-4' }),
+          'The smaller pools of all instances together fit the limit of db.',
+          '各实例的连接池变小后，加起来不超过 db 的上限。',
+        ),
         step('service.done', { since: 20 }),
       ],
     },
@@ -249,7 +263,11 @@ export const keySteps: FamilySteps = {
       steps: [
         step('action.crash'),
         step('raft.propose'),
-        step('raft.append'),
+        because(
+          step('raft.append'),
+          'Three of seven are no majority, so it is never committed.',
+          '七台里只有三台，不够多数，永远无法提交。',
+        ),
         step('client.retry'),
         step('service.fail'),
       ],

@@ -14,7 +14,7 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'The leader crashes just after sending x ← 7, which S2 misses. Does that entry survive?',
+      try: 'The leader sends x ← 7 and crashes. S2 misses it. Does that entry survive?',
     },
     zh: {
       title: 'Raft：领导者崩溃',

@@ -28,3 +28,6 @@ export const inB = stepIn({ in: 'B' });
 
 /** For a suggestion that changes only the values and times in the steps. */
 export const withAndWithout = (steps: readonly NamedStep[]): NamedSteps => ({ steps, stepsBefore: steps });
+
+/** A step that keeps its usual sentence, with the reason that it has in one scenario. */
+export const because = (named: NamedStep, en: string, zh: string): NamedStep => ({ ...named, why: { en, zh } });
