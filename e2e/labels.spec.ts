@@ -29,6 +29,17 @@ test('an acceptor shows its promise and value, and a count says its period', asy
   await expect(page.locator('.answerfigures')).toContainText(/At the end.*Ballots.*s to .*Messages/);
 });
 
+test('a step labels the cause at its node, and names a message that came inside TCP', async ({ page }) => {
+  await showStep(page, 'coordination-lock', 2);
+  await expect(page.locator('.stepmessages text')).toHaveText(['woken by its watch', 'Watch fires']);
+});
+
+test('a service shows its open breaker, and the error that has opened it', async ({ page }) => {
+  await showStep(page, 'system-retry-amplification', 2);
+  await expect(page.locator('.stepmessages .refusal text')).toHaveText('Error');
+  await expect(page.getByText('breaker open', { exact: true })).toBeVisible();
+});
+
 test('a participant still shows its vote after the outcome', async ({ page }) => {
   await showStep(page, 'commit-blocked', -1);
   await expect(node(page, 'R1')).toContainText('Abortedvoted yes');

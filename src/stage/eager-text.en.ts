@@ -9,6 +9,7 @@ export const texts = {
   'stage.node.times-out': 'times out in {time}',
   'stage.node.powerless': 'cannot reach a majority',
   'stage.node.paused': 'paused',
+  'stage.node.offset': 'clock {offset}',
   'stage.node.clock': 'clock at {speed} speed',
   'stage.node.crashed': 'down',
   'stage.node.starting': 'Starting',

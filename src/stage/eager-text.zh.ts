@@ -9,6 +9,7 @@ export const texts = {
   'stage.node.times-out': '{time} 后超时',
   'stage.node.powerless': '联系不上多数派',
   'stage.node.paused': '已暂停',
+  'stage.node.offset': '时钟 {offset}',
   'stage.node.clock': '时钟速度 {speed}',
   'stage.node.crashed': '已停机',
   'stage.node.starting': '正在启动',

@@ -7,13 +7,13 @@ import { translate, translateOr } from './text.ts';
 const DETAIL_MAX = 22;
 
 /**
- * The protocol's plain-language name for a kind of message, or else its name for `other` kinds, or else the raw kind.
+ * The protocol's plain-language name for a kind of message, or else its name for `other` kinds, or else its author's word.
  * A refusal never has the name of a consent.
  */
 export function plainName(process: string, kind: string, { small, refused }: MessageMarks): string {
   const key = `${process}.message.${kind}`;
   if (refused) return translateOr(`${key}.refused`, translate('stage.message.refused'));
-  const name = translateOr(key, translateOr(`${process}.message.other`, kind));
+  const name = translateOr(key, translateOr(`${process}.message.other`, translateOr(`word.${kind}`, kind)));
   return small ? translateOr(`${key}.small`, name) : name;
 }
 

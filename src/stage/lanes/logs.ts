@@ -102,14 +102,18 @@ export function drawLogs(
   );
   const led = logs.filter(({ look }) => look === 'solid');
   const top = (isRoomy ? 2 : 23) - halfHeight;
-  const pitch = (halfHeight - 2 - top) / Math.max(1, led.length);
+  const [start, height] = [isRoomy ? chips.right + PAD : left, halfHeight - 2 - top];
+  // Where rows would be too low for letters, the logs stand in two columns, with their short names.
+  const columns = led.length > 1 && height < led.length * (LETTERS + GAP) && !led.some((log) => log.isStale) ? 2 : 1;
+  const [width, pitch] = [(right - start) / columns, height / Math.max(1, Math.ceil(led.length / columns))];
   if (pitch < GAP + 1) return;
   led.forEach((log, at) => {
-    const row = { left: isRoomy ? chips.right + PAD : left, right, middle: top + (at + 0.5) * pitch, height: pitch };
+    const x = start + (at % columns) * width;
+    const row = { left: x, right: x + width, middle: top + (Math.floor(at / columns) + 0.5) * pitch, height: pitch };
     // Committed offsets refer to the new leader's records.
     drawLed(
       groupOf(log),
-      2 * halfWidth >= ROOMY / 2 ? { ...log, name: fullName(log) } : log,
+      columns === 1 && 2 * halfWidth >= ROOMY / 2 ? { ...log, name: fullName(log) } : log,
       row,
       isRoomy,
       log.isStale ? undefined : committed.get(log.name),

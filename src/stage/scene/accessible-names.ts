@@ -5,7 +5,7 @@ import type { Detail } from '../layout/detail.ts';
 import type { Appearance } from './appearance.ts';
 import type { Block } from './block.ts';
 import { roleOf, roleText } from './roles.ts';
-import { findTable, statusOf } from './node-status.ts';
+import { clockText, findTable, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { SearchView } from './search-view.ts';
 
@@ -29,10 +29,11 @@ export class AccessibleNames {
 
   /** The text beside a node, if any is visible. */
   of(node: NodeMark, detail: Detail): NodeWords | null {
-    const { id } = node.spec;
+    const { id, label, name = label } = node.spec;
     const at = this.appearance.nodeAt(id);
     if (at?.up === false) {
-      return { text: node.inside ? '' : node.spec.label, value: translate('stage.node.crashed'), block: null };
+      const fullName = name === label ? '' : name;
+      return { text: node.inside ? fullName : label, value: translate('stage.node.crashed'), block: null };
     }
     const hasBlock = at && (node.outline === 'tag' ? findTable(at) : node.inside && node.outline === 'disc');
     if (hasBlock) return this.appearance.blockPainter?.words(node, at, detail, this.appearance) ?? null;
@@ -87,7 +88,7 @@ export class AccessibleNames {
       !roleOf(at) &&
       !this.appearance.isLookedAt(id) &&
       at?.processes.some(({ view }) => view.ticket !== undefined);
-    const value = at?.up && node.outline !== 'box' && !hasQueues && !isTold ? this.saidBy(at) : '';
+    const value = at?.up && node.outline !== 'box' && !hasQueues && !isTold ? this.saidBy(at) : clockText(at?.clock);
     return text || value ? { text, value, block: null } : null;
   }
 

@@ -1,6 +1,7 @@
+import type { ClockError } from '../../../workers/core/model/clock.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Search, TableColumn, View } from '../../../workers/core/model/presentation/view.ts';
-import { formatPercent } from '../../base/i18n/format.ts';
+import { formatDuration, formatPercent } from '../../base/i18n/format.ts';
 import { plainNames, type DisplayNames } from '../../base/i18n/names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
@@ -14,8 +15,14 @@ export function statusOf({ paused, clock, processes }: NodeAt, names: DisplayNam
   if (paused) return translate('stage.node.paused');
   const says = processes.findLast(({ view }) => view.says !== undefined)?.view.says;
   if (says) return translate(runtimeKey(says.key), says.args, names);
-  if (!clock || Math.abs(clock.drift) < DRIFT_TOLD) return '';
-  return translate('stage.node.clock', { speed: formatPercent(1 + clock.drift / 1_000_000) });
+  return clockText(clock);
+}
+
+/** How a clock is wrong; empty for one that is about right. */
+export function clockText({ drift, offset }: ClockError = { drift: 0, offset: 0 }): string {
+  if (Math.abs(drift) >= DRIFT_TOLD) return translate('stage.node.clock', { speed: formatPercent(1 + drift / 1e6) });
+  if (offset === 0) return '';
+  return translate('stage.node.offset', { offset: (offset > 0 ? '+' : '−') + formatDuration(Math.abs(offset)) });
 }
 
 export function badgeText(badge: View['badge'], names: DisplayNames = plainNames): string | undefined {

@@ -38,6 +38,6 @@ test.each(cases)('%s has three to seven %s, and each named step occurs', async (
   const shared = named?.filter((step) => step.in === undefined) ?? [];
   const told = (all: typeof steps) =>
     all.filter(({ run }) => run === null).map((step) => stepText(step, scenario.topology, captions, 'en'));
-  const inB = tapes[1] && finish(findNamed(tapes[1], shared, scenario.opening.time, request.wording.sentences ?? {}));
+  const inB = tapes[1] && finish(findNamed(tapes[1], shared, scenario.opening.time, request.wording));
   expect(told(inB?.steps ?? steps)).toEqual(told(steps));
 });

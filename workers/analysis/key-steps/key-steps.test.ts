@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { say, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -180,14 +180,31 @@ test('the search for the steps after a very late action holds up no chunk of eve
   await simulator.close(run);
 });
 
+test.each([
+  ['broker-partitions', 'shop', 'hash(ada) mod 6 = 5'],
+  ['balance-turns', 'LB', 'i = (0 + 1) mod 3 = 1 → S2'],
+  ['routing-leak', 'West', 'customer before peer'],
+  ['algorithm-go-back-n', 'B', 'out of order: discarded'],
+])('a step of %s labels %s with the cause: %s', async (id, at, cause) => {
+  const { steps } = await tell(id);
+  expect(steps.flatMap(({ labels }) => labels.map(({ node, text }) => [node, text.en]))).toContainEqual([at, cause]);
+});
+
 test('the families word only scenarios, notes and slots that exist, alike in both languages', async () => {
-  const { sentences = {}, named = {} } = await catalog.keySteps({
+  const {
+    sentences = {},
+    labels = {},
+    named = {},
+  } = await catalog.keySteps({
     families: families.map(({ id }) => id),
     protocols: [],
   });
   expect(Object.keys(named).filter((id) => !builtinScenarios.some((scenario) => scenario.id === id))).toEqual([]);
   const kinds = new Map(registry.flatMap(({ view }) => Object.entries(view.notes)));
-  const wrong = Object.entries(sentences).filter(([name, { says }]) => {
+  const written = Object.entries(labels).flatMap(([name, label]) =>
+    typeof label === 'function' ? [] : [[name, say(label[0], label[1] ?? label[0])] as const],
+  );
+  const wrong = [...Object.entries(sentences), ...written].filter(([name, { says }]) => {
     const [key = '', form = ''] = name.split('_');
     const kind = kinds.get(key);
     if (key === 'lost' || key === 'stuck') return !registry.some(({ protocol }) => protocol.name === form);

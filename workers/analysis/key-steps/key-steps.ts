@@ -89,10 +89,9 @@ function isAnsweredAtEnd(request: StepsRequest): boolean {
 export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonly missing?: NamedStep }> {
   const { tapes, wording } = request;
   const actedAt = findActionTime(request);
-  const { sentences = {} } = wording;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   function* byRule(): Steps<KeySteps> {
-    const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, sentences);
+    const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, wording);
     // The answer to a user's own action is about the end of the run.
     const isOwn = actedAt !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     return inTime(steps, rests || isOwn ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
@@ -102,7 +101,7 @@ export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonl
   const found: KeyStep[] = [];
   for (const [at, tape] of tapes.entries()) {
     const own = named.filter((step) => (step.in ?? 'A') === 'AB'[at]);
-    const { steps, missing } = yield* findNamed(tape, own, from, sentences);
+    const { steps, missing } = yield* findNamed(tape, own, from, wording);
     if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }

@@ -2,7 +2,7 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
-import type { NamedStep } from '../../core/model/presentation/key-steps.ts';
+import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -68,7 +68,7 @@ export function* findNamed(
   tape: Tape,
   named: readonly NamedStep[],
   from: Nanoseconds,
-  sentences: Sentences,
+  { sentences = {}, labels = {} }: FamilySteps,
 ): Steps<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
   const start = yield* firstEventAt(tape, Math.min(from, named[0]?.time ?? from));
   // Only a fact can ask for metrics.
@@ -80,5 +80,5 @@ export function* findNamed(
     if (!search.sought) end = Math.min(end, event.event + EVENTS_AFTER);
     return event.event >= end;
   });
-  return { steps: makeSteps(search.chosen, happenings, tape.setup), missing: search.sought };
+  return { steps: makeSteps(search.chosen, happenings, tape.setup, labels), missing: search.sought };
 }

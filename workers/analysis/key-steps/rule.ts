@@ -2,7 +2,7 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
-import { KEY_STEPS_MAX, type StepWording } from '../../core/model/presentation/key-steps.ts';
+import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -94,7 +94,7 @@ export function* findByRule(
   tapes: readonly Tape[],
   from: Nanoseconds,
   isActed: boolean,
-  sentences: Sentences,
+  { sentences = {}, labels = {} }: FamilySteps,
 ): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: Readings[] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
@@ -117,7 +117,7 @@ export function* findByRule(
         wording: { ...wordingOf(happening, sentences), ...(isActed && explainAction(happening, setup, isIdle)) },
         isLike: (other: Happening) => kindOf(other, sentences) === kind,
       }));
-      return makeSteps(chosen, readings[at]![0].happenings, setup);
+      return makeSteps(chosen, readings[at]![0].happenings, setup, labels);
     });
     const joined = joinRuns(lists);
     return joined.length > KEY_STEPS_MAX ? tell(most - 1) : joined;

@@ -2,10 +2,11 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { shownArgs, type TapeEvent } from '../../core/model/event.ts';
-import type { StepWording } from '../../core/model/presentation/key-steps.ts';
+import type { StepLabel, StepLabels, StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
-import { fillIn, slotsOf, valuesIn } from './wording.ts';
+import { fillIn, nameOf, slotsOf, valuesIn } from './wording.ts';
 
 export type Chosen = {
   readonly run: KeyStep['run'];
@@ -66,10 +67,27 @@ function captionOf({ source, key, args }: Happening): Pick<KeyStep, 'sentence' |
   return { sentence: text(String(args['sentence'] ?? `invariant.${String(args['invariant'])}.broken`)), reason: null };
 }
 
+function labelOf(happening: Happening, labels: StepLabels): StepLabel | undefined {
+  const label = lookUp(labels, nameOf(happening));
+  return typeof label === 'function' ? label(happening.args, happening.event.process) : label;
+}
+
+function placeLabel(happening: Happening, label: StepLabel | undefined, topology: Topology): KeyStep['labels'] {
+  const { node } = happening.args;
+  if (!label?.[0] || typeof node !== 'string') return [];
+  const [en, zh = en] = label;
+  return [{ node, event: happening.event.event, text: fillIn({ en, zh }, [happening], topology) }];
+}
+
 const placeOf = ({ event, time }: TapeEvent): KeyStep['first'] => ({ event, time });
 
 /** @param chosen of one run, in the order of its events */
-export function makeSteps(chosen: readonly Chosen[], all: readonly Happening[], setup: Setup): KeyStep[] {
+export function makeSteps(
+  chosen: readonly Chosen[],
+  all: readonly Happening[],
+  setup: Setup,
+  labels: StepLabels,
+): KeyStep[] {
   const topology = wholeTopology(setup);
   const steps: KeyStep[] = [];
   let before = Infinity;
@@ -77,12 +95,13 @@ export function makeSteps(chosen: readonly Chosen[], all: readonly Happening[], 
   for (const each of chosen.toReversed()) {
     const members = joinLike(each, all, before);
     if (!['lost', 'stuck'].includes(members[0]!.source)) before = members.at(-1)!.event.event;
-    const { says, why } = each.wording;
+    const { says, why, label } = each.wording;
     steps.unshift({
       run: each.run,
       first: placeOf(members[0]!.event),
       last: placeOf(members.at(-1)!.event),
       ...litBy(members, topology),
+      labels: members.flatMap((member) => placeLabel(member, label ?? labelOf(member, labels), topology)),
       ...(says === undefined ? captionOf(members[0]!) : { sentence: fillIn(says, members, topology), reason: null }),
       ...(why !== undefined && { reason: fillIn(why, members, topology) }),
     });

@@ -16,11 +16,15 @@ const SLOT = /\{(\w+)([+*]?)(?::([\w ]+)\|([\w ]+))?\}/g;
 const LISTED_MAX = 5;
 
 /** A form of a note may say the opposite of the plain note, so it never borrows that sentence. */
-export function wordingOf({ source, key, args: { form } }: Happening, sentences: Sentences): StepWording | undefined {
-  const name = typeof form === 'string' ? `${key}_${form}` : key;
+export const nameOf = ({ key, args: { form } }: Happening): string =>
+  typeof form === 'string' ? `${key}_${form}` : key;
+
+export function wordingOf(happening: Happening, sentences: Sentences): StepWording | undefined {
+  const { source, key, args } = happening;
+  const name = nameOf(happening);
   if (source === 'note') return lookUp(sentences, name);
   const general = generalSentences[name] ?? generalSentences[key];
-  const why = lookUp(sentences, `${source}_${String(form)}`)?.says;
+  const why = lookUp(sentences, `${source}_${String(args['form'])}`)?.says;
   return general && why ? { ...general, why } : general;
 }
 

@@ -21,6 +21,8 @@ export type KeyStep = {
   readonly links: readonly LinkId[];
   /** The messages that the events receive, send or lose. */
   readonly packets: readonly PacketId[];
+  /** What happens inside the acting nodes, each from its event on. */
+  readonly labels: readonly { readonly node: NodeId; readonly event: number; readonly text: InEachLanguage }[];
   readonly sentence: StepText;
   /** A key here may have no text, and the step then has no reason. */
   readonly reason: StepText | null;

@@ -1,5 +1,5 @@
-import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { say, type FamilySteps, type StepLabel } from '../../core/model/presentation/key-steps.ts';
+import { labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const flooded = step(
   'own.step',
@@ -19,11 +19,14 @@ const explores = step(
   '{node} takes {from} as its parent, and sends explorers to {to}.',
   '{node} 认 {from} 为父节点，再向 {to} 发出探索消息。',
 );
-const echoesEarly = step(
-  'own.step',
-  { form: 'receive-sends' },
-  '{node} echoes to {from} at once, and so counts only itself.',
-  '{node} 立即向 {from} 返回回声，只数到了自己。',
+const echoesEarly = labelled(
+  ['waits for no neighbour', '不等邻居'],
+  step(
+    'own.step',
+    { form: 'receive-sends' },
+    '{node} echoes to {from} at once, and so counts only itself.',
+    '{node} 立即向 {from} 返回回声，只数到了自己。',
+  ),
 );
 const learnsWinner = step(
   'own.step',
@@ -83,7 +86,7 @@ const passedOn = step(
   '{node} stores the write, and passes it on to {to}.',
   '{node} 保存这次写入，再传给 {to}。',
 );
-const costRises = step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的代价从 4 涨到 60。');
+const costRises = step('action.set-link', {}, 'The cost of x–y rises from 4 to 60.', 'x–y 的开销从 4 涨到 60。');
 const countedApart = [
   step('own.note', { key: 'plus' }),
   step('action.partition'),
@@ -112,7 +115,23 @@ const lostClock = say(
   '时钟只能从收到的消息得知其他节点的事件。',
 );
 
+const noteLabels: { readonly [note: string]: StepLabel } = {
+  'flooding: duplicate': ['seen before: dropped', '已收过：丢弃'],
+  'ring-election: won': ['own id came back', '收回了自己的编号'],
+  'bully: halts': ['no higher node answers', '更大的节点都没应答'],
+  'lamport-clocks: ignored': ['ignores the sender’s clock', '不理会发送方的时钟'],
+  'ricart-agrawala: wins the tie': ['same clock: lower id first', '时间戳相同：编号小的优先'],
+  'go-back-n: discards': ['out of order: discarded', '乱序：丢弃'],
+  'go-back-n: goes back': ['timeout: resends the window', '超时：重发整个窗口'],
+  'selective-repeat: repeats': ['timeout: resends one', '超时：只重发一个'],
+  'crdt-counter: plus': ['+1'],
+  'crdt-counter: minus': ['−1'],
+};
+
 export const keySteps: FamilySteps = {
+  labels: {
+    'own.note': ({ key }, protocol) => noteLabels[`${protocol}: ${String(key)}`],
+  },
   sentences: {
     'own.step_receive': say('{node} gets {input} from {from}.', '{node} 收到 {from} 的 {input}。'),
     'own.step_receive-sends': say(
@@ -302,11 +321,14 @@ export const keySteps: FamilySteps = {
           'n1 sends [3,0,1] to n2: the 1 is the event of n3.',
           'n1 把 [3,0,1] 发给 n2，其中的 1 是 n3 的那个事件。',
         ),
-        step(
-          'own.step',
-          { form: 'receive', since: 0.108 },
-          '{node} takes only the entry of {from}, and misses what {from} had heard.',
-          '{node} 只取 {from} 自己的分量，漏掉了 {from} 从别处得知的事件。',
+        labelled(
+          ['copies only the entry of {from}', '只取 {from} 的分量'],
+          step(
+            'own.step',
+            { form: 'receive', since: 0.108 },
+            '{node} takes only the entry of {from}, and misses what {from} had heard.',
+            '{node} 只取 {from} 自己的分量，漏掉了 {from} 从别处得知的事件。',
+          ),
         ),
       ],
     },
@@ -364,11 +386,14 @@ export const keySteps: FamilySteps = {
       steps: [
         transfers,
         snapshotBegins,
-        step(
-          'own.step',
-          { node: 'n1', from: 'n2', input: 'Transfer' },
-          'The 15 arrive after n1 has recorded its balance, and the snapshot ignores them.',
-          '这 15 在 n1 记下余额之后才到，没有计入快照。',
+        labelled(
+          ['15 not in the snapshot', '这 15 未计入快照'],
+          step(
+            'own.step',
+            { node: 'n1', from: 'n2', input: 'Transfer' },
+            'The 15 arrive after n1 has recorded its balance, and the snapshot ignores them.',
+            '这 15 在 n1 记下余额之后才到，没有计入快照。',
+          ),
         ),
         markersArrive,
         step(
@@ -403,11 +428,14 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         costRises,
-        step(
-          'own.step',
-          { node: 'y' },
-          'z has offered y no way back, so y takes the direct link at 60.',
-          'z 没有向 y 通告绕回去的路，y 改走代价 60 的直连链路。',
+        labelled(
+          ['to x: via z ∞, direct 60', '到 x：经 z 为 ∞，直连 60'],
+          step(
+            'own.step',
+            { node: 'y' },
+            'z has offered y no way back, so y takes the direct link at 60.',
+            'z 没有向 y 通告绕回去的路，y 改走开销 60 的直连链路。',
+          ),
         ),
         step(
           'own.step',
@@ -511,11 +539,14 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('action.restart'),
-        step(
-          'own.step',
-          { form: 'start' },
-          's2 is back in the chain, without the writes that it has missed.',
-          's2 回到链上，却缺少宕机期间的写入。',
+        labelled(
+          ['missed writes not copied', '未补上错过的写入'],
+          step(
+            'own.step',
+            { form: 'start' },
+            's2 is back in the chain, without the writes that it has missed.',
+            's2 回到链上，却缺少宕机期间的写入。',
+          ),
         ),
         step(
           'own.step',

@@ -2,6 +2,24 @@ import { say, type FamilySteps } from '../../core/model/presentation/key-steps.t
 import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'replication.confirm': [
+      'replicas with {number}: {copies}, needed: {need}',
+      '{copies} 个副本有 {number}，需要 {need} 个',
+    ],
+    'replication.confirm_alone': ['waits for no replica', '不等副本'],
+    'replication.fall-back': ['timeout: stops waiting for replicas', '超时：不再等副本'],
+    'replication.give-up': ['timeout: tries {to}', '超时：改连 {to}'],
+    'replication.read-waits': ['applied {applied} < {after}: read waits', '已应用 {applied} < {after}：读等待'],
+    'replication.stale': ['wrote {number}, reads {value}', '写了 {number}，读到 {value}'],
+    'multi-primary.take': ['vector of {from} is newer', '{from} 的版本向量较新'],
+    'multi-primary.conflict': ['later timestamp wins: {by}', '时间戳晚的胜出：{by}'],
+    'multi-primary.conflict_set': ['merges item by item', '逐项合并'],
+    'multi-primary.conflict_siblings': ['concurrent: keeps {versions} versions', '并发：保留 {versions} 个版本'],
+    'multi-primary.unite': ['union of {versions} versions', '取 {versions} 个版本的并集'],
+    'fleet.hear_first': ['alarm goes first', '告警优先发送'],
+    'fleet.alarm_late': ['alarm: {took} > {deadline} ms', '告警：{took} > {deadline} ms'],
+  },
   sentences: {
     'bittorrent.piece_complete': say('{node+} {node+:has|have} all pieces.', '{node+} 已集齐所有分片。'),
     'lost_multi-primary': say(

@@ -1,4 +1,5 @@
-import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import { say, type FamilySteps, type StepLabel } from '../../core/model/presentation/key-steps.ts';
 import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const nextThree = step(
@@ -21,7 +22,27 @@ const nextEight = step(
   '接下来的请求依次分给 {target*}。',
 );
 
+/** A policy's arithmetic up to its choice, with short hashes. Of many compared servers, only the choice. */
+function pickLabel({ arithmetic }: NoteArgs): StepLabel {
+  const lines = [arithmetic].flat().map((line) => String(line).replace(/\b([\da-f]{4})[\da-f]{9}\b/g, '$1…'));
+  const end = lines.findIndex((line) => line.includes('→')) + 1;
+  return [lines.slice(end > 3 ? end - 1 : 0, end).join(', ')];
+}
+
 export const keySteps: FamilySteps = {
+  labels: {
+    'balance.pick': pickLabel,
+    'balance.serve': ['takes {takes} ms', '耗时 {takes} ms'],
+    'balance.error': ['fails at once', '立即报错'],
+    'balance.down': ['{target}: health check failed', '{target} 健康检查失败'],
+    'balance.up': ['{target}: health check passed', '{target} 健康检查通过'],
+    'balance.check': ['health check waits in line', '健康检查也要排队'],
+    'balance.panic': ['under {threshold}% healthy: uses all', '健康的不足 {threshold}%：全部启用'],
+    'balance.retry': ['retry: attempt {attempt} of {attempts}', '重试：第 {attempt}/{attempts} 次'],
+    'balance.budget': ['retry budget used up', '重试预算用完'],
+    'balance.fail_unanswered': ['timeout after {took} ms', '{took} ms 后超时'],
+    'balance.scale': ['servers: {from} → {to}', '服务器：{from} → {to}'],
+  },
   sentences: {
     'balance.down': say(
       '{node} takes {target} out: it has missed its health checks.',

@@ -2,6 +2,15 @@ import { say, type FamilySteps } from '../../core/model/presentation/key-steps.t
 import { inA, inB, step } from '../shared/scenarios/key-steps.ts';
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'commit.abort-timeout': ['timeout: {heard} of {managers} votes', '超时：只有 {heard}/{managers} 票'],
+    'commit.commit_timeout': ['timeout: commits anyway', '超时：照样提交'],
+    'commit.abort-recovered': ['no decision on disk', '磁盘上没有决定'],
+    'commit.gone': ['no vote on disk', '磁盘上没有投票'],
+    'commit.blocked': ['only {coordinator} may decide', '只有 {coordinator} 能决定'],
+    'commit.elect': ['timeout: {coordinator} is silent', '超时：{coordinator} 无响应'],
+    'commit.alone-abort': ['no pre-commit seen: abort', '未见预提交：中止'],
+  },
   sentences: {
     'commit.prepared': say(
       '{node+} {node+:votes|vote} yes.',

@@ -26,6 +26,37 @@ const newMembers = step(
 );
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'raft.election': ['election timeout', '选举超时'],
+    'raft.pre-election': ['timeout: term stays {currentTerm}', '超时，任期仍为 {currentTerm}'],
+    'raft.leader': ['{count} of {servers} votes', '得票 {count}/{servers}'],
+    'raft.propose': ['entry {index} needs {majority} of {servers}', '条目 {index} 需 {majority}/{servers} 台保存'],
+    'raft.commit': ['on {count} of {servers}: committed', '{count}/{servers} 台已保存：提交'],
+    'raft.vote-refused-voted': ['already voted for {votedFor}', '已投给 {votedFor}'],
+    'raft.vote-refused-log': ['own log is newer', '自己的日志较新'],
+    'raft.vote-refused-leader': ['still hears a leader', '仍能听到领导者'],
+    'raft.append-refused-term': ['term {term} < {currentTerm}', '任期 {term} < {currentTerm}'],
+    'raft.append-refused-term-differs': [
+      'entry {prevLogIndex}: term {mine} ≠ {prevLogTerm}',
+      '条目 {prevLogIndex}：任期 {mine} ≠ {prevLogTerm}',
+    ],
+    'raft.append-refused-gap': ['has no entry {prevLogIndex}', '缺少条目 {prevLogIndex}'],
+    'raft.truncate': ['overwritten from entry {first}', '从条目 {first} 起被覆盖'],
+    'raft.step-down': ['term {term} > {was}: steps down', '任期 {term} > {was}：退位'],
+    'raft.quorum-lost': ['hears only {count} of {servers}', '只联系到 {count}/{servers} 台'],
+    'raft.quorum-lost_joint': [
+      'hears {countOld}/{serversOld} old, {count}/{servers} new',
+      '联系到旧成员 {countOld}/{serversOld}，新成员 {count}/{servers}',
+    ],
+    'raft.configuration': ['majority now {majority} of {servers}', '多数派变为 {majority}/{servers}'],
+    'raft.change-refused-busy': ['one change at a time', '一次只能有一个变更'],
+    'raft.read-lease': ['own clock: {left} ms of lease left', '按自己的时钟，租约还剩 {left} ms'],
+    'raft.read': ['{count} of {servers} confirm the leader', '{count}/{servers} 台确认其领导地位'],
+    'raft.recover': ['vote on disk: {votedFor}', '磁盘上的投票：{votedFor}'],
+    'kv.read': ['reads its own copy', '读本地副本'],
+    'kv.cas-refused': ['refused: {key} is {was}', '拒绝：{key} 已是 {was}'],
+    'client.retry': ['no result: tries {server}', '没有结果，改问 {server}'],
+  },
   sentences: {
     'raft.election': say(
       '{node+} {node+:times|time} out, and {node+:asks|ask} for votes in term {term}.',

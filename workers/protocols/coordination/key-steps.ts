@@ -9,6 +9,27 @@ const reachesObserver = step(
 );
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'zookeeper.expired': ['{client} silent for {timeout} s: session expires', '{client} 沉默 {timeout} s：会话过期'],
+    'zookeeper.told': ['woken by its watch', '监视触发，被唤醒'],
+    'zookeeper.lock': ['{token} is the lowest number', '序号 {token} 最小'],
+    'zookeeper.close': ['closes its session', '主动关闭会话'],
+    'zookeeper.disconnected': ['connection to {server} lost', '与 {server} 的连接断开'],
+    'zookeeper.connected_resumed': ['same session, at {server}', '在 {server} 延续原会话'],
+    'zookeeper.store_old': ['token {token} < {newest}, not checked', '令牌 {token} < {newest}，未检查'],
+    'zookeeper.give-up_alone': ['no majority: steps down', '失去多数派：退位'],
+    'zookeeper.refuse_idle': ['no quorum: refuses {client}', '不足法定人数：拒绝 {client}'],
+    'gossip.indirect': ['no answer from {member}', '{member} 没有应答'],
+    'gossip.suspect_own': ['suspects {member}', '怀疑 {member}'],
+    'gossip.dead_own': ['declares {member} dead', '宣布 {member} 已死'],
+    'gossip.refute': ['refutes: alive', '反驳：我还活着'],
+    'consul.check_critical': ['health check fails', '健康检查失败'],
+    'consul.catalogue_dead': ['gossip: {member} is dead', 'Gossip：{member} 已死'],
+    'consul.read_default': ['answers without asking others', '不问别人就应答'],
+    'consul.session-ended': ['session {session} ends', '会话 {session} 结束'],
+    'consul.delayed': ['lock-delay: {left} s left', 'lock-delay 还剩 {left} s'],
+    'consul.lock_released': ['releases: no lock-delay', '主动释放：无 lock-delay'],
+  },
   sentences: {
     'zookeeper.expired': say(
       'The session of {client} times out.',

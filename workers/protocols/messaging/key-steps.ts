@@ -11,6 +11,29 @@ const allArrived = step(
 const resends = say('{node} gets no acknowledgement, and TCP sends again.', '{node} 收不到确认，TCP 再次发送。');
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'patterns.again': ['no ack for {waited} ms', '{waited} ms 未收到确认'],
+    'patterns.known': ['{message} seen before: discarded', '{message} 已收过：丢弃'],
+    'patterns.full': ['queue full: {waiting} of {room}', '队列已满：{waiting}/{room}'],
+    'patterns.hold': ['waits for {missing} of {of}', '等 {of} 的消息 {missing}'],
+    'tcp.timeout': ['no ack for {waited} ms: resends', '{waited} ms 未收到确认：重传'],
+    'tcp.send': ['window {window}, in flight {flying}', '窗口 {window}，在途 {flying}'],
+    'tcp.gap': ['all waits for byte {missing}', '都在等字节 {missing}'],
+    'tcp.small': ['Nagle: waits for an ack', 'Nagle 算法：先等确认'],
+    'tcp.refused': ['{peer} refuses the connection', '{peer} 拒绝连接'],
+    'quic.gap': ['only stream {stream} waits', '只有流 {stream} 在等'],
+    'dns.recurse': ['not in the cache', '缓存未命中'],
+    'http.made': ['{path} took {took} ms', '{path} 耗时 {took} ms'],
+    'http.stop': ['stream window: {stream}', '流窗口：{stream}'],
+    'http.stop_connection': ['connection window: {connection}', '连接窗口：{connection}'],
+    'http.ignore': ['stream {stream} > {last}: ignored', '流 {stream} > {last}：忽略'],
+    'grpc.blocked': ['window full: {number} waits', '窗口已满：{number} 等待'],
+    'calls.pass': ['deadline: {was} − {elapsed} = {timeout} ms', '时限：{was} − {elapsed} = {timeout} ms'],
+    'calls.pass_patient': ['passes on no deadline', '不传递时限'],
+    'calls.unheeded': ['cancelled, but works on', '已取消，仍在处理'],
+    'calls.stop': ['cancelled: stops', '已取消：停止'],
+    'calls.vain': ['{took} ms wasted', '白做了 {took} ms'],
+  },
   sentences: {
     'patterns.pass': say('{node} passes message {message} on to {to}.', '{node} 把消息 {message} 转发给 {to}。'),
     'patterns.handle': say(

@@ -2,6 +2,15 @@ import { say, type FamilySteps } from '../../core/model/presentation/key-steps.t
 import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'paxos.adopt': ['must propose {value}', '必须提议 {value}'],
+    'paxos.ask': ['no accepted value reported', '无人报告已接受的值'],
+    'paxos.accept-refused': ['{ballot} < promised {promised}', '{ballot} < 已承诺的 {promised}'],
+    'paxos.back-off': ['backs off for {pause} ms', '退避 {pause} ms'],
+    'paxos.promise_unbound': ['records no promise', '不记录承诺'],
+    'multi-paxos.fetch': ['lacks slots {slot}–{chosen}', '缺少槽位 {slot}–{chosen}'],
+    'viewstamped.recover': ['no state: needs {majority} answers', '状态全无，需 {majority} 个应答'],
+  },
   sentences: {
     'paxos.prepare': say(
       '{node} wants {value}, and asks for promises for ballot {ballot}.',

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, inA, inB, step } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
 
 const recomputed = say(
   '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
@@ -43,7 +43,28 @@ const neighboursFound = step(
   '从 u 出发，到邻居 {to*} 的距离分别是 {distance*}。',
 );
 
+const viaNeighbour = [
+  'to {to} via {from}: {told} + {cost} = {metric}',
+  '经 {from} 到 {to}：{told} + {cost} = {metric}',
+] as const;
+
 export const keySteps: FamilySteps = {
+  labels: {
+    'link-state.originate-lost': ['link to {neighbour} is down', '到 {neighbour} 的链路断了'],
+    'link-state.spf-longer': ['to {to}: {was} → {distance}', '到 {to}：{was} → {distance}'],
+    'link-state.spf-lost': ['to {to}: {was} → ∞', '到 {to}：{was} → ∞'],
+    'link-state.spf-gained': ['to {to}: ∞ → {distance}', '到 {to}：∞ → {distance}'],
+    'link-state.dead': ['no Hello for {silence} s', '{silence} s 没收到 Hello'],
+    'link-state.withdrawn': ['advertises cost {cost}', '通告代价 {cost}'],
+    'link-state.elected': ['designated router: {designated}', '指定路由器：{designated}'],
+    'probe.gap': ['probes missed: {skipped}', '漏收 {skipped} 个探测包'],
+    'distance-vector.first': viaNeighbour,
+    'distance-vector.longer': viaNeighbour,
+    'distance-vector.shorter': viaNeighbour,
+    'distance-vector.lost': ['to {to}: {infinity} = ∞', '到 {to}：{infinity} = ∞'],
+    'path-vector.choose-only': ['only route: via {from}', '唯一路由：经 {from}'],
+    'path-vector.choose-preferred': ['policy prefers {from}', '按策略优先经 {from}'],
+  },
   sentences: {
     'link-state.carrier-lost': say(
       '{node+} {node+:notices|notice} that a link is dead.',
@@ -417,13 +438,16 @@ export const keySteps: FamilySteps = {
           'West reaches Museum through its peer East.',
           'West 经对等方 East 到达 Museum。',
         ),
-        inB(
-          'path-vector.choose-preferred',
-          { node: 'West', to: 'Museum' },
-          'Shop leaks its route to West, which prefers it: {path}.',
-          'Shop 把路由泄露给 West，West 优先选用了它：{path}。',
-          'A route from a paying customer goes before a shorter one from a peer.',
-          '付费客户的路由优先，哪怕对等方的更短。',
+        labelled(
+          ['customer before peer', '客户优先于对等方'],
+          inB(
+            'path-vector.choose-preferred',
+            { node: 'West', to: 'Museum' },
+            'Shop leaks its route to West, which prefers it: {path}.',
+            'Shop 把路由泄露给 West，West 优先选用了它：{path}。',
+            'A route from a paying customer goes before a shorter one from a peer.',
+            '付费客户的路由优先，哪怕对等方的更短。',
+          ),
         ),
         inB(
           'path-vector.choose-only',

@@ -1,12 +1,33 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
-const slowed = step('action.configure', {}, 'api slows down.', 'api 变慢了。');
-const fastAgain = step('action.configure', {}, 'api is as fast as before.', 'api 恢复了原来的速度。');
-const failing = step('action.configure', {}, 'The database begins to fail.', '数据库开始报错。');
-const working = step('action.configure', {}, 'The database works again.', '数据库恢复正常。');
+const slowed = labelled(['slow', '变慢'], step('action.configure', {}, 'api slows down.', 'api 变慢了。'));
+const fastAgain = labelled(
+  ['fast again', '恢复'],
+  step('action.configure', {}, 'api is as fast as before.', 'api 恢复了原来的速度。'),
+);
+const failing = labelled(
+  ['fails', '报错'],
+  step('action.configure', {}, 'The database begins to fail.', '数据库开始报错。'),
+);
+const working = labelled(
+  ['works again', '恢复'],
+  step('action.configure', {}, 'The database works again.', '数据库恢复正常。'),
+);
 
 export const keySteps: FamilySteps = {
+  labels: {
+    'service.cache_hit': ['hit: {key}', '命中 {key}'],
+    'service.cache_miss': ['miss: {key}', '未命中 {key}'],
+    'service.cache_joined': ['miss: shares one fetch', '未命中：共用一次回源'],
+    'service.done': ['took {took} ms', '耗时 {took} ms'],
+    'service.retry': ['retry: attempt {attempt} of {attempts}', '重试：第 {attempt}/{attempts} 次'],
+    'service.refuse_overload': ['refuses: 503', '拒绝：503'],
+    'service.return_connection': ['call to {part} fails', '调用 {part} 失败'],
+    'service.breaker-opens': ['{failures} failed: breaker open for {time} ms', '失败 {failures} 次：熔断 {time} ms'],
+    'service.breaker-refuses': ['breaker open: no call to {part}', '熔断中：不调用 {part}'],
+    'service.scale_out': ['load {load}: {from} → {to} instances', '负载 {load}：实例 {from} → {to}'],
+  },
   sentences: {
     'service.queue': say(
       'A request has to wait at {node}, in a queue of {waiting}.',

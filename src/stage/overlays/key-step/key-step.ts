@@ -1,67 +1,81 @@
-/** Lights a key step's nodes and links, and names its messages along the links that they take. */
+/** Lights a key step's nodes and links, labels what happens in the nodes, and names its messages on their links. */
 import { select } from 'd3-selection';
-import type { EventChunk, KeyStep, PacketInFlight } from '../../../../workers/service/contract.ts';
+import type { KeyStep } from '../../../../workers/service/contract.ts';
 import { messageLabel } from '../../../base/i18n/message-names.ts';
+import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
-import { indexOf } from '../../../run/frames/frame.ts';
-import { isPacketShown } from '../../../run/frames/hidden.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
-import type { Obstacles } from '../../paint/labels.ts';
+import { isAstray, type Obstacles } from '../../paint/labels.ts';
 import { coveredBy, type Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
 import type { Scene } from '../../scene/scene.ts';
+import { listHops, type Hop } from './hops.ts';
 import './key-step.css';
 
 /** More messages than this are lit, but not named. */
 const NAMED_MAX = 24;
 /** A flood repeats its name only so often. */
 const REPEATS_MAX = 4;
-const FONT_SIZE = 13;
 /** The places that a name tries, as fractions of its message's way. */
 const PLACES = [0.5, 0.35, 0.65, 0.2, 0.8];
 /** On a short link, a name moves up or down by this much (px). */
 const SHIFTS = [0, -22, 22, -40, 40];
+/** The distances that a node's label tries from its outline (px). */
+const GAPS = [8, 26];
 
-/** `lostAt`: the fraction of the link at which the message is lost. */
-type Hop = PacketInFlight & { readonly lostAt: number | undefined };
+const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
-/** Of a step's messages that were sent up to an event, the latest on each link. */
-function listHops(chunk: EventChunk, packets: ReadonlySet<string>, event: number): readonly Hop[] {
-  const { spans, losses } = indexOf(chunk).flights;
-  const sent = spans.filter(({ packet, start }) => start <= event && packets.has(packet.packet));
-  return [...new Map(sent.map(({ packet }) => [packet.flight.link, packet]))].map(([link, hop]) => ({
-    ...hop,
-    lostAt: losses.find((loss) => loss.packet === hop.packet && loss.link === link)?.position,
-  }));
+/** The boxes that a text must avoid. Those of texts have their `name`. */
+type Taken = (Box & { name?: string })[];
+
+function sizeOf(text: string, scene: Scene) {
+  return { halfWidth: textWidth(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
 }
 
-/** @param taken the boxes that a name avoids, to which this name's is added */
-function shapeHop(
-  { flight, message, process, lostAt }: Hop,
-  scene: Scene,
-  taken: (Box & { name?: string })[],
-  room: Obstacles,
-) {
-  const { curve, spec } = scene.link(flight.link)!;
-  const isForward = spec.ends[0] === flight.from;
-  const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
-  const name = messageLabel(message, process);
-  const size = { halfWidth: textWidth(name, FONT_SIZE, true) / 2 + 9, halfHeight: 11 };
-  const inward = (x: number): number => Math.max(size.halfWidth, Math.min(room.width - size.halfWidth, x));
-  const points = PLACES.map((part) => pointAt(curve, along(part)));
-  const boxes = SHIFTS.flatMap((shift) => points.map((point) => ({ x: inward(point.x), y: point.y + shift, ...size })));
+/** Takes the first of the boxes that covers least. Only the first of equal names may cover another label. */
+function takeBox(name: string, boxes: readonly Box[], taken: Taken, room: Obstacles): Box | undefined {
   const repeats = taken.filter((other) => other.name === name).length;
   const covered = (box: Box): number => room.boxes.reduce((sum, other) => sum + overlap(box, other), 0);
-  const free = boxes.filter((each) => taken.every((other) => overlap(each, other) === 0));
-  // Only the first of equal names may cover another label.
+  const free = boxes
+    .map((box) => ({ ...box, x: Math.max(box.halfWidth, Math.min(room.width - box.halfWidth, box.x)) }))
+    .filter(({ y, halfHeight }) => y >= halfHeight && y + halfHeight <= room.height)
+    .filter((each) => taken.every((other) => overlap(each, other) === 0));
   const [box] =
     repeats === 0
       ? free.toSorted((a, b) => covered(a) - covered(b))
       : free.filter((each) => repeats < REPEATS_MAX && covered(each) === 0);
   if (box) taken.push({ ...box, name });
+  return box;
+}
+
+/** A label around its node, with a line to it. */
+function shapeLabel(name: string, node: Box, scene: Scene, taken: Taken, room: Obstacles): Shape[] {
+  const size = sizeOf(name, scene);
+  const boxes = GAPS.flatMap((gap) => {
+    const [dx, dy] = [node.halfWidth + size.halfWidth + gap, node.halfHeight + size.halfHeight + gap];
+    const across = [0, size.halfWidth, -size.halfWidth, dx, -dx];
+    return across.flatMap((x) => [-dy, dy, 0].map((y) => ({ x: node.x + x, y: node.y + y, ...size })));
+  });
+  const nodes = scene.nodes.map(({ box }) => box);
+  const near = boxes.filter((box) => !isAstray(box, node, nodes));
+  const box = takeBox('cause', near, taken, room) ?? takeBox('cause', boxes, taken, room);
+  return box
+    ? [{ name, box, className: 'cause', way: `M${box.x} ${box.y}L${node.x} ${node.y}`, tip: '', tipAt: '' }]
+    : [];
+}
+
+function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: Taken, room: Obstacles) {
+  const { curve, spec } = scene.link(flight.link)!;
+  const isForward = spec.ends[0] === flight.from;
+  const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
+  const name = messageLabel(message, process);
+  const size = sizeOf(name, scene);
+  const points = PLACES.map((part) => pointAt(curve, along(part)));
+  const boxes = SHIFTS.flatMap((shift) => points.map(({ x, y }) => ({ x, y: y + shift, ...size })));
+  const box = takeBox(name, boxes, taken, room);
   const { x, y } = pointAt(curve, along(1));
   const degrees = (angleAt(curve, along(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
   const { hue, hollow } = glyphOf(message, process);
@@ -77,7 +91,7 @@ function shapeHop(
 
 type Shape = ReturnType<typeof shapeHop>;
 
-function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shape[]): void {
+function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shape[], fontSize: number): void {
   ways.replaceChildren();
   group.replaceChildren();
   for (const { name, box, className, way, tip, tipAt } of shapes) {
@@ -89,7 +103,7 @@ function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shap
     const label = select(group).append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
     const pill = label.append('rect').attr('x', -halfWidth).attr('y', -halfHeight).attr('rx', halfHeight);
     pill.attr('width', 2 * halfWidth).attr('height', 2 * halfHeight);
-    label.append('text').attr('font-size', FONT_SIZE).text(name);
+    label.append('text').attr('font-size', fontSize).text(name);
   }
 }
 
@@ -127,13 +141,19 @@ export function mountKeyStep(
       const { obstacles } = picture;
       if (!obstacles || (!step && !drawn.step)) return;
       if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
-      const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event).filter(
-        (hop) => scene.link(hop.flight.link) && isPacketShown(hop, hidden),
-      );
+      root.classList.toggle('atstep', step !== null);
+      const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
       const taken = [...scene.nodes.map(({ box }) => box), ...coveredBy(obstacles, scene.detail)];
-      const shapes = hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, obstacles));
+      const labels = step?.labels.filter(({ node, event }) => event <= playhead.event && scene.node(node));
+      const texts = new Map(labels?.map(({ node, text }) => [node, text[currentLanguage()]]));
+      const shapes = [
+        ...[...texts]
+          .slice(0, REPEATS_MAX)
+          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!.box, scene, taken, obstacles)),
+        ...(hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, obstacles))),
+      ];
       const described = JSON.stringify(shapes);
-      if (described !== drawn.shapes) drawShapes(ways, group, shapes);
+      if (described !== drawn.shapes) drawShapes(ways, group, shapes, fontSizeIn(scene));
       drawn = { step, scene, shapes: described };
     },
   };

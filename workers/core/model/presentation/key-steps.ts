@@ -1,4 +1,5 @@
 /** What protocols and scenarios say about key steps. All of it is wording, and changes no run. */
+import type { NoteArgs } from '../event.ts';
 import type { LessonText, SoughtMoment } from './lesson.ts';
 
 export const KEY_STEPS_MAX = 7;
@@ -7,7 +8,13 @@ export const KEY_STEPS_MAX = 7;
  * `{slot}` is an argument of the step's note. `{slot+}` makes one step of the notes that agree in all plain slots, and
  * lists their different values; `{slot*}` lists every value in turn. `{slot+:votes|vote}` is a singular or a plural.
  */
-export type StepWording = { readonly says: LessonText; readonly why?: LessonText };
+export type StepWording = { readonly says: LessonText; readonly why?: LessonText; readonly label?: StepLabel };
+
+/** What happens inside the acting node, in a few words with slots. */
+export type StepLabel = readonly [formula: string] | readonly [en: string, zh: string];
+export type StepLabels = {
+  readonly [note: string]: StepLabel | ((args: NoteArgs, protocol: string | null) => StepLabel | undefined);
+};
 
 /** A step that a scenario names: the first such moment after the previous step of the same run. */
 export type NamedStep = Omit<SoughtMoment, 'after'> &
@@ -35,6 +42,8 @@ export type FamilySteps = {
    * what a lost message means to that protocol, and `stuck_PROTOCOL` what its work waits for, whatever its settings.
    */
   readonly sentences?: { readonly [note: string]: StepWording };
+  /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
+  readonly labels?: StepLabels;
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };

@@ -54,6 +54,7 @@ export default defineProtocol<State, Message>({
       zh: '各节点的距离彼此吻合',
     },
     'each distance is the first link’s cost and the rest.violated': { en: 'A distance is wrong', zh: '有距离算错了' },
+    Vector: { en: 'Vector', zh: '距离向量' },
     infinity: { en: 'Infinity', zh: '无穷大' },
     poisonedReverse: { en: 'Poisoned reverse', zh: '毒性逆转' },
   },
@@ -65,7 +66,7 @@ export default defineProtocol<State, Message>({
     },
     try: {
       en: 'A link’s cost rises, and two routers count up slowly. Does poisoned reverse help?',
-      zh: '一条链路的开销变大后，两台路由器要互相加很久。毒性逆转有用吗？',
+      zh: '一条链路的开销变大后，两台路由器轮流抬高距离，迟迟不收敛。毒性逆转有用吗？',
     },
     suggestion: {
       label: { en: 'Turn on poisoned reverse', zh: '启用毒性逆转' },

@@ -1,5 +1,5 @@
 import type { MessageGlyph, ProtocolAppearance } from '../../../core/model/presentation/appearance.ts';
-import { isObject, type Json } from '../../../core/util/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { notes } from './notes.ts';
 
 const shapes = ['square', 'triangle', 'hexagon', 'diamond', 'circle'] as const;
@@ -16,13 +16,19 @@ function nameOf(message: Json): string {
   return typeof name === 'string' ? name.slice(0, 40) : 'Message';
 }
 
-/** A message's numbers and texts with their names: `(id 5)`. */
-function fieldsOf(message: Json): string {
-  if (!isObject(message)) return '';
+/** A message's numbers and texts with their names, `id 5`, or else the contents of its only field. */
+function fieldsOf(message: JsonObject): string[] {
   const names = Object.keys(message)
     .sort()
     .filter((name) => name !== 'kind' && name !== 'type');
-  const fields = names.flatMap((name) => (typeof message[name] === 'object' ? [] : `${name} ${message[name]}`));
+  const plain = names.flatMap((name) => (typeof message[name] === 'object' ? [] : `${name} ${message[name]}`));
+  if (plain.length > 0 || names.length !== 1) return plain;
+  const only = message[names[0]!]!;
+  return isObject(only) ? fieldsOf(only) : [JSON.stringify(only)];
+}
+
+function detailOf(message: Json): string {
+  const fields = isObject(message) ? fieldsOf(message) : [];
   return fields.length === 0 ? '' : `(${fields.join(', ')})`;
 }
 
@@ -38,7 +44,7 @@ export const ownAppearance: ProtocolAppearance<Json> = {
   glyphs: {},
   glyphsInTurn,
   called: nameOf,
-  detail: fieldsOf,
+  detail: detailOf,
   seenThrough: true,
   remembers: true,
   versionsIn: () => [],

@@ -26,6 +26,8 @@ export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
     Replicate: { shape: 'square', hue: 'blue', line: 'solid' },
     Compare: { shape: 'dot', hue: 'blue', hollow: true },
   },
+  detail: (message) =>
+    message.kind === 'Replicate' ? `[${message.clock.map(({ node, count }) => `${node} ${count}`).join(', ')}]` : '',
   versionsIn: () => [],
   remembers: true,
   notes,

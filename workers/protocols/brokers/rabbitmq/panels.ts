@@ -41,15 +41,11 @@ function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   );
   const reasons = new Set(first.map(({ item }) => item.deaths?.[0]?.reason));
   const [reason] = held.size === 0 && reasons.size === 1 ? reasons : [];
+  const rules = definitions.queues.find((each) => each.name === name);
+  const usual = ready.size >= (rules?.maxLength ?? Infinity) ? 'rabbitmq.says.full' : 'rabbitmq.says.queue';
   const says = reason
     ? { key: 'rabbitmq.says.dead', args: { ready: ready.size, reason } }
-    : {
-        key:
-          leads && definitions.queues.some((rules) => rules.name === name && rules.quorum)
-            ? 'rabbitmq.says.leads'
-            : 'rabbitmq.says.queue',
-        args: { ready: ready.size, held: held.size },
-      };
+    : { key: leads && rules?.quorum ? 'rabbitmq.says.leads' : usual, args: { ready: ready.size, held: held.size } };
   return {
     name,
     takes,

@@ -97,6 +97,7 @@ export const texts = {
   'rabbitmq.timer.overdue.next': '{node} checks for overdue acknowledgements',
   'rabbitmq.timer.unused.next': '{node} deletes a queue if it is unused',
   'rabbitmq.says.queue': '{ready} ready, {held} awaiting ack',
+  'rabbitmq.says.full': 'full: {ready} ready',
   'rabbitmq.says.leads': 'leads, {ready} ready',
   'rabbitmq.says.exchange': '{type} exchange',
   'rabbitmq.says.dead': '{ready} dead: {reason}',

@@ -83,6 +83,7 @@ export const texts = {
   'rabbitmq.timer.overdue.next': '{node} 检查是否有确认超时',
   'rabbitmq.timer.unused.next': '{node} 检查并删除闲置的队列',
   'rabbitmq.says.queue': '待投递 {ready}，未确认 {held}',
+  'rabbitmq.says.full': '已满：待投递 {ready}',
   'rabbitmq.says.leads': '领导者，待投递 {ready}',
   'rabbitmq.says.exchange': '{type} 交换机',
   'rabbitmq.says.dead': '死信 {ready}：{reason}',

@@ -1,5 +1,5 @@
 /** A short way to write the key steps of built-in scenarios. */
-import { say, type NamedStep, type NamedSteps } from '../../../core/model/presentation/key-steps.ts';
+import { say, type NamedStep, type NamedSteps, type StepLabel } from '../../../core/model/presentation/key-steps.ts';
 import type { NoteKey } from '../../../core/model/note.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
@@ -25,6 +25,8 @@ const stepIn =
 export const step = stepIn({});
 export const inA = stepIn({ in: 'A' });
 export const inB = stepIn({ in: 'B' });
+
+export const labelled = (label: StepLabel, named: NamedStep): NamedStep => ({ ...named, label });
 
 /** For a suggestion that changes only the values and times in the steps. */
 export const withAndWithout = (steps: readonly NamedStep[]): NamedSteps => ({ steps, stepsBefore: steps });

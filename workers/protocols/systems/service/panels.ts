@@ -19,6 +19,7 @@ function captionOf(state: InstanceState): TextRef {
   const { role, phase, waiting, busy, workers, held, cache, done, failed } = state;
   if (phase !== 'ready') return { key: `service.says.${phase}` };
   if (waiting.size > 0) return { key: 'service.says.waiting', args: { busy: busy.size, waiting: waiting.size } };
+  if (state.peers.some(({ openUntil }) => openUntil !== null)) return { key: 'service.says.breaker' };
   if (role === 'cache') return { key: 'service.says.hits', args: { hits: hitPercent(cache) } };
   if (held.size > 0) return { key: 'service.says.held', args: { held: countHeldConnections(state) } };
   if (done === 0 && failed > 0) return { key: 'service.says.failing', args: { failed } };

@@ -160,6 +160,7 @@ export const texts = {
   'service.says.busy': '{busy} of {workers} busy',
   'service.says.working': '{busy} busy',
   'service.says.failing': '{failed} failed, 0 done',
+  'service.says.breaker': 'breaker open',
   'service.says.held': 'connections: {held}',
   'service.says.hits': '{hits}% hits so far',
   'service.says.waiting': '{busy} busy, {waiting} waiting',

@@ -147,6 +147,7 @@ export const texts = {
   'service.says.busy': '占用 {busy}/{workers}',
   'service.says.working': '{busy} 个处理中',
   'service.says.failing': '失败 {failed}，完成 0',
+  'service.says.breaker': '熔断中',
   'service.says.held': '已建连接 {held}',
   'service.says.hits': '累计命中 {hits}%',
   'service.says.waiting': '处理中 {busy}，排队 {waiting}',
