@@ -29,7 +29,7 @@ export const texts = {
   'answer.figure.late': 'Late',
   'answer.figure.doneInTime': 'Done in time',
   'answer.figure.delayMeanMs': 'Mean delay',
-  'answer.figure.lastArrivalMs': 'Last arrival',
+  'answer.figure.lastArrivalMs': 'Done at',
   'answer.repair.restore': 'Restore the link',
   'answer.repair.heal': 'Restore the links',
   'answer.repair.resume': 'Resume the node',

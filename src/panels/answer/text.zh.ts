@@ -28,7 +28,7 @@ export const texts = {
   'answer.figure.late': '逾期',
   'answer.figure.doneInTime': '按时完成',
   'answer.figure.delayMeanMs': '平均时延',
-  'answer.figure.lastArrivalMs': '最后一次到达',
+  'answer.figure.lastArrivalMs': '完成时刻',
   'answer.repair.restore': '恢复这条链路',
   'answer.repair.heal': '恢复这些链路',
   'answer.repair.resume': '让这个节点继续运行',

@@ -42,7 +42,9 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
     before: formatCount(countHarmed(finding, 'without')),
     allBefore: formatCount(without.judged),
   };
-  if (kind === 'none' || kind === 'not-tested') return { key: `answer.work.${isStalled ? 'counts' : kind}`, args };
+  const isNew = countBad(without) === 0 && countBad(changed) > 0;
+  if (kind === 'none' || kind === 'not-tested')
+    return { key: `answer.work.${isStalled || (isNew && kind === 'none') ? 'counts' : kind}`, args };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
 }
 

@@ -3,6 +3,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Happening, Reading } from './happenings.ts';
 import { slotsOf, wordingOf, type Sentences } from './wording.ts';
 
@@ -14,7 +15,7 @@ const IDEA_BONUS = 25;
 const NEWS_WEIGHT = 45;
 const NEWS_BONUS = 40;
 const LOWER_LAYER_PENALTY = 35;
-const ACTIONS_MAX = 2;
+const ACTIONS_MAX = 3;
 
 type NoteRank = Pick<Candidate, 'isBelow'> & { readonly weight: number };
 
@@ -23,6 +24,8 @@ export type Candidate = {
   readonly kind: string;
   readonly score: number;
   readonly isNews: boolean;
+  /** When the other run has this, if that is much sooner or later. */
+  readonly usualTime: Nanoseconds | undefined;
   /** A note of a layer below the subject, such as TCP under a broker. */
   readonly isBelow: boolean;
 };
@@ -45,6 +48,9 @@ function subjectOf(happening: Happening, sentences: Sentences): string {
     .join();
 }
 
+/** Happenings of one name are alike. */
+const namer = (sentences: Sentences) => (each: Happening) => `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
+
 /** Tests whether a run has the same happening at the same time. */
 export function occursIn({ happenings }: Reading): (happening: Happening) => boolean {
   const nameOf = ({ key, args, event }: Happening): string => `${event.time} ${key} ${String(args['node'])}`;
@@ -55,7 +61,7 @@ export function occursIn({ happenings }: Reading): (happening: Happening) => boo
 /** A happening is news if the other run lacks it, and has at most half as many of its like. */
 function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happening: Happening) => boolean {
   const until = Math.min(run.until, other.until);
-  const nameOf = (each: Happening): string => `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
+  const nameOf = namer(sentences);
   const surplus = new Map<string, number>();
   const add = ({ happenings }: Reading, amount: number): void => {
     for (const name of happenings.filter(({ event }) => event.time <= until).map(nameOf)) {
@@ -66,6 +72,24 @@ function newsAgainst(run: Reading, other: Reading, sentences: Sentences): (happe
   add(other, -2);
   const isInOther = occursIn(other);
   return (happening) => (surplus.get(nameOf(happening)) ?? 0) >= 0 && !isInOther(happening);
+}
+
+/** For what happens once in each run, and over a second apart: its time in the other run. */
+function shiftAgainst(run: Reading, other: Reading | undefined, sentences: Sentences) {
+  const nameOf = namer(sentences);
+  const [own, usual] = [run, other].map((reading) => {
+    const times = new Map<string, Nanoseconds | undefined>();
+    for (const each of reading?.happenings.filter(({ source }) => source === 'note') ?? []) {
+      const name = nameOf(each);
+      times.set(name, times.has(name) ? undefined : each.event.time);
+    }
+    return times;
+  });
+  const shifted = [...own!].filter(
+    ([name, time]) => time !== undefined && Math.abs(time - (usual!.get(name) ?? time)) > SECOND,
+  );
+  const times = new Map(shifted.map(([name]) => [name, usual!.get(name)]));
+  return (happening: Happening): Nanoseconds | undefined => times.get(nameOf(happening));
 }
 
 /** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
@@ -102,6 +126,7 @@ export function listCandidates(
   sentences: Sentences,
 ): Candidate[] {
   const tests = others.map((other) => newsAgainst(run, other, sentences));
+  const usualTimeOf = shiftAgainst(run, others[0], sentences);
   const notes = listNotes(setup);
   const action = run.happenings.find(({ source }) => source === 'action');
   const target = action?.args['node'];
@@ -111,7 +136,11 @@ export function listCandidates(
     const weight = weigh(happening, note, sentences);
     if (weight <= 0) continue;
     const { source, args, event } = happening;
-    const news = source === 'action' ? 1 : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
+    const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
+    const news =
+      source === 'action' || usualTime !== undefined
+        ? 1
+        : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
     const isAfter = event.event >= (action?.event.event ?? 0);
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
@@ -122,6 +151,7 @@ export function listCandidates(
       kind,
       rank,
       score: weight + news * NEWS_BONUS,
+      usualTime,
       isNews: news > 0,
       isBelow: !!note?.isBelow,
     });
@@ -151,7 +181,7 @@ export function withLastTurn(
   if (top.isBelow || turns.length > KEY_STEPS_MAX) return candidates;
   const last = turns.at(-1)!;
   const isElsewhere = subjectOf(last, sentences) !== subjectOf(top.happening, sentences);
-  return isElsewhere ? [...candidates, { ...top, happening: last }] : candidates;
+  return isElsewhere ? [...candidates, { ...top, happening: last, usualTime: undefined }] : candidates;
 }
 
 const byEvent = (a: Candidate, b: Candidate): number => a.happening.event.event - b.happening.event.event;

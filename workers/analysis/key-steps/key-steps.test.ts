@@ -76,6 +76,15 @@ describe('the rule', () => {
     expect(en.slice(-2)).toEqual(['A request has now been waiting for over a second.', 'S1 runs again.']);
   });
 
+  test('tells what a crash only delays, with its time in the other run', async () => {
+    const { en, steps } = await tell('coordination-session', { do: [{ kind: 'crash', node: 'S3' }] });
+    const { reason, last } = steps[en.indexOf('A watch wakes B.')]!;
+    expect([Math.round(last.time / SECOND), reason]).toMatchObject([
+      26,
+      { en: expect.stringMatching(/happens at 16\ss/) },
+    ]);
+  });
+
   test('names the smaller side of a partition', async () => {
     const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
     const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });

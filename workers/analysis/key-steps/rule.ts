@@ -17,7 +17,7 @@ import {
   type Candidate,
 } from './candidates.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
-import { changesNothing, isScripted } from './sentences.ts';
+import { changesNothing, isScripted, usuallyAt } from './sentences.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
 import { wordingOf, type Sentences } from './wording.ts';
@@ -111,10 +111,14 @@ export function* findByRule(
   const tell = (most: number): KeyStep[] => {
     const lists = tapes.map(({ setup }, at) => {
       const best = chooseBest(candidates[at]!, Math.min(most, Math.ceil(STEPS_FEW / tapes.length)), most);
-      const chosen = best.map(({ happening, kind }) => ({
+      const chosen = best.map(({ happening, kind, usualTime }) => ({
         run: null,
         members: [happening],
-        wording: { ...wordingOf(happening, sentences), ...(isActed && explainAction(happening, setup, isIdle)) },
+        wording: {
+          ...wordingOf(happening, sentences),
+          ...(isActed && explainAction(happening, setup, isIdle)),
+          ...(isActed && usualTime !== undefined && { why: usuallyAt(usualTime) }),
+        },
         isLike: (other: Happening) => kindOf(other, sentences) === kind,
       }));
       return makeSteps(chosen, readings[at]![0].happenings, setup, labels);

@@ -1,5 +1,8 @@
 /** The sentences for actions and lost messages, which belong to no protocol. */
+import { formatFigure } from '../../core/model/presentation/answer.ts';
 import { say, type StepWording } from '../../core/model/presentation/key-steps.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
@@ -12,6 +15,11 @@ export const changesNothing = {
   zh: '没有这个操作，后面几步也照样发生。',
 };
 export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
+
+export function usuallyAt(time: Nanoseconds): InEachLanguage {
+  const shown = formatFigure('Ms', time / MILLISECOND);
+  return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };
+}
 
 export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.cut': cut,
@@ -28,7 +36,12 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.crash_synced': say('{node+} {node+:loses|lose} power.', '{node+} 断电。'),
   'action.stop': say('{node+} {node+:is|are} told to stop.', '{node+} 收到停止命令。'),
   'action.restart': say('{node+} {node+:is|are} started again.', '{node+} 重新启动。'),
-  'action.pause': say('{node+} {node+:freezes|freeze}.', '{node+} 暂停运行。'),
+  'action.pause': say(
+    '{node+} {node+:freezes|freeze}.',
+    '{node+} 暂停运行。',
+    'Only programs stop: the operating system still forwards packets and runs TCP.',
+    '停下的只是程序，操作系统仍在转发数据包、运行 TCP。',
+  ),
   'action.resume': say('{node+} {node+:runs|run} again.', '{node+} 恢复运行。'),
   'action.set-clock': say('The clock of {node} is changed.', '{node} 的时钟被调整。'),
   'action.set-link': say('The settings of {link+} change.', '{link+} 的链路参数改变。'),
