@@ -64,7 +64,7 @@ const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
-  const texts = select(svg).append('g').attr('aria-hidden', 'true');
+  const texts = select(svg).append('g').attr('class', 'linktexts').attr('aria-hidden', 'true');
   const marks = new MarkGroups<LinkMark>(links.node()!, ({ spec }) =>
     select(document.createElementNS(svg.namespaceURI, 'g') as SVGGElement)
       .attr('role', 'button')

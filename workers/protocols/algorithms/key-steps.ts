@@ -507,11 +507,14 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         writeMissed,
-        step(
-          'own.step',
-          { sent: 'Read' },
-          'The reply of {from} alone completes the write, and the client begins a read.',
-          '只凭 {from} 的确认，写入就算完成，client 开始读取。',
+        labelled(
+          ['one reply is enough', '一个回复就算写成'],
+          step(
+            'own.step',
+            { sent: 'Read' },
+            'The reply of {from} alone completes the write, and the client begins a read.',
+            '只凭 {from} 的确认，写入就算完成，client 开始读取。',
+          ),
         ),
         step('own.step', { node: 'r1' }, 'r1 answers with its old version 1.', 'r1 用旧的版本 1 作答。'),
         step(
@@ -569,11 +572,14 @@ export const keySteps: FamilySteps = {
           'N8 asks {to}, its last finger before key 54, who owns that key.',
           'N8 询问键 54 之前最近的指针 {to}：这个键归谁？',
         ),
-        step(
-          'own.step',
-          { form: 'receive-sends' },
-          'N42 does not ask further, and names its own successor N48.',
-          'N42 不再往下问，直接回答自己的后继 N48。',
+        labelled(
+          ['asks no further', '不再往下问'],
+          step(
+            'own.step',
+            { form: 'receive-sends' },
+            'N42 does not ask further, and names its own successor N48.',
+            'N42 不再往下问，直接回答自己的后继 N48。',
+          ),
         ),
         step(
           'own.step',

@@ -17,6 +17,7 @@ export const keySteps: FamilySteps = {
     'multi-primary.conflict_set': ['merges item by item', '逐项合并'],
     'multi-primary.conflict_siblings': ['concurrent: keeps {versions} versions', '并发：保留 {versions} 个版本'],
     'multi-primary.unite': ['union of {versions} versions', '取 {versions} 个版本的并集'],
+    'check.bittorrent.whole': ['wrong hash, yet accepted', '哈希不符，仍被接受'],
     'fleet.hear_first': ['alarm goes first', '告警优先发送'],
     'fleet.alarm_late': ['alarm: {took} > {deadline} ms', '告警：{took} > {deadline} ms'],
   },

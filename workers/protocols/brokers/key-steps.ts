@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const routed = step(
   'broker.store',
@@ -73,6 +73,9 @@ export const keySteps: FamilySteps = {
     'mqtt.will': ['{client} gone: last will', '{client} 断开：发布遗嘱'],
     'mqtt.shutdown_saves': ['saves to disk', '写入磁盘'],
     'zeromq.close_endless': ['lingers: {waiting} unsent', '暂不退出：{waiting} 条未发'],
+    'broker.publish_queued': ['{number} waits for {to}', '{number} 排队等 {to}'],
+    'zeromq.answered_unawaited': ['DEALER waits for no answer', 'DEALER 不等应答'],
+    'zeromq.lost_reconnects': ['keeps the queue for {peer}', '保留 {peer} 的队列'],
   },
   sentences: {
     'broker.return': say(
@@ -112,11 +115,14 @@ export const keySteps: FamilySteps = {
       steps: [
         step('broker.publish'),
         step('broker.store'),
-        step(
-          'broker.deliver',
-          { node: 'w1' },
-          '{node} gets message {number}, and the broker keeps no copy.',
-          '{node} 收到消息 {number}，broker 不再保留副本。',
+        labelled(
+          ['holds the only copy', '持有唯一一份'],
+          step(
+            'broker.deliver',
+            { node: 'w1' },
+            '{node} gets message {number}, and the broker keeps no copy.',
+            '{node} 收到消息 {number}，broker 不再保留副本。',
+          ),
         ),
         step(
           'action.crash',
@@ -473,11 +479,14 @@ export const keySteps: FamilySteps = {
         step('action.crash'),
         step('action.crash', { node: 'b1' }),
         step('action.crash', { node: 'b2' }),
-        step(
-          'broker.publish',
-          { since: 15 },
-          'Order {number} waits: no controller can appoint a new leader.',
-          '没有控制器能指定新的领导者，订单 {number} 只能等待。',
+        labelled(
+          ['{to} has no leader', '{to} 没有领导者'],
+          step(
+            'broker.publish',
+            { since: 15 },
+            'Order {number} waits: no controller can appoint a new leader.',
+            '没有控制器能指定新的领导者，订单 {number} 只能等待。',
+          ),
         ),
       ],
     },

@@ -29,6 +29,7 @@ export const keySteps: FamilySteps = {
     'consul.session-ended': ['session {session} ends', '会话 {session} 结束'],
     'consul.delayed': ['lock-delay: {left} s left', 'lock-delay 还剩 {left} s'],
     'consul.lock_released': ['releases: no lock-delay', '主动释放：无 lock-delay'],
+    'zookeeper.read-ask_sync': ['sync, then read', '先 sync 再读'],
   },
   sentences: {
     'zookeeper.expired': say(

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const allArrived = step(
   'tcp.finish',
@@ -33,6 +33,7 @@ export const keySteps: FamilySteps = {
     'calls.unheeded': ['cancelled, but works on', '已取消，仍在处理'],
     'calls.stop': ['cancelled: stops', '已取消：停止'],
     'calls.vain': ['{took} ms wasted', '白做了 {took} ms'],
+    'patterns.send': ['{bytes} B'],
   },
   sentences: {
     'patterns.pass': say('{node} passes message {message} on to {to}.', '{node} 把消息 {message} 转发给 {to}。'),
@@ -439,11 +440,14 @@ export const keySteps: FamilySteps = {
       stepsBefore: [step('tcp.open'), step('tls.answer'), step('tls.open'), step('http.answer'), step('http.complete')],
       steps: [
         step('tcp.open'),
-        step(
-          'http.answer',
-          {},
-          'The request for {path} arrives, readable for anybody on the link.',
-          '对 {path} 的请求以明文到达，链路上谁都能看到。',
+        labelled(
+          ['not encrypted', '未加密'],
+          step(
+            'http.answer',
+            {},
+            'The request for {path} arrives, readable for anybody on the link.',
+            '对 {path} 的请求以明文到达，链路上谁都能看到。',
+          ),
         ),
         step(
           'http.done',

@@ -10,6 +10,8 @@ export const keySteps: FamilySteps = {
     'paxos.promise_unbound': ['records no promise', '不记录承诺'],
     'multi-paxos.fetch': ['lacks slots {slot}–{chosen}', '缺少槽位 {slot}–{chosen}'],
     'viewstamped.recover': ['no state: needs {majority} answers', '状态全无，需 {majority} 个应答'],
+    'paxos.hand-on': ['only {to} may propose', '只有 {to} 能提议'],
+    'viewstamped.view-change': ['view {view}: turn of {primary}', '视图 {view}：轮到 {primary}'],
   },
   sentences: {
     'paxos.prepare': say(

@@ -54,7 +54,7 @@ function shapeBand(from: NodeMark, to: NodeMark): string {
 
 /** @param lookedAt the ids of the selected, hovered and focused items */
 export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[]): DrawnLayer {
-  const layer = select(svg).append('g').attr('aria-hidden', 'true');
+  const layer = select(svg).insert('g', '.linktexts').attr('aria-hidden', 'true');
   let drawn: readonly unknown[] = [];
   return {
     draw(scene, frame) {

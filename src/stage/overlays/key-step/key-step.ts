@@ -126,8 +126,8 @@ export function mountKeyStep(
   { store, player }: Session,
   picture: Pick<StagePicture, 'obstacles'>,
 ): DrawnLayer {
-  // The arrows pass below the nodes' labels, and the names lie above the packets.
-  const ways = select(layers.moving.links).append('g').attr('class', 'stepmessages').node()!;
+  // The arrows pass below all labels, and the names lie above the packets.
+  const ways = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages').node()!;
   const svg = select(layers.all)
     .append('svg')
     .attr('class', 'scene')
