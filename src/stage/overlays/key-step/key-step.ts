@@ -24,7 +24,7 @@ const PLACES = [0.5, 0.35, 0.65, 0.2, 0.8];
 /** On a short link, a name moves up or down by this much (px). */
 const SHIFTS = [0, -22, 22, -40, 40];
 /** The distances that a node's label tries from its outline (px). */
-const GAPS = [8, 26];
+const GAPS = [8, 26, 44];
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
@@ -107,6 +107,19 @@ function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shap
   }
 }
 
+function letterBox(element: Element): Box {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2 - 1, halfHeight: height / 2 - 2 };
+}
+
+/** Where a stage has no room for both, a text gives way to the step's: half of it could be misread. */
+function hideCovered({ links, nodes }: Layers, group: SVGGElement): void {
+  const boxes = [...group.children].map(letterBox);
+  const texts = [...links.querySelectorAll('text'), ...nodes.querySelectorAll('text')];
+  const covered = new Set(texts.filter((text) => boxes.some((box) => overlap(box, letterBox(text)) > 0)));
+  for (const text of texts) text.toggleAttribute('data-covered', covered.has(text));
+}
+
 /** Dims the nodes, links and parts of a system that have no share in the step. Without a step, none. */
 function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void {
   const links = new Set(step?.links);
@@ -134,7 +147,7 @@ export function mountKeyStep(
     .attr('aria-hidden', 'true')
     .style('pointer-events', 'none');
   const group = svg.append('g').attr('class', 'stepmessages').node()!;
-  let drawn = { step: null as KeyStep | null, scene: null as Scene | null, shapes: '' };
+  let drawn = { step: null as KeyStep | null, scene: null as Scene | null, shapes: '', obstacles: picture.obstacles };
   return {
     draw(scene, { playhead }) {
       const { litStep: step = null, hidden } = store.getState();
@@ -154,7 +167,8 @@ export function mountKeyStep(
       ];
       const described = JSON.stringify(shapes);
       if (described !== drawn.shapes) drawShapes(ways, group, shapes, fontSizeIn(scene));
-      drawn = { step, scene, shapes: described };
+      if (described !== drawn.shapes || obstacles !== drawn.obstacles) hideCovered(layers, group);
+      drawn = { step, scene, shapes: described, obstacles };
     },
   };
 }
