@@ -25,6 +25,8 @@ const PLACES = [0.5, 0.35, 0.65, 0.2, 0.8];
 const SHIFTS = [0, -22, 22, -40, 40];
 /** The distances that a node's label tries from its outline (px). */
 const GAPS = [8, 26, 44];
+/** Between the frames on a phone there may be no room at all. */
+const FAR_GAPS = [...GAPS, 60, 75, 90, 105, 120];
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
@@ -54,14 +56,14 @@ function takeBox(name: string, boxes: readonly Box[], taken: Taken, room: Obstac
 /** A label around its node, with a line to it. */
 function shapeLabel(name: string, node: Box, scene: Scene, taken: Taken, room: Obstacles): Shape[] {
   const size = sizeOf(name, scene);
-  const boxes = GAPS.flatMap((gap) => {
+  const around = (gap: number): Box[] => {
     const [dx, dy] = [node.halfWidth + size.halfWidth + gap, node.halfHeight + size.halfHeight + gap];
     const across = [0, size.halfWidth, -size.halfWidth, dx, -dx];
     return across.flatMap((x) => [-dy, dy, 0].map((y) => ({ x: node.x + x, y: node.y + y, ...size })));
-  });
+  };
   const nodes = scene.nodes.map(({ box }) => box);
-  const near = boxes.filter((box) => !isAstray(box, node, nodes));
-  const box = takeBox('cause', near, taken, room) ?? takeBox('cause', boxes, taken, room);
+  const near = GAPS.flatMap(around).filter((box) => !isAstray(box, node, nodes));
+  const box = takeBox('cause', near, taken, room) ?? takeBox('cause', FAR_GAPS.flatMap(around), taken, room);
   return box
     ? [{ name, box, className: 'cause', way: `M${box.x} ${box.y}L${node.x} ${node.y}`, tip: '', tipAt: '' }]
     : [];
