@@ -101,6 +101,20 @@ function shortFormOnDemand(): Plugin {
   };
 }
 
+/** The kernel needs SHA-256, whose module also has SHA-512. Maelstrom's nodes get a copy, so only they load both. */
+function sha512OnDemand(): Plugin {
+  return {
+    name: 'netsplit:sha512-on-demand',
+    enforce: 'pre',
+    resolveId: {
+      filter: { id: /^@noble\/hashes\/sha2\.js$/ },
+      async handler(id, importer) {
+        return importer?.includes('/maelstrom/') ? `${(await this.resolve(id, importer))!.id}?copy` : null;
+      },
+    },
+  };
+}
+
 /** The JSON Schemas are indented in `public/` for the sake of diffs, which more than doubles their size. */
 function compactSchemas(): Plugin {
   return {
@@ -196,11 +210,11 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [shortFormOnDemand(), gzippedFiles(), licenses.collect, prefetch.collect],
+    plugins: () => [shortFormOnDemand(), sha512OnDemand(), gzippedFiles(), licenses.collect, prefetch.collect],
     // Safari runs a worker's entry a second time when a chunk imports it, so the entry holds nothing that chunks share.
     rolldownOptions: {
       output: {
-        chunkFileNames: 'assets/worker-[name]-[hash].js',
+        chunkFileNames: 'assets/worker-[name]-[hash:7].js',
         codeSplitting: {
           groups: [
             { name: 'simulator', tags: ['$initial'], test: (id) => !id.includes('.worker.') },
@@ -238,6 +252,8 @@ export default defineConfig({
     },
     rolldownOptions: {
       output: {
+        // The first scripts name hundreds of others, and hashes do not compress.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
         codeSplitting: {
           groups: [
             { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 2 },
