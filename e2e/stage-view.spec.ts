@@ -34,6 +34,18 @@ test('a sequence diagram names the handshake', async ({ page }) => {
   await expect(page.getByRole('figure', { name: 'Sequence diagram' })).toContainText(/SYN.*SYN-ACK/);
 });
 
+test('a suggested setting is shown beside the run without it, until it is undone', async ({ page }) => {
+  await openScenario(page, 'message-eavesdropper');
+  await button(page, 'Turn encryption off').click();
+  await page.locator('.keylist li > button', { hasText: 'agreeing on keys' }).click();
+  await expect(page.locator('.contrast [data-side=without]')).toContainText('ClientHello');
+  await expect(page.locator('.contrast [data-side=with]')).toContainText('GET request');
+  await expect(page.locator('[data-figure=answer-pageCompleteMs]')).toContainText(/218 ms.*originally 269 ms/);
+  await isAccessible(page, '.stageview');
+  await page.keyboard.press('Control+z');
+  await expect(page.locator('.stageview .sequence')).toHaveCount(1);
+});
+
 test('on a phone one button switches both runs between their networks and their views', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openScenario(page, 'balance-losing-a-server');

@@ -15,16 +15,18 @@ const INDENT = 10;
 export function Waterfall({
   requests,
   run,
+  lengthMin = 1,
 }: {
   readonly requests: readonly Request[];
   readonly run: string | null;
+  readonly lengthMin?: Nanoseconds;
 }): ReactNode {
   const text = useText();
   const [wanted, setWanted] = useState<Request['which']>('recent');
   const shown = requests.find(({ which }) => which === wanted) ?? requests[0];
   if (!shown) return null;
   const { from } = shown.spans[0]!;
-  const until = Math.max(from + 1, ...shown.spans.map((span) => span.until ?? span.from));
+  const until = Math.max(from + lengthMin, ...shown.spans.map((span) => span.until ?? span.from));
   const title = [run, text('charts.waterfall', { request: shown.name })].filter(Boolean).join(' · ');
   return (
     <figure className="waterfall">

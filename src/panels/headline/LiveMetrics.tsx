@@ -3,8 +3,9 @@ import { useStore } from 'zustand';
 import { isWell } from '../../../workers/core/model/work/state.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
-import type { Session, SessionState } from '../../run/state/types.ts';
+import type { Session } from '../../run/state/types.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { answerFigures } from './answer-figures.ts';
 import { Curves } from './Curves.tsx';
@@ -14,8 +15,6 @@ import { stateDetail, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
-
-const showsAnswer = ({ showsKeyStep, litStep }: SessionState): boolean => showsKeyStep === true && !litStep;
 
 /** The strip under the bar. A figure opens its chart and formula in the drawer; the state opens "What happened". */
 export function LiveMetrics({ session }: { readonly session: Session }): ReactNode {
@@ -37,6 +36,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           {runs.map((run) => (
             <Values key={run.letter} figure={figure} run={run} />
           ))}
+          {only && figure.original ? <small className="statedetail">{figure.original}</small> : null}
           {figure.series.length > 0 ? <Curves series={figure.series.slice(-1)} runs={runs} end={end} /> : null}
         </Cell>
       ))}

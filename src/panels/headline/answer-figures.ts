@@ -1,5 +1,4 @@
 /** The figures of a scenario's answer at the playhead. */
-import { summaryFields } from '../../../workers/core/model/headline.ts';
 import { formatFigure, type FigureValue, type RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import { lookUp } from '../../../workers/core/util/names.ts';
@@ -8,6 +7,9 @@ import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
 import type { Figure } from './figures.ts';
 import { plainFigure } from './result-figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
+
+/** The figures that the strip also shows for the last moments alone. */
+const LIVE = /delay|throughput|reliability/i;
 
 /** @param metric named as in `expect` */
 function readMetric(metric: string, { report, metrics }: RunHeadline): FigureValue {
@@ -31,10 +33,10 @@ export function answerFigures(
   return tracks.map((track, at) => {
     const { name, label = name, ...final } = figures[at]!;
     const start = track.isSinceAction ? from : 0;
-    // Beside the live delay, a delay of the whole run needs its period too.
-    const saysStart = start > 0 || summaryFields.some((field) => field === track.metric);
-    const since = saysStart ? text('headline.since', { time: formatDuration(start) }) : '';
-    return plainFigure(`answer-${name}`, textInLanguage(currentLanguage(), label), ({ time }, run) => {
+    const own = textInLanguage(currentLanguage(), label);
+    const title = LIVE.test(track.metric ?? name) ? text('headline.overall', { name: own }) : own;
+    const since = start > 0 ? text('headline.since', { time: formatDuration(start) }) : '';
+    const figure = plainFigure(`answer-${name}`, title, ({ time }, run) => {
       if (!run?.answered) return null;
       const { side } = run.answered;
       const recorded = time < from ? null : track[side].findLast(([event]) => event <= run.event)?.[1];
@@ -48,5 +50,7 @@ export function answerFigures(
         unit: period || (value === final[side] ? '' : text('headline.so-far')),
       };
     });
+    const value = final.without === null ? text('headline.result.none') : formatFigure(name, final.without);
+    return isAtAnswer ? { ...figure, original: text('headline.original', { value }) } : figure;
   });
 }

@@ -15,6 +15,8 @@ export type Figure = {
   readonly period: string;
   /** The figure's definition, for the tooltip. */
   readonly definition: string;
+  /** At an answer: the value without the change, in words. */
+  readonly original?: string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;

@@ -37,6 +37,8 @@ export const texts = {
   'headline.since': 'since {time}',
   'headline.until': 'by {time}',
   'headline.state.wrong': 'Rule broken',
+  'headline.overall': 'Overall: {name}',
+  'headline.original': 'originally {value}',
   'headline.so-far': 'so far',
   'headline.lasting': 'outage since {time}',
   'headline.ended': 'outage until {time}',

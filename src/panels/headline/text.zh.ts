@@ -35,6 +35,8 @@ export const texts = {
   'headline.since': '自 {time} 起',
   'headline.until': '截至 {time}',
   'headline.state.wrong': '违反规则',
+  'headline.overall': '全程：{name}',
+  'headline.original': '原来：{value}',
   'headline.so-far': '截至目前',
   'headline.lasting': '{time} 起服务中断',
   'headline.ended': '中断持续到 {time}',

@@ -14,9 +14,14 @@ import { useLogRows } from './useLogRows.ts';
 import './stage-logs.css';
 
 const HUES = ['k-blue', 'k-teal', 'k-violet', 'k-orange'];
-const hueOf = (term: number): string => HUES[term % HUES.length]!;
 /** The heights of the indexes above the rows and of the key below, and the largest height of a row (px). */
 const [HEAD, KEY, ROW_MAX] = [24, 26, 58];
+
+/** Terms without entries take no hue, so neighbours in a log differ. */
+function huesOfTerms(rows: readonly LogRow[]): (term: number) => string {
+  const terms = [...new Set(rows.flatMap(({ entries }) => entries.map(({ term }) => term)))].sort((a, b) => a - b);
+  return (term) => HUES[(terms[0]! + terms.indexOf(term)) % HUES.length]!;
+}
 
 /** The ends of all logs, aligned by index. The hue is the term, and an uncommitted entry is dashed. */
 export function StageLogs({ session, view, width, height }: StageViewProps): ReactNode {
@@ -25,6 +30,7 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
   const down = new Set(session.player.frame()?.nodes.flatMap(({ up, spec }) => (up ? [] : spec.id)));
   useMarkAtNodes(session, rows, view.mark, down);
   if (rows.length === 0) return <NothingYet session={session} view={view} />;
+  const hueOf = huesOfTerms(rows);
   const names = sessionNames(session);
   const left = Math.min(width / 4, Math.max(44, ...rows.map(({ node }) => textWidth(names.node(node), 13) + 22)));
   const count = countColumns(rows, width - left);
@@ -64,6 +70,7 @@ export function StageLogs({ session, view, width, height }: StageViewProps): Rea
               <Entry
                 key={index}
                 row={row}
+                hueOf={hueOf}
                 isDown={down.has(row.node)}
                 index={index}
                 x={left + (at + 0.5) * column}
@@ -106,7 +113,7 @@ function useMarkAtNodes(
       .map((entry) => ({
         node,
         text: entry.text,
-        className: classes('entry', hueOf(entry.term), {
+        className: classes('entry', huesOfTerms(rows)(entry.term), {
           tentative: down.has(node) ? !committedElsewhere(entry) : entry.index > committed,
         }),
       })),
@@ -118,9 +125,14 @@ function useMarkAtNodes(
 
 type Place = { readonly x: number; readonly width: number; readonly height: number };
 
-type EntryProps = Place & { readonly row: LogRow; readonly index: number; readonly isDown: boolean };
+type EntryProps = Place & {
+  readonly row: LogRow;
+  readonly index: number;
+  readonly isDown: boolean;
+  readonly hueOf: (term: number) => string;
+};
 
-function Entry({ row, index, isDown, ...place }: EntryProps): ReactNode {
+function Entry({ row, index, isDown, hueOf, ...place }: EntryProps): ReactNode {
   const entry = row.entries.find((each) => each.index === index);
   const deleted = row.deleted.find((each) => each.index === index);
   const state = isDown ? 'stored' : index <= row.committed ? 'firm' : 'tentative';

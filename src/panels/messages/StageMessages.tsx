@@ -9,7 +9,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { chooseColumns, slotAt } from './columns.ts';
 import { Holder, linesOf, MARGINS, type Grid } from './Holder.tsx';
 import { Trail } from './Trail.tsx';
-import { sharesOf, SMALL } from './words.ts';
+import { sharesOf, SMALL, wordOf } from './words.ts';
 import './messages.css';
 
 /** Heights (px): of a message, between two holders, and of the trails, in messages. */
@@ -117,7 +117,10 @@ function gridOf(
   const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 5)) + 6;
   const [focus = 0] = marked;
   const crossings = hasTrails ? (slotAt(rows[0]!, { from: focus, to: focus })?.cell.trail?.length ?? 0) : 0;
-  const extra = Math.max(0, Math.min(crossings * NAMED_CROSSING, 0.55 * (width - left)) - pitch);
+  // The frame around the marked message holds its words too.
+  const words = rows.flatMap((row) => slotAt(row, { from: focus, to: focus }) ?? []).map((slot) => wordOf(slot).text);
+  const framed = Math.max(crossings * NAMED_CROSSING, ...words.map((word) => textWidth(word, SMALL, true) + 8));
+  const extra = Math.max(0, Math.min(framed, 0.55 * (width - left)) - pitch);
   let end = left;
   const columns = chooseColumns(rows, marked, Math.floor((width - left - extra - GAP) / pitch)).map((span) => {
     const own = pitch + (span.from === focus ? extra : 0);

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk, KeyStep } from '../../../workers/service/contract.ts';
@@ -7,11 +7,12 @@ import { useLanguage } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
+import { useAnswer } from '../../run/state/useAnswer.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
-import { chooseRows, isRepeat, listItems, type Item } from './sequence-rows.ts';
+import { chooseRows, isRepeat, listItems, splitRow, type Item } from './sequence-rows.ts';
 
 /** The room for the names above and the times at the left, and the least width of a lifeline (px). */
 const [HEAD, TIMES, LIFELINE] = [22, 52, 30];
@@ -41,6 +42,20 @@ function useItems(session: Session, chunk: EventChunk | null): readonly Item[] {
   }, [chunk, earlier, hidden, language]);
 }
 
+/** A run's key steps, while the page is at one. The original run beside a change has a story of its own. */
+function useToldSteps(session: Session): readonly KeyStep[] | undefined {
+  const runs = useRuns(session);
+  const letter = runs.find((run) => run.session === session)?.letter;
+  const { store } = letter ? session : runs[0]!.session;
+  const steps = useStore(store, (now) => (now.showsKeyStep || now.isPassing ? now.keySteps?.steps : undefined));
+  const ask = useCallback(async () => {
+    const { info, branch } = session.store.getState();
+    return store === session.store ? null : session.simulator.keySteps(info.run, branch);
+  }, [session, store]);
+  const ofOriginal = useAnswer(session, ask)?.steps;
+  return steps && (ofOriginal ?? steps.filter(({ run }) => (run ?? letter) === letter));
+}
+
 const isOf = ({ packets, first, last }: KeyStep, { packet, ended }: Item): boolean =>
   packet ? packets.includes(packet) : ended === first.event || ended === last.event;
 
@@ -49,13 +64,11 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const frame = useFrame(session, INTERVAL);
   const event = frame?.playhead.event ?? -1;
   const lit = useStore(session.store, ({ litStep }) => litStep);
-  const letter = useRuns(session).find((run) => run.session === session)?.letter;
-  const steps = useStore(session.store, (now) => (now.showsKeyStep || now.isPassing ? now.keySteps?.steps : undefined));
+  const ownSteps = useToldSteps(session);
   const nodes = (view.nodes ?? frame?.nodes.map(({ spec }) => spec.id) ?? []).slice(0, (width - TIMES) / LIFELINE);
   const items = useItems(session, session.player.chunk()).filter(
     ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),
   );
-  const ownSteps = steps?.filter(({ run }) => (run ?? letter) === letter);
   const room = Math.max(1, Math.floor((height - HEAD - 6) / ROW_MIN));
   const rows = chooseRows(items, room, ownSteps && ((item) => ownSteps.some((step) => isOf(step, item))));
   const pitch = Math.min(ROW_MAX, (height - HEAD - 6) / rows.length);
@@ -76,13 +89,29 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
           ) : null}
           {isAfterGap ? <path className="omitted" d={`M20 ${-pitch / 2 - 7}v7`} /> : null}
           <text className="aside" x={2}>
-            {row[0]!.ended <= event ? formatDuration(row[0]!.time) : ''}
+            {row[0]!.ended <= event ? timeOf(row) : ''}
           </text>
-          <Row row={row} x={x} width={width} event={event} mark={view.mark} />
+          {splitRow(row, nodes).map((part, place, { length }) => (
+            <Row
+              key={place}
+              row={part}
+              x={x}
+              width={width}
+              room={length > 1 ? (part.length + 0.5) * column : width - TIMES}
+              event={event}
+              mark={view.mark}
+            />
+          ))}
         </g>
       ))}
     </svg>
   );
+}
+
+/** Nodes may reach the same state at different times. */
+function timeOf(row: readonly Item[]): string {
+  const [first, last] = [formatDuration(row[0]!.time), formatDuration(row.at(-1)!.time)];
+  return row[0]!.packet || first === last ? first : `≥ ${first}`;
 }
 
 type Scale = (node: NodeId) => number;
@@ -90,17 +119,19 @@ type Scale = (node: NodeId) => number;
 type RowProps = Pick<StageViewProps, 'width'> & {
   readonly row: readonly Item[];
   readonly x: Scale;
+  readonly room: number;
   readonly event: number;
   readonly mark: string | number | undefined;
 };
 
 /** The arrows of a row, or a dot at each node in a new state, below their common label. */
-function Row({ row, x, width, event, mark }: RowProps): ReactNode {
+function Row({ row, x, width, room, event, mark }: RowProps): ReactNode {
   const [first, second] = [row[0]!, row[1]];
   const isBurst = second !== undefined && isRepeat(first, second);
   const label = isBurst ? `${first.label} ×${row.length}` : first.label;
   const ends = row.flatMap(({ from, to }) => [x(from), x(to)]);
-  const half = Math.min(width - TIMES, textWidth(label, 12, true) + 12) / 2;
+  const covered = first.packet ? 0 : Math.max(...ends) - Math.min(...ends);
+  const half = Math.min(room, Math.max(covered, textWidth(label, 12, true)) + 12) / 2;
   const middle = Math.max(TIMES + half, Math.min(width - half, (Math.min(...ends) + Math.max(...ends)) / 2));
   const isMarked = mark !== undefined && ` ${label.replace(/[,:()]/g, ' ')} `.includes(` ${mark} `);
   const frame = isMarked ? 'viewmark' : first.packet ? null : 'newstate';

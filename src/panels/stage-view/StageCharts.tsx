@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { Chart } from '../../../workers/core/model/presentation/chart.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasures, useMeasuresOf } from '../../run/state/measures.ts';
@@ -17,11 +18,19 @@ import { useFrame } from '../../run/state/useFrame.ts';
 /** The heights of a title, of a connection's strips, of the lowest chart, and of a row of a waterfall (px). */
 const [TITLE, STRIPS, CHART_MIN, SPAN] = [22, 150, 110, 16];
 
+function withLinesOf(chart: Chart, nodes: readonly string[] | undefined): Chart {
+  return nodes && chart.kind === 'lines'
+    ? { ...chart, lines: chart.lines.filter(({ name }) => nodes.includes(name)) }
+    : chart;
+}
+
 /** One chart of one run. The runs of a pair have the same axis. The mark names a line. */
 export function StageChart({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
   const sessions = useRuns(session).map((run) => run.session);
-  const measures = useMeasuresOf(sessions, 'charts');
+  const measures = useMeasuresOf(sessions, 'charts').map(
+    (all) => all && { ...all, charts: all.charts.map((chart) => withLinesOf(chart, view.nodes)) },
+  );
   const groups = groupsOf([{ session, letter: null }], [measures[sessions.indexOf(session)] ?? null], []);
   const group = groups.find(({ id }) => id === (view.id ?? id));
   if (!group) return <NothingYet session={session} view={view} ids={groups.map(({ id }) => id)} />;
@@ -58,15 +67,19 @@ export function StageWindow(props: StageViewProps): ReactNode {
 }
 
 export function StageWaterfall({ session, view, height }: StageViewProps): ReactNode {
-  const requests = useMeasures(session)?.waterfalls ?? [];
-  const request = requests.find(({ which }) => which === view.id) ?? requests[0];
+  const sessions = useRuns(session).map((run) => run.session);
+  const ofRuns = useMeasuresOf(sessions).map(
+    (measures) => measures?.waterfalls?.find(({ which }) => which === view.id) ?? measures?.waterfalls?.[0],
+  );
+  const request = ofRuns[sessions.indexOf(session)];
+  const lengths = ofRuns.flatMap((each) => each?.spans ?? []).map(({ from, until }) => (until ?? from) - from);
   if (!request) return <NothingYet session={session} view={view} />;
   const room = Math.max(1, Math.floor((height - TITLE) / SPAN) - 1);
   // Where rows must go, those stay that took the time.
   const longest = request.spans.toSorted((a, b) => (b.until ?? Infinity) - b.from - ((a.until ?? Infinity) - a.from));
   const spans = request.spans.filter((span, at) => at === 0 || longest.indexOf(span) < room);
   const omitted = request.omitted + request.spans.length - spans.length;
-  return <Waterfall requests={[{ ...request, spans, omitted }]} run={null} />;
+  return <Waterfall requests={[{ ...request, spans, omitted }]} run={null} lengthMin={Math.max(1, ...lengths)} />;
 }
 
 export function StageDelays({ session, view }: StageViewProps): ReactNode {

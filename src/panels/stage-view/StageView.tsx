@@ -6,13 +6,16 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { useMeasured } from '../../base/ui/useMeasured.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { useShowsParts } from '../../stage/useIsSheet.ts';
 import { viewOfScenario } from './choose.ts';
+import { Contrast } from './Contrast.tsx';
 import { kinds } from './kinds.ts';
+import { originalBranch } from './useOriginal.ts';
 import './stage-view.css';
 import './views.css';
 
@@ -31,12 +34,13 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged) && isPhone;
   const isLowFrame = useMedia(LOW) && Boolean(embedding);
+  const showsTwo = useStore(session.store, (now) => isPair || (showsAnswer(now) && originalBranch(now) !== null));
   const kind = kinds[view.kind];
   if (!kind || hasCards || isEnlarged) return null;
   const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;
-  const isCramped = (isLowFrame && needsHeight) || (isPhone && isPair);
+  const isCramped = (isLowFrame && needsHeight) || (isPhone && showsTwo);
   // Above an open drawer there is height only for one network with a view beside it.
   if (hasDrawer && !isPhone && needsHeight) return null;
   const figure = (
@@ -47,7 +51,7 @@ export function StageView({ session }: { readonly session: Session }): ReactNode
     >
       <NamesContext value={sessionNames(session)}>
         <Room session={session}>
-          {(width, height) => <Body session={session} view={view} width={width} height={height} />}
+          {(width, height) => <Contrast Body={Body} session={session} view={view} width={width} height={height} />}
         </Room>
       </NamesContext>
     </figure>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { cellText, tableTexts } from '../../../workers/core/model/presentation/steps.ts';
-import { useLanguage } from '../../base/i18n/text.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { HashPanel } from '../inspector/hash/HashPanels.tsx';
@@ -32,6 +32,7 @@ function withMark(panel: Panel, mark: string | undefined): Panel {
 
 /** The same panel of the inspector for several nodes: a table, or the keys on a hash ring. */
 export function NodePanels({ session, view, width, height }: StageViewProps): ReactNode {
+  const text = useText();
   const all = useNodePanels(session, view.nodes).filter(({ panel }) => isHash(panel) === (view.kind === 'ring'));
   const shown = all.filter(({ panel }) => panel.id === (view.id ?? all[0]?.panel.id));
   const first = shown[0]?.panel;
@@ -42,11 +43,14 @@ export function NodePanels({ session, view, width, height }: StageViewProps): Re
     return (
       <div className="viewring">
         <HashPanel panel={first} markedKey={String(view.mark)} />
-        {marked ? (
-          <p className="viewkey">
-            ◯ {marked.key}: {owners.map((node) => sessionNames(session).node(node)).join(' → ')}
-          </p>
-        ) : null}
+        <p className="viewkey">
+          {text('stage-view.sample', { count: first.keys.length })}
+          {marked ? (
+            <span>
+              ◯ {marked.key}: {owners.map((node) => sessionNames(session).node(node)).join(' → ')}
+            </span>
+          ) : null}
+        </p>
       </div>
     );
   }

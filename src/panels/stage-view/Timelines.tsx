@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { useMeasures, useMeasuresOf } from '../../run/state/measures.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -24,11 +25,12 @@ import { storyWindow } from './story-window.ts';
 const [KEY, LANE_NAMES, RIGHT] = [40, 78, 26];
 
 /** An axis that holds all key steps. Without any it holds a run that ends, or else a part of it. */
-function useStoryAxis(session: Session, now: number, range: readonly [number, number]) {
+function useStoryAxis(session: Session, now: number, range: readonly [number, number], growsToAnswer = false) {
   const { store } = useRuns(session)[0]!.session;
   const steps = useStore(store, ({ keySteps }) => keySteps?.steps) ?? [];
   const end = useStore(store, ({ index, info }) => (index?.ended ? index.time : info.scenario.horizon / 6));
-  const [first, last] = [steps[0]?.first.time ?? 0, steps.at(-1)?.last.time ?? 0];
+  const endsNow = useStore(store, showsAnswer) && growsToAnswer;
+  const [first, last] = [steps[0]?.first.time ?? 0, endsNow ? now : (steps.at(-1)?.last.time ?? 0)];
   const { from, until } = storyWindow(last > first ? { from: first, until: last } : { from: 0, until: end }, now);
   return scaleLinear([from, until], range);
 }
@@ -72,7 +74,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
 export function StageTrack({ session, view, width }: StageViewProps): ReactNode {
   const tracks = useMeasures(session, 'tracks')?.tracks ?? [];
   const marks = useStore(session.store, ({ index }) => index?.marks) ?? [];
-  const x = useStoryAxis(session, session.player.playhead.time, [LANE_NAMES, width - RIGHT]);
+  const x = useStoryAxis(session, session.player.playhead.time, [LANE_NAMES, width - RIGHT], true);
   const track = tracks.find(({ id }) => id === (view.id ?? id));
   if (!track) return <NothingYet session={session} view={view} ids={tracks.map(({ id }) => id)} />;
   return (

@@ -2,6 +2,7 @@
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { messageLabel } from '../../base/i18n/message-names.ts';
 import { translate, translateOr } from '../../base/i18n/text.ts';
@@ -36,6 +37,8 @@ export type SequenceRow = { readonly items: readonly Item[]; readonly isAfterGap
 /** A node's role with its term, or else the variables that an algorithm shows. */
 function describeState(state: ProcessView): string {
   const { role, table = [] } = state.view;
+  // The arrows already say who serves whom.
+  if (role === 'server' || role === 'client') return '';
   const term = termOf(state);
   const values = isAlgorithm(state.process) && !role ? table : [];
   return [
@@ -77,16 +80,23 @@ function listStates({ opening, events }: EventChunk): Item[] {
 export function listItems(chunk: EventChunk, hidden?: readonly string[]): Item[] {
   const piece = pieceOf(chunk, chunk.events.length);
   const packets = new Map(indexOf(chunk).flights.spans.map(({ packet }) => [packet.packet, packet]));
+  const states = listStates(chunk);
+  const faults = states.filter(({ look }) => look === 'byhand');
   const messages = [...piece.arrows, ...piece.open].flatMap(({ packet, from, to, sent, ended, endedAt, lost }) => {
     const carried = packets.get(packet);
     if (!carried || !isPacketShown(carried, hidden)) return [];
     const { message, process } = appearanceOf(carried.process)?.holds?.(carried.message) ?? carried;
     const { hue } = glyphOf(message, process);
-    const label = messageLabel(message, process);
+    const name = messageLabel(message, process);
+    // Its row is below the sender's crash, where a dead node would seem to send.
+    const outlivesSender = faults.some((fault) => fault.from === from && sent < fault.sent && fault.sent < ended);
+    const label = outlivesSender
+      ? translate('stage-view.sent-at', { label: name, time: formatDuration(carried.flight.transmitStart) })
+      : name;
     const look = `k-${hue}`;
     return { packet, from, to, sent, ended, label, look, time: endedAt, isLost: lost !== null };
   });
-  return [...messages, ...listStates(chunk)].sort((a, b) => a.ended - b.ended || a.sent - b.sent);
+  return [...messages, ...states].sort((a, b) => a.ended - b.ended || a.sent - b.sent);
 }
 
 export const isRepeat = (a: Item, b: Item): boolean => a.from === b.from && a.to === b.to && a.isLost === b.isLost;
@@ -98,6 +108,18 @@ function fitsRow(row: readonly Item[], item: Item): boolean {
   const fansOut = row.every(({ sent, to }) => sent === item.sent && to !== item.to);
   const fansIn = row.every(({ from, to }) => to === item.to && from !== item.from);
   return item.sent < row[0]!.ended && (fansOut || fansIn || row.every((each) => isRepeat(each, item)));
+}
+
+/** The items of a row that share a label. A state's label covers only the lifelines of nodes in that state. */
+export function splitRow(row: readonly Item[], nodes: readonly NodeId[]): (readonly Item[])[] {
+  if (row[0]!.packet) return [row];
+  const parts: Item[][] = [[]];
+  for (const node of nodes) {
+    const item = row.find(({ from }) => from === node);
+    if (item) parts.at(-1)!.push(item);
+    else parts.push([]);
+  }
+  return parts.filter(({ length }) => length > 0);
 }
 
 /** The number of rows by which an item may move up to its like. */

@@ -4,7 +4,7 @@ import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import type { FamilyViews } from '../../../workers/core/model/presentation/stage-view.ts';
 import { viewOfScenario } from './choose.ts';
-import { chooseRows, type Item } from './sequence-rows.ts';
+import { chooseRows, splitRow, type Item } from './sequence-rows.ts';
 import { storyWindow } from './story-window.ts';
 
 const read = (text: string) => readShort(text, registry).scenario;
@@ -69,6 +69,11 @@ describe('the rows of a sequence diagram', () => {
   test('a message that was overtaken at its receiver stays below the other', () => {
     const items = [message('Old', 'AB', 0, 1), message('New', 'BC', 1, 2), message('Old', 'AC', 0, 3)];
     expect(written(items, 9)).toEqual(['1 Old', '1 New', '1 Old']);
+  });
+
+  test('the label of a shared state skips the lifeline of a node in another state', () => {
+    const row = ['AA', 'CC', 'DD'].map((node) => ({ ...message('Waiting', node, 0, 0), packet: '' }));
+    expect(splitRow(row, ['A', 'B', 'C', 'D'])).toEqual([[row[0]], [row[1], row[2]]]);
   });
 
   test('heartbeats do not push the message of a key step out', () => {

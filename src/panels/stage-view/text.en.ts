@@ -17,6 +17,10 @@ export const texts = {
   'stage-view.same': 'The same view as before',
   'stage-view.empty': '{view}: nothing so far.',
   'stage-view.others': 'This run has: {ids}.',
+  'stage-view.without': 'Without the change',
+  'stage-view.with': 'With the change',
+  'stage-view.sample': 'A sample of {count} keys',
+  'stage-view.sent-at': '{label}, sent at {time}',
   'stage-view.down': 'down',
   'stage-view.up': 'restarts',
 } as const;

@@ -17,6 +17,10 @@ export const texts = {
   'stage-view.same': '沿用之前的视图',
   'stage-view.empty': '{view}：暂无内容。',
   'stage-view.others': '本次运行有：{ids}。',
+  'stage-view.without': '改动前',
+  'stage-view.with': '改动后',
+  'stage-view.sample': '抽样 {count} 个键',
+  'stage-view.sent-at': '{label}，{time} 时已发出',
   'stage-view.down': '宕机',
   'stage-view.up': '重启',
 } as const;

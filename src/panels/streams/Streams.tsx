@@ -8,6 +8,7 @@ import { useWidth } from '../../base/ui/useWidth.ts';
 import {
   cellBytes,
   endsIn,
+  lostTail,
   reachOf,
   receivedCells,
   sentCells,
@@ -113,8 +114,8 @@ export function Strips({
       ))}
       <End name={names.node(to)} y={lower} />
       <Fold bytes={reach.from - 1} y={lower} />
-      {receivedCells(receiver, size, reach).map((cell) => (
-        <Segment key={cell.from} cell={cell} x={x} y={lower} />
+      {[...receivedCells(receiver, size, reach), ...lostTail(ends, reach)].map((cell) => (
+        <Segment key={`${cell.status} ${cell.from}`} cell={cell} x={x} y={lower} />
       ))}
       <Labels parts={said.below} x={x} y={lower + ROW + 16} reach={reach} end={width} />
     </svg>
@@ -151,10 +152,13 @@ function Segment({ cell: { from, to, status, times }, x, y }: SegmentProps): Rea
   return (
     <g className={`segment ${status}`}>
       <rect x={left} y={y} width={width} height={ROW} rx={4} />
-      {status !== 'free' && status !== 'missing' && width > 20 ? (
+      {status !== 'free' && status !== 'missing' && width > (DIGIT - 1) * String(from).length ? (
         <text x={left + width / 2} y={y + ROW / 2 + 4}>
           {from}
         </text>
+      ) : null}
+      {status === 'missing' ? (
+        <path className="cross" d={`M${left + width / 2 - 6} ${y + ROW / 2 - 6}l12 12m0-12l-12 12`} />
       ) : null}
       {times > 1 ? (
         <g className="times">

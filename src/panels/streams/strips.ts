@@ -88,3 +88,13 @@ export function receivedCells({ received, beyond, room }: Stream, size: number, 
   }
   return inReach([...cells, { from: at, to: Math.min(room, reach.to), status: 'free', times: 1 }], reach);
 }
+
+/** Segments that had to be sent again and have not arrived, where no later one shows the gap. */
+export function lostTail({ sender, receiver }: Ends, reach: Reach): readonly StreamCell[] {
+  const end = receiver.beyond.at(-1)?.to ?? receiver.received;
+  const lost = sender.flight.filter(({ from, times }) => times > 1 && from >= end);
+  return inReach(
+    lost.map(({ from, to }) => ({ from, to, status: 'missing', times: 1 })),
+    reach,
+  );
+}

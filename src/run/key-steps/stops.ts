@@ -16,6 +16,8 @@ export function listStops(runs: readonly Screen[], { steps, answerAt }: KeySteps
   return hasAnswer && answerAt ? [...ofSteps, { ...answerAt, run: runOf(answerAt), step: null }] : ofSteps;
 }
 
+export const showsAnswer = ({ showsKeyStep, litStep }: SessionState): boolean => showsKeyStep === true && !litStep;
+
 export function isReached({ run: { playhead }, event, time }: KeyStop): boolean {
   return playhead.event >= event && playhead.time >= time;
 }

@@ -1,6 +1,6 @@
-import type { RunDifference } from '../../../workers/core/model/presentation/answer.ts';
 import type { StoreApi } from 'zustand/vanilla';
 import type {
+  BranchAnswer,
   BranchEdit,
   BranchId,
   BranchInfo,
@@ -147,7 +147,7 @@ export type SessionState = {
   /** The index of the current key step: −1 before the first, and their number at the answer. */
   readonly keyStep?: number;
   /** The written answer whose figures the strip follows, and which of its two runs this one is. */
-  readonly answered?: { readonly answer: RunDifference; readonly side: 'without' | 'with' } | undefined;
+  readonly answered?: { readonly answer: BranchAnswer; readonly side: 'without' | 'with' } | undefined;
   /** A view stands beside the network, which then leaves its nodes' logs to that view or to the inspector. */
   readonly hasStageView?: boolean;
   /** The log entry that this view marks, at each node that has it. */

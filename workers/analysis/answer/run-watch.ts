@@ -108,7 +108,9 @@ export class RunWatch {
   }
 
   historyOf(figure: AnswerFigure): FigureHistory {
-    return this.#followed.get(figure)?.history ?? [];
+    const history = this.#followed.get(figure)?.history ?? [];
+    // The time of the last note says when something was complete, and has no value before.
+    return figure.last && figure.slot === undefined ? history.slice(-1) : history;
   }
 
   /** Adds to the history of a figure that an event may have changed. */

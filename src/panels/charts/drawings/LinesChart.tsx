@@ -15,7 +15,7 @@ import { linePath } from '../../../base/ui/line-path.ts';
 /** How far the last tick's label extends beyond the axis (px). */
 const HALF_A_TICK = 24;
 /** In a narrower drawing the labels of marks would overlap (px). */
-const EXPLAINED_WIDTH = 560;
+const EXPLAINED_WIDTH = 420;
 
 type Props = {
   readonly group: ChartGroup;
@@ -73,7 +73,8 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     bottom + 4,
   );
   // Hues distinguish two runs, or else the lines of a single run.
-  const hues = huesOf(runs.length === 1 ? runs[0]!.chart.lines.map(({ name }) => name) : []);
+  const hued = runs.length === 1 ? [...(group.scaledWith ?? []), ...runs[0]!.chart.lines] : [];
+  const hues = huesOf([...new Set(hued.map(({ name }) => name))]);
   const hueOf = ({ name }: ChartLine, letter: DrawnLine['letter']): string =>
     hues.has(name) ? `hued ${hues.get(name)}` : hueOfRun(letter);
   return (

@@ -1,5 +1,5 @@
 /** The congestion windows of a run's connections over time. */
-import type { ChartFold, ChartLine } from '../../../core/model/presentation/chart.ts';
+import type { ChartFold, ChartLine, ChartMark } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
@@ -10,6 +10,7 @@ import { LISTENING_PORT } from './connection-key.ts';
 /** `connections`: for each curve its two nodes, and the port of the end that opened its connection. */
 type Windows = {
   readonly curves: readonly Curve[];
+  readonly marks: readonly ChartMark[];
   readonly connections: readonly (readonly [pair: string, port: number])[];
 };
 
@@ -18,32 +19,55 @@ function portOf(event: TapeEvent): number {
   return (received(event) ?? sent(event)[0])?.segment.ports.find((port) => port !== LISTENING_PORT) ?? 0;
 }
 
+const MARKS_MAX = 16;
+
+/** How the sender has noticed a loss. A curve has a mark at the latest of each kind. */
+function lossIn(event: TapeEvent): ChartMark['text'] | null {
+  const [timeout] = notesOf(event, 'tcp.timeout');
+  if (timeout) return { key: 'tcp.chart.timeout', args: { waited: timeout.waited } };
+  return notesOf(event, 'tcp.fast-retransmit').length > 0 ? { key: 'tcp.chart.duplicates' } : null;
+}
+
 function step(value: Windows, event: TapeEvent): Windows {
-  let { curves, connections } = value;
+  let { curves, marks, connections } = value;
   for (const { node, peer, window } of notesOf(event, 'tcp.window')) {
     const [pair, port] = [`${node} → ${peer}`, portOf(event)];
     const ports = connections.flatMap(([its, own]) => (its === pair ? [own] : []));
     const at = ports.includes(port) ? ports.indexOf(port) : ports.length;
     // A further connection gets its curve when its window changes: refused attempts would take all curves.
     if (at > 0 && notesOf(event, 'tcp.connect').length > 0) continue;
-    curves = withPoint(curves, at === 0 ? pair : `${pair} (${at + 1})`, [event.time, window]);
+    const name = at === 0 ? pair : `${pair} (${at + 1})`;
+    const text = lossIn(event);
+    if (text) {
+      const before = curves.find((curve) => curve.name === name)?.points.at(-1)?.[1] ?? window;
+      const others = marks.filter((mark) => mark.name !== name || mark.text.key !== text.key).slice(-MARKS_MAX);
+      marks = [...others, { name, time: event.time, value: before, refused: false, text }];
+    }
+    curves = withPoint(curves, name, [event.time, window]);
     if (curves.length > connections.length) connections = [...connections, [pair, port]];
   }
-  return { curves, connections };
+  return { curves, marks, connections };
 }
 
 const windowChart: ChartFold<Windows> = {
   name: 'tcp.window',
   on: ['tcp.window'],
-  initial: { curves: [], connections: [] },
+  initial: { curves: [], marks: [], connections: [] },
   step,
-  read({ curves }, time) {
+  read({ curves, marks }, time) {
     const lines = curves.map(({ name, points }): ChartLine => ({
       name,
       points: [...points, [time, points.at(-1)![1]]],
     }));
     if (lines.length === 0) return noCharts;
-    return lineChart({ id: 'congestion-window', title: { key: 'tcp.chart.window' }, unit: 'count', lines });
+    const title = { key: 'tcp.chart.window' };
+    return lineChart({
+      id: 'congestion-window',
+      title,
+      unit: 'count',
+      lines,
+      ...(marks.length > 0 && { marks: { title, points: marks } }),
+    });
   },
 };
 

@@ -181,6 +181,8 @@ export const texts = {
   'tcp.column.flying': 'In flight',
   'tcp.column.waiting': 'Not sent yet',
 
+  'tcp.chart.timeout': 'timeout: no ACK for {waited} ms',
+  'tcp.chart.duplicates': 'duplicate ACKs',
   'tcp.chart.window': 'Congestion window (segments)',
 
   'setting.tcp.bytes': 'bytes to send',

@@ -151,6 +151,8 @@ export const texts = {
   'tcp.column.flying': '在途',
   'tcp.column.waiting': '尚未发送',
 
+  'tcp.chart.timeout': '超时：{waited} ms 未收到确认',
+  'tcp.chart.duplicates': '重复确认',
   'tcp.chart.window': '拥塞窗口（段）',
 
   'setting.tcp.bytes': '要发送的字节数',
