@@ -11,8 +11,8 @@ export const stageViews: FamilyViews = {
     'application-lost-write': { kind: 'messages', id: 'shop', mark: 10 },
     'application-semi-synchronous': { kind: 'messages', id: 'shop', mark: 10 },
     'application-own-writes': { kind: 'messages', id: 'shop' },
-    'application-fast-clock': { kind: 'table', id: 'versions' },
-    'application-two-primaries': { kind: 'table', id: 'versions' },
+    'application-fast-clock': { kind: 'table', id: 'versions', nodes: ['east'] },
+    'application-two-primaries': { kind: 'table', id: 'versions', nodes: ['east'] },
     'application-layers': { kind: 'network' },
   },
 };

@@ -13,9 +13,9 @@ export const stageViews: FamilyViews = {
     'broker-last-will': { kind: 'sequence', mark: 'offline' },
     'broker-retained': { kind: 'sequence' },
     'broker-lag': { kind: 'chart', id: 'lag' },
-    'broker-rebalance': { kind: 'network' },
-    'broker-static-membership': { kind: 'network' },
-    'broker-consumer-protocol': { kind: 'network' },
+    'broker-rebalance': { kind: 'chart', id: 'assigned', mark: 'c1' },
+    'broker-static-membership': { kind: 'chart', id: 'assigned', mark: 'c2' },
+    'broker-consumer-protocol': { kind: 'chart', id: 'assigned', mark: 'c3' },
     'broker-partitions': { kind: 'network' },
   },
 };

@@ -10,7 +10,7 @@ export const stageViews: FamilyViews = {
     'system-chain-or-queue': { kind: 'waterfall', id: 'failed' },
     'system-late-autoscaler': { kind: 'chart', id: 'utilisation' },
     'system-scale-out': { kind: 'chart', id: 'outcomes' },
-    'system-grpc-one-pod': { kind: 'waterfall' },
+    'system-grpc-one-pod': { kind: 'waterfall', id: 'slowest' },
     'system-connection-pool': { kind: 'waterfall', id: 'slowest' },
     'system-raft-regions': { kind: 'network' },
   },

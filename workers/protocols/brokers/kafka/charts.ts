@@ -7,9 +7,12 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import { tableGet, tableKeys } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { lineChart, noCharts } from '../../shared/charts/readings.ts';
+import { stateOf } from '../../shared/folds/access.ts';
 import { offsetKey } from './broker/offsets.ts';
 import { brokerAt, committedOffset, lagsIn, leaderAmong } from './checks.ts';
 import { isRegistered } from './metadata.ts';
+import { kafka } from './protocol.ts';
 import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
 
@@ -137,4 +140,22 @@ export const kafkaLag: ChartFold<Lags> = {
       warnings: [],
     };
   },
+};
+
+/** The number of partitions that each consumer reads, which shows whom a rebalance interrupts. */
+export const assignedPartitions: ChartFold<readonly Curve[]> = {
+  name: 'kafka.assigned-over-time',
+  on: ['kafka.assigned', 'kafka.revoke', 'start', 'intervention'],
+  initial: [],
+  step: (before, { time }, worldView) =>
+    worldView.nodes.reduce((curves, node) => {
+      const state = stateOf(kafka, worldView, node);
+      const last = curves.find(({ name }) => name === node)?.points.at(-1)?.[1];
+      const count = state && 'consumes' in state ? state.consumes?.reading.length : last && 0;
+      return count === last ? curves : withPoint(curves, node, [time, count ?? 0]);
+    }, before),
+  read: (lines) =>
+    lines.length > 1
+      ? lineChart({ id: 'assigned', title: { key: 'kafka.chart.assigned' }, unit: 'count', lines })
+      : noCharts,
 };

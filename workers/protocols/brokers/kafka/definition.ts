@@ -4,7 +4,7 @@ import { handledRate } from '../delivery/throughput.ts';
 import { kafkaUnsimulated } from '../unsimulated.ts';
 import { kafkaBytes } from './bytes.ts';
 import { kafkaBugs } from './bugs.ts';
-import { kafkaLag, leaderless, underReplicated } from './charts.ts';
+import { assignedPartitions, kafkaLag, leaderless, underReplicated } from './charts.ts';
 import { consumerLag, kafkaInvariants, lagOfGroup } from './checks.ts';
 import { kafkaHoldings } from './holdings.ts';
 import { kafkaView } from './panels.ts';
@@ -35,6 +35,7 @@ export const kafkaDefinition = defineEntry({
     ...surpriseWarnings,
     underReplicated,
     accounts.messages,
+    assignedPartitions,
   ],
   headline: accounts.headline,
   keyMetric: 'consumerLag',

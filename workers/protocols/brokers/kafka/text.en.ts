@@ -217,6 +217,7 @@ export const texts = {
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
   'kafka.chart.offsets': 'Log end offset, and each group’s committed offset',
+  'kafka.chart.assigned': 'Partitions that each consumer reads',
   'kafka.chart.lag': 'Consumer lag of each partition',
   'metric.consumerLag': 'Consumer lag',
   'rule.aborted-read': 'Messages of aborted transactions are left out',
