@@ -37,8 +37,6 @@ export type SequenceRow = { readonly items: readonly Item[]; readonly isAfterGap
 /** A node's role with its term, or else the variables that an algorithm shows. */
 function describeState(state: ProcessView): string {
   const { role, table = [] } = state.view;
-  // The arrows already say who serves whom.
-  if (role === 'server' || role === 'client') return '';
   const term = termOf(state);
   const values = isAlgorithm(state.process) && !role ? table : [];
   return [

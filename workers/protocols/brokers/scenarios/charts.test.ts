@@ -54,6 +54,14 @@ function readingOf(scenario: Scenario, seconds: number, set: JsonObject = {}) {
   return { ...done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView), violations: violations(done) };
 }
 
+test('in an eager rebalance a consumer reads no partition for a while', () => {
+  const lines = readingOf(
+    builtinScenarios.find(({ id }) => id === 'broker-rebalance')!,
+    15,
+  ).charts.flatMap((chart) => (chart.kind === 'lines' && chart.id === 'assigned' ? chart.lines : []));
+  expect(lines.find(({ name }) => name === 'c1')!.points.map(([, count]) => count)).toEqual([0, 3, 0, 2]);
+});
+
 test('two groups that read one partition have a line of lag each', () => {
   const lines = readingOf(replay, 6).charts.flatMap((chart) =>
     chart.kind === 'lines' && chart.id === 'lag' ? chart.lines : [],
