@@ -37,7 +37,7 @@ test('a sequence diagram names the handshake', async ({ page }) => {
 test('a suggested setting is shown beside the run without it, until it is undone', async ({ page }) => {
   await openScenario(page, 'message-eavesdropper');
   await button(page, 'Turn encryption off').click();
-  await page.locator('.keylist li > button', { hasText: 'agreeing on keys' }).click();
+  await page.locator('.keylist li', { hasText: 'agreeing on keys' }).getByRole('button').first().press('Enter');
   await expect(page.locator('.contrast [data-side=without]')).toContainText('ClientHello');
   await expect(page.locator('.contrast [data-side=with]')).toContainText('GET request');
   await expect(page.locator('[data-figure=answer-pageCompleteMs]')).toContainText(/218 ms.*originally 269 ms/);
