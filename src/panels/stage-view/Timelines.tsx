@@ -25,11 +25,15 @@ import { storyWindow } from './story-window.ts';
 const [KEY, LANE_NAMES, RIGHT] = [40, 78, 26];
 
 /** An axis that holds all key steps. Without any it holds a run that ends, or else a part of it. */
-function useStoryAxis(session: Session, now: number, range: readonly [number, number], growsToAnswer = false) {
-  const { store } = useRuns(session)[0]!.session;
+function useStoryAxis(session: Session, now: number, range: readonly [number, number]) {
+  const {
+    session: { store },
+    letter,
+  } = useRuns(session)[0]!;
   const steps = useStore(store, ({ keySteps }) => keySteps?.steps) ?? [];
   const end = useStore(store, ({ index, info }) => (index?.ended ? index.time : info.scenario.horizon / 6));
-  const endsNow = useStore(store, showsAnswer) && growsToAnswer;
+  // The steps of a pair cover both runs. Those of a change may end before the original run has caught up.
+  const endsNow = useStore(store, showsAnswer) && letter === null;
   const [first, last] = [steps[0]?.first.time ?? 0, endsNow ? now : (steps.at(-1)?.last.time ?? 0)];
   const { from, until } = storyWindow(last > first ? { from: first, until: last } : { from: 0, until: end }, now);
   return scaleLinear([from, until], range);
@@ -74,7 +78,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
 export function StageTrack({ session, view, width }: StageViewProps): ReactNode {
   const tracks = useMeasures(session, 'tracks')?.tracks ?? [];
   const marks = useStore(session.store, ({ index }) => index?.marks) ?? [];
-  const x = useStoryAxis(session, session.player.playhead.time, [LANE_NAMES, width - RIGHT], true);
+  const x = useStoryAxis(session, session.player.playhead.time, [LANE_NAMES, width - RIGHT]);
   const track = tracks.find(({ id }) => id === (view.id ?? id));
   if (!track) return <NothingYet session={session} view={view} ids={tracks.map(({ id }) => id)} />;
   return (

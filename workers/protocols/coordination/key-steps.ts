@@ -91,12 +91,15 @@ export const keySteps: FamilySteps = {
         step('zookeeper.lock'),
       ],
     },
-    'coordination-session': withAndWithout([
-      step('action.crash', { since: 0 }),
-      step('zookeeper.expired'),
-      step('zookeeper.told'),
-      step('zookeeper.lock'),
-    ]),
+    'coordination-session': {
+      answerAt: 'end',
+      ...withAndWithout([
+        step('action.crash', { since: 0 }),
+        step('zookeeper.expired'),
+        step('zookeeper.told'),
+        step('zookeeper.lock'),
+      ]),
+    },
     'coordination-leader': {
       stepsBefore: [step('zookeeper.expired'), step('zookeeper.told'), step('zookeeper.lock')],
       steps: [
@@ -285,6 +288,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'coordination-consul-leave': {
+      answerAt: 'end',
       stepsBefore: [
         step('consul.lock', { form: 'released' }),
         step('consul.lock'),

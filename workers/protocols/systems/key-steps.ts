@@ -82,7 +82,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'system-cache-stampede': {
-      answerAt: 'last-step',
+      answerAt: 'end',
       stepsBefore: [
         step('service.cache', { form: 'hit' }),
         step('service.cache', { form: 'miss' }),
