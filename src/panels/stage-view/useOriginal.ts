@@ -11,7 +11,8 @@ import { followSlowly } from '../../run/state/useFrame.ts';
 
 /** A fault needs no second run: the time before it is its contrast. */
 export function originalBranch({ answered, info, stoppedAt }: SessionState): BranchId | null {
-  return info.scenario.suggestion?.do || stoppedAt !== null ? null : (answered?.answer.without ?? null);
+  const isFault = info.scenario.suggestion?.do?.some(({ kind }) => kind !== 'configure');
+  return isFault || stoppedAt !== null ? null : (answered?.answer.without ?? null);
 }
 
 /** Keeps the original at the time and in the layers of the changed run. @returns a function that closes it */
