@@ -103,7 +103,7 @@ test('a cut after the last message changes nothing, and the answer says so', asy
   await page.keyboard.press('End');
   await settle(page);
   await link(page, 'n2–n5').press('x');
-  await expect(sentence(page)).toHaveText('Every running node ends with the same result as before.', WORK);
+  await expect(sentence(page)).toHaveText('Every running node shows the same at the end as before.', WORK);
 });
 
 test('a scenario with two runs answers by comparing them', async ({ page }) => {
