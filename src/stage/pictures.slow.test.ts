@@ -61,7 +61,7 @@ function takeFrames(scenario: Scenario) {
 /** D3 draws nothing into a missing element. */
 const noLayers = {
   all: { style: {} },
-  land: { setAttribute() {}, hasAttribute: () => true },
+  land: { setAttribute() {}, hasAttribute: () => true, closest: () => null },
   links: null,
   nodes: null,
 };
