@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk, KeyStep } from '../../../workers/service/contract.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
-import { useLanguage } from '../../base/i18n/text.ts';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -61,11 +61,13 @@ const isOf = ({ packets, first, last }: KeyStep, { packet, ended }: Item): boole
 
 /** Named arrows between lifelines. At a key step, the messages of the steps so far stay in view. */
 export function Sequence({ session, view, width, height }: StageViewProps): ReactNode {
+  const text = useText();
   const frame = useFrame(session, INTERVAL);
   const event = frame?.playhead.event ?? -1;
   const lit = useStore(session.store, ({ litStep }) => litStep);
   const ownSteps = useToldSteps(session);
   const nodes = (view.nodes ?? frame?.nodes.map(({ spec }) => spec.id) ?? []).slice(0, (width - TIMES) / LIFELINE);
+  const omitted = (frame?.nodes.length ?? 0) - nodes.length;
   const items = useItems(session, session.player.chunk()).filter(
     ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),
   );
@@ -76,6 +78,16 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const x = (node: NodeId): number => TIMES + (nodes.indexOf(node) + 0.5) * column;
   return (
     <svg className="sequence" width={width} height={height}>
+      {omitted > 0 ? (
+        <FittedText
+          className="aside"
+          x={TIMES / 2}
+          y={14}
+          room={TIMES}
+          size={11}
+          text={text('stage-view.omitted', { count: omitted })}
+        />
+      ) : null}
       {nodes.map((node) => (
         <g key={node}>
           <FittedText x={x(node)} y={14} room={column} size={14} text={sessionNames(session).node(node)} />

@@ -21,6 +21,7 @@ export const texts = {
   'stage-view.with': 'With the change',
   'stage-view.sample': 'A sample of {count} keys',
   'stage-view.sent-at': '{label}, sent at {time}',
+  'stage-view.omitted': '{count} hidden',
   'stage-view.down': 'down',
   'stage-view.up': 'restarts',
 } as const;
