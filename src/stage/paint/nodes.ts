@@ -192,6 +192,7 @@ function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, appearan
   if (node.inside) drawInside(element, node, appearance.badge);
   if (appearance.beside && labelsAll(detail)) {
     drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', appearance.beside);
+    drawBridge(element, node.box, appearance.beside);
   }
 }
 
@@ -295,6 +296,24 @@ function drawWords(
       .attr('dx', text ? 2 : null)
       .text(text ? ` ${value}` : value);
   }
+}
+
+/** Assistive tools and scripts press the middle of a button. With words beside the node, that lies outside its body. */
+function drawBridge(
+  element: SVGGElement,
+  box: Box,
+  { text, value, block, place }: NonNullable<NodeAppearance['beside']>,
+): void {
+  const line = { width: textWidth(`${text} ${value}`, 12), halfHeight: 7, lower: -4 };
+  const { width, halfHeight, lower } = block?.painter.measure(text, block) ?? line;
+  const left = place.dx - width * { start: 0, middle: 0.5, end: 1 }[place.anchor];
+  const middle = (half: number, from: number, length: number): number =>
+    (Math.min(-half, from) + Math.max(half, from + length)) / 2;
+  select(element)
+    .append('line')
+    .attr('class', 'bridge')
+    .attr('x2', middle(box.halfWidth, left, width))
+    .attr('y2', middle(box.halfHeight, place.dy + lower - halfHeight, 2 * halfHeight));
 }
 
 /** Corner brackets around (0, 0). They mark the focus, whereas a ring marks the selection. */
