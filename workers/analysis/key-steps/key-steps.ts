@@ -94,7 +94,8 @@ export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonl
     const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, wording);
     // The answer to a user's own action is about the end of the run.
     const isOwn = actedAt !== undefined && !areSuggested(request, request.original.suggestion ?? {});
-    return inTime(steps, rests || isOwn ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
+    const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
+    return inTime(steps, rests || isOwn || isNamedEnd ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
   }
   const named = yield* namedFor(request, actedAt);
   if (!named) return yield* byRule();

@@ -602,7 +602,14 @@ export const keySteps: FamilySteps = {
         ),
       ],
       steps: [
-        ...countedApart,
+        countedApart[0]!,
+        step(
+          'own.step',
+          { form: 'receive', node: 'n1' },
+          'The old copy of {from} wipes that out: n1 is back at 0.',
+          '{from} 的旧计数把它抹掉了，n1 又回到 0。',
+        ),
+        ...countedApart.slice(1),
         step(
           'own.step',
           { form: 'receive', node: 'n1' },

@@ -3,6 +3,7 @@ import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 export const stageViews: FamilyViews = {
   defaults: { balance: { kind: 'network' } },
   named: {
+    balance: { kind: 'chart', id: 'shares' },
     'balance-losing-a-server': { kind: 'ring', nodes: ['LB'], mark: 'user-14' },
     'balance-black-hole': { kind: 'chart', id: 'shares' },
     'balance-autoscaling': { kind: 'chart', id: 'pool' },

@@ -134,6 +134,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'broker-prefetch': {
+      answerAt: 'last-step',
       steps: [
         inA(
           'broker.deliver',
@@ -234,6 +235,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'broker-rabbitmq-rpc': {
+      answerAt: 'end',
       stepsBefore: [
         step('action.cut'),
         step('broker.handle', { node: 's1' }),

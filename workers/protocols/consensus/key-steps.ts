@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 
 const seventhCommitted = step(
   'raft.apply',
@@ -268,7 +268,7 @@ export const keySteps: FamilySteps = {
           '{servers} 台中已有 {count} 台保存，{node} 就提交了旧任期 {term} 的条目 {index}。',
         ),
         step('action.crash'),
-        newerLogWins,
+        labelled(['last term 3 > 2: elected', '末条任期 3 > 2：当选'], newerLogWins),
         step('raft.truncate'),
         step('check.raft.state-machine-safety'),
       ],

@@ -253,10 +253,13 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('tcp.send'),
-        because(
-          step('tcp.send'),
-          'Nagle’s algorithm would hold it until byte 1 is acknowledged.',
-          '开着 Nagle 算法的话，它要等第 1 个字节被确认才发。',
+        labelled(
+          ['byte 2 leaves without an ACK', '字节 2 不等 ACK 就发'],
+          because(
+            step('tcp.send'),
+            'Nagle’s algorithm would hold it until byte 1 is acknowledged.',
+            '开着 Nagle 算法的话，它要等第 1 个字节被确认才发。',
+          ),
         ),
         step('tcp.read'),
         step('tcp.read'),

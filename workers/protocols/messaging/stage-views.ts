@@ -25,7 +25,7 @@ export const stageViews: FamilyViews = {
     'message-phases': { kind: 'sequence' },
     'message-eavesdropper': { kind: 'sequence' },
     'message-chunks': { kind: 'messages', mark: 1 },
-    'message-go-away': { kind: 'sequence', nodes: ['S', 'C', 'T'] },
+    'message-go-away': { kind: 'sequence', nodes: ['T', 'C', 'S'] },
     'message-over-udp': { kind: 'activity', mark: '/file-6' },
     'message-pipelining': { kind: 'activity', mark: '/file-2' },
     'message-raft-over-tcp': { kind: 'timeline', id: 'leader' },

@@ -136,9 +136,9 @@ export const keySteps: FamilySteps = {
     'routing-two-ways': { stepsBefore: startUp },
     'routing-grid': { stepsBefore: startUp },
     'routing-nsfnet': { stepsBefore: startUp },
-    'routing-europe': { stepsBefore: startUp },
-    'routing-equal-paths': { stepsBefore: startUp },
-    'routing-fat-tree': { stepsBefore: startUp },
+    'routing-europe': { stepsBefore: startUp, answerAt: 'end' },
+    'routing-equal-paths': { stepsBefore: startUp, answerAt: 'end' },
+    'routing-fat-tree': { stepsBefore: startUp, answerAt: 'end' },
     'routing-arpanet-1969': {
       stepsBefore: startUp,
       steps: [
@@ -287,7 +287,10 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('action.restart'),
-        step('link-state.elected', { node: 'R5', form: null }),
+        labelled(
+          ['R4 is DR already, and stays', 'R4 已是 DR，继续留任'],
+          step('link-state.elected', { node: 'R5', form: null }),
+        ),
         step('link-state.network-flush'),
         step('link-state.network', { node: 'R4' }),
       ],
@@ -326,6 +329,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'routing-loop-of-three': {
+      answerAt: 'end',
       steps: [
         step('action.cut'),
         step('distance-vector.carrier-lost'),

@@ -115,10 +115,13 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         slowed,
-        because(
-          step('service.refuse'),
-          'Its queue is full. So it spends no time on requests whose clients have given up.',
-          '队列已满，直接拒绝，就不会把时间花在客户端已经放弃的请求上。',
+        labelled(
+          ['queue full: refused, not answered too late', '队列已满：直接拒绝，不白做'],
+          because(
+            step('service.refuse'),
+            'Its queue is full. So it spends no time on requests whose clients have given up.',
+            '队列已满，直接拒绝，就不会把时间花在客户端已经放弃的请求上。',
+          ),
         ),
         step('service.retry'),
         fastAgain,
@@ -254,10 +257,13 @@ export const keySteps: FamilySteps = {
         step('service.queue'),
         step('service.scale'),
         step('service.register'),
-        because(
-          step('service.call', { node: 'api-4' }),
-          'The smaller pools of all instances together fit the limit of db.',
-          '各实例的连接池变小后，加起来不超过 db 的上限。',
+        labelled(
+          ['4 × 5 ≤ 30 connections', '4 × 5 ≤ 30 个连接'],
+          because(
+            step('service.call', { node: 'api-4' }),
+            'The smaller pools of all instances together fit the limit of db.',
+            '各实例的连接池变小后，加起来不超过 db 的上限。',
+          ),
         ),
         step('service.done', { since: 20 }),
       ],

@@ -26,7 +26,7 @@ export const goAway = webScenario({
     },
     figures: [
       { name: 'requests', count: 'http.get', label: { en: 'Requests sent', zh: '发出的请求' } },
-      { name: 'ignored', count: 'http.ignore', label: { en: 'Sent in vain', zh: '白发的请求' } },
+      { name: 'ignored', count: 'http.ignore', label: { en: 'Sent in vain', zh: '作废的请求' } },
     ],
     expect: ['requests < before', 'ignored = 0', 'done = before'],
   },
