@@ -80,7 +80,9 @@ export class RunWatch {
     this.#figures = figures;
     for (const figure of figures) {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
-      if (figure.label === undefined || metricOf(figure) !== null) continue;
+      // An outage is judged in hindsight, so its length has no history.
+      const isOutage = (figure.metric ?? figure.name) === 'outageMs';
+      if (figure.label === undefined || metricOf(figure) !== null || isOutage) continue;
       this.#followed.set(figure, { changes: 0, due: 0, history: [] });
       this.#record(figure, { event: -1, time: from });
     }

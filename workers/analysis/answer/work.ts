@@ -43,8 +43,8 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
     allBefore: formatCount(without.judged),
   };
   const isNew = countBad(without) === 0 && countBad(changed) > 0;
-  if (kind === 'none' || kind === 'not-tested')
-    return { key: `answer.work.${isStalled || (isNew && kind === 'none') ? 'counts' : kind}`, args };
+  const hasVerdict = !isStalled && !(isNew && kind === 'none');
+  if (kind === 'none' || kind === 'not-tested') return { key: `answer.work.${hasVerdict ? kind : 'counts'}`, args };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
 }
 
