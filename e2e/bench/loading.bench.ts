@@ -6,7 +6,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { test, type Page } from 'playwright/test';
-import { portOf } from '../../workers/cli/commands/serve.ts';
+import { portOf } from '../../workers/cli/commands/serve/serve.ts';
 import { median } from '../../workers/dev/bench/support/measure.ts';
 import { goal, table, type Cell } from '../../workers/dev/bench/support/table.ts';
 import { inFreshPage } from './pages.ts';

@@ -6,24 +6,24 @@ import { LINKS_MAX, NODES_MAX } from '../io/graphs/graph.ts';
 import { InputError } from '../io/text/input-error.ts';
 import type { CheckOptions } from './commands/check.ts';
 import type { GradeOptions } from './commands/grade.ts';
-import type { WorkerPool } from './commands/worker-pool.ts';
+import type { WorkerPool } from './commands/shared/worker-pool.ts';
 import type { DecodeOptions } from './commands/decode.ts';
-import { STATES_USUAL, USUAL_PORT } from './commands/defaults.ts';
+import { STATES_USUAL, USUAL_PORT } from './commands/shared/defaults.ts';
 import type { ExploreOptions } from './commands/explore.ts';
-import type { HuntOptions } from './commands/hunt.ts';
+import type { HuntOptions } from './commands/hunt/hunt.ts';
 import type { ListOptions } from './commands/list.ts';
 import type { MaelstromOptions } from './maelstrom/options.ts';
-import type { ReportOptions } from './commands/report.ts';
-import type { RoutesOptions } from './commands/routes.ts';
-import type { RunOptions } from './commands/run.ts';
-import type { ServeOptions } from './commands/serve.ts';
-import type { CompareOptions } from './commands/compare.ts';
-import type { SweepOptions } from './commands/sweep.ts';
-import type { WeakSpotsOptions } from './commands/weak-spots.ts';
+import type { ReportOptions } from './commands/weak-spots/report.ts';
+import type { RoutesOptions } from './commands/routes/routes.ts';
+import type { RunOptions } from './commands/run/run.ts';
+import type { ServeOptions } from './commands/serve/serve.ts';
+import type { CompareOptions } from './commands/compare/compare.ts';
+import type { SweepOptions } from './commands/sweep/sweep.ts';
+import type { WeakSpotsOptions } from './commands/weak-spots/weak-spots.ts';
 import { EFFORT_USUAL, faultKinds, singleFaults, USUAL_DURATION } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, escaping } from './system/terminal.ts';
-import type { TryOptions } from './commands/try.ts';
+import type { TryOptions } from './commands/run/try.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { ShowOptions } from './commands/show.ts';
@@ -90,7 +90,7 @@ type Adding = {
 };
 
 async function inThisThread(catalog: Catalog): Promise<WorkerPool> {
-  const { alone } = await import('./commands/worker-pool.ts');
+  const { alone } = await import('./commands/shared/worker-pool.ts');
   return alone(catalog);
 }
 
@@ -184,7 +184,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--no-digest', 'leave out the digest, which is faster')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, more: string[], options: RunOptions) => {
-      const { run } = await import('./commands/run.ts');
+      const { run } = await import('./commands/run/run.ts');
       finished(await run(scenario, { ...options, more }, terminal, catalog));
     });
   command(
@@ -216,7 +216,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--cut <a,b>', 'cut all links between two nodes after convergence; may repeat', repeated)
     .option('--json', 'print one JSON document')
     .action(async (graph: string, options: RoutesOptions) => {
-      const { routes } = await import('./commands/routes.ts');
+      const { routes } = await import('./commands/routes/routes.ts');
       finished(await routes(graph, options, terminal, catalog));
     });
 }
@@ -245,7 +245,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--svg <file>', 'draw the curves of the first metric')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string | undefined, options: SweepOptions) => {
-      const { sweep } = await import('./commands/sweep.ts');
+      const { sweep } = await import('./commands/sweep/sweep.ts');
       finished(await sweep(scenario, options, terminal, catalog, workerPool));
     });
   command('compare <before> <after>', 'runs two scenarios on the same seeds, and says which figures clearly differ')
@@ -268,7 +268,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--format <name>', MARKDOWN)
     .option('--json', 'print one JSON document')
     .action(async (before: string, after: string, options: CompareOptions) => {
-      const { compare } = await import('./commands/compare.ts');
+      const { compare } = await import('./commands/compare/compare.ts');
       finished(await compare([before, after], options, terminal, catalog, workerPool));
     });
 }
@@ -296,7 +296,7 @@ function addWeakSpots({ command, terminal, catalog, workerPool, finished }: Addi
     .option('--merge <files...>', 'no search: put the results (--json) of shards together')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string | undefined, options: WeakSpotsOptions) => {
-      const { weakSpots } = await import('./commands/weak-spots.ts');
+      const { weakSpots } = await import('./commands/weak-spots/weak-spots.ts');
       finished(await weakSpots(scenario, options, terminal, catalog, workerPool));
     });
   withFailureFlags(
@@ -305,7 +305,7 @@ function addWeakSpots({ command, terminal, catalog, workerPool, finished }: Addi
     .requiredOption('--out <file>', 'the report')
     .option('--language <name>', 'en or zh', 'en')
     .action(async (scenario: string, options: ReportOptions) => {
-      const { report } = await import('./commands/report.ts');
+      const { report } = await import('./commands/weak-spots/report.ts');
       finished(await report(scenario, options, terminal, catalog, workerPool));
     });
 }
@@ -332,7 +332,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--out <file>', 'write the recording of the first failure')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string | undefined, options: HuntOptions) => {
-      const { hunt } = await import('./commands/hunt.ts');
+      const { hunt } = await import('./commands/hunt/hunt.ts');
       finished(await hunt(scenario, options, terminal, catalog, workerPool));
     });
   command(
@@ -358,7 +358,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
   )
     .option('--json', 'print one JSON document')
     .action(async (recording: string, options: { readonly json?: true }) => {
-      const { replay } = await import('./commands/replay.ts');
+      const { replay } = await import('./commands/run/replay.ts');
       finished(await replay(recording, options, terminal, catalog));
     });
   command(
@@ -369,7 +369,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--set <name=value>', 'a parameter of the scenario, in both runs; may repeat', repeated)
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: TryOptions) => {
-      const { trySuggestion } = await import('./commands/try.ts');
+      const { trySuggestion } = await import('./commands/run/try.ts');
       finished(await trySuggestion(scenario, options, terminal, catalog));
     });
   command(
@@ -449,7 +449,7 @@ function addTools({ command, terminal, catalog, finished }: Adding): void {
     .option('--port <n>', `another port than ${USUAL_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
     .action(async (file: string | undefined, options: ServeOptions) => {
-      const { serve } = await import('./commands/serve.ts');
+      const { serve } = await import('./commands/serve/serve.ts');
       finished(await serve(file, options, terminal, catalog));
     });
   command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables').action(

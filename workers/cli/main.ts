@@ -1,6 +1,6 @@
 import { isMainThread } from 'node:worker_threads';
 import { netsplit } from './command.ts';
-import type { WorkerPool } from './commands/worker-pool.ts';
+import type { WorkerPool } from './commands/shared/worker-pool.ts';
 import { catchInterrupt } from './system/interrupt.ts';
 import { progressLine } from './system/progress.ts';
 import type { Terminal } from './system/terminal.ts';
@@ -37,12 +37,12 @@ function processTerminal(): Terminal {
 const catalog = createCatalog(familyLoaders);
 
 async function threadPool(): Promise<WorkerPool> {
-  const { threads } = await import('./commands/worker-pool.ts');
+  const { threads } = await import('./commands/shared/worker-pool.ts');
   return threads(import.meta.filename);
 }
 
 async function work(): Promise<void> {
-  const { serve } = await import('./commands/worker-pool.ts');
+  const { serve } = await import('./commands/shared/worker-pool.ts');
   (await import('./system/algorithm.ts')).inheritTrust();
   serve(catalog);
 }

@@ -9,7 +9,7 @@ import type { Verdict } from '../../core/linearizability/register-search.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
 import { parseJson } from '../../io/text/json-text.ts';
 import { isList, type Value } from '../history/entry.ts';
-import { warn } from './warnings.ts';
+import { warn } from './shared/warnings.ts';
 import { readHistory, type HistoryFile } from '../history/file.ts';
 import { wholeNumber } from '../system/input.ts';
 import { jsonText, table } from '../system/terminal.ts';

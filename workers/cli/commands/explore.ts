@@ -8,12 +8,12 @@ import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
-import { STATES_USUAL } from './defaults.ts';
+import { STATES_USUAL } from './shared/defaults.ts';
 import { saveRecording } from '../system/save-recording.ts';
-import { prepared } from './prepare.ts';
+import { prepared } from './shared/prepare.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
-import { warn } from './warnings.ts';
+import { warn } from './shared/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 
 export type ExploreOptions = {

@@ -30,11 +30,11 @@ import { wholeNumber } from '../system/input.ts';
 import { interruptedStatus } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
 import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
-import { nativeDigest, runUntilInterrupted } from './execution.ts';
-import { rate } from './hunt-result.ts';
+import { nativeDigest, runUntilInterrupted } from './shared/execution.ts';
+import { rate } from './hunt/hunt-result.ts';
 import { saveRecording } from '../system/save-recording.ts';
-import { inBatches, seedsOf, share, withWorkerPool, type Context } from './shards.ts';
-import type { WorkerPool } from './worker-pool.ts';
+import { inBatches, seedsOf, share, withWorkerPool, type Context } from './shared/shards.ts';
+import type { WorkerPool } from './shared/worker-pool.ts';
 import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 
 type Range = ReturnType<typeof seedsOf>;

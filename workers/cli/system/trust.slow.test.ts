@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { ring } from '../../io/code/testing/ring.ts';
 import { catalog } from '../../protocols/registry.ts';
 import { program } from '../command.ts';
-import { ServedFile } from '../commands/served-file.ts';
+import { ServedFile } from '../commands/serve/served-file.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -1,5 +1,5 @@
 /** Where the time of a system's warm run goes: the same events, with one thing after another switched off. */
-import { nativeDigest } from '../../cli/commands/execution.ts';
+import { nativeDigest } from '../../cli/commands/shared/execution.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';

@@ -1,6 +1,6 @@
 /** A failure must not make the simulator slow: neither by more events, nor by events that cost more as work piles up. */
 import { summaryOf } from '../../analysis/run-to-end.ts';
-import { kernelOf, run } from '../../cli/commands/execution.ts';
+import { kernelOf, run } from '../../cli/commands/shared/execution.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';

@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
-import { run } from '../../cli/commands/execution.ts';
+import { run } from '../../cli/commands/shared/execution.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { registry } from '../../protocols/registry.ts';
 import { sizedScenarios } from './support/sized-scenarios.ts';

@@ -1,7 +1,7 @@
 /**
  * Each protocol at the size that its definition states: CPU time, which a busy machine changes little, events and heap.
  */
-import { kernelOf, run } from '../../cli/commands/execution.ts';
+import { kernelOf, run } from '../../cli/commands/shared/execution.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { registry } from '../../protocols/registry.ts';
 import { heapUsed } from './support/million.ts';

@@ -2,7 +2,7 @@
  * A pin holds a built-in scenario's definition and the outcome of its run, so that no change to either goes unnoticed.
  */
 import { createHash } from 'node:crypto';
-import { nativeDigest } from '../../cli/commands/execution.ts';
+import { nativeDigest } from '../../cli/commands/shared/execution.ts';
 import { behavioursOf } from '../../core/kernel/folds.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { WorkReport } from '../../core/model/headline.ts';

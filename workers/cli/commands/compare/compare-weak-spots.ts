@@ -1,0 +1,61 @@
+import { isBroken } from '../../../analysis/weak-spots/report/ranking.ts';
+import { changeKinds, listChanges, type Change } from '../../../analysis/weak-spots/report/changes.ts';
+import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
+import type { Spot } from '../../../core/contract/weak-spots.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { readLayout } from '../../system/layout.ts';
+import { jsonText } from '../../system/terminal.ts';
+import type { prepared } from '../shared/prepare.ts';
+import type { Context } from '../shared/shards.ts';
+import type { WeakSpotsResult } from '../weak-spots/weak-spots-result.ts';
+import { findWeakSpots, type WeakSpotsOptions } from '../weak-spots/weak-spots.ts';
+
+type Design = ReturnType<typeof prepared> & { readonly name: string };
+type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };
+
+async function search(design: Design, options: WeakSpotsOptions, context: Context): Promise<Side> {
+  const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${design.name})`) };
+  const result = await findWeakSpots(design, options, { ...context, terminal });
+  return { name: design.name, result, sentences: new Sentences(result.baseline, 'en') };
+}
+
+function countChanges(changes: readonly Change[]): string {
+  const counts = changeKinds.map((kind) => [changes.filter(({ change }) => change === kind).length, kind] as const);
+  return counts.flatMap(([count, kind]) => (count > 0 ? `${count} ${kind}` : [])).join(', ') || 'nothing to compare';
+}
+
+function describeSide({ name, result, sentences }: Side): string {
+  const checked = [result.baseline, ...result.spots.filter(({ accepted }) => !accepted)];
+  const missed = [...new Set(checked.flatMap((each) => each.missed))].join(', ');
+  return `${name}${isBroken(result) ? ' fails its check' : ''}${missed && ` (${missed})`}: ${sentences.verdict(result.spots)}`;
+}
+
+/** Sets the weak spots of two designs side by side. @returns the status of `weak-spots` for the second */
+export async function compareWeakSpots(
+  designs: readonly [Design, Design],
+  options: WeakSpotsOptions,
+  context: Context,
+): Promise<number> {
+  const layout = readLayout(options);
+  const a = await search(designs[0], options, context);
+  const b = a.result.interrupted ? a : await search(designs[1], options, context);
+  if (b.result.interrupted) return interruptedStatus(context.signal);
+  const changes = listChanges(a.result, b.result);
+  const answer = `Weak spots of ${b.name}: ${countChanges(changes)}.`;
+  const cell = ({ sentences }: Side, spot: Spot | null) =>
+    spot ? sentences.effect({ ...spot, missed: [] }) : 'not tried';
+  const rows = changes.map((each) => [
+    each.change,
+    b.sentences.failure((each.b ?? each.a)!),
+    cell(a, each.a),
+    cell(b, each.b),
+  ]);
+  const text = [
+    [answer, describeSide(a), describeSide(b)].map(layout.line).join(''),
+    rows.length > 0 && layout.table(['change', 'failure', a.name, b.name], rows),
+    b.sentences.notes(b.result.spots).map(layout.line).join(''),
+  ];
+  const document = { answer, changes, a: a.result, b: b.result };
+  await context.terminal.write(options.json ? jsonText(document) : text.filter(Boolean).join('\n'));
+  return isBroken(b.result) ? 1 : 0;
+}

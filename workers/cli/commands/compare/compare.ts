@@ -1,0 +1,263 @@
+import { formatDifference, formatMean } from '../../../analysis/sweep/report/comparison-text.ts';
+import {
+  comparedMetrics,
+  compareMetric,
+  comparisonMethod,
+  isClear,
+  listFiniteMetrics,
+  SEEDS_COMPARED,
+  type Difference,
+  type RunPair,
+} from '../../../analysis/sweep/report/comparison.ts';
+import {
+  isDecided,
+  listGroupDifferences,
+  SEEDS_FIRST,
+  type GroupDifference,
+} from '../../../analysis/sweep/report/group-differences.ts';
+import { readUntil, RUNS_MAX } from '../../../analysis/sweep/plan.ts';
+import type { Measurement, SweepMethod } from '../../../core/contract/sweep.ts';
+import { headlineSubject } from '../../../core/kernel/accounts.ts';
+import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { singleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
+import { hasOngoingWork, summaryFields, type HeadlineSubject } from '../../../core/model/headline.ts';
+import { writeDuration } from '../../../core/model/time.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { writeEventsLine } from '../../../io/scenarios/short/events-line.ts';
+import { shown } from '../../../io/text/input-error.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { findScenario } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { readLayout, type FormatOptions, type Layout } from '../../system/layout.ts';
+import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
+import { compareWeakSpots } from './compare-weak-spots.ts';
+import { prepared } from '../shared/prepare.ts';
+import { createContext, inBatches, seedsOf, shardOf, share, type Context } from '../shared/shards.ts';
+import { metricsOf } from '../sweep/sweep.ts';
+import { checkHeap, warn } from '../shared/warnings.ts';
+
+export type CompareOptions = FormatOptions & {
+  readonly seeds?: string;
+  readonly set?: readonly string[];
+  readonly metric?: readonly string[];
+  readonly until?: string;
+  readonly expect?: readonly string[];
+  readonly weakSpots?: true;
+  readonly faults?: string;
+  readonly for?: string;
+};
+
+type Design = ReturnType<typeof prepared> & { readonly name: string; readonly subject: HeadlineSubject };
+type Differences = readonly (readonly [metric: string, Difference])[];
+type Compared = { readonly groups: readonly GroupDifference[]; readonly differences: Differences };
+
+const LABELS = {
+  reliability: 'reliability',
+  delayP99Ms: 'delay p99',
+  delayP95Ms: 'delay p95',
+  delayP50Ms: 'median delay',
+  delayMeanMs: 'mean delay',
+  throughputPerS: 'throughput',
+};
+
+const labelOf = (metric: string): string => lookUp(LABELS, metric) ?? metric;
+
+function readSeeds(text = `1..${SEEDS_COMPARED}`): number[] {
+  const range = seedsOf(text);
+  const count = range.last - range.first + 1;
+  if (count >= 2 && 2 * count <= RUNS_MAX) return share(range, shardOf(undefined));
+  throw new CommandError('--seeds gives {count}; an interval takes 2 to {most} seeds', { count, most: RUNS_MAX / 2 });
+}
+
+/** Remarks on the units of work, unless both designs do the same ongoing work. */
+function remarksOnUnits(a: Design, b: Design): string[] {
+  if (a.subject.unit === b.subject.unit && hasOngoingWork(a.subject)) return [];
+  return [
+    `Reliability, delay and throughput count ${a.subject.unit} in ${a.name}, and ${b.subject.unit} in ${b.name}.`,
+  ];
+}
+
+/** `crash: db` kills one server in a design, and both in the design with a replica. */
+function remarksOnEvents(designs: readonly Design[]): string[] {
+  const lines = designs.map(({ scenario, registry }) => writeEventsLine(scenario.interventions, registry));
+  if (lines[0] === lines[1]) return [];
+  return ['The two suffer different failures.', ...designs.map(({ name }, at) => `${name} has ${lines[at]}`)];
+}
+
+const isOfGroup = (metric: string): boolean => summaryFields.some((field) => metric.endsWith(`.${field}`));
+
+/** Groups come into being during a run, so `checkGroups` checks their names afterwards. */
+function readMetrics(asked: readonly string[], designs: readonly Design[]): string[] {
+  const others = asked.filter((metric) => !isOfGroup(metric));
+  return [...new Set([...metricsOf(others, designs), ...asked])];
+}
+
+function checkGroups(metrics: readonly string[], runs: readonly Measurement[]): void {
+  const unknown = metrics.filter(isOfGroup).find((metric) => runs.every((run) => run.work && !(metric in run.metrics)));
+  if (unknown === undefined) return;
+  const known = [...new Set(runs.flatMap(({ work }) => work!.groups.map(({ name }) => name)))];
+  throw new CommandError('--metric names {unknown}, which is no number of these groups: {known}', {
+    unknown: shown(unknown),
+    known,
+  });
+}
+
+async function measurePairs(
+  designs: readonly Design[],
+  seeds: readonly number[],
+  method: SweepMethod,
+  context: Context,
+): Promise<RunPair[]> {
+  const runs = seeds.flatMap((seed) => designs.map(({ scenario }) => ({ ...scenario, seed })));
+  const results: Measurement[] = [];
+  let done = 0;
+  await inBatches([...runs.keys()], 1, context, async (workerPool, [at]) => {
+    results[at!] = await workerPool.measure(runs[at!]!, method);
+    context.terminal.progress?.(`${++done} of ${runs.length} runs`);
+  });
+  return seeds.map((_seed, at) => [results[2 * at]!, results[2 * at + 1]!]);
+}
+
+const measureUntilDecided: typeof measurePairs = async (designs, seeds, method, context) => {
+  const first = await measurePairs(designs, seeds.slice(0, SEEDS_FIRST), method, context);
+  if (context.signal?.aborted || isDecided(first)) return first;
+  return [...first, ...(await measurePairs(designs, seeds.slice(SEEDS_FIRST), method, context))];
+};
+
+function groupText({ metric, work, harm, a, b }: GroupDifference): string {
+  const [before, now] = [formatMean(metric, a), formatMean(metric, b)];
+  if (metric === 'badShare') return `${now} of ${work.en} ${harm.en}, instead of ${before}`;
+  return `${work.en} take ${now} on average, instead of ${before}`;
+}
+
+function groupLabel({ metric, work, harm }: GroupDifference): string {
+  return metric === 'badShare' ? `${work.en} that ${harm.en}` : `mean delay of ${work.en}`;
+}
+
+/** The weightiest finding, or else the first figure whose interval shows a difference. */
+function answerText([a, b]: readonly string[], { groups: [weightiest], differences }: Compared): string {
+  if (weightiest) return `With ${b}, ${groupText(weightiest)}.`;
+  const told = differences.find(([metric, each]) => isClear(metric, each));
+  if (!told) {
+    const isMeasured = differences.some(([, { difference }]) => difference !== null);
+    return isMeasured ? `No clear difference between ${a} and ${b}.` : `${a} and ${b} have no figure in common.`;
+  }
+  const [metric, means] = told;
+  return `With ${b}, ${labelOf(metric)} is ${formatMean(metric, means.b)} instead of ${formatMean(metric, means.a)}.`;
+}
+
+function differenceText(metric: string, each: Difference): string {
+  if (each.difference === null) return 'some runs have no value';
+  if (!isClear(metric, each)) return 'no clear difference';
+  const { difference, low, high } = formatDifference(metric, each);
+  return `${difference} (${low} to ${high})`;
+}
+
+/** Remarks on the problems in the runs of one design. */
+function remarksOn(name: string, runs: readonly Measurement[]): string[] {
+  const faults = runs.flatMap(({ halted, violation, missed = [] }) => [
+    ...(halted === null ? [] : ['stops with an error, which "netsplit run" names,']),
+    ...(violation === null ? [] : [`breaks the check "${violation}"`]),
+    ...missed.map((text) => `misses "${text}"`),
+  ]);
+  return [...new Set(faults)].map(
+    (fault) => `${name} ${fault} in ${faults.filter((each) => each === fault).length} of ${runs.length} seeds.`,
+  );
+}
+
+function reportText(
+  names: readonly string[],
+  compared: Compared,
+  remarks: readonly string[],
+  seeds: string,
+  layout: Layout,
+) {
+  const labelled = [
+    ...compared.groups.map((each) => [groupLabel(each), each.metric, each] as const),
+    ...compared.differences.map(([metric, each]) => [labelOf(metric), metric, each] as const),
+  ];
+  const rows = labelled.map(([label, metric, each]) => [
+    label,
+    formatMean(metric, each.a),
+    formatMean(metric, each.b),
+    differenceText(metric, each),
+  ]);
+  const heading = [`mean of seeds ${seeds}`, ...names, 'difference (95% interval)'];
+  return `${[answerText(names, compared), ...remarks].map(layout.line).join('')}\n${layout.table(heading, rows)}`;
+}
+
+/** Runs two scenarios on the same seeds, and says how their figures differ. @returns 1 where a run stops with an error */
+async function compareFigures(
+  designs: readonly [Design, Design],
+  options: CompareOptions,
+  context: Context,
+): Promise<number> {
+  const [{ terminal }, names, layout] = [context, designs.map(({ name }) => name), readLayout(options)];
+  const seeds = readSeeds(options.seeds);
+  const isFinite = designs.every(({ subject }) => !hasOngoingWork(subject));
+  const known = options.metric ? readMetrics(options.metric, designs) : isFinite ? null : comparedMetrics;
+  const usual = comparisonMethod(designs[0].scenario, designs[1].scenario);
+  const method = {
+    ...usual,
+    ...(options.until !== undefined && { until: readUntil(options.until) }),
+    ...(known && { metrics: known }),
+  };
+  for (const { scenario, registry } of designs) checkHeap(scenario, registry, method.until ?? scenario.horizon);
+  const warnings = designs.flatMap(({ name, scenario, registry, warnings: ofOptions }) => {
+    const named = { ...terminal, fail: (text: string) => terminal.fail(`${text} (${name})`) };
+    return warn([...ofOptions, ...warningsOf(scenario, registry)], named);
+  });
+  const { signal } = context;
+  const measure = options.seeds || options.metric ? measurePairs : measureUntilDecided;
+  const pairs = await measure(designs, seeds, method, context);
+  if (signal?.aborted) return interruptedStatus(signal);
+  const range = options.seeds ?? `1..${pairs.length}`;
+  const metrics = known ?? listFiniteMetrics(pairs);
+  const differences = metrics.map((metric) => [metric, compareMetric(pairs, metric)] as const);
+  checkGroups(metrics, pairs.flat());
+  const compared = { differences, groups: options.metric ? [] : listGroupDifferences(pairs) };
+  const remarks = [
+    ...remarksOnUnits(...designs),
+    ...(method.until === null ? [] : [`Both ran for ${writeDuration(method.until)}.`]),
+    ...names.flatMap((name, side) =>
+      remarksOn(
+        name,
+        pairs.map((pair) => pair[side]!),
+      ),
+    ),
+    ...remarksOnEvents(designs),
+  ];
+  const document = {
+    answer: answerText(names, compared),
+    seeds: seedsOf(range),
+    metrics: Object.fromEntries(
+      differences.map(([metric, each]) => [metric, { ...each, isClear: isClear(metric, each) }]),
+    ),
+    groups: compared.groups.map(({ work: _work, harm: _harm, ...figures }) => figures),
+    remarks,
+    warnings,
+  };
+  await terminal.write(options.json ? jsonText(document) : reportText(names, compared, remarks, range, layout));
+  return pairs.flat().some(({ halted }) => halted !== null) ? 1 : 0;
+}
+
+export async function compare(
+  names: readonly [string, string],
+  options: CompareOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
+): Promise<number> {
+  const load = async (name: string): Promise<Design> => {
+    const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
+    const subject = headlineSubject(loaded.scenario, protocolsOf(loaded.scenario, loaded.registry));
+    return { name, subject, ...loaded };
+  };
+  const designs = [await load(names[0]), await load(names[1])] as const;
+  const context = createContext(terminal, newWorkerPool);
+  const usual = { faults: singleFaults.join(), for: writeDuration(USUAL_DURATION) };
+  if (options.weakSpots) return compareWeakSpots(designs, { ...usual, ...options }, context);
+  if (options.faults ?? options.for) throw new CommandError('--faults and --for go with --weak-spots');
+  return compareFigures(designs, options, context);
+}

@@ -1,0 +1,110 @@
+/** The result of a hunt or of one shard, and the merging of shards. */
+import * as v from 'valibot';
+import type { Recording } from '../../../service/contract.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
+import { parseJson } from '../../../io/text/json-text.ts';
+import { recordingSchema } from '../../../io/recordings/recording-schema.ts';
+import { readRecording } from '../../../io/recordings/recording.ts';
+import { amount, json, list, name, object, time, validated, whole } from '../../../io/text/validate.ts';
+import { readFile } from '../../system/input.ts';
+import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+
+const names = list(name, 100);
+
+const schema = object({
+  /** The version of this document. */
+  hunt: v.literal(1),
+  scenario: name,
+  /** SHA-256 of the scenario as it ran, with its settings: only shards of one hunt are merged. */
+  of: name,
+  bugs: names,
+  faults: names,
+  /** A seed's thousands of events for aimed faults; earlier releases had none. */
+  effort: v.optional(whole, 0),
+  seeds: object({ first: whole, last: whole }),
+  shardCount: whole,
+  /** The numbers of the shards in this result, counted from 1. */
+  shards: list(whole, SEEDS_MAX),
+  /** Only where the hunt was interrupted before all of its seeds were tried. */
+  interrupted: v.exactOptional(v.literal(true)),
+  tried: whole,
+  fine: whole,
+  violations: list(
+    object({ seed: whole, invariant: name, event: whole, time, reason: v.exactOptional(v.string()) }),
+    SEEDS_MAX,
+  ),
+  /** Seeds for which a check had no verdict. */
+  unknown: list(
+    object({ seed: whole, invariant: name, why: v.exactOptional(v.picklist(['budget', 'unrepaired', 'early'])) }),
+    SEEDS_MAX,
+  ),
+  /** Seeds whose run stopped itself. */
+  halted: list(object({ seed: whole, problem: name, args: json, text: v.exactOptional(v.string()) }), SEEDS_MAX),
+  /** For each reachability check, the number of seeds that satisfied it. */
+  sometimes: v.exactOptional(v.record(v.string(), whole)),
+  seconds: amount,
+  seedsPerSecond: amount,
+  /** The recording of the failure with the lowest seed. */
+  recording: v.nullable(recordingSchema),
+  /** The key steps of that recording. */
+  story: v.exactOptional(
+    list(
+      object({ event: whole, time, kind: v.picklist(['fault', 'step', 'state', 'violation']), text: v.string() }),
+      SEEDS_MAX,
+    ),
+  ),
+});
+
+type Document = v.InferOutput<typeof schema>;
+export type HuntResult = Omit<Document, 'recording'> & { readonly recording: Recording | null };
+
+/** @throws CommandError that names the file */
+export function readResult(file: string, registry: Registry): HuntResult {
+  return readFile(file, (_, bytes) => {
+    const document = validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a hunt');
+    return { ...document, recording: document.recording && readRecording(document.recording, registry) };
+  });
+}
+
+/**
+ * Merges the shards of one hunt. The speed assumes that they ran in parallel.
+ * @param results by the files that they come from
+ * @throws CommandError where they belong to different hunts, or a shard is repeated
+ */
+export function merged(results: readonly (readonly [file: string, result: HuntResult])[]): HuntResult {
+  const shards = mergedShards(results, 'hunts', [
+    ['of', 'the scenario with its settings'],
+    ['faults', 'the list of faults'],
+    ['effort', 'the effort'],
+    ['seeds', 'the range of seeds'],
+  ]);
+  const all = results.map(([, result]) => result);
+  const sum = (part: 'tried' | 'fine'): number => all.reduce((total, result) => total + result[part], 0);
+  const bySeed = <Item extends { readonly seed: number }>(items: readonly Item[]): Item[] =>
+    items.toSorted((a, b) => a.seed - b.seed);
+  const seconds = Math.max(...all.map((result) => result.seconds));
+  const [lowest] = bySeed(all.flatMap((result) => (result.recording ? [{ seed: result.recording.seed, result }] : [])));
+  const reached = (sought: string): number =>
+    all.reduce((total, { sometimes }) => total + (sometimes?.[sought] ?? 0), 0);
+  const { sometimes } = all[0]!;
+  return {
+    // The shard with the lowest failing seed supplies the recording and the story.
+    ...(lowest?.result ?? all[0]!),
+    ...(sometimes && { sometimes: Object.fromEntries(Object.keys(sometimes).map((key) => [key, reached(key)])) }),
+    shards,
+    ...(all.some((result) => result.interrupted) && { interrupted: true }),
+    tried: sum('tried'),
+    fine: sum('fine'),
+    violations: bySeed(all.flatMap((result) => result.violations)),
+    unknown: bySeed(all.flatMap((result) => result.unknown)),
+    halted: bySeed(all.flatMap((result) => result.halted)),
+    seconds,
+    seedsPerSecond: rate(sum('tried'), seconds),
+  };
+}
+
+/** Three significant digits are enough. */
+export function rate(seeds: number, seconds: number): number {
+  return seconds > 0 ? Number((seeds / seconds).toPrecision(3)) : 0;
+}

@@ -1,0 +1,263 @@
+import { isOfRealProcesses } from '../../../core/kernel/folds.ts';
+import { InputError } from '../../../io/text/input-error.ts';
+import type { HuntOutcome, Recording } from '../../../service/contract.ts';
+import { shown } from '../../../io/text/input-error.ts';
+import { nearest } from '../../../io/text/nearest.ts';
+import { registryFor } from '../../../io/scenarios/needs.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../../../core/model/fault.ts';
+import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import type { WorkerPool, Hunting } from '../shared/worker-pool.ts';
+import { merged, rate, readResult, type HuntResult } from './hunt-result.ts';
+import { tellStory } from '../../../analysis/hunt/story.ts';
+import { undecidedTexts } from '../../../analysis/verdicts.ts';
+import { hasFailed } from '../../../analysis/hunt/outcome.ts';
+import { tally } from '../../../analysis/hunt/tally.ts';
+import { findScenario, inputsOf, wholeNumber } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { checkOutputs } from '../../system/output.ts';
+import { saveRecording } from '../../system/save-recording.ts';
+import {
+  checkScenarioOrMerge,
+  createContext,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  withWorkerPool,
+  type Context,
+} from '../shared/shards.ts';
+import { prepared } from '../shared/prepare.ts';
+import { CommandError, jsonText, table } from '../../system/terminal.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import { warn } from '../shared/warnings.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+
+export type HuntOptions = {
+  readonly seeds: string;
+  readonly faults?: string;
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
+  readonly effort?: string;
+  readonly bail?: true;
+  readonly shrink?: true;
+  readonly shard?: string;
+  readonly merge?: readonly string[];
+  readonly out?: string;
+  readonly json?: true;
+};
+
+function faultsOf(text: string | undefined, protocols: Registry): readonly FaultKind[] {
+  if (text === undefined) return usualFaults(protocols.map(({ view }) => view));
+  const named = text.split(',').map((part) => part.trim());
+  const kinds = faultKinds.filter((kind) => named.includes(kind));
+  const unknown = named.find((part) => !kinds.some((kind) => kind === part) && part !== 'none');
+  if (unknown === undefined) return kinds;
+  const meant = nearest(unknown, faultKinds);
+  throw new CommandError('--faults names {unknown}; there are: {known}, or none{meant}', {
+    unknown: shown(unknown),
+    known: faultKinds,
+    meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+  });
+}
+
+/** Seeds per batch: few enough that threads finish together, enough that the messaging overhead is negligible. */
+const BATCH_MAX = 16;
+
+/**
+ * Runs all seeds, one batch for each thread at a time, or as many as are done when the command is interrupted.
+ * @param bail whether to stop at the first seed that fails
+ */
+async function runSeeds(
+  hunting: Hunting,
+  seeds: readonly number[],
+  bail: boolean,
+  context: Context,
+): Promise<HuntOutcome[]> {
+  const outcomes: HuntOutcome[] = [];
+  let failed = 0;
+  let firstFailed = Infinity;
+  const showProgress = (): void =>
+    context.terminal.progress?.(`${outcomes.length} of ${seeds.length} seeds, ${failed} failed`);
+  const report = (outcome: HuntOutcome): void => {
+    outcomes.push(outcome);
+    if (outcome.result === 'violation') failed++;
+    if (hasFailed(outcome)) firstFailed = Math.min(firstFailed, outcome.seed);
+    showProgress();
+  };
+  showProgress();
+  await inBatches(seeds, bail ? 1 : BATCH_MAX, context, async (workerPool, batch) => {
+    if (!bail || firstFailed === Infinity) await workerPool.hunt(hunting, batch, report);
+  });
+  // Other threads may have tried later seeds. These do not count, so the result does not depend on the number of cores.
+  return bail ? outcomes.filter(({ seed }) => seed <= firstFailed) : outcomes;
+}
+
+/** The recording of a seed that fails. Shrinking takes long, so an interrupted hunt records the failure as found. */
+async function recordSeed(
+  hunting: Hunting,
+  seed: number,
+  shrink: boolean,
+  context: Context,
+): Promise<Recording | null> {
+  const { terminal } = context;
+  if (shrink) {
+    terminal.progress?.(`making seed ${seed} small`);
+    const small = await withWorkerPool(context, async (workerPool) => workerPool.record(hunting, seed, true));
+    if (small !== undefined) return small;
+    terminal.fail(`netsplit: seed ${seed} was not made small; --seeds ${seed} --shrink does that`);
+  }
+  terminal.progress?.(`recording seed ${seed}`);
+  return (
+    (await withWorkerPool({ ...context, signal: undefined }, async (workerPool) =>
+      workerPool.record(hunting, seed, false),
+    )) ?? null
+  );
+}
+
+async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
+  const {
+    scenario,
+    registry,
+    warnings: ofOptions,
+  } = prepared(await findScenario(name, catalog, { terminal: context.terminal }), options);
+  if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
+  warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
+  const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
+  const seeds = seedsOf(options.seeds);
+  const shard = shardOf(options.shard);
+  const effort = options.effort === undefined ? EFFORT_USUAL : wholeNumber('--effort', options.effort, 1000);
+  const hunting = { scenario, faults, effort };
+  const mine = share(seeds, shard);
+  const start = performance.now();
+  const found = tally(await runSeeds(hunting, mine, options.bail === true, context), { scenario, registry });
+  const seconds = Math.round(performance.now() - start) / 1000;
+  const wasInterrupted = found.tried < mine.length && context.signal?.aborted;
+  const [failure] = found.violations;
+  const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
+  return {
+    hunt: 1,
+    scenario: scenario.id,
+    of: fingerprintOf(scenario),
+    bugs: scenario.bugs.slice(),
+    faults: faults.slice(),
+    effort,
+    seeds,
+    shardCount: shard.count,
+    shards: [shard.index],
+    ...(wasInterrupted && { interrupted: true }),
+    ...found,
+    seconds,
+    seedsPerSecond: rate(found.tried, seconds),
+    recording,
+    ...(recording && { story: tellStory(recording, registry) }),
+  };
+}
+
+const NOTHING_FOUND =
+  '\nNo check failed in these runs. Other seeds, more nodes or a higher --effort may still find a bug.\n';
+
+function resultTable(result: HuntResult, isShrunk: boolean): string {
+  const { seeds, shards, shardCount, violations, unknown, halted, recording } = result;
+  const invariants = [...new Set(violations.map(({ invariant }) => invariant))];
+  const rows: readonly (readonly [string, string])[] = [
+    ['seeds', `${seeds.first}..${seeds.last}`],
+    ...(shardCount > 1 ? [['shares', `${shards.join(', ')} of ${shardCount}`] as const] : []),
+    ['faults', result.faults.join(', ') || 'none'],
+    ...(result.bugs.length > 0 ? [['bugs', result.bugs.join(', ')] as const] : []),
+    ['tried', `${result.tried}${result.interrupted ? ', then interrupted' : ''}`],
+    ['fine', String(result.fine)],
+    ['violations', String(violations.length)],
+    ...invariants.map(
+      (invariant) =>
+        [`  ${invariant}`, countText(violations.filter((violation) => violation.invariant === invariant))] as const,
+    ),
+    ['unknown', unknownText(unknown)],
+    [
+      'halted',
+      halted.length === 0
+        ? '0'
+        : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.text ?? halted[0]?.problem})`,
+    ],
+    ...Object.entries(result.sometimes ?? {}).map(
+      ([name, count]) =>
+        [
+          'sometimes',
+          `${name}: ${count === 0 ? 'never reached' : `in ${count} ${count === 1 ? 'seed' : 'seeds'}`}`,
+        ] as const,
+    ),
+    ['seeds a second', String(result.seedsPerSecond)],
+    ...(recording
+      ? [
+          [
+            'recording',
+            `seed ${recording.seed}: ${recording.interventions.length} ${recording.interventions.length === 1 ? 'intervention' : 'interventions'}, ${recording.events} events`,
+          ] as const,
+        ]
+      : []),
+  ];
+  const isAllFine = result.tried > 0 && result.fine === result.tried;
+  return table(['scenario', result.scenario], rows) + (isAllFine ? NOTHING_FOUND : storyText(result, isShrunk));
+}
+
+function unknownText([first, ...others]: HuntResult['unknown']): string {
+  if (!first) return '0';
+  return `${others.length + 1}, first seed ${first.seed} (${first.invariant}: ${undecidedTexts[first.why ?? 'budget']})`;
+}
+
+/** The story of a failure that was not shrunk may have hundreds of faults. */
+const STORY_LINES_MAX = 60;
+
+function storyText({ story = [], recording }: HuntResult, isShrunk: boolean): string {
+  if (!recording || story.length === 0) return '';
+  const left = story.length - STORY_LINES_MAX;
+  const marks = { fault: 'fault', step: '', state: 'state', violation: 'violated' };
+  const [first, ...rows] = story
+    .slice(-STORY_LINES_MAX)
+    .map(({ time, kind, text }) => [`${(time / SECOND).toFixed(4)} s`, marks[kind], text]);
+  const advice = isShrunk ? '--json has all' : '--shrink makes it short';
+  const omitted = left > 0 ? `, without its first ${left} lines (${advice})` : '';
+  return `\nSeed ${recording.seed}${isShrunk ? ', shrunk to another run that fails the same check' : ''}${omitted}:\n${table(first!, rows)}`;
+}
+
+function countText(violations: HuntResult['violations']): string {
+  const [first] = violations;
+  return first
+    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)${first.reason ? `: ${first.reason}` : ''}`
+    : '0';
+}
+
+function mergedFiles(files: readonly string[], registry: Registry): HuntResult {
+  return merged(files.map((file) => [file, readResult(file, registry)] as const));
+}
+
+/** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
+export async function hunt(
+  name: string | undefined,
+  options: HuntOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: () => Promise<WorkerPool>,
+): Promise<number> {
+  checkScenarioOrMerge(name, options.merge);
+  checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
+  const context = createContext(terminal, newWorkerPool);
+  const result = options.merge
+    ? mergedFiles(options.merge, await catalog.registry())
+    : await hunted(name ?? '', options, catalog, context);
+  try {
+    if (options.out !== undefined && result.recording) {
+      saveRecording(options.out, result.recording, await registryFor(result.recording, catalog));
+    }
+  } finally {
+    // Hours of work are printed even where the disk is full.
+    await terminal.write(options.json ? jsonText(result) : resultTable(result, options.shrink === true));
+  }
+  if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
+  if (result.violations.length > 0 || result.halted.length > 0) return 1;
+  return result.interrupted ? interruptedStatus(context.signal) : 0;
+}

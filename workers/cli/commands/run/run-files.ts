@@ -1,0 +1,80 @@
+/** The files into which a run is written while it goes on. */
+import type { CaptureForm } from '../../../service/contract.ts';
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { RECORDING_VERSION } from '../../../core/model/recording.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { fileWriter } from '../../../io/packets/capture.ts';
+import type { FileWriter } from '../../../io/packets/file-writer.ts';
+import { OutputFile } from '../../system/output.ts';
+import type { Setup } from '../../../core/kernel/world.ts';
+
+export type FileOptions = { readonly [form in 'tape' | CaptureForm]?: string } & { readonly states?: true };
+
+const FORMS = ['tape', 'pcapng', 'har', 'shiviz'] as const;
+
+/** The files by the options that name them. */
+export function outputsOf(options: FileOptions): { readonly [option: string]: string | undefined } {
+  return Object.fromEntries(FORMS.map((form) => [`--${form}`, options[form]]));
+}
+
+const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
+
+/** Every event as a line of JSON. */
+function tapeFormat(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  hasStates: boolean,
+): FileWriter {
+  return {
+    begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
+    take: (event) => [lineOf(hasStates ? event : { ...event, state: undefined })],
+    end: () => [],
+  };
+}
+
+export class RunFiles {
+  readonly #files: { readonly output: OutputFile; readonly format: FileWriter }[] = [];
+
+  open(options: FileOptions, { scenario, registry, interventions }: Setup): void {
+    for (const form of FORMS) {
+      const name = options[form];
+      if (name === undefined) continue;
+      const format =
+        form === 'tape'
+          ? tapeFormat(scenario, interventions, options.states === true)
+          : fileWriter(form, { scenario, registry, interventions });
+      this.#files.push({ format, output: new OutputFile(name) });
+    }
+    this.#write((format) => format.begin());
+  }
+
+  get isEmpty(): boolean {
+    return this.#files.length === 0;
+  }
+
+  get hasLeftOut(): boolean {
+    return this.#files.some(({ format }) => format.hasLeftOut);
+  }
+
+  /** @param event with the state after it */
+  take(event: TapeEvent): void {
+    if (!this.isEmpty) this.#write((format) => format.take(event));
+  }
+
+  commit(): void {
+    this.#write((format) => format.end());
+    // Flush first, so that a full disk is detected before any existing file is replaced.
+    for (const { output } of this.#files) output.flush();
+    for (const { output } of this.#files) output.commit();
+  }
+
+  /** Discards uncommitted output. */
+  close(): void {
+    for (const { output } of this.#files) output.close();
+  }
+
+  #write(blocksOf: (format: FileWriter) => Iterable<Uint8Array>): void {
+    for (const { output, format } of this.#files) for (const block of blocksOf(format)) output.write(block);
+  }
+}

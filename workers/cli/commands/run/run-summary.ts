@@ -1,0 +1,237 @@
+/** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
+import type { summaryOf } from '../../../analysis/run-to-end.ts';
+import { explainViolation } from '../../../analysis/verdicts.ts';
+import type { JudgedExpectation } from '../../../core/model/expectation.ts';
+import {
+  hasEndedWithoutOutcome,
+  type HeadlineSubject,
+  type HeadlineUnit,
+  type RunOutage,
+  type WorkReport,
+  type WorkSummary,
+} from '../../../core/model/headline.ts';
+import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import { firstViolations, type Violation } from '../../../core/model/invariant.ts';
+import { formatFigure } from '../../../core/model/presentation/answer.ts';
+import type { Bottleneck, PartLoad } from '../../../core/model/presentation/system.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { isWell } from '../../../core/model/work/state.ts';
+import { table } from '../../system/terminal.ts';
+
+type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
+
+/** The data that the text needs besides the fields of `--json`. */
+export type RunStory = {
+  readonly report: WorkReport;
+  readonly subject: HeadlineSubject;
+  readonly bottleneck: Bottleneck | null;
+  readonly interventions: readonly AddressedIntervention[];
+  readonly registry: Registry;
+};
+
+/** More outages are only counted. */
+const OUTAGES_MAX = 10;
+
+/** Rounds for display; `--json` has every digit. */
+function rounded(value: number | string | null): string {
+  return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
+}
+
+const seconds = (time: Nanoseconds): string => `${rounded(time / SECOND)} s`;
+
+export function violationsText(violations: readonly Violation[]): string {
+  return (
+    firstViolations(violations)
+      .map(({ invariant, event, time }) => `${invariant} at event ${event} (${time / SECOND} s)`)
+      .join(', ') || 'none'
+  );
+}
+
+/** For each violated check that has a message: its name, and the message of its first violation. */
+export function explanations(violations: readonly Violation[], registry: Registry): readonly string[] {
+  return firstViolations(violations).flatMap(({ invariant }) => {
+    const sentence = explainViolation(
+      violations.find((each) => each.invariant === invariant)!,
+      registry,
+    );
+    return sentence === '' ? [] : [`${invariant}: ${sentence}`];
+  });
+}
+
+const stateNames = {
+  healthy: 'Healthy',
+  'falling-behind': 'Falling behind',
+  failing: 'Failing',
+  stalled: 'Stalled',
+  idle: 'Idle',
+};
+
+/** The minimum pending work that is mentioned beside "Healthy" when none is completing. */
+const BACKLOG_MIN = 5;
+
+/** A run can end within a stall, before any of its work is overdue. */
+function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headline']): string {
+  if (state !== 'healthy' || pending < BACKLOG_MIN || recent.done > 0) return '';
+  return ` But ${pending} are pending, and none has been done since ${seconds(lastDoneAt ?? 0)}.`;
+}
+
+function stateLine({ headline, outages }: WorkReport, unit: HeadlineUnit, hasErrors: boolean): string {
+  const { state, since, agreement, offered } = headline;
+  if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
+  const past =
+    outages.length === 0 ? 'no outage' : `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
+  const said = isWell(state)
+    ? `${stateNames[state]} at the end, ${past}${hasErrors ? ', but a check has failed' : ''}.`
+    : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
+  if (!agreement) return offered === 0 ? 'No work was offered.' : said + silenceNote(headline);
+  const at = seconds(agreement.since);
+  if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
+  return `${agreement.value === null ? 'No leader with a majority' : `${agreement.value} leads a majority`} since ${at}. ${said}`;
+}
+
+/** The outcome of a finite job, such as the elected leader, the chosen value or the delivered data. */
+function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineSubject): string {
+  const { agreement, leaders = [], done, offered, lastDoneAt, metrics } = headline;
+  if (agreement) {
+    if (agreement.value !== null) return `Outcome: ${agreement.value}, known at ${seconds(agreement.since)}.`;
+    return hasEndedWithoutOutcome(headline)
+      ? 'No agreed outcome.'
+      : `No outcome: awaited since ${seconds(agreement.since)}.`;
+  }
+  const elected =
+    leaders.length === 0 ? [] : [`${leaders.length === 1 ? 'Leader' : 'Leaders'}: ${leaders.join(', ')}.`];
+  const measured =
+    unit === 'packets' ? resultMetrics!.map((name) => `${name}: ${formatFigure(name, metrics[name] ?? 'none')}.`) : [];
+  const last = lastDoneAt === null ? '' : `, the last at ${seconds(lastDoneAt)}`;
+  const arrived =
+    offered === 0 ? [] : [`${done} of ${offered} ${unit === 'packets' ? 'messages' : unit} arrived${last}.`];
+  return [...elected, ...measured, ...arrived].join(' ') || 'No work was offered.';
+}
+
+function workLine(summary: WorkSummary): string {
+  const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;
+  // Rounded down: 100% means that nothing has failed.
+  const share = reliability === null ? '' : ` Reliability ${Math.floor(reliability * 10_000 + 1e-9) / 100}%.`;
+  const delay = delayP50Ms === null ? '' : ` Delay p50 ${rounded(delayP50Ms)} ms, p99 ${rounded(delayP99Ms)} ms.`;
+  const counts = `${offered} offered, ${done} done, ${failed} failed, ${overdue} overdue, ${pending} pending.`;
+  return `${counts}${share}${delay} ${rounded(throughputPerS)} done a second.`;
+}
+
+function actionText(action: Intervention): string {
+  const target = 'node' in action ? action.node : 'link' in action ? action.link : undefined;
+  return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
+}
+
+function outageLine(outage: RunOutage, { interventions, report }: RunStory): string {
+  const { from, to, failed, late, overdue, cause, groups } = outage;
+  const span =
+    to === null
+      ? `from ${seconds(from)} to the end`
+      : `from ${seconds(from)} to ${seconds(to)} (${seconds(to - from)})`;
+  const action = interventions.find(({ id }) => id === cause?.id)?.do;
+  const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
+  const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
+  const blocked = report.headline.agreement?.on === 'lock' ? 'no running client held the lock' : 'no leader';
+  const harm = failed + late + overdue === 0 ? blocked : `${failed} failed, ${late} late${unanswered}`;
+  return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
+}
+
+function bottleneckLine({ name, instance, kind, reason, failed, utilisation }: Bottleneck): string {
+  const why = {
+    down: 'is down',
+    'was-down': 'was down',
+    paused: 'is paused',
+    'was-paused': 'was paused',
+    unreachable: kind === 'link' ? 'is cut' : 'was slow or impossible to reach',
+    leaderless: 'has no leader with a majority',
+    erring: 'answered with errors',
+    refusing: 'refused requests',
+    waiting: 'kept requests waiting in its queue',
+    pool: 'kept requests waiting for its pool of connections',
+    slow: kind === 'link' ? 'delayed or lost packets' : 'took too long',
+    busy: `is ${Math.round(100 * utilisation)}% busy`,
+  };
+  const harm =
+    failed > 0 && reason !== 'down' ? `, and ${failed} ${failed === 1 ? 'request' : 'requests'} failed there` : '';
+  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${instance ?? name} ${why[reason]}${harm}.`;
+}
+
+function expectationLine({ text, value, met }: JudgedExpectation, groups: readonly string[]): string {
+  const missing = `no such value in this run${groups.length > 0 ? `; its groups are ${groups.join(', ')}` : ''}`;
+  return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
+}
+
+function answerLines(summary: Summary, story: RunStory): readonly string[] {
+  const { violations, losses, unknown, expectations, halted, time } = summary;
+  const { report, subject, bottleneck } = story;
+  const { unit, resultMetrics } = subject;
+  const { headline, groups } = report;
+  const outages = resultMetrics ? [] : report.outages;
+  return [
+    ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
+    ...explanations(violations, story.registry),
+    ...(losses.length > 0 ? [`Broken, but not promised with these settings: ${violationsText(losses)}.`] : []),
+    ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
+    halted
+      ? `Halted by an error at ${seconds(time)}: the figures are of the run until then.`
+      : resultMetrics
+        ? resultLine(report, subject)
+        : stateLine(report, unit, violations.length + losses.length > 0),
+    ...(headline.offered > 0 && !resultMetrics
+      ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline)}`]
+      : []),
+    ...(groups.length > 1 && !resultMetrics
+      ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group)}`)
+      : []),
+    ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
+    ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
+    ...(bottleneck ? [bottleneckLine(bottleneck)] : []),
+    ...expectations.map((judged) =>
+      expectationLine(
+        judged,
+        groups.map(({ name }) => name),
+      ),
+    ),
+  ];
+}
+
+function entriesText(entries: readonly (readonly [string, number | string | null])[]): string {
+  return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
+}
+
+function partText({
+  instances,
+  utilisation,
+  utilisationMax,
+  utilisationPeak,
+  waiting,
+  done,
+  failed,
+}: PartLoad): string {
+  const percent = (share: number): string => `${Math.round(100 * share)}%`;
+  const busiest = instances > 1 ? ` (busiest of ${instances}: ${percent(utilisationMax)})` : '';
+  const busy = instances === 0 ? 'down' : `${percent(utilisation)} busy${busiest}`;
+  return `${busy}, peak ${percent(utilisationPeak)}, ${waiting} waiting, ${done} done, ${failed} failed`;
+}
+
+export function summaryText(summary: Summary, story: RunStory): string {
+  const rows: readonly (readonly [string, string])[] = [
+    ['seed', String(summary.seed)],
+    ['events', String(summary.events)],
+    ['time', `${summary.time / SECOND} s`],
+    ...(summary.digest === null ? [] : [['digest', summary.digest] as const]),
+    ['violations', summary.halted && summary.violations.length === 0 ? 'unknown' : violationsText(summary.violations)],
+    ...(summary.losses.length === 0 ? [] : [['losses', violationsText(summary.losses)] as const]),
+    ...Object.entries(summary.sometimes).map(
+      ([name, time]) => ['sometimes', `${name}: ${time === null ? 'not reached' : `at ${seconds(time)}`}`] as const,
+    ),
+    ['drops', entriesText(Object.entries(summary.drops))],
+    ['headline', entriesText(Object.entries(summary.headline))],
+    ...(summary.parts ? [['bottleneck', story.bottleneck?.instance ?? summary.bottleneck ?? 'none'] as const] : []),
+    ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
+    ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
+  ];
+  const answer = answerLines(summary, story).map((line) => table([line], []));
+  return `${answer.join('')}\n${table(['scenario', summary.scenario], rows)}`;
+}

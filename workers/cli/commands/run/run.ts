@@ -1,0 +1,193 @@
+import type { Kernel } from '../../../core/kernel/kernel.ts';
+import { decodeText } from '../../../io/text/decode.ts';
+import { InputError } from '../../../io/text/input-error.ts';
+import { parseJson } from '../../../io/text/json-text.ts';
+import { readInterventions } from '../../../io/recordings/recording.ts';
+import { recordingWarnings } from '../../../io/recordings/replay-report.ts';
+import { registryFor } from '../../../io/scenarios/needs.ts';
+import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import type { StepTables } from '../../../core/model/presentation/steps.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted } from '../shared/execution.ts';
+import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../../analysis/run-to-end.ts';
+import { duration, findRun, inputsOf, readFile, wholeNumber } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../../system/output.ts';
+import { networkWarnings } from './replay.ts';
+import { prepared } from '../shared/prepare.ts';
+import { CommandError, jsonText } from '../../system/terminal.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
+import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../shared/steps.ts';
+import { undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
+import { captureOptionsOf, type CaptureFlags } from '../shared/capture-options.ts';
+import { checkHeap, warn } from '../shared/warnings.ts';
+import { summaryText, type RunStory } from './run-summary.ts';
+import { Timeseries } from './timeseries.ts';
+import { outputsOf, RunFiles } from './run-files.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+import type { Recording } from '../../../service/contract.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+
+export type RunOptions = CaptureFlags &
+  StepsOptions & {
+    readonly seed?: string;
+    readonly until?: string;
+    readonly events?: string;
+    readonly with?: string;
+    readonly set?: readonly string[];
+    readonly bug?: readonly string[];
+    readonly expect?: readonly string[];
+    readonly timeseries?: string;
+    readonly tape?: string;
+    readonly states?: true;
+    readonly pcapng?: string;
+    readonly har?: string;
+    readonly shiviz?: string;
+    /** False with `--no-digest`. */
+    readonly digest: boolean;
+  };
+
+const LEFT_OUT = "netsplit: an algorithm's messages have no wire format, so the capture lacks them; --tape has them";
+
+type Outcome = { readonly digest: string | null; readonly interrupted: boolean; readonly stopped: InputError | null };
+
+/** Runs a kernel and writes the files. An interrupted run writes none, so that complete files are not replaced. */
+async function runIntoFiles(
+  kernel: Kernel,
+  end: End,
+  options: RunOptions,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+  steps: StepsReader | null,
+): Promise<Outcome> {
+  const digest = options.digest ? nativeDigest() : null;
+  const files = new RunFiles();
+  const series = options.timeseries === undefined ? null : new Timeseries(kernel);
+  const commit = (): void => {
+    const time = kernel.halt || end.atQuiescence || end.events < Infinity ? measuredAt(kernel, end) : end.until;
+    series?.readUpTo(time);
+    if (series) writeFile(options.timeseries!, new TextEncoder().encode(series.csv(time)));
+    files.commit();
+  };
+  try {
+    files.open(options, kernel.setup);
+    kernel.detail = { views: options.tape !== undefined, states: !files.isEmpty };
+    const ended = await runUntilInterrupted(kernel, end, terminal, signal, (event) => {
+      digest?.add(event);
+      files.take(event);
+      steps?.take(event, kernel);
+      series?.readUpTo(Math.min(kernel.nextTime ?? 0, nextEventBy(kernel, end)));
+    });
+    if (ended) commit();
+    if (ended && files.hasLeftOut) terminal.fail(LEFT_OUT);
+    return { digest: digest?.value() ?? null, interrupted: !ended, stopped: null };
+  } catch (error) {
+    // The results before the halt are still reported, above all the violation that explains it.
+    if (!(error instanceof InputError && kernel.halt)) throw error;
+    commit();
+    return { digest: digest?.value() ?? null, interrupted: false, stopped: error };
+  } finally {
+    files.close();
+  }
+}
+
+const writesEvents = (options: RunOptions): boolean =>
+  Object.values(outputsOf(options)).some((file) => file !== undefined);
+
+function interruptedText(events: number, options: RunOptions): string {
+  const advice = writesEvents(options)
+    ? `; no file was created or replaced (--events ${events} writes the run up to here)`
+    : '';
+  return `netsplit: interrupted after ${events} events: the result is partial${advice}`;
+}
+
+/** Without `--until` and `--events` a run ends at its horizon or at rest, but not before a recording's playhead. */
+function endOf(options: RunOptions, scenario: Scenario, recording: Recording | undefined): End {
+  const until = options.until === undefined ? Infinity : duration('--until', options.until);
+  const events = options.events === undefined ? Infinity : wholeNumber('--events', options.events);
+  if (until < Infinity || events < Infinity) return { until, events, atQuiescence: false };
+  return { ...usualEnd(scenario), eventsMin: (recording?.playhead ?? -1) + 1 };
+}
+
+/** The interventions of `--with`. */
+function addedInterventions(file: string | undefined, scenario: Scenario, registry: Registry): AddressedIntervention[] {
+  if (file === undefined) return [];
+  return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
+}
+
+function storyOf(kernel: Kernel, end: End): RunStory {
+  const { folds, world, setup } = kernel;
+  const report = folds.report(world, measuredAt(kernel, end))!;
+  const bottleneck = folds.system(world, 'whole', report)?.bottleneck ?? null;
+  return { report, subject: folds.subject, bottleneck, interventions: setup.interventions, registry: setup.registry };
+}
+
+function checkOptions(options: RunOptions): void {
+  if (options.states && options.tape === undefined) {
+    throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
+  }
+  checkFormat(options);
+}
+
+/** A setting or a bug switch may need more protocols than the scenario's own. */
+async function loadRun(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog) {
+  const { mask, more } = options;
+  const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
+  const isChanged = !found.recording && (options.set?.length || options.bug?.length);
+  return isChanged ? { ...found, registry: await registryFor(found.scenario, catalog) } : found;
+}
+
+const isUnwatched = (options: RunOptions): boolean => !options.steps && !writesEvents(options);
+
+function stepsReaderOf({ setup }: Kernel, options: RunOptions): StepsReader | null {
+  if (!options.steps) return null;
+  const recorder = stepRecorderOf(setup);
+  if (recorder) return new StepsReader(recorder);
+  throw new CommandError('--steps: this scenario has no table of steps; docs/exercises.md lists those that have one');
+}
+
+function warnAtEnd(kernel: Kernel, end: End, steps: StepTables | undefined, terminal: Terminal): WrittenWarning[] {
+  const isUnfinished = end.atQuiescence && kernel.world.foreground > 0;
+  const warnings = [
+    ...undecidedWarnings(kernel),
+    ...unsentWarnings(kernel),
+    ...(steps ? stepsWarnings(steps, isUnfinished) : []),
+  ];
+  for (const { text } of warnings) terminal.fail(`netsplit: ${text}`);
+  return warnings;
+}
+
+/** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
+export async function run(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
+  checkOptions(options);
+  checkOutputs({ ...outputsOf(options), '--timeseries': options.timeseries }, await inputsOf(name, options, catalog));
+  const { recording, ...loaded } = await loadRun(name, options, terminal, catalog);
+  const { scenario, registry, warnings: ofOptions } = prepared(loaded, options);
+  const end = endOf(options, scenario, recording);
+  const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
+  // A run limited by `--events` may fit in the heap where the whole run does not.
+  if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
+  const ofRecording = recording
+    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
+    : [];
+  const warnings = warn(
+    [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
+    terminal,
+  );
+  const kernel = kernelOf(scenario, interventions, registry, isUnwatched(options));
+  const signal = terminal.catchInterrupt?.();
+  const reader = stepsReaderOf(kernel, options);
+  const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
+  const steps = reader?.read(kernel);
+  warnings.push(...warnAtEnd(kernel, end, steps, terminal));
+  const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
+  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial };
+  if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
+  else await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
+  if (stopped) throw stopped;
+  if (interrupted) terminal.fail(interruptedText(summary.events, options));
+  if (summary.violations.length > 0 || (!interrupted && summary.expectations.some(({ met }) => !met))) return 1;
+  return interrupted ? interruptedStatus(signal) : 0;
+}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { say, temporaryFile } from '../../testing/terminal.ts';
+
+test('`try` prints each expected result with the suggestion and without', async () => {
+  const { status, out } = await say(['try', 'message-hello']);
+  expect(status).toBe(0);
+  expect(out).toMatch(/dataSegmentsSent = 5 +met \(5\) +missed \(3\)/);
+});
+
+test('`try` names the search that it does not run', async () => {
+  const suggestion = 'suggestion: { bugs: [vote-not-persisted], open: explore }';
+  const file = temporaryFile('votes.yaml', `run: raft\nuntil: 1s\n${suggestion}\n`);
+  const { out } = await say(['try', file]);
+  expect(out).toContain(`netsplit explore ${file} --bug vote-not-persisted`);
+});
+
+test('`try --json` lists the key steps, with captions where a note has no short sentence', async () => {
+  const { keySteps } = JSON.parse((await say(['try', 'commit-two-phase', '--json'])).out);
+  expect(keySteps[0]).toEqual({ time: 30_000_000, text: 'R3 crashes.' });
+  expect(keySteps[3].text).toBe('TM aborted the transaction: it timed out waiting for the votes.');
+});
+
+test('`try` prints the steps that a file names, and warns of one that does not occur', async () => {
+  const tryStep = (step: string) =>
+    say(['try', temporaryFile('steps.yaml', `run: raft\nuntil: 1s\nsuggestion: { seed: 2, steps: [${step}] }\n`)]);
+  expect((await tryStep('{ note: raft.heartbeat, time: 500ms, says: All is well. }')).out).toMatch(
+    /0\.5\d+ s +All is well\./,
+  );
+  expect((await tryStep('{ note: raft.snapshot }')).error).toContain('does not occur: {"note":"raft.snapshot"}');
+});
+
+test('the key steps of a fault that ends begin with the fault', async () => {
+  const file = temporaryFile('ends.yaml', 'run: raft\nuntil: 3s\nsuggestion: { at: 1s, do: { crash: n1, for: 1s } }\n');
+  expect((await say(['try', file])).out).toMatch(/1\.000 s +n1 crashes\..*2\.000 s +n1 is started again\./s);
+});

@@ -1,0 +1,129 @@
+import type { Answered } from '../../../analysis/answer/answer.ts';
+import { answerSuggestion } from '../../../analysis/answer/suggestion.ts';
+import { texts } from '../../../analysis/answer/text.en.ts';
+import {
+  formatFigure,
+  slotsOf,
+  splitAnswer,
+  type AnswerSentence,
+  type ComparedFigure,
+} from '../../../core/model/presentation/answer.ts';
+import { textInLanguage } from '../../../core/model/presentation/lesson.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { lookUp } from '../../../core/util/names.ts';
+import { registryFor } from '../../../io/scenarios/needs.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import { filled } from '../../../io/text/input-error.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { findScenario } from '../../system/input.ts';
+import { CommandError, jsonText, table, type Terminal } from '../../system/terminal.ts';
+import { finish, listKeySteps } from './key-steps.ts';
+import { prepared } from '../shared/prepare.ts';
+import { warn } from '../shared/warnings.ts';
+
+export type TryOptions = { readonly json?: true; readonly seed?: string; readonly set?: readonly string[] };
+
+/** A result that only a search finds is missed by a single run, so the output names the search. */
+function searchHint(name: string, { suggestion }: Scenario): string {
+  if (suggestion?.open !== 'explore' && suggestion?.open !== 'hunt') return '';
+  const command = ['netsplit', suggestion.open, name, ...(suggestion.bugs ?? []).map((bug) => `--bug ${bug}`)];
+  return `\nThis is one run. The suggestion goes on with a search, which "try" does not run: ${command.join(' ')}\n`;
+}
+
+/** A sentence without the page's markup. The command line shows a check by its name alone. */
+function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string {
+  const [key, args] = [sentence.key, slotsOf(sentence, 'en')];
+  const nameOf = (id: unknown): string => {
+    const node = topology.nodes.find((each) => each.id === id);
+    return node?.name ?? node?.label ?? String(id);
+  };
+  const isOne = args['count'] === 1;
+  const template = lookUp<string>(texts, key) ?? lookUp<string>(texts, `${key}_${isOne ? 'one' : 'other'}`)!;
+  const nodes = [...template.matchAll(/<n>\{(\w+)/g)].map(([, slot = '']) => [
+    slot,
+    [args[slot]].flat().map(nameOf).join(', '),
+  ]);
+  const plain = template.replace(/<\/?\w>/g, '').replace(/\{count:(.*?)\|(.*?)\}/g, isOne ? '$1' : '$2');
+  const violation = `The check "${String(args['violation'])}" fails`;
+  return filled(plain, { ...args, ...Object.fromEntries(nodes), violation });
+}
+
+function answerText({ written, sentences }: Answered, scenario: Scenario): string {
+  if (!written) return sentences.map((sentence) => sentenceText(sentence, scenario)).join(' ');
+  const pieces = splitAnswer(textInLanguage('en', written.text));
+  return pieces.map((piece, at) => (at % 2 === 0 ? piece : written.slots[piece])).join('');
+}
+
+function figureRow({ name, label = name, without, with: now }: ComparedFigure): string[] {
+  return [textInLanguage('en', label), ...[without, now].map((value) => formatFigure(name, value ?? 'none'))];
+}
+
+function resultRow({ text, without, ...result }: Answered['results'][number]): string[] {
+  const cell = ({ met, value }: typeof without): string => {
+    const figure = typeof value === 'number' ? Number(value.toPrecision(6)) : value;
+    return `${met ? 'met' : 'missed'}${figure === null ? '' : ` (${figure})`}`;
+  };
+  return [text, cell(result), cell(without)];
+}
+
+function reportText(
+  scenario: Scenario,
+  answered: Answered,
+  keySteps: readonly { time: number; text: string; reason: string | undefined }[],
+): string {
+  const stepRows = keySteps.flatMap(({ time, text, reason }) => [
+    [`${(time / SECOND).toFixed(3)} s`, text],
+    ...(reason ? [['', `  ${reason}`]] : []),
+  ]);
+  const { figures, results, stoppedAt } = answered;
+  const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
+  const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
+  const missed =
+    scenario.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
+  const lines = [scenario.text.en.try, ...missed, answerText(answered, scenario), ...period].filter(
+    (line) => line !== '',
+  );
+  return [
+    lines.map((line) => table([line], [])).join(''),
+    ...(stepRows.length === 0 ? [] : [table(['time', 'key step'], stepRows)]),
+    ...(figures.length === 0 ? [] : [table(['figure', without, changed], figures.map(figureRow))]),
+    ...(results.length === 0 ? [] : [table(['expected', changed, without], results.map(resultRow))]),
+  ].join('\n');
+}
+
+/** Runs a scenario without its suggestion and with it, and answers its question. @returns 1 where an expectation is missed */
+export async function trySuggestion(
+  name: string,
+  options: TryOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+): Promise<number> {
+  const found = await findScenario(name, catalog, { terminal });
+  // A setting may exchange the scenario's protocols for others.
+  const registry = await registryFor(found.scenario, catalog);
+  const { scenario, warnings } = prepared({ scenario: found.scenario, registry }, options);
+  warn([...warnings, ...warningsOf(scenario, registry)], terminal);
+  const answered = finish(answerSuggestion({ scenario, registry }));
+  const { stoppedAt, results, written } = answered;
+  if (stoppedAt !== null && results.length > 0) {
+    throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
+  }
+  const { keySteps, missing } = await listKeySteps({ scenario, registry }, found.scenario, catalog);
+  if (missing) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(missing) } }], terminal);
+  const document = {
+    scenario: scenario.id,
+    question: scenario.text.en.try,
+    answer: answerText(answered, scenario),
+    keySteps,
+    isWritten: written !== null,
+    until: answered.until,
+    stoppedAt,
+    figures: answered.figures.map(({ label: _label, ...figure }) => figure),
+    expectations: answered.results,
+  };
+  await terminal.write(
+    options.json ? jsonText(document) : reportText(scenario, answered, keySteps) + searchHint(name, scenario),
+  );
+  return answered.results.every(({ met }) => met) ? 0 : 1;
+}

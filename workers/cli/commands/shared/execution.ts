@@ -1,0 +1,70 @@
+import { createHash } from 'node:crypto';
+import { Digest } from '../../../core/tape/digest.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import { compareAddresses } from '../../../core/model/intervention.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { slices, type End, type Visit } from '../../../analysis/run-to-end.ts';
+import { isInterrupted } from '../../system/interrupt.ts';
+import { JsonLines } from '../../system/json-bytes.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
+
+/** All interventions, the scenario's own and the added ones, in the order of their addresses. */
+export function interventionsOf(scenario: Scenario, added: readonly AddressedIntervention[]): AddressedIntervention[] {
+  return [...scenario.interventions, ...added].sort((a, b) => compareAddresses(a.at, b.at));
+}
+
+/** A kernel with checks and metrics. No command reads charts. */
+export function kernelOf(
+  scenario: Scenario,
+  interventions: readonly AddressedIntervention[],
+  registry: Registry,
+  isUnwatched = false,
+): Kernel {
+  return new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics', isUnwatched });
+}
+
+/**
+ * Runs a kernel to its end, with progress on the terminal.
+ * @param visit sees every event
+ * @throws InputError when the run stopped itself
+ */
+export function run(kernel: Kernel, end: End, terminal: Terminal, visit?: Visit): void {
+  for (const text of slices(kernel, end, visit)) terminal.progress?.(text);
+}
+
+/**
+ * As `run`, but ends early when the signal is aborted.
+ * @returns whether the run came to its end
+ */
+export async function runUntilInterrupted(
+  kernel: Kernel,
+  end: End,
+  terminal: Terminal,
+  signal: AbortSignal | undefined,
+  visit: Visit,
+): Promise<boolean> {
+  for (const text of slices(kernel, end, visit)) {
+    terminal.progress?.(text);
+    if (await isInterrupted(signal)) return false;
+  }
+  return true;
+}
+
+/** The same digest as the page's, several times as fast: events are written as bytes, and hashed by Node. */
+export function nativeDigest(): Digest {
+  const lines = new JsonLines();
+  return new Digest([], {
+    add: (value) => lines.add(value),
+    hash: (previous) => createHash('sha256').update(previous).update(lines.bytes).digest('hex'),
+    clear: () => lines.clear(),
+  });
+}
+
+/** Digest of all events of a run. */
+export function digestOf(kernel: Kernel, end: End, terminal: Terminal): string {
+  const digest = nativeDigest();
+  run(kernel, end, terminal, (event) => digest.add(event));
+  return digest.value();
+}

@@ -1,0 +1,62 @@
+import { decodeText } from '../../../io/text/decode.ts';
+import { shown } from '../../../io/text/input-error.ts';
+import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../../io/scenarios/settings.ts';
+import { withExpectations } from '../../../io/scenarios/expectations.ts';
+import { readTrace, traceWarnings } from '../../../io/scenarios/trace.ts';
+import type { Json } from '../../../core/util/json.ts';
+import { readFile, wholeNumber } from '../../system/input.ts';
+import { CommandError } from '../../system/terminal.ts';
+import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import type { Warning } from '../../../io/scenarios/warnings.ts';
+import { declaring } from '../../../io/scenarios/short/source.ts';
+
+/** Parses `NAME=VALUE` by NAME's declared type; `NAME=@FILE` reads a file, whose ignored parts go to `warnings`. */
+export function settingsOf(
+  { scenario, registry }: LoadedScenario,
+  texts: readonly string[],
+  warnings: Warning[] = [],
+): { readonly [name: string]: Json } {
+  return Object.fromEntries(
+    texts.map((text) => {
+      const equals = text.indexOf('=');
+      if (equals <= 0) throw new CommandError('--set is {text}; NAME=VALUE is expected', { text: shown(text) });
+      const name = text.slice(0, equals);
+      const value = text.slice(equals + 1);
+      checkParameterNames(scenario, [name], registry);
+      const declared = declaring(scenario, [name], registry);
+      if (value.startsWith('@') && isFromFile(declared, name)) {
+        return readFile(value.slice(1), (_file, bytes) => {
+          const table = decodeText(bytes);
+          warnings.push(...traceWarnings(table));
+          return [name, readTrace(table)] as const;
+        });
+      }
+      const typed = readSetting(declared, name, value);
+      return [name, typeof typed === 'string' && isFromFile(declared, name) ? readTrace(typed) : typed] as const;
+    }),
+  );
+}
+
+/**
+ * The scenario with the options applied.
+ * @throws CommandError or InputError for an invalid option
+ */
+export function prepared(
+  loaded: LoadedScenario,
+  options: {
+    readonly seed?: string;
+    readonly set?: readonly string[];
+    readonly bug?: readonly string[];
+    readonly expect?: readonly string[];
+  },
+): LoadedScenario & { readonly warnings: readonly Warning[] } {
+  const { scenario, registry } = loaded;
+  const warnings: Warning[] = [];
+  const set = settingsOf(loaded, options.set ?? [], warnings);
+  const seed = options.seed === undefined ? scenario.seed : wholeNumber('--seed', options.seed);
+  const bugs = options.bug ?? [];
+  // Applying settings checks the whole scenario again, which takes long for the packets of a capture.
+  const isChanged = Object.keys(set).length + bugs.length > 0;
+  const changed = isChanged ? applySettings(scenario, { seed, set, bugs }, registry) : { ...scenario, seed };
+  return { scenario: withExpectations(changed, options.expect ?? [], registry), registry, warnings };
+}

@@ -1,0 +1,143 @@
+/** Common to `hunt` and `sweep`: seed ranges, sharding across machines, and the threads of one machine. */
+import { createHash } from 'node:crypto';
+import { shown } from '../../../io/text/input-error.ts';
+import { unlessInterrupted } from '../../system/interrupt.ts';
+import { CommandError, type Terminal } from '../../system/terminal.ts';
+import type { WorkerPool } from './worker-pool.ts';
+
+/** The most seeds in one result. */
+export const SEEDS_MAX = 10_000_000;
+
+/** `1..1000`, or one seed. */
+export function seedsOf(text: string, most = SEEDS_MAX): { readonly first: number; readonly last: number } {
+  const match = /^(\d+)(?:\.\.(\d+))?$/.exec(text);
+  const first = Number(match?.[1]);
+  const last = Number(match?.[2] ?? match?.[1]);
+  const fits =
+    match && Number.isSafeInteger(first) && Number.isSafeInteger(last) && first <= last && last - first < most;
+  if (!fits) {
+    throw new CommandError('--seeds is {text}; a range such as 1..1000 is expected, of at most {most} seeds', {
+      text: shown(text),
+      most,
+    });
+  }
+  return { first, last };
+}
+
+export function shardOf(text: string | undefined): { readonly index: number; readonly count: number } {
+  if (text === undefined) return { index: 1, count: 1 };
+  const match = /^(\d{1,7})\/(\d{1,7})$/.exec(text);
+  const [index, count] = [Number(match?.[1]), Number(match?.[2])];
+  if (match && index >= 1 && index <= count) return { index, count };
+  throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
+}
+
+/** Every N-th seed: slow seeds cluster, and no shard should get them all. */
+export function share(
+  { first, last }: { readonly first: number; readonly last: number },
+  { index, count }: { readonly index: number; readonly count: number },
+): number[] {
+  const seeds: number[] = [];
+  for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
+  return seeds;
+}
+
+/** The environment of a hunt or a sweep. */
+export type Context = {
+  readonly terminal: Terminal;
+  readonly newWorkerPool: () => Promise<WorkerPool>;
+  readonly signal: AbortSignal | undefined;
+};
+
+/**
+ * Ctrl+C is caught only from the first use of `signal`, when the runs start. Until then a command reads and plans,
+ * mostly synchronously, where Node would not deliver a caught signal, and has no result to save.
+ */
+export function createContext(terminal: Terminal, newWorkerPool: Context['newWorkerPool']): Context {
+  let signal: AbortSignal | undefined;
+  return {
+    terminal,
+    newWorkerPool,
+    get signal() {
+      return (signal ??= terminal.catchInterrupt?.());
+    },
+  };
+}
+
+/** Runs a job on the command's worker pool. @returns undefined if the command was interrupted */
+export async function withWorkerPool<Value>(
+  { newWorkerPool, signal }: Context,
+  work: (workerPool: WorkerPool) => Promise<Value>,
+): Promise<Value | undefined> {
+  const workerPool = await newWorkerPool();
+  const value = await unlessInterrupted(signal, async () => work(workerPool));
+  if (signal?.aborted) await workerPool.end();
+  return value;
+}
+
+/** Works through the items, a batch for each thread at a time, until all are done or the command is interrupted. */
+export async function inBatches<Item>(
+  items: readonly Item[],
+  batchMax: number,
+  context: Context,
+  work: (workerPool: WorkerPool, batch: readonly Item[]) => Promise<void>,
+  threads?: number,
+): Promise<void> {
+  let next = 0;
+  const thread = async (workerPool: WorkerPool): Promise<void> => {
+    const batch = Math.max(1, Math.min(batchMax, Math.floor(items.length / (4 * workerPool.size))));
+    while (next < items.length && !context.signal?.aborted) await work(workerPool, items.slice(next, (next += batch)));
+  };
+  await withWorkerPool(context, async (workerPool) =>
+    Promise.all(Array.from({ length: threads ?? workerPool.size }, async () => thread(workerPool))),
+  );
+}
+
+/** SHA-256 of a scenario with its settings: only shards of the same work are merged. */
+export function fingerprintOf(scenario: object): string {
+  return createHash('sha256').update(JSON.stringify(scenario)).digest('hex');
+}
+
+/** @throws CommandError unless there is either a scenario or `--merge` */
+export function checkScenarioOrMerge(name: string | undefined, merge: readonly string[] | undefined): void {
+  if (merge && name !== undefined) {
+    throw new CommandError('--merge puts results together and runs nothing: no scenario is expected');
+  }
+  if (!merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
+}
+
+type Sharded = { readonly shards: readonly number[]; readonly shardCount: number };
+
+/**
+ * The shards that these results hold, in ascending order.
+ * @param results by the files that they come from
+ * @param same the parts in which all must agree, with their names
+ * @throws CommandError where they belong to different jobs, or a shard is repeated
+ */
+export function mergedShards<Result extends Sharded>(
+  results: readonly (readonly [file: string, result: Result])[],
+  kind: 'hunts' | 'sweeps' | 'searches',
+  same: readonly (readonly [part: keyof Result, name: string])[],
+): number[] {
+  const [first] = results;
+  if (!first) throw new CommandError('--merge expects files');
+  const [firstFile, one] = first;
+  const parts: typeof same = [['shardCount', 'the number of shares']];
+  const seen = new Map<number, string>();
+  for (const [file, result] of results) {
+    for (const [part, name] of [...same, ...parts]) {
+      if (JSON.stringify(result[part]) === JSON.stringify(one[part])) continue;
+      const args = { file, firstFile, kind, name };
+      throw new CommandError('{file} and {firstFile} are of different {kind}: {name} is not the same', args);
+    }
+    for (const shard of result.shards) {
+      const other = seen.get(shard);
+      if (other !== undefined) {
+        const args = { file, other, shard, count: one.shardCount };
+        throw new CommandError('{file} and {other} both hold share {shard} of {count}', args);
+      }
+      seen.set(shard, file);
+    }
+  }
+  return [...seen.keys()].sort((a, b) => a - b);
+}

@@ -1,0 +1,115 @@
+/** The worker pool of a command: this thread alone, or up to one thread per core. */
+import { availableParallelism } from 'node:os';
+import { setFlagsFromString } from 'node:v8';
+import workerpool from 'workerpool';
+import { counterexample } from '../../../analysis/hunt/counterexample.ts';
+import { huntSeed } from '../../../analysis/hunt/hunt.ts';
+import type { SeedOutcome, Test } from '../../maelstrom/test.ts';
+import { measure } from '../../../analysis/sweep/measure.ts';
+import type {
+  Fixes,
+  Spot,
+  FailureTrial,
+  TrialTerms,
+  WeakSpotMethod,
+  WeakSpotPlan,
+} from '../../../core/contract/weak-spots.ts';
+import type { HuntOutcome, Measurement, Recording, SweepMethod } from '../../../service/contract.ts';
+import type { FaultKind } from '../../../core/model/fault.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { ownRegistryFor, registryFor } from '../../../io/scenarios/needs.ts';
+
+/** A hunt's input, in the form that is sent to a thread. */
+export type Hunting = {
+  readonly scenario: Scenario;
+  readonly faults: readonly FaultKind[];
+  readonly effort: number;
+};
+
+type Report = (outcome: HuntOutcome) => void;
+
+export interface WorkerPool {
+  /** The number of parallel workers. */
+  readonly size: number;
+  /** @param report called after each seed, so that an interrupted hunt loses no result */
+  hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
+  record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
+  measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
+  planWeakSpots(scenario: Scenario, method: WeakSpotMethod): Promise<WeakSpotPlan>;
+  tryFailure(scenario: Scenario, terms: TrialTerms, trial: FailureTrial): Promise<Spot>;
+  findFixes(scenario: Scenario, method: WeakSpotMethod, spots: readonly Spot[]): Promise<Fixes[]>;
+  /** Runs a test of Maelstrom with each seed. */
+  test(test: Test, seeds: readonly number[], report: (outcome: SeedOutcome) => void): Promise<void>;
+  shrinkTest(test: Test, seed: number): Promise<Scenario | null>;
+  /** Stops all running jobs. A later job starts a new thread. */
+  end(): Promise<void>;
+}
+
+/** The methods that a thread offers. */
+function methodsOf(catalog: Catalog): Omit<WorkerPool, 'size' | 'end'> {
+  const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
+  return {
+    async hunt(hunting, seeds, report = workerpool.workerEmit) {
+      const hunt = await huntOf(hunting);
+      for (const seed of seeds) report(huntSeed(hunt, seed).outcome);
+    },
+    record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
+    measure: async (scenario, method) => measure(scenario, await ownRegistryFor(scenario, catalog), method),
+    async planWeakSpots(scenario, method) {
+      const { planWeakSpots } = await import('../../../analysis/weak-spots/plan.ts');
+      return planWeakSpots({ scenario, registry: await ownRegistryFor(scenario, catalog) }, method);
+    },
+    async tryFailure(scenario, terms, trial) {
+      const { tryFailure } = await import('../../../analysis/weak-spots/trial.ts');
+      return tryFailure({ scenario, registry: await ownRegistryFor(scenario, catalog) }, terms, trial);
+    },
+    async findFixes(scenario, method, spots) {
+      const { findFixes } = await import('../../../analysis/weak-spots/system/fixes.ts');
+      return findFixes({ scenario, registry: await registryFor(scenario, catalog) }, method, spots);
+    },
+    async test(test, seeds, report = workerpool.workerEmit) {
+      const { registryOfTest, trySeed } = await import('../../maelstrom/test.ts');
+      const registry = await registryOfTest(test);
+      for (const seed of seeds) report(trySeed(test, seed, registry));
+    },
+    async shrinkTest(test, seed) {
+      const { shrinkTest } = await import('../../maelstrom/shrink.ts');
+      return shrinkTest(test, seed);
+    },
+  };
+}
+
+/** A pool that runs every job in this thread. */
+export function alone(catalog: Catalog): WorkerPool {
+  return { size: 1, ...methodsOf(catalog), end: async () => {} };
+}
+
+/** @param script the bundle that calls `serve` where it does not run as the main thread */
+export function threads(script: string): WorkerPool {
+  const size = availableParallelism();
+  const pool = workerpool.pool(script, { workerType: 'thread', maxWorkers: size });
+  return {
+    size,
+    hunt: async (hunting, seeds, report) => pool.exec('hunt', [hunting, seeds], { on: report }),
+    record: async (...args) => pool.exec('record', args),
+    measure: async (...args) => pool.exec('measure', args),
+    async planWeakSpots(...args) {
+      // Each failure takes new paths, for which V8 compiles again. With less inlining it has less to compile.
+      setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');
+      return pool.exec('planWeakSpots', args);
+    },
+    tryFailure: async (...args) => pool.exec('tryFailure', args),
+    findFixes: async (...args) => pool.exec('findFixes', args),
+    test: async (test, seeds, report) => pool.exec('test', [test, seeds], { on: report }),
+    shrinkTest: async (...args) => pool.exec('shrinkTest', args),
+    async end() {
+      await pool.terminate(true);
+    },
+  };
+}
+
+/** Makes this thread a worker of the pool. */
+export function serve(catalog: Catalog): void {
+  workerpool.worker(methodsOf(catalog));
+}

@@ -1,0 +1,142 @@
+// The oracle is arithmetic on the generated numbers: a part serves its slots ÷ the time for which a request holds one.
+import fc from 'fast-check';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { say, temporaryFile } from '../../testing/terminal.ts';
+import { Kernel } from '../../../core/kernel/kernel.ts';
+import shop from '../../../dev/bench/peers/shop.yaml?raw';
+
+async function findLimit(system: string, ...args: string[]) {
+  return JSON.parse((await say(['sweep', temporaryFile('system.yaml', system), '--limit', '--json', ...args])).out);
+}
+
+/** A step of `front`, and the parts behind it. The one called `name` has `slots`, and serves `rate` requests a second. */
+type Branch = (name: string, slots: number, rate: number) => readonly [step: object, parts: object];
+
+const workFor = (slots: number, rate: number): string => `${Math.round((1e6 * slots) / rate)}us`;
+const service = (workers: number, rate: number) => ({ is: 'service', workers, work: workFor(workers, rate) });
+const slowCallee = (slots: number, rate: number) => ({ ...service(slots, rate), workers: 1000 });
+
+const branches: Record<string, Branch> = {
+  // A cache that holds two of five equally likely keys misses the other three.
+  cache: (name, slots, rate) => [
+    { call: `${name}cache`, otherwise: name },
+    { [`${name}cache`]: { is: 'cache', size: 400 }, [name]: service(slots, 0.6 * rate) },
+  ],
+  autoscaler: (name, slots, rate) => [
+    { call: name },
+    { [name]: { ...service(2, rate / slots), count: { min: 1, max: slots } } },
+  ],
+  consumer: (name, slots, rate) => [
+    { publish: `bus/${name}` },
+    {
+      bus: { is: 'rabbitmq' },
+      [name]: { is: 'service', workers: slots, work: '0s', consumes: `bus/${name}`, calls: `${name}store` },
+      [`${name}store`]: slowCallee(slots, rate),
+    },
+  ],
+  pool: (name, slots, rate) => [
+    { call: name },
+    {
+      [name]: { is: 'service', steps: [{ call: `${name}store`, pool: slots }] },
+      [`${name}store`]: slowCallee(slots, rate),
+    },
+  ],
+  'async callee': (name, slots, rate) => [
+    { call: name, async: true },
+    { [name]: { ...service(slots, rate), queueLimit: 50 } },
+  ],
+};
+
+const systems = fc.record({
+  seed: fc.integer({ min: 1, max: 1000 }),
+  capacity: fc.integer({ min: 30, max: 400 }),
+  slots: fc.integer({ min: 2, max: 8 }),
+  other: fc.constantFrom(...Object.keys(branches)),
+  otherIsLarger: fc.constantFrom(1.2, 3),
+  load: fc.constantFrom(0.2, 0.7, 2),
+  hasCurve: fc.boolean(),
+});
+
+const cases = Object.keys(branches).flatMap((kind, seed) =>
+  fc.sample(systems, { seed, numRuns: 3, unbiased: true }).map((system) => ({ kind, ...system })),
+);
+
+test.each(cases)(
+  'a $kind that serves $capacity a second, beside a larger $other, is the limit at 80 to 100% of that',
+  async (system) => {
+    const { kind, seed, capacity, slots, other, otherIsLarger, load, hasCurve } = system;
+    const [narrow, narrowParts] = branches[kind]!('narrow', slots, capacity);
+    const [wide, wideParts] = branches[other]!('wide', 4, otherIsLarger * capacity);
+    const peak = `${Math.round(load * capacity)}/s`;
+    const curve = ['1/s', peak, '1/s'].map((rate, at) => ({ at: `${30 * at}s`, rate }));
+    const users = { is: 'clients', rate: hasCurve ? curve : peak, keys: 1000, calls: 'front' };
+    const parts = { users, front: { is: 'service', steps: [wide, narrow] }, ...wideParts, ...narrowParts };
+    const { limit } = await findLimit(JSON.stringify({ parts, links: { latency: 0 } }), '--seeds', `${seed}..${seed}`);
+    expect(limit.requestsPerS / capacity).toSatisfy((share: number) => share >= 0.8 && share <= 1);
+    expect(limit.beyond.bottleneck).toBe('narrow');
+  },
+);
+
+const cached = (connections: number) => `
+parts:
+  users: { is: clients, rate: 50/s, calls: api, keys: 500, timeout: 1s }
+  api: { is: service, steps: [{ work: 40ms }, { call: redis, otherwise: db }] }
+  redis: { is: cache }
+  db: { is: database, connections: ${connections}, work: 50ms }`;
+
+test('a second sentence says if the database would not survive an empty cache', async () => {
+  const { out } = await say(['sweep', temporaryFile('system.yaml', cached(1)), '--limit']);
+  expect(out).toMatch(/^It handles about [89]\d requests a second\. The limit is api\. It could not start cold/);
+  expect((await findLimit(cached(20))).limit.startsCold).toBe(true);
+});
+
+test('an async callee that refuses calls sets the limit long before it is busy', async () => {
+  const { limit } = await findLimit(`
+parts:
+  users: { is: clients, rate: 100/s, calls: api }
+  api: { is: service, work: 1ms, calls: mail, async: true }
+  mail: { is: service, workers: 20, work: 100ms, queueLimit: 0 }`);
+  // By Erlang B, 20 workers lose 1% of 12 erlangs.
+  expect(limit.requestsPerS).toSatisfy((rate: number) => rate >= 110 && rate <= 130);
+  expect(limit.beyond).toMatchObject({ missed: ['mail.reliability >= 99%'], bottleneck: 'mail' });
+});
+
+const withAds = (ads = '') => `
+parts:
+  users: { is: clients, rate: 50/s, calls: lb, timeout: 1s }
+  lb: { is: balancer, like: nginx, calls: api }
+  api: { is: service, count: 3, steps: [{ work: 10ms }, db, { call: ads, optional: true${ads} }] }
+  db: { is: database, connections: 10, work: 20ms }
+  ads: { is: service, work: 5ms }
+`;
+
+/** Collects every kernel that runs from now on. */
+function watchKernels(): () => readonly Kernel[] {
+  const spy = vi.spyOn(Kernel.prototype, 'halt', 'get');
+  onTestFinished(() => spy.mockRestore());
+  return () => [...new Set(spy.mock.contexts as Kernel[])];
+}
+
+test.each([
+  ['five parts', withAds(), 'db'],
+  ['a model of traces', shop, 'orders'],
+])('the limit of %s takes at most three runs and 250,000 events', async (_name, system, part) => {
+  const listKernels = watchKernels();
+  const { limit } = await findLimit(system);
+  expect(limit.beyond.bottleneck).toBe(part);
+  expect(listKernels().length).toBeOneOf([2, 3]);
+  expect(listKernels().reduce((sum, { world }) => sum + world.event, 0)).toBeLessThanOrEqual(250_000);
+});
+
+test('compare stops after six runs when they decide it, unless the seeds are given', async () => {
+  const files = ['', ', timeout: 100ms'].map((ads) =>
+    temporaryFile('system.yaml', `${withAds(ads)}events: [{ at: 3s, pause: ads, for: 5s }]`),
+  );
+  const listKernels = watchKernels();
+  expect((await say(['compare', ...files])).out).toMatch(
+    / 0% of requests fail, instead of 4\d[^]*mean of seeds 1\.\.3/,
+  );
+  expect(listKernels()).toHaveLength(6);
+  await say(['compare', ...files, '--seeds', '1..4']);
+  expect(listKernels()).toHaveLength(6 + 8);
+});

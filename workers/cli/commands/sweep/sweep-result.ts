@@ -1,0 +1,244 @@
+/** The result of a sweep or of one shard: merging shards, and printing a table and a chart. */
+import { KEEPS_UP } from '../../../analysis/sweep/report/limit.ts';
+import { describeColdStart } from '../../../analysis/sweep/report/prediction-text.ts';
+import * as v from 'valibot';
+import { RUNS_MAX, VALUES_MAX } from '../../../analysis/sweep/plan.ts';
+import { printPalette, sweepChart } from '../../../analysis/sweep/report/chart.ts';
+import {
+  pointsOf,
+  rounded,
+  spreadOf,
+  summaryOfPoint,
+  unsteadyRuns,
+  valuesMeeting,
+  type Point,
+} from '../../../analysis/sweep/report/points.ts';
+import type { BandEdge, Limit, SweepAxis, SweepRun } from '../../../core/contract/sweep.ts';
+import { EXPECTATIONS_MAX } from '../../../core/model/expectation.ts';
+import { writeDuration } from '../../../core/model/time.ts';
+import { expectationSchema } from '../../../io/scenarios/scenario-schema.ts';
+import { tidy } from '../../../io/scenarios/setting-units.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
+import { parseJson } from '../../../io/text/json-text.ts';
+import { amount, json, list, name, object, probability, time, validated, whole } from '../../../io/text/validate.ts';
+import { readFile } from '../../system/input.ts';
+import { table } from '../../system/terminal.ts';
+import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+import { predictionLines } from '../shared/prediction.ts';
+
+const axis = object({
+  name,
+  values: v.pipe(
+    list(object({ value: json, label: v.string(), set: v.exactOptional(object({})) }), VALUES_MAX),
+    v.nonEmpty(),
+  ),
+});
+
+const run = object({
+  point: whole,
+  seed: whole,
+  metrics: v.record(name, v.nullable(v.number())),
+  steady: v.nullable(v.boolean()),
+  missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
+  bottleneck: v.exactOptional(v.string()),
+  violation: v.nullable(name),
+  halted: v.nullable(name),
+});
+
+const schema = object({
+  /** The version of this document. */
+  sweep: v.literal(1),
+  scenario: name,
+  /** SHA-256 of the scenario with the settings that are not varied. */
+  of: name,
+  axes: v.pipe(list(axis, 2), v.nonEmpty()),
+  metrics: v.pipe(list(name, 1000), v.nonEmpty()),
+  expect: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
+  seeds: object({ first: whole, last: whole }),
+  until: v.nullable(time),
+  warmUp: v.union([object({ share: probability }), object({ time })]),
+  shardCount: whole,
+  /** The numbers of the shards in this result, counted from 1. */
+  shards: list(whole, SEEDS_MAX),
+  interrupted: v.exactOptional(v.literal(true)),
+  seconds: amount,
+  warnings: list(object({ code: name, text: v.string() }), 10_000),
+  runs: list(run, RUNS_MAX),
+  /** Derived from `runs`. */
+  points: v.exactOptional(json),
+  expectations: v.exactOptional(json),
+});
+
+type Immutable<Value> = {
+  readonly [Key in keyof Value]: Value[Key] extends (infer Item)[] ? readonly Item[] : Value[Key];
+};
+type Document = Immutable<v.InferOutput<typeof schema>>;
+export type SweepResult = Omit<Document, 'points' | 'expectations' | 'axes' | 'runs' | 'expect'> & {
+  readonly axes: readonly SweepAxis[];
+  readonly runs: readonly SweepRun[];
+  readonly expect?: readonly string[];
+  readonly limit?: Limit;
+};
+
+/** @throws CommandError where a file is no result, or the results are not shards of one sweep */
+export function mergedFiles(files: readonly string[]): SweepResult {
+  const read = (_name: string, bytes: Uint8Array): SweepResult =>
+    validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a sweep');
+  const results = files.map((file) => [file, readFile(file, read)] as const);
+  const shards = mergedShards(results, 'sweeps', [
+    ['of', 'the scenario with its settings'],
+    ['axes', 'what is varied'],
+    ['metrics', 'the list of metrics'],
+    ['expect', 'the list of expectations'],
+    ['seeds', 'the range of seeds'],
+    ['until', 'the length of a run'],
+    ['warmUp', 'the warm-up'],
+  ]);
+  const all = results.map(([, result]) => result);
+  return {
+    ...all[0]!,
+    shards,
+    ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
+    seconds: Math.max(...all.map(({ seconds }) => seconds)),
+    runs: all.flatMap(({ runs }) => runs),
+  };
+}
+
+/** For each expectation and curve, the values at which all seeds meet it, and the last of them. */
+function expectationsOf({ axes, runs, expect = [] }: SweepResult) {
+  return expect.flatMap((text) =>
+    valuesMeeting(axes, pointsOf(axes, runs), text).map((metAt, curve) => ({
+      text,
+      ...(axes[1] && { curve: axes[1].values[curve]!.label }),
+      met: metAt.length === axes[0]!.values.length,
+      metAt,
+      lastMet: metAt.at(-1) ?? null,
+    })),
+  );
+}
+
+function describeEdge(title: string, { name: setting, label, throughputPerS, beyond, set }: BandEdge): string {
+  const sizes = Object.entries(set).map(([pool, size]) => `${pool}=${JSON.stringify(size)}`);
+  const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
+  const limit =
+    label === null ? 'no value meets it' : `${beyond ? 'about' : 'as far as was tried,'} ${setting}=${label}${rate}`;
+  return `${title}: ${limit}${beyond?.bottleneck ? `; ${beyond.bottleneck} gives way first` : ''}. [${sizes.join(' ')}]`;
+}
+
+/** The answer of a limit search, printed before its table. */
+function limitAnswer(limit: Limit): string {
+  const { requestsPerS, beyond } = limit;
+  const sentences = [
+    ...(requestsPerS === undefined ? [] : [`It handles about ${requestsPerS} requests a second.`]),
+    ...(beyond?.bottleneck ? [`The limit is ${beyond.bottleneck}.`] : []),
+    ...describeColdStart(limit, 'en'),
+  ];
+  return sentences.length === 0 ? '' : `${table([sentences.join(' ')], [])}\n`;
+}
+
+function limitLines(
+  { name: setting, isHighest, label, throughputPerS, beyond, band, prediction }: Limit,
+  expect: readonly string[],
+): readonly string[] {
+  if (prediction?.limit === null && !beyond) return predictionLines(prediction);
+  const rate = throughputPerS === null ? '' : ` (${rounded(throughputPerS)} done a second)`;
+  const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
+  const missed = beyond?.missed.includes(KEEPS_UP)
+    ? 'it falls behind, or has less than 10% to spare'
+    : beyond?.missed.join(', ');
+  return [
+    `Expected in every seed: ${expect.join(', ')}.`,
+    label === null
+      ? `No value of ${setting} that was tried meets that.`
+      : `Limit: ${setting}=${label}, ${which} that meets that${rate}.`,
+    ...(beyond ? [`Missed at ${setting}=${beyond.label}: ${missed}.`] : []),
+    ...predictionLines(prediction),
+    ...(band
+      ? [
+          'This rests on assumed numbers of workers, for which the recording shows no upper limit. Give the real ones with --set.',
+          describeEdge('With the fewest that it allows', band.fewest),
+          describeEdge('With twice the assumed', band.twice),
+        ]
+      : []),
+  ];
+}
+
+function expectationLines(result: SweepResult): readonly string[] {
+  if (result.limit) return limitLines(result.limit, result.expect ?? []);
+  const [{ name: along, values }, across] = [result.axes[0]!, result.axes[1]];
+  // An interruption may have come before a curve's first run.
+  const begun = new Set(
+    pointsOf(result.axes, result.runs).flatMap(({ labels, runs }) => (runs.length > 0 ? [labels[1]] : [])),
+  );
+  return expectationsOf(result).map(({ text, curve, met, metAt, lastMet }) => {
+    const isBeginning = metAt.every((label, at) => label === values[at]!.label);
+    const some = isBeginning ? `met up to ${along}=${lastMet}` : `met at ${along}=${metAt.join(', ')}`;
+    const everywhere = values.length > 1 ? ' at every value' : '';
+    const where = met ? `met${everywhere}` : lastMet === null ? `missed${everywhere}` : some;
+    return `${text}${across ? ` with ${across.name}=${curve}` : ''}: ${begun.has(curve) ? where : 'not run'}`;
+  });
+}
+
+/** The output of `--json`. */
+export function documentOf(result: SweepResult): object {
+  const points = pointsOf(result.axes, result.runs).filter(({ runs }) => !result.limit || runs.length > 0);
+  return {
+    ...result,
+    points: points.map((point) => summaryOfPoint(point, result.metrics)),
+    ...(result.expect && !result.limit?.band && { expectations: expectationsOf(result) }),
+    runs: points.flatMap(({ runs }) => runs),
+  };
+}
+
+function remarksOn(point: Point): string {
+  const { runs } = point;
+  const counts: readonly (readonly [string, number])[] = [
+    ['no steady state', unsteadyRuns(point)],
+    ['violation', runs.filter(({ violation }) => violation !== null).length],
+    ['expectation missed', runs.filter(({ missed = [] }) => missed.length > 0).length],
+    ['halted', runs.filter(({ halted }) => halted !== null).length],
+  ];
+  return counts.flatMap(([what, count]) => (count > 0 ? [`${what} in ${count} of ${runs.length}`] : [])).join('; ');
+}
+
+export function resultTable(result: SweepResult): string {
+  const { scenario, axes, runs, metrics, seeds, warmUp } = result;
+  const cell = (point: Point, metric: string): string => {
+    const spread = spreadOf(point, metric);
+    if (!spread) return '–';
+    const [median, min, max] = [spread.median, spread.min, spread.max].map(rounded);
+    return min === max ? `${median}` : `${median} (${min}–${max})`;
+  };
+  const points = pointsOf(axes, runs).filter((point) => !result.limit || point.runs.length > 0);
+  const rows = points.map((point) => [
+    ...point.labels,
+    ...metrics.map((metric) => cell(point, metric)),
+    point.runs.length,
+    remarksOn(point),
+  ]);
+  const leftOut = 'time' in warmUp ? writeDuration(warmUp.time) : `${tidy(100 * warmUp.share)}%`;
+  const range =
+    seeds.first === seeds.last ? `seed ${seeds.first}` : `median (min–max) of seeds ${seeds.first}..${seeds.last}`;
+  const caption = table([`${scenario}: ${range}, warm-up ${leftOut}`], []);
+  return (
+    (result.limit ? limitAnswer(result.limit) : '') +
+    caption +
+    table([...axes.map((varied) => varied.name), ...metrics, 'runs', ''], rows) +
+    expectationLines(result)
+      .map((line) => table([line], []))
+      .join('')
+  );
+}
+
+/** The curves of the first metric. */
+export function resultChart({ axes, runs, metrics, expect }: SweepResult): string {
+  const metric = metrics[0]!;
+  const titles = {
+    x: axes[0]!.name,
+    y: axes[1] ? `${metric} by ${axes[1].name}` : metric,
+    key: 'median of the seeds, in a band from min to max; hollow: no steady state',
+  };
+  const points = pointsOf(axes, runs);
+  return sweepChart({ axes, points, metric, expect, titles, width: 880, height: 500, log: null, palette: printPalette })
+    .svg;
+}

@@ -1,0 +1,295 @@
+import { splitIntoClusters } from '../../../core/kernel/clusters.ts';
+import { labelValue, LimitSearch, usualExpectations, type MeasureSeeds } from '../../../analysis/sweep/report/limit.ts';
+import { findLimited, readAxes, readUntil, readWarmUp, seedsAlone } from '../../../analysis/sweep/plan.ts';
+import {
+  hasFewSamples,
+  headlineMetrics,
+  isDeterministic,
+  listAtLimit,
+  pointsOf,
+  runAt,
+  sweepCsv,
+  unsteadyRuns,
+} from '../../../analysis/sweep/report/points.ts';
+import type { SweepRun, Varied } from '../../../core/contract/sweep.ts';
+import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { parseExpectation } from '../../../core/model/expectation.ts';
+import { withExpectations } from '../../../io/scenarios/expectations.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { InputError, shown } from '../../../io/text/input-error.ts';
+import { nearest } from '../../../io/text/nearest.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import { findScenario, inputsOf } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../../system/output.ts';
+import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
+import { settingsOf } from '../shared/prepare.ts';
+import {
+  checkScenarioOrMerge,
+  createContext,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  withWorkerPool,
+  type Context,
+} from '../shared/shards.ts';
+import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
+import { checkHeap, warn } from '../shared/warnings.ts';
+import type { WorkerPool } from '../shared/worker-pool.ts';
+
+export type SweepOptions = {
+  readonly vary?: readonly string[];
+  readonly limit?: string | true;
+  readonly metric?: readonly string[];
+  readonly seeds?: string;
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
+  readonly until?: string;
+  readonly warmUp: string;
+  readonly shard?: string;
+  readonly merge?: readonly string[];
+  readonly csv?: string;
+  readonly svg?: string;
+  readonly json?: true;
+};
+
+const USUAL_SEEDS = '1..5';
+
+export const describeTrying = (what: string, estimate?: number): string =>
+  `${estimate === undefined ? '' : `roughly ${estimate} requests a second; `}trying ${what}`;
+
+function variedOf(texts: readonly string[]): readonly Varied[] {
+  return texts.map((text) => {
+    const [, name, values] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+    if (name !== undefined && values !== undefined) return { name, values };
+    throw new CommandError('--vary is {text}; NAME=a,b,c or NAME=FROM..TO:STEP is expected', { text: shown(text) });
+  });
+}
+
+export function metricsOf(asked: readonly string[] | undefined, loaded: readonly LoadedScenario[]): readonly string[] {
+  const expectations = (loaded[0]!.scenario.expect ?? []).map((text) => parseExpectation(text)!);
+  const expected = expectations.filter(({ bound }) => typeof bound === 'number').map(({ name }) => name);
+  if (!asked) return [...new Set([...expected, ...headlineMetrics])];
+  const entries = new Set(
+    loaded.flatMap(({ scenario, registry }) => splitIntoClusters(scenario, protocolsOf(scenario, registry))),
+  );
+  const own = [...entries].flatMap(({ metrics }) => metrics.map(({ name }) => name));
+  const known = [...new Set([...headlineMetrics, ...expected, ...own])];
+  const unknown = asked.find((name) => !known.includes(name));
+  if (unknown === undefined) return [...new Set(asked)];
+  const meant = nearest(unknown, known);
+  throw new CommandError('--metric names {unknown}; there are: {known}{meant}', {
+    unknown: shown(unknown),
+    known,
+    meant: meant === null ? '' : ` (did you mean ${meant}?)`,
+  });
+}
+
+/** Reads the options, and checks every point before the first run. */
+async function planned(name: string, options: SweepOptions, catalog: Catalog, terminal: Terminal) {
+  const loaded = await findScenario(name, catalog, { terminal });
+  const { scenario, registry } = loaded;
+  const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
+  const seeds = seedsOf(options.seeds ?? USUAL_SEEDS);
+  const axes = options.vary
+    ? readAxes(scenario, variedOf(options.vary), seeds.last - seeds.first + 1, registry)
+    : seedsAlone(scenario, seeds.last - seeds.first + 1);
+  const both = axes.find((axis) => Object.hasOwn(set, axis.name));
+  if (both) throw new CommandError('{name} is given to both --set and --vary', { name: both.name });
+  const until = options.until === undefined ? null : readUntil(options.until);
+  const points = pointsOf(axes).map(({ settings }) => ({
+    scenario: withExpectations(
+      applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry),
+      options.expect ?? [],
+      registry,
+    ),
+    registry,
+  }));
+  for (const point of points) checkHeap(point.scenario, registry, until ?? point.scenario.horizon);
+  const method = { until, warmUp: readWarmUp(options.warmUp) };
+  const of = fingerprintOf({
+    scenario,
+    set: Object.keys(set)
+      .sort()
+      .map((setting) => [setting, set[setting]]),
+    bugs: bugs.toSorted(),
+  });
+  return { id: scenario.id, of, axes, seeds, points, method, metrics: metricsOf(options.metric, points) };
+}
+
+async function swept(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
+  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, catalog, context.terminal);
+  const shard = shardOf(options.shard);
+  const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
+  const warnings = warn([...new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values()], context.terminal);
+  const count = points.length * (seeds.last - seeds.first + 1);
+  const mine = share({ first: 0, last: count - 1 }, shard).map((index) => runAt(index, points.length, seeds.first));
+  const runs: SweepRun[] = [];
+  const showProgress = (): void => context.terminal.progress?.(`${runs.length} of ${mine.length} runs`);
+  const start = performance.now();
+  showProgress();
+  await inBatches(mine, 1, context, async (workerPool, [run]) => {
+    const { point, seed } = run!;
+    const measured = await workerPool.measure({ ...points[point]!.scenario, seed }, { ...method, metrics });
+    const kept = Object.fromEntries(metrics.map((metric) => [metric, measured.metrics[metric] ?? null]));
+    runs.push({ point, seed, ...measured, metrics: kept });
+    showProgress();
+  });
+  return {
+    sweep: 1,
+    scenario: id,
+    of,
+    axes,
+    metrics,
+    ...(points[0]!.scenario.expect && { expect: points[0]!.scenario.expect }),
+    seeds,
+    ...method,
+    shardCount: shard.count,
+    shards: [shard.index],
+    ...(runs.length < mine.length && { interrupted: true }),
+    seconds: Math.round(performance.now() - start) / 1000,
+    warnings,
+    runs: runs.slice(),
+  };
+}
+
+/** The points are not known in advance: each depends on the verdicts so far. */
+async function searched(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
+  const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
+  if (other) {
+    throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
+  }
+  const loaded = await findScenario(name, catalog, { terminal: context.terminal });
+  const { registry } = loaded;
+  const given = settingsOf(loaded, options.set ?? []);
+  const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
+  const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
+  const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
+  const seeds = seedsOf(options.seeds ?? USUAL_SEEDS);
+  const method = {
+    until: options.until === undefined ? null : readUntil(options.until),
+    warmUp: readWarmUp(options.warmUp),
+  };
+  const metrics = metricsOf(options.metric, [{ scenario, registry }]);
+  const warnings = warn(warningsOf(scenario, registry), context.terminal);
+  const search = new LimitSearch(parameter, scenario, Object.keys(given));
+  const start = performance.now();
+  // The search may reach a value that conflicts with other settings, such as a p50 above its p99.
+  const withSettings = (set: JsonObject): Scenario | null => {
+    try {
+      return applySettings(scenario, { set }, registry);
+    } catch (error) {
+      if (error instanceof InputError && search.summarise().runs.length > 0) return null;
+      throw error;
+    }
+  };
+  const measureOn =
+    (workerPool: WorkerPool): MeasureSeeds =>
+    async (set, chosen, kind, estimate) => {
+      const point = context.signal?.aborted ? null : withSettings(set);
+      if (!point) return null;
+      context.terminal.progress?.(
+        describeTrying(`${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`, estimate),
+      );
+      checkHeap(point, registry, method.until ?? point.horizon);
+      return Promise.all(
+        chosen.map(async (seed) => ({
+          ...(await workerPool.measure({ ...point, seed }, { ...method, metrics, ...kind })),
+          seed,
+        })),
+      );
+    };
+  await withWorkerPool(context, async (workerPool) =>
+    search.run(share(seeds, shardOf(undefined)), measureOn(workerPool), options.seeds !== undefined),
+  );
+  const { axes, runs, limit } = search.summarise();
+  return {
+    sweep: 1,
+    scenario: scenario.id,
+    of: fingerprintOf(scenario),
+    ...(context.signal?.aborted ? { interrupted: true } : { limit }),
+    axes,
+    metrics,
+    expect: scenario.expect ?? [],
+    seeds: options.seeds ? seeds : { ...seeds, last: Math.max(seeds.first, ...runs.map(({ seed }) => seed)) },
+    ...method,
+    shardCount: 1,
+    shards: [1],
+    seconds: Math.round(performance.now() - start) / 1000,
+    warnings,
+    runs: runs.map((run) => ({
+      ...run,
+      metrics: Object.fromEntries(metrics.map((metric) => [metric, run.metrics[metric] ?? null])),
+    })),
+  };
+}
+
+/** Caveats about the figures. */
+function cautionsOf(
+  { axes, runs, metrics, shards, shardCount, limit }: SweepResult,
+  isMerged: boolean,
+): WrittenWarning[] {
+  const points = limit ? listAtLimit(pointsOf(axes, runs), limit) : pointsOf(axes, runs);
+  const isOfHeadline = headlineMetrics.some((metric) => metrics.includes(metric));
+  const unsteady = points.filter((point) => unsteadyRuns(point) > 0).length;
+  const few = points.filter(hasFewSamples).length;
+  const cautions = {
+    'sweep-unsteady':
+      isOfHeadline &&
+      unsteady > 0 &&
+      `At ${unsteady} of ${points.length} points the delay had not settled: the system is overloaded or disturbed there, or the runs are too short (--until).`,
+    'sweep-few-samples':
+      isOfHeadline &&
+      few > 0 &&
+      `At ${few} of ${points.length} points a run delivered fewer than 100 messages or requests after its warm-up: too few for a p99.`,
+    'sweep-deterministic':
+      isDeterministic(points, metrics) && 'All seeds gave the same figures: nothing random affects them.',
+    'sweep-shares-missing':
+      isMerged && shards.length < shardCount && `Only ${shards.length} of ${shardCount} shares were merged.`,
+  };
+  return Object.entries(cautions).flatMap(([code, text]) => (text ? [{ code, text }] : []));
+}
+
+/** Measures a scenario over the values of settings, or merges the results of shards. */
+export async function sweep(
+  name: string | undefined,
+  options: SweepOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
+): Promise<number> {
+  checkScenarioOrMerge(name, options.merge);
+  checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
+  const context = createContext(terminal, newWorkerPool);
+  const found = options.merge
+    ? mergedFiles(options.merge)
+    : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, context);
+  const cautions = cautionsOf(found, options.merge !== undefined);
+  // The caveats of one shard do not apply to the merged result.
+  const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
+  const result = { ...found, warnings };
+  const encoder = new TextEncoder();
+  try {
+    const { csv, svg } = options;
+    if (csv !== undefined) writeFile(csv, encoder.encode(sweepCsv(result.axes, result.runs, result.metrics)));
+    if (svg !== undefined) writeFile(svg, encoder.encode(resultChart(result)));
+  } finally {
+    await terminal.write(options.json ? jsonText(documentOf(result)) : resultTable(result));
+  }
+  for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
+  if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
+  if (result.limit) return result.limit.value === null ? 1 : 0;
+  if (
+    result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
+  ) {
+    return 1;
+  }
+  return result.interrupted ? interruptedStatus(context.signal) : 0;
+}

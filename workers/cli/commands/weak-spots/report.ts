@@ -1,0 +1,85 @@
+import path from 'node:path';
+import { isBroken } from '../../../analysis/weak-spots/report/ranking.ts';
+import { writeReport } from '../../../analysis/report/report.ts';
+import { findLimited } from '../../../analysis/sweep/plan.ts';
+import {
+  CAPACITY_METHOD,
+  describeCapacity,
+  isSystem,
+  searchCapacity,
+  withoutFailures,
+} from '../../../analysis/weak-spots/report/capacity.ts';
+import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
+import type { Capacity } from '../../../core/contract/weak-spots.ts';
+import { singleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { shown } from '../../../io/text/input-error.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import { findScenario, inputsOf } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { checkOutputs, writeFile } from '../../system/output.ts';
+import { CommandError, table, type Terminal } from '../../system/terminal.ts';
+import { prepared } from '../shared/prepare.ts';
+import { createContext, withWorkerPool, type Context } from '../shared/shards.ts';
+import { describeTrying } from '../sweep/sweep.ts';
+import { findWeakSpots, type WeakSpotsOptions } from './weak-spots.ts';
+
+export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
+  readonly out: string;
+  readonly language: string;
+};
+
+async function findCapacity(
+  { scenario: given, registry }: LoadedScenario,
+  context: Context,
+): Promise<Capacity | undefined> {
+  const scenario = withoutFailures(given);
+  return withWorkerPool(context, async (workerPool) =>
+    searchCapacity(scenario, findLimited(scenario, undefined, registry), async (set, seeds, kind, estimate) => {
+      context.terminal.progress?.(describeTrying(`${Number(set['scale'])} times the load`, estimate));
+      const point = applySettings(scenario, { set }, registry);
+      const method = { ...CAPACITY_METHOD, ...kind };
+      return Promise.all(
+        seeds.map(async (seed) => ({ ...(await workerPool.measure({ ...point, seed }, method)), seed })),
+      );
+    }),
+  );
+}
+
+/** Writes the weak spots of a scenario, and the capacity of a system, into one HTML file. */
+export async function report(
+  name: string,
+  options: ReportOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
+): Promise<number> {
+  const { language, out, faults, seeds } = options;
+  if (language !== 'en' && language !== 'zh') {
+    throw new CommandError('--language is {text}; en or zh is expected', { text: shown(language) });
+  }
+  checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
+  const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
+  const context = createContext(terminal, newWorkerPool);
+  const weakSpots = await findWeakSpots(loaded, options, context);
+  const capacity = isSystem(loaded.scenario) && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
+  if (weakSpots.interrupted || capacity === undefined) {
+    terminal.fail('netsplit: interrupted: no report is written');
+    return interruptedStatus(context.signal);
+  }
+  // Settings and expectations are part of the model that the report holds.
+  const again = [
+    ...(faults === singleFaults.join() ? [] : ['--faults', faults.replaceAll(' ', '')]),
+    ...(weakSpots.baseline.forMs * MILLISECOND === USUAL_DURATION ? [] : ['--for', `${weakSpots.baseline.forMs}ms`]),
+    ...(seeds === undefined ? [] : ['--seeds', seeds]),
+    ...(options.fixes ? ['--fixes'] : []),
+  ];
+  const request = { language, weakSpots, capacity, fileName: path.basename(name), options: again } as const;
+  writeFile(out, new TextEncoder().encode(await writeReport(loaded.scenario, request, catalog)));
+  const verdict = new Sentences(weakSpots.baseline, language).verdict(weakSpots.spots);
+  const lines = [...(capacity ? [describeCapacity(capacity, language)] : []), verdict];
+  await terminal.write(lines.map((line) => table([line], [])).join(''));
+  return isBroken(weakSpots) ? 1 : 0;
+}

@@ -1,0 +1,197 @@
+/** The result of a search for weak spots or of one shard: merging shards, and printing the result. */
+import * as v from 'valibot';
+import { formatShare } from '../../../analysis/runs/effect/words.ts';
+import { rankSpots } from '../../../analysis/weak-spots/report/ranking.ts';
+import { listRows, type Row } from '../../../analysis/weak-spots/report/rows.ts';
+import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
+import { findingKinds, groupKinds } from '../../../core/contract/effect.ts';
+import type { Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
+import { allSingleFaults } from '../../../core/model/fault.ts';
+import { headlineUnits } from '../../../core/model/headline.ts';
+import { outageStates } from '../../../core/model/work/state.ts';
+import type { WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
+import { parseJson } from '../../../io/text/json-text.ts';
+import { amount, list, name, object, probability, validated, whole } from '../../../io/text/validate.ts';
+import { readFile } from '../../system/input.ts';
+import type { Layout } from '../../system/layout.ts';
+import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+
+export type WeakSpotsResult = WeakSpots & {
+  /** The version of this document. */
+  readonly weakSpots: 1;
+  readonly scenario: string;
+  /** SHA-256 of the scenario with its settings, the faults and their duration. */
+  readonly of: string;
+  readonly seeds: { readonly first: number; readonly last: number };
+  readonly shardCount: number;
+  readonly shards: readonly number[];
+  /** The runs that were made, of `total`. */
+  readonly tried: number;
+  readonly interrupted?: true;
+  readonly warnings: readonly WrittenWarning[];
+};
+
+const texts = list(v.string(), 100_000);
+
+const counts = object({ offered: whole, judged: whole, failed: whole, late: whole, delayMeanMs: v.nullable(amount) });
+
+const finding = object({
+  kind: v.picklist(findingKinds),
+  group: object({
+    name: v.string(),
+    kind: v.picklist(groupKinds),
+    unit: v.picklist(headlineUnits),
+    isCallee: v.boolean(),
+    hasDeadLetters: v.exactOptional(v.literal(true)),
+  }),
+  size: v.number(),
+  lateAfterMs: amount,
+  without: counts,
+  with: counts,
+});
+
+const words = object({ en: v.string(), zh: v.string() });
+const cause = object({
+  text: words,
+  label: words,
+  path: texts,
+  overload: v.nullable(object({ part: name, factor: amount })),
+});
+const fixFields = {
+  text: v.string(),
+  title: words,
+  note: words,
+  set: texts,
+  failedShare: probability,
+  recoversAfterMs: v.nullable(amount),
+  lostShares: v.tuple([probability, probability]),
+};
+
+/** The optional fields are missing in the results of 1.0.0. */
+const spotSchema = object({
+  id: v.string(),
+  fault: v.picklist(allSingleFaults),
+  kind: v.picklist(['node', 'leader', 'link', 'region', 'part']),
+  target: v.string(),
+  name: v.string(),
+  alike: texts,
+  parts: v.optional(texts, []),
+  accepted: v.optional(v.boolean(), false),
+  cause: v.optional(v.nullable(cause), null),
+  reason: v.optional(v.nullable(v.string()), null),
+  seed: whole,
+  findings: v.optional(list(finding, 10_000), []),
+  tested: v.optional(v.boolean(), true),
+  growingQueue: v.optional(v.nullable(v.string()), null),
+  failedShare: probability,
+  delayP99Ms: v.nullable(amount),
+  addedDelayMs: amount,
+  recoversAfterMs: v.nullable(amount),
+  untilMs: amount,
+  outageMs: amount,
+  groups: texts,
+  missed: texts,
+  violation: v.nullable(v.string()),
+  loss: v.nullable(v.string()),
+  events: v.string(),
+  fixes: v.exactOptional(list(object({ ...fixFields, design: v.string(), diff: texts }), 100)),
+  rejected: v.exactOptional(list(object({ ...fixFields, verdict: v.picklist(['worse', 'no-help', 'harms']) }), 1000)),
+});
+
+const schema = object({
+  weakSpots: v.literal(1),
+  scenario: name,
+  of: name,
+  seeds: object({ first: whole, last: whole }),
+  shardCount: whole,
+  shards: list(whole, SEEDS_MAX),
+  total: whole,
+  tried: whole,
+  interrupted: v.exactOptional(v.literal(true)),
+  warnings: list(object({ code: name, text: v.string() }), 10_000),
+  baseline: object({
+    unit: v.picklist([...headlineUnits, 'time']),
+    fromMs: amount,
+    forMs: amount,
+    offered: whole,
+    delayP99Ms: v.nullable(amount),
+    isLoadExtended: v.boolean(),
+    isWarmed: v.optional(v.boolean(), false),
+    eventsLeftOut: whole,
+    outage: v.nullable(object({ state: v.picklist(outageStates), bottleneck: v.nullable(v.string()) })),
+    missed: texts,
+  }),
+  spots: list(spotSchema, 100_000),
+});
+
+/** @throws CommandError where a file is no result, or the results are not shards of one search */
+export function mergeWeakSpots(files: readonly string[]): WeakSpotsResult {
+  const read = (_name: string, bytes: Uint8Array): WeakSpotsResult =>
+    validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of weak-spots');
+  const results = files.map((file) => [file, readFile(file, read)] as const);
+  const shards = mergedShards(results, 'searches', [
+    ['of', 'the scenario with its settings and faults'],
+    ['seeds', 'the range of seeds'],
+  ]);
+  const all = results.map(([, result]) => result);
+  return {
+    ...all[0]!,
+    shards,
+    ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
+    tried: all.reduce((sum, { tried }) => sum + tried, 0),
+    spots: rankSpots(all.flatMap(({ spots }) => spots)),
+  };
+}
+
+function describeFixes(spot: Spot, sentences: Sentences, { item, code }: Layout): string[] {
+  const { fixes = [], rejected = [] } = spot;
+  const told = (fix: Fix): string => `${fix.text}: ${sentences.gain(spot, fix)}. ${fix.note.en}`.trim();
+  const withVerdict = (meant: string) => rejected.filter(({ verdict }) => verdict === meant);
+  const useless = fixes.length === 0 ? withVerdict('no-help').map(({ text }) => text) : [];
+  return [
+    ...fixes.flatMap((fix) => [item(`Fix: ${told(fix)}`, 1), code(fix.diff, 'diff', 2)]),
+    ...(useless.length > 0 ? [item(`None of these helps: ${useless.join('; ')}.`, 1)] : []),
+    ...withVerdict('harms')
+      .slice(-1)
+      .map((fix) => item(`Not offered: ${told(fix)}`, 1)),
+    ...withVerdict('worse')
+      .slice(0, 1)
+      .map((fix) => item(`Makes it worse: ${told(fix)}`, 1)),
+  ];
+}
+
+function describeRow({ worst, others }: Row, sentences: Sentences, layout: Layout): string[] {
+  const brief = (each: Spot): string => {
+    const figure = [
+      each.failedShare > 0 ? formatShare(each.failedShare) : sentences.figure(each),
+      ...each.missed.filter((missed) => !worst.missed.includes(missed)).map((missed) => `misses ${missed}`),
+    ];
+    return `${sentences.failure(each)} (${figure.filter(Boolean).join('; ') || sentences.effect(each)})`;
+  };
+  const details = [
+    ...(worst.reason === null ? [] : [layout.item(`Why: ${worst.reason}`, 1)]),
+    ...describeFixes(worst, sentences, layout),
+    ...(others.length > 0 ? [layout.item(`Also: ${others.map(brief).join(', ')}`, 1)] : []),
+  ];
+  return [layout.item(`${sentences.failure(worst)}: ${sentences.effect(worst)}`, 0), ...details];
+}
+
+export function describeWeakSpots({ baseline, spots, tried, total }: WeakSpotsResult, layout: Layout): string {
+  const sentences = new Sentences(baseline, 'en');
+  const { line, item, code } = layout;
+  const rows = listRows(spots);
+  const repeat = (each: Spot): string => `${each.events}  # --seed ${each.seed} --until ${each.untilMs / 1000}s`;
+  const names = (some: readonly Spot[]): string => some.map((each) => sentences.failure(each)).join(', ');
+  const foldedLines = sentences.folded(spots).map(([heading, folded]) => item(`${heading}: ${names(folded)}`, 0));
+  return [
+    line(tried < total ? `Only ${tried} of ${total} failures were tried.` : sentences.verdict(spots)),
+    rows.flatMap((row) => describeRow(row, sentences, layout)).join('') + foldedLines.join(''),
+    sentences.notes(spots).map(line).join(''),
+    rows.length > 0 &&
+      line('To see a failure again, put its line in the place of the scenario’s events, and give "run" the options:') +
+        code(rows.flatMap((row) => [row.worst, ...row.others]).map(repeat), 'yaml', 0),
+  ]
+    .filter(Boolean)
+    .join('\n');
+}

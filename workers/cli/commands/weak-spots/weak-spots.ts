@@ -1,0 +1,196 @@
+import { DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
+import {
+  compareTrials,
+  describeLongJob,
+  describeRemaining,
+  estimateRemainingMs,
+  LONG_JOB_EVENTS,
+  SHORT_JOB_EVENTS,
+} from '../../../analysis/weak-spots/report/progress.ts';
+import { isBroken, rankSpots, sortOut } from '../../../analysis/weak-spots/report/ranking.ts';
+import { isFixable, listRows } from '../../../analysis/weak-spots/report/rows.ts';
+import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
+import type { FailureTrial, Fixes, Spot, WeakSpotMethod, WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
+import { allSingleFaults } from '../../../core/model/fault.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { parseDuration, SECOND } from '../../../core/model/time.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import { shown } from '../../../io/text/input-error.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { findScenario } from '../../system/input.ts';
+import { interruptedStatus } from '../../system/interrupt.ts';
+import { readLayout, type FormatOptions } from '../../system/layout.ts';
+import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
+import { prepared } from '../shared/prepare.ts';
+import {
+  checkScenarioOrMerge,
+  createContext,
+  fingerprintOf,
+  inBatches,
+  seedsOf,
+  shardOf,
+  share,
+  type Context,
+} from '../shared/shards.ts';
+import { checkHeap, warn } from '../shared/warnings.ts';
+import { describeWeakSpots, mergeWeakSpots, type WeakSpotsResult } from './weak-spots-result.ts';
+import type { WorkerPool } from '../shared/worker-pool.ts';
+
+export type WeakSpotsOptions = FormatOptions & {
+  readonly faults: string;
+  readonly for: string;
+  readonly seeds?: string;
+  readonly set?: readonly string[];
+  readonly bug?: readonly string[];
+  readonly expect?: readonly string[];
+  readonly shard?: string;
+  readonly merge?: readonly string[];
+  readonly fixes?: true;
+};
+
+const DURATION_MAX = 300 * SECOND;
+const SEEDS_MAX = 1000;
+/** The number of rows that a terminal shows during the search. */
+const ROWS_SHOWN = 8;
+
+type SeedPlan = WeakSpotPlan & { readonly scenario: Scenario };
+type Job = SeedPlan & { readonly trial: FailureTrial };
+
+function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
+  const names = options.faults.split(',').flatMap((name) => (name.trim() === 'all' ? allSingleFaults : name.trim()));
+  const unknown = names.find((name) => !allSingleFaults.some((fault) => fault === name));
+  if (unknown !== undefined) {
+    const args = { unknown: shown(unknown), known: [...allSingleFaults, 'all'] };
+    throw new CommandError('--faults names {unknown}; there are: {known}', args);
+  }
+  const duration = parseDuration(options.for);
+  if (!duration || duration % DURATION_STEP !== 0 || duration > DURATION_MAX) {
+    const args = { text: shown(options.for) };
+    throw new CommandError('--for is {text}; a time from 100ms to 300s is expected, in steps of 100ms', args);
+  }
+  return { faults: allSingleFaults.filter((fault) => names.includes(fault)), duration };
+}
+
+/** Plans in a thread of the pool, which is then warm for the trials. The first plan shows whether the job is long. */
+async function planSeeds(
+  scenarios: readonly Scenario[],
+  method: WeakSpotMethod,
+  shardCount: number,
+  { terminal, newWorkerPool }: Context,
+): Promise<SeedPlan[]> {
+  const workerPool = await newWorkerPool();
+  const plans: SeedPlan[] = [];
+  for (const scenario of scenarios) {
+    terminal.progress?.(`seed ${scenario.seed} without any failure`);
+    const plan = await workerPool.planWeakSpots(scenario, method);
+    const runs = Math.ceil((scenarios.length * plan.trials.length) / shardCount);
+    if (plans.length === 0 && runs * plan.eventsPerTrial > LONG_JOB_EVENTS) {
+      terminal.fail(`netsplit: ${describeLongJob(runs, 'en')}`);
+    }
+    plans.push({ ...plan, scenario });
+  }
+  return plans;
+}
+
+/** Shows the worst rows so far, and the time that remains. */
+async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: Context): Promise<Spot[]> {
+  const events = jobs.reduce((sum, { eventsPerTrial }) => sum + eventsPerTrial, 0);
+  const threads = events < SHORT_JOB_EVENTS ? 1 : (await context.newWorkerPool()).size;
+  const spots: Spot[] = [];
+  const durationsMs: number[] = [];
+  let ranked: Spot[] = [];
+  const showProgress = (): void => {
+    const remainingMs = estimateRemainingMs(durationsMs, jobs.length, threads);
+    const remaining = remainingMs ? `, ${describeRemaining(remainingMs, 'en')}` : '';
+    const worst = sortOut(ranked).harmful.slice(0, ROWS_SHOWN);
+    const rows = worst.map((spot) => `${sentences.failure(spot)}: ${sentences.effect(spot)}`);
+    context.terminal.progress?.(`${spots.length} of ${jobs.length} failures${remaining}`, rows);
+  };
+  const tryNext = async (workerPool: WorkerPool, [job]: readonly Job[]): Promise<void> => {
+    showProgress();
+    const start = performance.now();
+    const spot = await workerPool.tryFailure(job!.scenario, job!.terms, job!.trial);
+    durationsMs.push(performance.now() - start);
+    spots.push(spot);
+    ranked = rankSpots([...ranked, spot]);
+    showProgress();
+  };
+  const ordered = jobs.toSorted((a, b) => a.scenario.seed - b.scenario.seed || compareTrials(a.trial, b.trial));
+  await inBatches(ordered, 1, context, tryNext, threads);
+  return spots;
+}
+
+/** @param isEach whether every failure gets fixes, or only the worst of each row */
+async function withFixes(
+  ranked: readonly Spot[],
+  scenario: Scenario,
+  method: WeakSpotMethod,
+  isEach: boolean,
+  context: Context,
+): Promise<Spot[]> {
+  const rows = listRows(ranked).map(({ worst, others }) => [worst, ...(isEach ? others : [])].filter(isFixable));
+  const found = new Map<Spot, Fixes>();
+  await inBatches(rows, 1, context, async (workerPool, [spots]) => {
+    context.terminal.progress?.(`fixes for ${found.size} of ${rows.flat().length} failures`);
+    const fixes = await workerPool.findFixes(scenario, method, spots!);
+    spots!.forEach((spot, at) => found.set(spot, fixes[at]!));
+  });
+  return ranked.map((spot) => ({ ...spot, fixes: [], rejected: [], ...found.get(spot) }));
+}
+
+/** Tries this shard's part of each seed's failures. */
+export async function findWeakSpots(
+  { scenario, registry, warnings }: ReturnType<typeof prepared>,
+  options: WeakSpotsOptions,
+  context: Context,
+): Promise<WeakSpotsResult> {
+  const [method, shard] = [readMethod(options), shardOf(options.shard)];
+  const seeds = seedsOf(options.seeds ?? String(scenario.seed), SEEDS_MAX);
+  checkHeap(scenario, registry, method.duration);
+  const written = warn([...warnings, ...warningsOf(scenario, registry)], context.terminal);
+  const scenarios = share(seeds, shardOf(undefined)).map((seed) => ({ ...scenario, seed }));
+  const plans = await planSeeds(scenarios, method, shard.count, context);
+  const unwell = plans.find(({ terms }) => terms.baseline.outage);
+  const { baseline } = (unwell ?? plans.find(({ terms }) => terms.baseline.missed.length > 0) ?? plans[0]!).terms;
+  const all = unwell ? [] : plans.flatMap((plan) => plan.trials.map((trial) => ({ ...plan, trial })));
+  const mine = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
+  const spots = await tryFailures(mine, new Sentences(baseline, 'en'), context);
+  const ranked = rankSpots(spots);
+  const finished = options.fixes ? await withFixes(ranked, scenario, method, options.json ?? false, context) : ranked;
+  return {
+    weakSpots: 1,
+    scenario: scenario.id,
+    of: fingerprintOf({ scenario, method }),
+    seeds,
+    shardCount: shard.count,
+    shards: [shard.index],
+    total: all.length,
+    tried: spots.length,
+    ...((spots.length < mine.length || context.signal?.aborted) && { interrupted: true }),
+    warnings: written,
+    baseline,
+    spots: finished,
+  };
+}
+
+/** Ranks the single failures of a scenario, or merges the results of shards. */
+export async function weakSpots(
+  name: string | undefined,
+  options: WeakSpotsOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
+): Promise<number> {
+  checkScenarioOrMerge(name, options.merge);
+  const layout = readLayout(options);
+  const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
+  const context = createContext(terminal, newWorkerPool);
+  const result = loaded ? await findWeakSpots(loaded, options, context) : mergeWeakSpots(options.merge!);
+  await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
+  const { shards, shardCount, interrupted } = result;
+  if (!loaded && shards.length < shardCount) {
+    terminal.fail(`netsplit: Only ${shards.length} of ${shardCount} shares were merged.`);
+  }
+  if (isBroken(result)) return 1;
+  return interrupted ? interruptedStatus(context.signal) : 0;
+}
