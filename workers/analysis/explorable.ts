@@ -1,4 +1,4 @@
-import { protocolsOf } from '../core/kernel/folds.ts';
+import { protocolsOf } from '../core/kernel/protocols.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { hasServedClients } from '../protocols/shared/layers/served-store.ts';

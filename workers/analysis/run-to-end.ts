@@ -81,7 +81,7 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     violations: world.violations,
     losses: world.losses,
     unknown: kernel.undecided,
-    sometimes: folds.reached(world),
+    sometimes: folds.checks.reached(world),
     headline: publishedSummary(headline),
     outages: outages.map(({ cause, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
     groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),

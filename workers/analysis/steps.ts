@@ -1,5 +1,5 @@
 /** A run's tables of steps, for the command line and the page. */
-import { protocolsOf } from '../core/kernel/folds.ts';
+import { protocolsOf } from '../core/kernel/protocols.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import type { TapeEvent } from '../core/model/event.ts';

@@ -2,7 +2,7 @@ import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../analysis/hunt/hunt.ts';
 import { tellStory } from '../analysis/hunt/story.ts';
 import { tally } from '../analysis/hunt/tally.ts';
-import { protocolsOf } from '../core/kernel/folds.ts';
+import { protocolsOf } from '../core/kernel/protocols.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../core/model/fault.ts';
 import { InputError, shown } from '../io/text/input-error.ts';
 import { prepareScenario, seedsOf } from './scenario.ts';

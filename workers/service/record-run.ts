@@ -1,5 +1,5 @@
 import { recordedBranches } from '../core/contract/recorded-branches.ts';
-import { behavioursOf } from '../core/kernel/folds.ts';
+import { behavioursOf } from '../core/kernel/protocols.ts';
 import type { Steps } from '../core/tape/tape.ts';
 import type { BranchId, Recording } from './contract.ts';
 import type { Branch, Run } from './run.ts';

@@ -8,7 +8,7 @@ import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
 import { interventionsAfterEdit, Tape, type Steps } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
-import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/folds.ts';
+import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/protocols.ts';
 import { headlineSubject } from '../core/kernel/accounts.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';

@@ -2,7 +2,7 @@
  * Searches for violations, by random faults or in every order of events. They do not yield, because they run in a
  * worker of their own.
  */
-import { isOfRealProcesses } from '../core/kernel/folds.ts';
+import { isOfRealProcesses } from '../core/kernel/protocols.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { counterexample } from '../analysis/hunt/counterexample.ts';
 import { Explorer, type Exploration } from '../analysis/explore/explore.ts';

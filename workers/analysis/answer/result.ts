@@ -1,6 +1,6 @@
 /** Says what the protocols did, in the terms that each declares as its `result`. */
 import { splitIntoClusters, type ClusterEntry } from '../../core/kernel/clusters.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';

@@ -1,7 +1,7 @@
 /** Finds remedies for a loss by replaying the run with one change each, and reports only what those runs show. */
 import type { Change, Trial } from '../../core/contract/types.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { copyWorld, type Setup } from '../../core/kernel/world.ts';

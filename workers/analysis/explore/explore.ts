@@ -8,7 +8,7 @@ import type { NoteArgs } from '../../core/model/event.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Rows } from './rows.ts';
 import type { Fixed } from './self.ts';
 import { COMBINATIONS_MAX, System, type Outcome } from './system.ts';

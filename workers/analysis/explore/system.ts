@@ -1,5 +1,5 @@
 /** The explored system: its processes, their possible inputs, and the outcomes. */
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { WorldView } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { AnyProtocol, Registry } from '../../core/model/protocol.ts';

@@ -1,7 +1,7 @@
 /** A failure as a recording: it opens at the violation. */
 import type { Counterexample, Recording } from '../../core/contract/types.ts';
 import { Digest } from '../../core/tape/digest.ts';
-import { behavioursOf } from '../../core/kernel/folds.ts';
+import { behavioursOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { ViolationPlace } from '../../core/model/invariant.ts';

@@ -1,5 +1,5 @@
 /** One run of a hunt, whose faults are chosen as it goes. */
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld, type World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';

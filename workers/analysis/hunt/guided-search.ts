@@ -246,7 +246,7 @@ export class GuidedSearch {
     run.finishFaults(isOver);
     runOn(
       run.kernel,
-      folds.liveness.length > 0 ? run.lastIntervention + MILLISECOND : this.#hunt.scenario.horizon,
+      folds.checks.liveness.length > 0 ? run.lastIntervention + MILLISECOND : this.#hunt.scenario.horizon,
       isOver,
     );
     this.#finishingEvents += world.event - before;

@@ -30,7 +30,7 @@ export function runOn(kernel: Kernel, horizon: Nanoseconds, over: (world: World)
   }
   // A seed whose liveness was never checked proves nothing, so the run continues to a verdict.
   const isOpen = (property: Liveness): boolean => property.undecided(world, kernel.nextTime ?? Infinity) === 'early';
-  for (const property of kernel.folds.liveness) {
+  for (const property of kernel.folds.checks.liveness) {
     while (!over(world) && isOpen(property) && kernel.step(property.decidedBy(world)));
   }
 }
@@ -55,14 +55,16 @@ export type Ending = 'finished' | 'cut' | 'storm';
 
 export function outcomeOf(kernel: Kernel, ending: Ending): HuntOutcome {
   const { world, halt, setup } = kernel;
-  const reached = Object.entries(kernel.folds.reached(world)).flatMap(([name, time]) => (time === null ? [] : name));
+  const reached = Object.entries(kernel.folds.checks.reached(world)).flatMap(([name, time]) =>
+    time === null ? [] : name,
+  );
   const said = { seed: setup.seed, events: world.event, ...(reached.length > 0 && { reached }) };
   const violation = ending === 'finished' ? firstFailure(kernel) : world.violations[0];
   const details = world.violations[0] && { args: world.violations[0].args };
   if (violation) return { ...said, result: 'violation', ...placeOf(violation), ...details };
   if (halt) return { ...said, result: 'halted', problem: halt };
   const undecided = kernel.undecided.find(({ why }) => ending !== 'cut' || why === 'budget');
-  const open = undecided?.invariant ?? kernel.folds.invariants[0]?.name;
+  const open = undecided?.invariant ?? kernel.folds.checks.invariants[0]?.name;
   if (ending === 'storm' && open !== undefined) return { ...said, result: 'unknown', invariant: open, why: 'budget' };
   return undecided ? { ...said, result: 'unknown', ...undecided } : { ...said, result: 'fine' };
 }

@@ -7,7 +7,7 @@ import type { Hunt } from './hunt.ts';
 /** Summarises the outcomes of the seeds, in seed order. */
 export function tally(outcomes: readonly HuntOutcome[], { scenario, registry }: Pick<Hunt, 'scenario' | 'registry'>) {
   const sorted = outcomes.toSorted((a, b) => a.seed - b.seed);
-  const { invariants } = new Folds({ scenario, registry, seed: 0, interventions: [], folds: 'invariants' });
+  const { invariants } = new Folds({ scenario, registry, seed: 0, interventions: [], folds: 'invariants' }).checks;
   const sometimes = invariants
     .filter(({ sense }) => sense === 'sometimes')
     .map(({ name }) => [name, sorted.filter(({ reached }) => reached?.includes(name)).length] as const);

@@ -2,7 +2,7 @@
 import { version } from '../../../package.json';
 import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 import type { ReportRequest, WeakSpots } from '../../core/contract/weak-spots.ts';
-import { behavioursOf } from '../../core/kernel/folds.ts';
+import { behavioursOf } from '../../core/kernel/protocols.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { writeLink } from '../../io/recordings/share.ts';

@@ -18,7 +18,10 @@ function unknownIn(fact: Fact, kernel: Kernel): string[] {
     ['role' in fact ? fact.role : undefined, (name) => views.some(({ roles = {} }) => Object.hasOwn(roles, name))],
     ['note' in fact ? fact.note : undefined, (name) => views.some(({ notes }) => Object.hasOwn(notes, name))],
     [fact.kind === 'metric' ? fact.name : undefined, (name) => Object.hasOwn(metrics, name)],
-    ['invariant' in fact ? fact.invariant : undefined, (name) => folds.invariants.some((each) => each.name === name)],
+    [
+      'invariant' in fact ? fact.invariant : undefined,
+      (name) => folds.checks.invariants.some((each) => each.name === name),
+    ],
   ];
   return checked.flatMap(([name, isKnown]) => (name === undefined || isKnown(name) ? [] : [name]));
 }

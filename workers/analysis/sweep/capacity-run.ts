@@ -1,6 +1,6 @@
 /** A run of a search for capacity: how long it lasts, and whether the system has kept up. */
 import type { SweepMethod } from '../../core/contract/sweep.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';

@@ -1,5 +1,6 @@
 /** Starts a run of a search for capacity at a steady load, warm or cold. */
-import { KernelWorldView, protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
+import { KernelWorldView } from '../../core/kernel/world-view.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { PilotRun, Start } from '../../core/model/trials.ts';

@@ -1,5 +1,5 @@
 /** Lists the single failures of a settled run. One node or link represents each group of equivalent ones. */
-import { KernelWorldView, leadersOf } from '../../core/kernel/folds.ts';
+import { KernelWorldView, leadersOf } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { trafficOf } from '../../core/kernel/network.ts';
 import type { LinkRecord, NodeRecord } from '../../core/kernel/world.ts';

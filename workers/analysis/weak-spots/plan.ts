@@ -1,7 +1,8 @@
 /** Lets a run settle, lists its single failures, and measures the run without any. */
 import type { Baseline, FailureTrial, WeakSpotMethod, WeakSpotPlan } from '../../core/contract/weak-spots.ts';
 import { findEntry } from '../../core/kernel/create.ts';
-import { KernelWorldView, protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
+import { KernelWorldView } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { hasOngoingWork, type WorkReport } from '../../core/model/headline.ts';
 import type { Intervention } from '../../core/model/intervention.ts';

@@ -10,7 +10,7 @@ import {
   type SeedOutcome,
   type Test,
 } from '../maelstrom/test.ts';
-import { behavioursOf } from '../../core/kernel/folds.ts';
+import { behavioursOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';

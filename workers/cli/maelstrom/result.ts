@@ -112,7 +112,7 @@ export function resultOf(kernel: Kernel, below?: Challenge['below']) {
   const { world, folds, setup } = kernel;
   const config = configIn(setup.scenario);
   const end = { event: world.event - 1, time: world.time };
-  const verdict = verdictOf(world.folds[folds.invariants.indexOf(validity)] as History, kernel.worldView);
+  const verdict = verdictOf(world.folds[folds.checks.invariants.indexOf(validity)] as History, kernel.worldView);
   const nodes = programNetwork(setup.scenario.topology, config).nodes.length;
   const findings = verdict ? shownFindings(verdict.findings, nodes, end) : [failureOf(kernel, end)];
   const valid: Validity = verdict?.valid ?? findings[0]!.valid;

@@ -5,170 +5,34 @@
 import { splitIntoClusters } from './clusters.ts';
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemQuery, SystemTimes } from '../model/presentation/system.ts';
-import type { NoteArgs, TapeEvent } from '../model/event.ts';
+import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
 import { unavailableUntil } from '../model/work/account.ts';
 import { countByWindow, sumOutcomes, type AccountReading, type Outcomes } from '../model/work/reading.ts';
-import {
-  LOSSES_MAX,
-  VIOLATIONS_MAX,
-  type Circumstances,
-  type Invariant,
-  type Undecided,
-  type WorldView,
-  type Metric,
-} from '../model/invariant.ts';
-import type { CarriedMessage, ConnectionCounts } from '../model/packet.ts';
-import { isObject, type Json } from '../util/json.ts';
-import type { ProtocolEntry, Registry, Routes } from '../model/protocol.ts';
+import type { Invariant, WorldView, Metric } from '../model/invariant.ts';
+import type { Json } from '../util/json.ts';
+import type { ProtocolEntry } from '../model/protocol.ts';
 import { EVERY_LAYER, hasLeadersAbove } from '../model/presentation/layers.ts';
-import type { Scenario } from '../model/scenario.ts';
-import { lookUp } from '../util/names.ts';
-import { emptyTable, tableValues } from '../util/table.ts';
+import { tableValues } from '../util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
-import type { LinkId, LinkSpec, NodeId } from '../model/topology.ts';
 import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
-import { findEntry } from './create.ts';
-import { isMistake } from './handlers.ts';
-import { Liveness } from './liveness.ts';
-import { isDirectionUsable, isUp, trafficOf } from './network.ts';
+import { Checks, haltAtMistake, violate } from './checks.ts';
+import { protocolsOf } from './protocols.ts';
+import { KernelWorldView, leadersOf } from './world-view.ts';
 import { trafficChart } from './traffic.ts';
-import { findLink, findNode, processNamed, type Packet, type ProcessRecord, type Setup, type World } from './world.ts';
+import type { Setup, World } from './world.ts';
 
 /** The fields that a metric, a chart and an account have in common. */
 type Reader = Pick<ChartFold, 'on' | 'initial' | 'step' | 'copy'>;
 
-/** The read-only view of the simulation state that invariants, metrics and charts are given. */
-export class KernelWorldView implements WorldView {
-  readonly #world: World;
-
-  constructor(world: World) {
-    this.#world = world;
-  }
-
-  get time(): Nanoseconds {
-    return this.#world.time;
-  }
-
-  get event(): number {
-    return this.#world.event;
-  }
-
-  get nodes(): readonly NodeId[] {
-    return this.#world.nodes.filter((node) => !node.removed).map((node) => node.spec.id);
-  }
-
-  get links(): readonly LinkSpec[] {
-    return this.#world.links.filter((link) => !link.removed).map((link) => link.spec);
-  }
-
-  get traffic(): WorldView['traffic'] {
-    return this.#world.links.filter((link) => !link.removed).map((link) => trafficOf(link));
-  }
-
-  get connections(): ConnectionCounts {
-    return this.#world.connectionCounts;
-  }
-
-  get lastDropped(): Packet | undefined {
-    return this.#world.lastDropped?.packet;
-  }
-
-  isUp(node: NodeId): boolean {
-    const index = findNode(this.#world, node);
-    return index >= 0 && isUp(this.#world, index);
-  }
-
-  isPaused(node: NodeId): boolean {
-    return this.#world.nodes[findNode(this.#world, node)]?.isPaused === true;
-  }
-
-  isLinkUsable(link: LinkId, from: NodeId): boolean {
-    const index = findLink(this.#world, link);
-    if (index < 0) return false;
-    const record = this.#world.links[index]!;
-    return isDirectionUsable(this.#world, record, record.spec.ends[0] === from ? 0 : 1);
-  }
-
-  state(node: NodeId, process: string): Json | undefined {
-    return this.#process(node, process)?.state;
-  }
-
-  disk(node: NodeId, process: string): Json | undefined {
-    return this.#process(node, process)?.disk;
-  }
-
-  messages(process: string, senders?: ReadonlySet<NodeId>): readonly Json[] {
-    const { eventQueue, processes, nodes } = this.#world;
-    const queued = eventQueue.entries().flatMap(({ work }): readonly (Packet | CarriedMessage)[] => {
-      if ('packet' in work) return [work.packet];
-      // A message that a process has just passed to its transport (such as TCP) counts as in flight, unless the
-      // transport's process has crashed since.
-      const isHandedDown = work.kind === 'told' && isObject(work.data) && 'message' in work.data;
-      return isHandedDown && processes[work.process]!.state !== undefined ? [work.data as CarriedMessage] : [];
-    });
-    const buffered = processes.flatMap(({ entry, state }) =>
-      state === undefined ? [] : (entry.protocol.buffered?.(state) ?? []),
-    );
-    return [...queued, ...buffered]
-      .filter(
-        (held) =>
-          held.process === process &&
-          (!senders || senders.has('from' in held ? held.from : nodes[held.source]!.spec.id)),
-      )
-      .map(({ message }) => message);
-  }
-
-  config(node: NodeId, process: string): Json | undefined {
-    return this.#process(node, process)?.config;
-  }
-
-  #process(node: NodeId, name: string): ProcessRecord | undefined {
-    const index = this.#world.nodeIndices.get(node);
-    if (index === undefined) return undefined;
-    const found = processNamed(this.#world, this.#world.nodes[index]!, name);
-    return found === undefined ? undefined : this.#world.processes[found];
-  }
-
-  routes(node: NodeId): Routes {
-    const index = findNode(this.#world, node);
-    return (index < 0 ? null : this.#world.nodes[index]!.routes) ?? emptyTable();
-  }
-}
-
 type Broken = Parameters<Invariant['step']>[3];
-
-/** The protocols of a scenario, each once, in the order of the scenario's processes. */
-export function protocolsOf(scenario: Scenario, registry: Registry): readonly ProtocolEntry[] {
-  const names = [...new Set(scenario.processes.map((process) => process.protocol))];
-  return names.map((name) => findEntry(registry, name));
-}
-
-/** The running nodes that believe that they lead. */
-export function leadersOf({ processes, nodes }: World): NodeId[] {
-  return processes.flatMap(({ entry: { view }, state, node }) => {
-    const role = state === undefined || !view.roles ? undefined : view.project(state).role;
-    return role !== undefined && lookUp(view.roles!, role)?.leads ? [nodes[node]!.spec.id] : [];
-  });
-}
-
-/** Whether a scenario replays a recording of real processes. */
-export function isOfRealProcesses(scenario: Scenario, registry: Registry): boolean {
-  return protocolsOf(scenario, registry).some(({ isRecorded }) => isRecorded?.(scenario));
-}
-
-/** The behaviour version of each protocol that a scenario runs, by protocol name. */
-export function behavioursOf(scenario: Scenario, registry: Registry): { readonly [protocol: string]: number } {
-  return Object.fromEntries(protocolsOf(scenario, registry).map(({ protocol }) => [protocol.name, protocol.behaviour]));
-}
 
 /**
  * A scenario's invariants, metrics and charts: reducers over events, indexed by the input kinds and note keys that they
  * subscribe to.
  */
 export class Folds {
-  readonly invariants: readonly Invariant[];
-  readonly liveness: readonly Liveness[];
+  readonly checks: Checks;
   readonly metrics: readonly Metric[];
   readonly charts: readonly ChartFold[];
   readonly subject: HeadlineSubject;
@@ -178,12 +42,6 @@ export class Folds {
   readonly #metricOwners: readonly ProtocolEntry[];
   readonly #system: SystemFold | undefined;
   readonly #systemTimes: SystemTimes;
-  /** Invariants that have a deadline, the soonest first. */
-  readonly #deadlines: readonly {
-    readonly invariant: Invariant;
-    readonly deadline: Nanoseconds;
-    readonly protocol: string;
-  }[];
   /**
    * The distinct reducers behind the metrics and charts. Those with the same `on`, `initial` and `step` share one
    * value, and are listed once.
@@ -224,11 +82,7 @@ export class Folds {
     this.#system = system;
     const needs = entries.find((entry) => entry.system)?.headline?.needs;
     this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part) };
-    const declared = wanted === 'none' ? [] : entries.flatMap((entry) => entry.invariants);
-    this.invariants = declared.filter((invariant) => invariant.concerns?.(scenario) ?? true);
-    this.liveness = this.invariants.flatMap((invariant, fold) =>
-      invariant.within === undefined ? [] : [new Liveness(invariant, fold, scenario)],
-    );
+    this.checks = new Checks(scenario, wanted === 'none' ? [] : entries);
     this.metrics = measures ? measured.map(({ metric }) => metric) : [];
     // Charts are listed from the highest protocol layer down, and those of stream transports such as TCP last.
     const charted = entries
@@ -239,12 +93,6 @@ export class Folds {
       charts.filter(({ tracks }) => !tracks || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
     this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart] : [];
     this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
-    this.#deadlines = (wanted === 'none' ? [] : entries)
-      .flatMap(({ invariants, protocol }) => invariants.map((invariant) => ({ invariant, protocol: protocol.name })))
-      .flatMap((owned) =>
-        owned.invariant.deadline === undefined ? [] : [{ ...owned, deadline: owned.invariant.deadline }],
-      )
-      .sort((a, b) => a.deadline - b.deadline);
     const counting: Reader | undefined = system && {
       ...system,
       step: (value, event, worldView) => system.step(value, event, worldView, this.#systemTimes),
@@ -258,17 +106,17 @@ export class Folds {
     );
     this.#records = readers.filter((_reader, index) => leads[index] === index);
     this.#recordOf = leads.map((lead) => this.#records.indexOf(readers[lead]!));
-    for (const [index, fold] of [...this.invariants, ...this.#records].entries()) {
+    for (const [index, fold] of [...this.checks.invariants, ...this.#records].entries()) {
       for (const kind of fold.on) this.#interested.set(kind, [...(this.#interested.get(kind) ?? []), index]);
     }
-    this.#seen = [...this.invariants, ...this.#records].map(() => 0);
-    this.#broken = this.invariants.map((invariant): Broken => (args, more) => {
+    this.#seen = [...this.checks.invariants, ...this.#records].map(() => 0);
+    this.#broken = this.checks.invariants.map((invariant): Broken => (args, more) => {
       if (this.#now) violate(this.#now.world, invariant, this.#now.event.event, this.#now.event.time, args, more);
     });
   }
 
   get initial(): readonly Json[] {
-    return [...this.invariants, ...this.#records].map((fold) => fold.initial);
+    return [...this.checks.invariants, ...this.#records].map((fold) => fold.initial);
   }
 
   /**
@@ -281,7 +129,7 @@ export class Folds {
     this.#now = { world, event, worldView };
     const { kind } = event.input;
     if (this.#resting === null || kind === 'intervention') {
-      this.#resting = this.invariants.map((check) => check.restsWhileOff === true && check.isOff!(worldView));
+      this.#resting = this.checks.invariants.map((check) => check.restsWhileOff === true && check.isOff!(worldView));
     }
     const changesNode = kind === 'exit' || kind === 'supervise' || kind === 'resume';
     this.#show(world, changesNode ? 'intervention' : kind, event, worldView);
@@ -307,7 +155,7 @@ export class Folds {
 
   #fold(world: World, index: number, event: TapeEvent, worldView: WorldView): void {
     const value = world.folds[index]!;
-    const invariant = this.invariants[index];
+    const invariant = this.checks.invariants[index];
     if (invariant) {
       try {
         world.folds[index] = this.#resting![index]
@@ -317,85 +165,11 @@ export class Folds {
         haltAtMistake(world, error);
       }
     } else {
-      const record = this.#records[index - this.invariants.length]!;
+      const record = this.#records[index - this.checks.invariants.length]!;
       const own = world.ownsFold[index] ? value : (record.copy?.(value) ?? value);
       world.ownsFold[index] = true;
       world.folds[index] = record.step(own, event, worldView);
     }
-  }
-
-  /** Checks the invariants that must hold once the run is quiescent. @param time when the run became quiescent */
-  settled(world: World, worldView: WorldView, time: Nanoseconds): void {
-    for (const [index, invariant] of this.invariants.entries()) {
-      const wrong = invariant.within === undefined && invariant.settled?.(worldView, world.folds[index]);
-      if (wrong) violate(world, invariant, world.event - 1, time, wrong);
-    }
-  }
-
-  /** Records a violation for each liveness property that is false and whose deadline passes before the next event. */
-  judgeLiveness(world: World, worldView: WorldView, nextTime: Nanoseconds): void {
-    for (const property of this.liveness) {
-      const time = property.violatedAt(world, nextTime);
-      if (time === null) continue;
-      try {
-        const args = property.invariant.settled!(worldView, undefined);
-        const waited = Math.round((time - world.lastDisturbance) / MILLISECOND) / 1000;
-        const form = nextTime === Infinity ? 'stuck' : 'late';
-        if (args) violate(world, property.invariant, world.event - 1, time, { ...args, waited, form });
-      } catch (error) {
-        haltAtMistake(world, error);
-      }
-    }
-  }
-
-  /**
-   * The checks that are neither violated nor known to hold.
-   * @param time the time up to which the simulation state is known not to change
-   */
-  undecided(world: World, time: Nanoseconds): readonly Undecided[] {
-    return this.invariants.flatMap((invariant, index) => {
-      const why = invariant.unknown?.(world.folds[index]!)
-        ? 'budget'
-        : this.liveness.find((property) => property.invariant === invariant)?.undecided(world, time);
-      return why ? [{ invariant: invariant.name, why }] : [];
-    });
-  }
-
-  /**
-   * For each "sometimes" assertion (a state that some run should reach), the time at which this run first reached it,
-   * or null.
-   */
-  reached(world: World): { readonly [name: string]: Nanoseconds | null } {
-    return Object.fromEntries(
-      this.invariants.flatMap(({ name, sense }, index) =>
-        sense === 'sometimes' ? [[name, world.folds[index] as Nanoseconds | null]] : [],
-      ),
-    );
-  }
-
-  /**
-   * Invariants may set a deadline by which the run must be quiescent. Returns the next such deadline, as a duration
-   * since the last intervention or request; Infinity if none is left.
-   * @param passed the number of deadlines that have already passed
-   */
-  deadlineAfter(passed: number): Nanoseconds {
-    return this.#deadlines[passed]?.deadline ?? Infinity;
-  }
-
-  /**
-   * Records a violation because a protocol is still busy at the deadline by which its invariant requires quiescence.
-   * @param busy the protocol of the next queued event, ignoring background work such as heartbeats
-   * @returns false, and records nothing, if `busy` is not the invariant's protocol, or if the invariant has extended
-   * its deadline beyond now
-   */
-  overdue(world: World, worldView: WorldView, busy: string | null): boolean {
-    const { invariant, deadline: usual, protocol } = this.#deadlines[world.overdue]!;
-    if (busy !== protocol) return false;
-    const deadline = usual + (invariant.extension?.(worldView) ?? 0);
-    if (world.time <= world.lastDisturbance + deadline) return false;
-    world.overdue++;
-    violate(world, invariant, world.event - 1, world.time, { deadline });
-    return true;
   }
 
   /**
@@ -588,33 +362,8 @@ export class Folds {
    * @param reader an index into the list of all metrics, then counters of requests or messages, then charts
    */
   #recorded(world: World, reader: number): Json {
-    const index = this.invariants.length + this.#recordOf[reader]!;
+    const index = this.checks.invariants.length + this.#recordOf[reader]!;
     world.ownsFold[index] = false;
     return world.folds[index]!;
   }
-}
-
-/**
- * Halts the run when a check in the user's own code throws, so that the exception is reported as an error at its line,
- * not as a violation. Rethrows any other error.
- */
-function haltAtMistake(world: World, error: unknown): void {
-  if (!isMistake(error)) throw error;
-  world.halt ??= { key: error.key, args: error.args };
-}
-
-function violate(
-  world: World,
-  { name: invariant }: Invariant,
-  event: number,
-  time: Nanoseconds,
-  args: NoteArgs,
-  { allowed, missing }: Circumstances = {},
-): void {
-  const before = allowed ? world.losses : world.violations;
-  const kept = before.filter((violation) => violation.invariant === invariant).length;
-  if (kept >= (allowed ? LOSSES_MAX : VIOLATIONS_MAX)) return;
-  const after = [...before, { invariant, event, time, args, ...(missing && { missing }) }];
-  if (allowed) world.losses = after;
-  else world.violations = after;
 }

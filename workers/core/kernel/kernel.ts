@@ -11,7 +11,8 @@ import { TIME_MAX, type Nanoseconds } from '../model/time.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { createWorld } from './create.ts';
 import { seedKey } from './draws.ts';
-import { Folds, KernelWorldView } from './folds.ts';
+import { Folds } from './folds.ts';
+import { KernelWorldView } from './world-view.ts';
 import { Handlers, type Handled } from './handlers.ts';
 import { InterventionRunner, tellProcesses } from './interventions.ts';
 import { isDirectionUsable, isUp } from './network.ts';
@@ -107,7 +108,7 @@ export class Kernel {
 
   /** The checks that have no verdict so far. */
   get undecided(): readonly Undecided[] {
-    return this.folds.undecided(this.world, this.nextTime ?? Infinity);
+    return this.folds.checks.undecided(this.world, this.nextTime ?? Infinity);
   }
 
   /**
@@ -116,7 +117,7 @@ export class Kernel {
    */
   get awaitsLiveness(): boolean {
     const { world } = this;
-    return this.folds.liveness.some(
+    return this.folds.checks.liveness.some(
       (property) => property.since(world) === null && property.undecided(world, world.time) === 'early',
     );
   }
@@ -221,20 +222,20 @@ export class Kernel {
   #judge(entry: QueueEntry | undefined, intervention: AddressedIntervention | undefined): void {
     const { world } = this;
     const nextTime = Math.min(entry?.time ?? Infinity, intervention?.at.time ?? Infinity);
-    if (this.folds.liveness.length > 0) this.folds.judgeLiveness(world, this.worldView, nextTime);
+    if (this.folds.checks.liveness.length > 0) this.folds.checks.judgeLiveness(world, this.worldView, nextTime);
     if (world.settledAt !== null) return;
     if (world.foreground === 0 && nextTime - world.lastForeground >= world.settling) {
       const time = world.lastForeground + world.settling;
       world.settledAt = world.event;
       if (!world.rested) this.rest = { event: world.event - 1, time };
       world.rested = true;
-      this.folds.settled(world, this.worldView, time);
+      this.folds.checks.settled(world, this.worldView, time);
     } else if (!world.rested && world.foreground > world.requests) {
-      while (world.time > world.lastDisturbance + this.folds.deadlineAfter(world.overdue)) {
+      while (world.time > world.lastDisturbance + this.folds.checks.deadlineAfter(world.overdue)) {
         // While the user holds a packet or a node is paused, the run cannot become quiescent, so the deadlines for
         // quiescence restart instead of being missed.
         if (world.pausedNodes > 0 || isAnyAwaitingRelease(world)) world.lastDisturbance = world.time;
-        else if (!this.folds.overdue(world, this.worldView, busyProtocol(world, entry))) break;
+        else if (!this.folds.checks.overdue(world, this.worldView, busyProtocol(world, entry))) break;
       }
     }
   }

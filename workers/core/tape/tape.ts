@@ -30,7 +30,7 @@ const WAYPOINT_GAP = 512;
 const WAYPOINTS_MAX = 4;
 
 function checksOff({ folds, worldView }: Kernel): readonly boolean[] {
-  return folds.invariants.map((invariant) => invariant.isOff?.(worldView) ?? false);
+  return folds.checks.invariants.map((invariant) => invariant.isOff?.(worldView) ?? false);
 }
 
 /** The events of one branch, computed on demand from keyframes. */
@@ -300,7 +300,7 @@ export class Tape {
       time: violation.time,
       id: violation.invariant,
     }));
-    const [{ undecided }, reached] = [this.#head, folds.reached(world)];
+    const [{ undecided }, reached] = [this.#head, folds.checks.reached(world)];
     const report = folds.report(world, this.#head.readingTime());
     return {
       branch,
@@ -318,9 +318,9 @@ export class Tape {
       moments: this.#moments.all,
       violations: world.violations,
       losses: world.losses,
-      invariants: folds.invariants.map((invariant, at) => {
+      invariants: folds.checks.invariants.map((invariant, at) => {
         const { name, source, on, sense } = invariant;
-        const liveness = folds.liveness.find((property) => property.invariant === invariant);
+        const liveness = folds.checks.liveness.find((property) => property.invariant === invariant);
         const why = undecided.find((check) => check.invariant === name)?.why;
         const lapsedAt = invariant.lapsedAt?.(world.folds[at]!) ?? null;
         const isOff = invariant.isOff?.(worldView) ?? false;

@@ -1,6 +1,6 @@
 /** How soon a hunt finds bugs, with aimed faults and with faults at random times only, as earlier releases hunted. */
 import { huntSeed, type Hunt } from '../../analysis/hunt/hunt.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { EFFORT_USUAL, usualFaults } from '../../core/model/fault.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';

@@ -57,6 +57,6 @@ export function benchSeek(): string {
     return [name, value, 'ms', goal(`≤ ${limit}`, value <= limit)];
   });
   rows.push(['keyframes', store.bytes / EVENTS, 'bytes an event', undefined]);
-  const checks = tape.head.folds.invariants.length;
+  const checks = tape.head.folds.checks.invariants.length;
   return `Link-State on a ring of 5 routers with a probe, ${checks} invariants, ${SEEKS} seeks, the fastest of ${ROUNDS} each\n\n${table(['seek to a random event of 1,000,000', 'value', 'unit', 'goal'], rows)}`;
 }

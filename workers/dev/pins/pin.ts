@@ -3,7 +3,7 @@
  */
 import { createHash } from 'node:crypto';
 import { nativeDigest } from '../../cli/commands/shared/execution.ts';
-import { behavioursOf } from '../../core/kernel/folds.ts';
+import { behavioursOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import { compareAddresses } from '../../core/model/intervention.ts';

@@ -5,7 +5,7 @@ import { Streams } from '../captures/streams.ts';
 import type { Answer, PacketDetail, PacketList, PacketRow, Problem } from '../../core/contract/types.ts';
 import { InputError } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Steps } from '../../core/tape/tape.ts';
 import type { Setup } from '../../core/kernel/world.ts';

@@ -1,5 +1,5 @@
 import { splitIntoClusters } from '../../core/kernel/clusters.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { summaryFields } from '../../core/model/headline.ts';
 import { partFields } from '../../core/model/presentation/system.ts';

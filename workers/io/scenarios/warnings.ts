@@ -1,7 +1,7 @@
 /** Warnings about a scenario that can still run. The page and the command line show the same list. */
 import { splitIntoClusters } from '../../core/kernel/clusters.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
-import { protocolsOf } from '../../core/kernel/folds.ts';
+import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { ProtocolWarning, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { isObject, type Json } from '../../core/util/json.ts';

@@ -5,7 +5,7 @@ import { InputError } from '../../io/text/input-error.ts';
 import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
 import { Urgency } from '../jobs.ts';
-import { isOfRealProcesses, protocolsOf } from '../../core/kernel/folds.ts';
+import { isOfRealProcesses, protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';

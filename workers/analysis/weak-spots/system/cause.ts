@@ -1,7 +1,7 @@
 /** Finds where the requests of a harmed group have waited or failed during a trial. `reason.ts` puts that in words. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Cause, Failure } from '../../../core/contract/weak-spots.ts';
-import { KernelWorldView } from '../../../core/kernel/folds.ts';
+import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { tableValues } from '../../../core/util/table.ts';

@@ -1,6 +1,6 @@
 /** The figures of the run without a failure, from which remedies take their values. */
 import type { WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
-import { KernelWorldView } from '../../../core/kernel/folds.ts';
+import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import { isNote } from '../../../core/model/note.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { partName } from '../../../protocols/systems/service/load/locate.ts';

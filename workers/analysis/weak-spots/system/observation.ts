@@ -1,5 +1,5 @@
 /** What a system's counters and instances say at one moment of a trial, and the rates between two such moments. */
-import { KernelWorldView } from '../../../core/kernel/folds.ts';
+import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';

@@ -18,7 +18,7 @@ import {
 import { readUntil, RUNS_MAX } from '../../../analysis/sweep/plan.ts';
 import type { Measurement, SweepMethod } from '../../../core/contract/sweep.ts';
 import { headlineSubject } from '../../../core/kernel/accounts.ts';
-import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { singleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
 import { hasOngoingWork, summaryFields, type HeadlineSubject } from '../../../core/model/headline.ts';
 import { writeDuration } from '../../../core/model/time.ts';

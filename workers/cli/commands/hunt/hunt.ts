@@ -1,4 +1,4 @@
-import { isOfRealProcesses } from '../../../core/kernel/folds.ts';
+import { isOfRealProcesses } from '../../../core/kernel/protocols.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import type { HuntOutcome, Recording } from '../../../service/contract.ts';
 import { shown } from '../../../io/text/input-error.ts';
@@ -6,7 +6,7 @@ import { nearest } from '../../../io/text/nearest.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../../../core/model/fault.ts';
-import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import type { WorkerPool, Hunting } from '../shared/worker-pool.ts';
 import { merged, rate, readResult, type HuntResult } from './hunt-result.ts';

@@ -12,7 +12,7 @@ import {
   unsteadyRuns,
 } from '../../../analysis/sweep/report/points.ts';
 import type { SweepRun, Varied } from '../../../core/contract/sweep.ts';
-import { protocolsOf } from '../../../core/kernel/folds.ts';
+import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { withExpectations } from '../../../io/scenarios/expectations.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';

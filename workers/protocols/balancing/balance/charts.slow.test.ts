@@ -247,7 +247,7 @@ describe('warnings', () => {
 
 describe('memory', () => {
   const sizeOf = (kernel: Kernel): number =>
-    JSON.stringify(kernel.world.folds.slice(kernel.folds.invariants.length)).length;
+    JSON.stringify(kernel.world.folds.slice(kernel.folds.checks.invariants.length)).length;
 
   test('is bounded, however long the run is: points, and what is kept for them', () => {
     const endless = systemOf(

@@ -50,7 +50,7 @@ test('checks that depend on the QoS say at which event it was changed, and the o
   const change = events.find(
     ({ input }) => input.kind === 'intervention' && input.intervention.do.kind === 'configure',
   );
-  const lapses = kernel.folds.invariants.map(
+  const lapses = kernel.folds.checks.invariants.map(
     (invariant, place) => invariant.lapsedAt?.(kernel.world.folds[place]!) ?? null,
   );
   expect(new Set(lapses)).toEqual(new Set([change?.event, null]));

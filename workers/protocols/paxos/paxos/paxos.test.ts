@@ -250,6 +250,6 @@ test('a reply to a proposer that has restarted is not called late', () => {
 test('a proposer’s own acceptance counts towards the majority that chooses a value', () => {
   // Without S3, ballot 4 has only S1 and its proposer S2.
   const { kernel } = run(count, count.horizon, [at(MILLISECOND, { kind: 'crash', node: 'S3' })]);
-  const place = kernel.folds.invariants.findIndex(({ name }) => name === 'paxos.chosen-stays');
+  const place = kernel.folds.checks.invariants.findIndex(({ name }) => name === 'paxos.chosen-stays');
   expect(kernel.world.folds[place]).toMatchObject({ chosen: { ballot: 4, value: 'coffee' } });
 });

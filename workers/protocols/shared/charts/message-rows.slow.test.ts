@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { countMessages, type MessageRow } from '../../../core/model/presentation/messages.ts';
-import { KernelWorldView } from '../../../core/kernel/folds.ts';
+import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { metric, notes, run, type Run } from '../../../dev/testing/run.ts';
