@@ -8,7 +8,7 @@ import type { CheckOptions } from './commands/check.ts';
 import type { GradeOptions } from './commands/grade.ts';
 import type { WorkerPool } from './commands/shared/worker-pool.ts';
 import type { DecodeOptions } from './commands/decode.ts';
-import { STATES_USUAL, USUAL_PORT } from './commands/shared/defaults.ts';
+import { DEFAULT_STATES, DEFAULT_PORT } from './commands/shared/defaults.ts';
 import type { ExploreOptions } from './commands/explore.ts';
 import type { HuntOptions } from './commands/hunt/hunt.ts';
 import type { ListOptions } from './commands/list.ts';
@@ -345,7 +345,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--set <name=value>', 'a parameter of the scenario; a comma makes a list; may repeat', repeated)
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)
     .option('--depth <n>', 'go no further than so many steps')
-    .option('--states <n>', 'stop when so many states are known', String(STATES_USUAL))
+    .option('--states <n>', 'stop when so many states are known', String(DEFAULT_STATES))
     .option('--out <file>', 'write the shortest way to a violation as a recording')
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: ExploreOptions) => {
@@ -446,7 +446,7 @@ function addTools({ command, terminal, catalog, finished }: Adding): void {
       finished(await decode(protocol, bytes, options, terminal));
     });
   command('serve [file]', 'serves the page on this machine and opens it; runs a file again whenever it is saved')
-    .option('--port <n>', `another port than ${USUAL_PORT}, or than the next one that is free`)
+    .option('--port <n>', `another port than ${DEFAULT_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
     .action(async (file: string | undefined, options: ServeOptions) => {
       const { serve } = await import('./commands/serve/serve.ts');

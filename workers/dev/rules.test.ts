@@ -14,7 +14,7 @@ const code = [...filesUnder('workers', /\.tsx?$/), ...filesUnder('src', /\.tsx?$
 const everything = filesUnder('.', /(?<!\.(png|jpg|ico|woff2|pcapng|gz))$/);
 
 describe('layers', () => {
-  test('no file knows what it must not know', () => {
+  test('every import obeys the rules of its layer', () => {
     expect(code.length).toBeGreaterThan(10);
     expect(brokenLayers(code)).toEqual([]);
   });

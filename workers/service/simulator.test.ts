@@ -185,7 +185,7 @@ describe('a long computation', () => {
     expect(await again).toBeGreaterThanOrEqual(near);
   });
 
-  test('counts as computing beyond what is computed ahead', async () => {
+  test('the index reports computing while a seek goes beyond the horizon', async () => {
     const { simulator, run } = await opened();
     await simulator.digest(run, 0);
     await simulator.locate(run, 0, scenario.horizon);

@@ -1,6 +1,6 @@
 /**
- * The gallery's thumbnails show a scenario at its busiest moment, and a recent run at its last position. Where all
- * scenarios of a protocol would look alike, the thumbnail is a chart of the run.
+ * The gallery's thumbnails show a scenario at a fault or a busy moment, and a recent run at its last position.
+ * Where all scenarios of a protocol would look alike, the thumbnail is a chart of the run.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type {

@@ -56,7 +56,7 @@ export function Layers({ session }: { readonly session: Session }): ReactNode {
           <b>{text('why.network')}</b>
         </div>
         {steps.length > 0 ? (
-          <Way session={session} steps={steps} course={answer?.course ?? null} shown={shown} width={width} />
+          <CauseLine session={session} steps={steps} course={answer?.course ?? null} shown={shown} width={width} />
         ) : (
           <p>{text('why.none')}</p>
         )}
@@ -111,7 +111,7 @@ function placesOf(steps: readonly Reason[], shown: readonly string[], x: (time: 
   return places;
 }
 
-type WayProps = {
+type CauseLineProps = {
   readonly session: Session;
   readonly steps: readonly Reason[];
   readonly course: Course | null;
@@ -120,7 +120,7 @@ type WayProps = {
 };
 
 /** One line from the cause to the effect, on an axis in ms after the cause. Steps are numbered as in the list. */
-function Way({ session, steps, course, shown, width }: WayProps): ReactNode {
+function CauseLine({ session, steps, course, shown, width }: CauseLineProps): ReactNode {
   const violation = useStore(session.store, (state) => state.asked?.violation);
   const playhead = useFrame(session)?.playhead;
   const [effect, cause] = [steps[0]!.event.time, steps.at(-1)!.event.time];

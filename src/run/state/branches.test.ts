@@ -94,7 +94,7 @@ describe('the branch that an action leaves from', () => {
     expect(trunkAt(branches, 1, at(8))).toBe(0);
   });
 
-  test('keeps what the scenario does itself', () => {
+  test('the scenario’s own interventions do not change which branch is the trunk', () => {
     const root = branch(0, null, 0, 50);
     const child: BranchInfo = {
       ...branch(1, 0, 10, 20),

@@ -222,12 +222,12 @@ function placeWords(
 }
 
 /** The area right of a node that its message cells occupy, and that labels avoid (px). */
-const PLACES = { halfWidth: 60, halfHeight: 20 };
+const CELLS_AREA = { halfWidth: 60, halfHeight: 20 };
 
 function placesOf({ spec, box, outline }: NodeMark, appearance: Appearance): readonly Box[] {
   const has =
     outline !== 'frame' && appearance.nodeAt(spec.id)?.processes.some(({ view }) => view.queues !== undefined);
-  return has ? [{ ...PLACES, x: box.x + box.halfWidth + 12 + PLACES.halfWidth, y: box.y }] : [];
+  return has ? [{ ...CELLS_AREA, x: box.x + box.halfWidth + 12 + CELLS_AREA.halfWidth, y: box.y }] : [];
 }
 
 /** The side of a node that faces away from the other nodes. */

@@ -87,7 +87,7 @@ function firstCopy(facts: Facts, event: number): Loss | undefined {
 }
 
 /** Why the message sent at `from` has not reached a node: its packet was lost or late. */
-export function wayOfMissing(facts: Facts, at: number, { node, from, relayed }: Missing): readonly number[] {
+export function causesOfMissing(facts: Facts, at: number, { node, from, relayed }: Missing): readonly number[] {
   const later = facts.losses.slice(firstLoss(facts.losses, from));
   const lost =
     later.find(({ event, to }) => to === node && facts.follows(event, from)) ??

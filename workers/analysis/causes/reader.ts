@@ -7,7 +7,7 @@ import type { Missing } from '../../core/model/invariant.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import { courseOf } from './latency-breakdown.ts';
 import { Facts } from './facts.ts';
-import { wayBack, wayOfMissing, worthTelling } from './causal-chain.ts';
+import { wayBack, causesOfMissing, worthTelling } from './causal-chain.ts';
 
 /** Events between two yields. */
 const PAUSE_EVENTS = 64;
@@ -42,7 +42,7 @@ export class CausesReader {
     const isLate =
       missing !== null && missing.node === this.#facts.actionOf(event).node && this.#facts.follows(event, missing.from);
     return {
-      missing: missing ? yield* this.#told(wayOfMissing(this.#facts, event, missing)) : [],
+      missing: missing ? yield* this.#told(causesOfMissing(this.#facts, event, missing)) : [],
       happened: yield* this.#told(back),
       course: isLate ? yield* this.#course(missing.from, event, back) : null,
     };

@@ -8,7 +8,7 @@ import type { Allowance, Scenario } from '../../core/model/scenario.ts';
 import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
-import { STATES_USUAL } from './shared/defaults.ts';
+import { DEFAULT_STATES } from './shared/defaults.ts';
 import { saveRecording } from '../system/save-recording.ts';
 import { prepared } from './shared/prepare.ts';
 import { jsonText, table } from '../system/terminal.ts';
@@ -138,7 +138,7 @@ export async function explore(
   const { scenario: whole, registry } = prepared(await findScenario(name, catalog, { terminal }), options);
   const warnings = warn(warningsOf(whole, registry), terminal);
   const scenario = explorable(whole, registry);
-  const statesMax = options.states === undefined ? STATES_USUAL : wholeNumber('--states', options.states, STATES_MAX);
+  const statesMax = options.states === undefined ? DEFAULT_STATES : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
   const explorer = new Explorer(scenario, registry, allowanceOf(scenario, options));
   const signal = terminal.catchInterrupt?.();

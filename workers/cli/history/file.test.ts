@@ -151,16 +151,17 @@ describe('the words of Jepsen', () => {
 
 describe('as files come from elsewhere', () => {
   const history = writeThenRead('"Zürich"', '"Zürich"');
-  test('line ends and marks of Windows, empty lines, remarks', async () => {
+  test('a history with CRLF, a byte order mark, empty lines and comments is read', async () => {
     expect(await verdictOf(`\uFEFF${`# morning\n\n${history}\n`.replaceAll('\n', '\r\n')}`)).toBe('linearizable');
   });
-  test('UTF-16', async () => expect(await verdictOf(Buffer.from(`\uFEFF${history}`, 'utf16le'))).toBe('linearizable'));
+  test('a history in UTF-16 is read', async () =>
+    expect(await verdictOf(Buffer.from(`\uFEFF${history}`, 'utf16le'))).toBe('linearizable'));
   test('a code page is named, wherever it shows first', async () => {
     expect(await verdictOf(Buffer.from(`${'\n'.repeat(70_000)}${history}`, 'latin1'))).toBe(
       'Line 70001, column 71: these bytes are not UTF-8, so the file was written in another encoding; save it as UTF-8.',
     );
   });
-  test('names in any letter case', async () => {
+  test('field names are read in any letter case', async () => {
     expect(
       await verdictOf(
         lines(

@@ -4,7 +4,7 @@ import { encode } from '../../wire/codec.ts';
 import { bytesOfHex } from '../../wire/kinds/hex.ts';
 import { crc32 } from '../../wire/codecs/encodings/crc32.ts';
 import { ethernet } from '../../wire/codecs/internet/ethernet.ts';
-import { pairsOf } from '../../wire/codecs/internet/internet-checksum.ts';
+import { sumWords } from '../../wire/codecs/internet/internet-checksum.ts';
 import { ipv4 } from '../../wire/codecs/internet/ipv4.ts';
 import { tcp } from '../../wire/codecs/internet/tcp.ts';
 import { udp } from '../../wire/codecs/internet/udp.ts';
@@ -41,8 +41,8 @@ export function sumBehind(
   headerLength: number,
   payload: Uint8Array,
 ): number {
-  const address = (text: string): number => pairsOf(Uint8Array.from(text.split('.'), Number));
-  return address(src) + address(dst) + protocol + headerLength + payload.length + pairsOf(payload);
+  const address = (text: string): number => sumWords(Uint8Array.from(text.split('.'), Number));
+  return address(src) + address(dst) + protocol + headerLength + payload.length + sumWords(payload);
 }
 
 function transportOf({ ip, transport }: Envelope, payload: Uint8Array): Uint8Array {

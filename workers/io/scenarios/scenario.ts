@@ -348,9 +348,9 @@ function withStatedTransport(scenario: Scenario): Scenario {
 }
 
 /**
- * A scenario of the right shape: its parameters are completed from the settings that they set, then everything is
- * cross-checked.
- * @param prefix its path in the document
+ * Completes a scenario that has passed the schema, and checks its parts against each other. A parameter takes what it
+ * leaves out from the setting that it sets.
+ * @param prefix the scenario's path in the document
  */
 export function scenarioFrom(
   document: v.InferOutput<typeof scenarioSchema>,

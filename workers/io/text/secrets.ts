@@ -31,7 +31,10 @@ export function maskTokens(text: string): string {
     .replace(/(\/?)([\w+-]+)/g, (all, slash: string, word: string) => (isToken(word) ? (slash ? '/{id}' : MASK) : all));
 }
 
-/** A quoted name of a table or a column, or else a string. Escapes differ by dialect, so a string ends with the text. */
+/**
+ * Group 1 is a quoted name of a table or column, which stays. Group 2 opens a string. SQL dialects escape quotes
+ * differently, so everything after that quote is masked.
+ */
 const QUOTED = /((?:\b(?:select|from|into|update|join) |\.)"\w+")|(['"]|\$\$).*/gis;
 
 /** The name of a span, which may be a URL, a statement or a command, without its literals. Placeholders stay. */

@@ -48,10 +48,10 @@ export function mountSearch({
   };
 }
 
-type Words = Pick<SearchView, 'classOfNode' | 'description' | 'tag' | 'distance' | 'sumOf' | 'classOfLink'>;
+type SearchLabels = Pick<SearchView, 'classOfNode' | 'description' | 'tag' | 'distance' | 'sumOf' | 'classOfLink'>;
 
 /** The texts for a search's nodes and links. */
-function wordsOf(search: Search, size: () => FaceSize | null): Words {
+function wordsOf(search: Search, size: () => FaceSize | null): SearchLabels {
   const searched = byNode(search);
   const { tried } = search;
   const leadsTo = new Map<LinkId, NodeId[]>();

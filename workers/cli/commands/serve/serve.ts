@@ -4,7 +4,7 @@ import { createServer, type Server, type ServerResponse } from 'node:http';
 import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
-import { USUAL_PORT } from '../shared/defaults.ts';
+import { DEFAULT_PORT } from '../shared/defaults.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { ServedFile } from './served-file.ts';
 import { codeOf, wholeNumber } from '../../system/input.ts';
@@ -58,7 +58,7 @@ async function listen(server: Server, port: number): Promise<boolean> {
 
 /** @throws CommandError where the port that was asked for is taken */
 async function listenWhere(server: Server, asked: number | undefined): Promise<void> {
-  let port = asked ?? USUAL_PORT;
+  let port = asked ?? DEFAULT_PORT;
   while (!(await listen(server, port))) {
     if (port === asked) {
       throw new CommandError('port {port} is in use; --port takes another one, or 0 for any that is free', { port });

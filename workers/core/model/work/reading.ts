@@ -111,7 +111,7 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
 type Moment = { readonly faults: readonly Fault[]; readonly window: Nanoseconds; readonly time: Nanoseconds };
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
-function countsOf({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
+function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
   const own = open.filter(({ since, overdueAt }) => overdueAt < time && firstAt <= since && since <= lastAt);
   const waiting = own.reduce((sum, { count }) => sum + count, 0);
   const overdue = Math.min(late, waiting);
@@ -139,7 +139,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], moment: 
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   const told = outages.map((outage) => {
     const cause = causeOf(faults, outage.firstAt - deadlineOf(tally.history.terms), outage.from);
-    return { from: outage.from, to: outage.to, ...countsOf(outage, open, time), cause, groups: [] };
+    return { from: outage.from, to: outage.to, ...splitLateUnits(outage, open, time), cause, groups: [] };
   });
   return { name, whole, recent, otherwise, periods, outages: told, tally, open };
 }

@@ -2,7 +2,7 @@
 import { createServer } from 'node:http2';
 import { connect, type Socket } from 'node:net';
 import { DAY, SECOND } from '../../../core/model/time.ts';
-import { LARGEST, USUAL_WINDOW } from '../../../protocols/messaging/http/settings.ts';
+import { LARGEST, DEFAULT_WINDOW } from '../../../protocols/messaging/http/settings.ts';
 import { notes } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
 import type { Random, Suite } from '../suite.ts';
@@ -40,7 +40,7 @@ function preface({ streamWindow, connectionWindow }: Load): Buffer {
   return Buffer.concat([
     Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'),
     frame(SETTINGS, 0, 0, Buffer.concat([Buffer.of(0, 4), uint32(stream)])),
-    ...(connection > USUAL_WINDOW ? [frame(WINDOW_UPDATE, 0, 0, uint32(connection - USUAL_WINDOW))] : []),
+    ...(connection > DEFAULT_WINDOW ? [frame(WINDOW_UPDATE, 0, 0, uint32(connection - DEFAULT_WINDOW))] : []),
   ]);
 }
 
@@ -88,7 +88,7 @@ export const flowControlSuite: Suite<Load, number> = {
     pageBytes: sizeOf(random, 17),
     fileBytes: Array.from({ length: 1 + random(6) }, () => 1 + random(2 ** (12 + random(9)))),
     streamWindow: random(8) === 0 ? 0 : 1 + random(2 ** (8 + random(14))),
-    connectionWindow: USUAL_WINDOW + (random(2) === 0 ? 0 : sizeOf(random, 21)),
+    connectionWindow: DEFAULT_WINDOW + (random(2) === 0 ? 0 : sizeOf(random, 21)),
   }),
   async runReal(load) {
     const server = createServer(({ url }, response) => response.end(Buffer.alloc(Number(url.slice(1)))));

@@ -297,7 +297,7 @@ function patched(text: string, after: Json): string | null {
     // Through an alias, one change may reach other values.
     return isSameJson(parseYaml(written).value, after) ? written : null;
   } catch {
-    // The text only preserves the layout, and may come from an untrusted link.
+    // A link may hold broken text. Without the text, only comments and layout are lost.
     return null;
   }
 }

@@ -4,8 +4,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { ConnectionEnded, SocketWritable, SocketCall } from '../../shared/layers/socket.ts';
 import type { Link, Process, State, Unsent } from './state.ts';
 
-/** The upper bound of connection ids. */
-const CONNECTIONS = 2_000_000_000;
+const CONNECTION_ID_MAX = 2_000_000_000;
 
 export function tellTcp(self: Process, call: SocketCall): void {
   self.tell('tcp', call);
@@ -58,7 +57,7 @@ export function connect(self: Process, state: State): State {
     .slice(0, peers.indexOf(self.id))
     .filter((peer) => !state.banned.includes(peer) && !state.links.some((link) => link.peer === peer));
   const opened = missing.map((peer) => {
-    const link = newLink(self, peer, 1 + self.random(CONNECTIONS));
+    const link = newLink(self, peer, 1 + self.random(CONNECTION_ID_MAX));
     tellTcp(self, { kind: 'open', peer, connection: link.connection });
     say(self, link, { kind: 'Handshake' });
     return link;

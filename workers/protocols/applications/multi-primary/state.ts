@@ -40,7 +40,7 @@ export type ServerState = {
   readonly done: { readonly [client: NodeId]: number };
   /** The last known clock and items of each other server. */
   readonly others: readonly { readonly node: NodeId; readonly clock: Clock; readonly items: readonly string[] }[];
-  /** The items that a newer cart last overwrote before they were replicated. */
+  /** The items lost in the latest conflict: a newer cart replaced this one before they were replicated. */
   readonly gone: readonly string[];
 };
 

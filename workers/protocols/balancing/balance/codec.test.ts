@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import http from 'node:http';
 import net, { type AddressInfo, type Server } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { decodeHttp, encodeHttp, type Message } from './codec.ts';
+import type { Message } from './codec.ts';
+import { decodeHttp, encodeHttp } from './testing/http.ts';
 import { balanceMessageSize } from './size.ts';
 import type { Status } from './state.ts';
 

@@ -9,7 +9,7 @@ const BELOW = 'tcp';
 
 /** A correlation id encodes its connection, so that the response finds it: connection n starts at n billion. */
 export const CORRELATIONS = 1_000_000_000;
-const CONNECTIONS = 1_000_000;
+const CONNECTION_ID_MAX = 1_000_000;
 
 export function connectionOf({ id }: Message): number {
   return Math.floor(id / CORRELATIONS);
@@ -33,7 +33,7 @@ export function nextRequest(
       known.connection * CORRELATIONS + known.asked + 1,
     ];
   }
-  const connection = to === self.id ? 0 : 1 + self.random(CONNECTIONS);
+  const connection = to === self.id ? 0 : 1 + self.random(CONNECTION_ID_MAX);
   if (connection > 0) call(self, { kind: 'open', peer: to, connection });
   return [[...lines, { to, connection, asked: 1 }], connection * CORRELATIONS + 1];
 }

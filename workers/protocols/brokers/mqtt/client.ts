@@ -11,8 +11,7 @@ import { entryOf, filterOf } from './readers.ts';
 import { finish, isSame, takeMessage, takeRelease } from './receiving.ts';
 import type { ClientState, Config, Message, Process, Will } from './state.ts';
 
-/** The upper bound of connection ids. */
-const CONNECTIONS = 2_000_000_000;
+const CONNECTION_ID_MAX = 2_000_000_000;
 
 /** A client's durable state: its message counters and, if its `store` is a disk, its session. */
 export type Disk = Pick<ClientState, 'published' | 'made'> &
@@ -85,7 +84,7 @@ export function connect(self: Process, before: ClientState): ClientState {
   const state: ClientState = {
     ...before,
     phase: 'connecting',
-    connection: 1 + self.random(CONNECTIONS),
+    connection: 1 + self.random(CONNECTION_ID_MAX),
     sentAt: self.monotonic,
   };
   const { keepalive, connectTimeout, sessionExpiryInterval: expiry, receiveMaximum, broker } = self.config;

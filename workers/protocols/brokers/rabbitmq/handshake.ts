@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import type { ClusterFrame, Message, Process, Sent } from './state.ts';
 
 /** Connection numbers are drawn below this bound, so that a number is unlikely to repeat after a restart. */
-export const CONNECTIONS = 1_000_000_000;
+export const CONNECTION_ID_MAX = 1_000_000_000;
 /** The step that names the vhost. */
 export const OPEN_STEP = 4;
 

@@ -19,8 +19,7 @@ import {
 import { joined, left, nextIn } from './rotation.ts';
 import type { Carried, Content, Message, Pipe, Process, Request, State, Task } from './state.ts';
 
-/** The upper bound of connection ids. */
-const CONNECTIONS = 2_000_000_000;
+const CONNECTION_ID_MAX = 2_000_000_000;
 
 export function pipeAt({ pipes }: State, peer: NodeId, connection: number): Pipe | undefined {
   return pipes.find((pipe) => pipe.peer === peer && pipe.connection === connection);
@@ -75,7 +74,7 @@ function limitReading(self: Process, { line }: State, pipe: Pipe, commands: numb
 
 /** Connects to a peer, which gets a pipe at once: messages for it can wait there before it exists. */
 export function connect(self: Process, state: State, peer: NodeId): State {
-  const connection = 1 + self.random(CONNECTIONS);
+  const connection = 1 + self.random(CONNECTION_ID_MAX);
   tellTcp(self, { kind: 'open', peer, connection });
   self.send(peer, { kind: 'Greeting', connection });
   const known = state.pipes.find((pipe) => pipe.peer === peer && pipe.connects);
@@ -128,7 +127,7 @@ function withRoutingId(self: Process, state: State, { peer, connection }: Pipe):
   // The connecting side keeps its pipe across reconnections, and so the routing id too.
   if (state.socket !== 'ROUTER' || pipe.routingId !== undefined) return state;
   const { routed = 0 } = state;
-  const counter = self.draw(['routing id'], CONNECTIONS) + routed;
+  const counter = self.draw(['routing id'], CONNECTION_ID_MAX) + routed;
   return withPipe(
     self,
     { ...state, routed: routed + 1 },
@@ -187,7 +186,7 @@ function disconnected(self: Process, state: State, pipe: Pipe): State {
   self.setTimer(`connect:${peer}`, RECONNECT_IVL + self.random(Math.ceil(RECONNECT_IVL / MILLISECOND)) * MILLISECOND);
   if (isKept || !pipe.isOpen) return withPipe(self, state, { ...pipe, isOpen: false });
   const emptied = withoutUnread(self, withoutPipe(self, state, pipe), pipe);
-  return withPipe(self, emptied, newPipe(self, peer, 1 + self.random(CONNECTIONS), true));
+  return withPipe(self, emptied, newPipe(self, peer, 1 + self.random(CONNECTION_ID_MAX), true));
 }
 
 /** After the program has read a message: grants TCP more credit at each low-water mark. */

@@ -27,7 +27,7 @@ test(`raft-lease-chaos with promise-ends-with-term: seed ${FIRST} breaks raft.le
   });
 });
 
-test('raft-lease-chaos as it is: nothing in 40 seeds, that one among them', () => {
+test('raft-lease-chaos without a bug violates nothing in the 40 seeds around the one that shows the bug', () => {
   const seeds = Array.from({ length: 40 }, (_item, index) => FIRST - 20 + index);
   expect(seeds.map((seed) => outcome(seed, [])).filter(({ result }) => result !== 'fine')).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { configOf, offUnless } from '../../shared/folds/access.ts';
 import { consul } from './protocol.ts';
 import type { Command } from './state.ts';
 
-/** The highest log index that any server has applied, and its value when each client began to read. */
+/** The highest log index that any server has applied, and for each client that index when a server took its read. */
 type Reads = { readonly newest: number; readonly began: Table<number> };
 
 /** A consistent read reflects everything that was applied before it began. */

@@ -5,7 +5,7 @@ import type { SocketCall } from '../../shared/layers/socket.ts';
 import type { Config, ClientConnection, Message, Process } from './state.ts';
 
 /** The largest connection id. */
-const CONNECTIONS = 2_000_000_000;
+const CONNECTION_ID_MAX = 2_000_000_000;
 /** The number of the separate connection for votes. */
 export const ELECTION = 1;
 
@@ -21,7 +21,7 @@ export function majorityOf(self: Process): number {
 }
 
 export function newConnection(self: Process): number {
-  return ELECTION + 1 + self.random(CONNECTIONS);
+  return ELECTION + 1 + self.random(CONNECTION_ID_MAX);
 }
 
 export function tellTcp(self: Process, kind: 'open' | 'close' | 'abort', peer: NodeId, connection: number): void {

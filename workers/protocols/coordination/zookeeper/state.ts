@@ -132,8 +132,9 @@ export type EventType = 'NodeCreated' | 'NodeDeleted' | 'NodeDataChanged' | 'Nod
 /** A server's vote in the leader election. */
 export type Vote = {
   readonly leader: NodeId;
-  /** The proposed leader's id and last zxid. */
+  /** The proposed leader's `myid`. The field's name is part of the digests of recordings. */
   readonly number: number;
+  /** The proposed leader's last zxid. */
   readonly zxid: Zxid;
   readonly epoch: number;
 };

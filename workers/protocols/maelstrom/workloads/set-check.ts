@@ -1,6 +1,6 @@
 /**
- * Jepsen's check of a set by all its reads. There the read that began last decides whether an element is lost; the
- * stricter findings also look at every final read, and at values in reads that were never added.
+ * Checks a set as Jepsen does: an element is lost if the read that began last lacks it. Two stricter findings are
+ * ours: an element that any final read lacks, and a value that is read but was never added.
  */
 import { MILLISECOND } from '../../../core/model/time.ts';
 import type { Json } from '../../../core/util/json.ts';

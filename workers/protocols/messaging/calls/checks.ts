@@ -7,7 +7,7 @@ import { notesOf } from '../../shared/folds/notes.ts';
 import { calls } from './protocol.ts';
 
 /** The number of ended calls remembered; a second status would not come much later. */
-const REMEMBERED = 256;
+const ENDED_CALLS_MAX = 256;
 
 const oneStatus: Invariant<readonly number[]> = {
   name: 'calls.one-status',
@@ -22,7 +22,7 @@ const oneStatus: Invariant<readonly number[]> = {
     let ended = value;
     for (const { call, status } of notesOf(event, 'calls.end')) {
       if (ended.includes(call)) broken({ node: event.node, call, status });
-      ended = [...ended, call].slice(-REMEMBERED);
+      ended = [...ended, call].slice(-ENDED_CALLS_MAX);
     }
     return ended;
   },

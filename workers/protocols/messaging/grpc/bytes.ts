@@ -10,7 +10,7 @@ import { encode } from '../../../wire/codec.ts';
 import { http2 } from '../../../wire/codecs/web/http2.ts';
 import { protobufOf } from '../../../wire/codecs/encodings/protobuf.ts';
 import { order } from '../../../wire/codecs/services/services.ts';
-import { USUAL_WINDOW } from './settings.ts';
+import { DEFAULT_WINDOW } from './settings.ts';
 import type { Data, Message, Status } from './state.ts';
 
 const STREAM = 1;
@@ -42,7 +42,9 @@ export function lengthOf(number: number, content: number): number {
 const settings = (window: number): readonly JsonObject[] => [
   { type: 4, flags: {}, streamid: 0, settings: { id: 4, initial_window_size: window } },
   // The connection's window starts at the default size, and can only grow (RFC 9113, section 6.9.2).
-  ...(window > USUAL_WINDOW ? [{ type: 8, flags: {}, streamid: 0, window_size_increment: window - USUAL_WINDOW }] : []),
+  ...(window > DEFAULT_WINDOW
+    ? [{ type: 8, flags: {}, streamid: 0, window_size_increment: window - DEFAULT_WINDOW }]
+    : []),
 ];
 const acknowledged: JsonObject = { type: 4, flags: { settings: true }, streamid: 0 };
 

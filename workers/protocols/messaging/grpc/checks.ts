@@ -6,7 +6,7 @@ import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../
 import { configOf, triedBy } from '../../shared/folds/access.ts';
 import { notesIn, notesOf } from '../../shared/folds/notes.ts';
 import { grpc } from './protocol.ts';
-import { USUAL_WINDOW } from './settings.ts';
+import { DEFAULT_WINDOW } from './settings.ts';
 import { countOf } from './state.ts';
 
 /** The remaining flow-control window of each node, in bytes. */
@@ -22,7 +22,7 @@ const inWindow: Invariant<Left> = {
     const node = event.node ?? '';
     const { window, client } = configOf(grpc, worldView, node)!;
     // A client may use the default window until it knows the server's (section 6.9.2).
-    const allowed = node === client ? 0 : Math.min(0, window - USUAL_WINDOW);
+    const allowed = node === client ? 0 : Math.min(0, window - DEFAULT_WINDOW);
     let left = lookUp(value, node) ?? window;
     for (const { key, args } of notesIn(event)) {
       if (key === 'grpc.call' || key === 'grpc.begin') left = window;

@@ -10,7 +10,7 @@ import { sizeOf } from './bytes.ts';
 import { cancel, end, stop } from './ending.ts';
 import { handle, take } from './incoming.ts';
 import { make, widen } from './outgoing.ts';
-import { USUAL_WINDOW } from './settings.ts';
+import { DEFAULT_WINDOW } from './settings.ts';
 import type { Config, Message, Process, Role, State, Timer } from './state.ts';
 
 const paths = { server: '/shop.Orders/Watch', client: '/shop.Orders/Upload', both: '/shop.Orders/Exchange' } as const;
@@ -23,7 +23,7 @@ function fresh(self: Process, role: Role): State {
     phase: 'idle',
     status: null,
     begunAt: self.monotonic,
-    outgoing: { made: 0, sent: 0, offset: 0, window: USUAL_WINDOW, stopped: false },
+    outgoing: { made: 0, sent: 0, offset: 0, window: DEFAULT_WINDOW, stopped: false },
     incoming: { got: 0, handled: 0, unread: 0, owed: 0, ended: false },
   };
 }
@@ -73,7 +73,7 @@ export const grpc: Protocol<Config, State, Message, Timer, never> = {
       case 'SETTINGS':
         if (message.by === 'client') return state;
         self.send(state.peer, { kind: 'SETTINGS', by: 'client', window: self.config.window });
-        return widen(self, state, message.window - USUAL_WINDOW);
+        return widen(self, state, message.window - DEFAULT_WINDOW);
       case 'DATA':
         return take(self, state, message);
       case 'WINDOW_UPDATE':

@@ -4,7 +4,7 @@ import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 /** The largest window (RFC 9113, section 6.9.1). */
 const LARGEST = 0x7fff_ffff;
 /** The default window size (RFC 9113, section 6.9.2). */
-export const USUAL_WINDOW = 65_535;
+export const DEFAULT_WINDOW = 65_535;
 
 /** One call in which the client, the server or both send a stream of messages. */
 export const grpcSettings = {
@@ -19,7 +19,7 @@ export const grpcSettings = {
   makeInterval: { type: 'duration', minimum: 1000, maximum: DAY, default: 5 * MILLISECOND },
   handling: { type: 'duration', minimum: 0, maximum: DAY, default: 20 * MILLISECOND },
   /** A receiver's flow-control window (SETTINGS_INITIAL_WINDOW_SIZE). */
-  window: { type: 'integer', minimum: 1, maximum: LARGEST, default: USUAL_WINDOW, fixed: true },
+  window: { type: 'integer', minimum: 1, maximum: LARGEST, default: DEFAULT_WINDOW, fixed: true },
   /** How long the client waits for the whole call; 0: for ever. */
   deadline: { type: 'duration', maximum: DAY, default: 0 },
   /** The client cancels the call when it has handled this many messages; 0: never. */

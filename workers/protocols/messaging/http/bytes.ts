@@ -4,7 +4,7 @@ import type { JsonObject } from '../../../core/util/json.ts';
 import { unlimitedWindows } from '../../../wire/codecs/encodings/http2-windows.ts';
 import { HOST } from './paths.ts';
 import { bodyLength, phraseOf } from './post.ts';
-import { USUAL_WINDOW } from './settings.ts';
+import { DEFAULT_WINDOW } from './settings.ts';
 import type { Control, Data, Message, Outcome, Request, Windows } from './state.ts';
 
 /** Both sides begin an HTTP/2 connection with SETTINGS, the client after the preface (RFC 9113, section 3.4). */
@@ -71,7 +71,7 @@ function windowFrames(windows?: Windows): readonly JsonObject[] {
   const { stream, connection } = windows;
   return [
     { ...SETTINGS, settings: { id: 4, initial_window_size: stream } },
-    ...(connection > USUAL_WINDOW ? [windowUpdate(0, connection - USUAL_WINDOW)] : []),
+    ...(connection > DEFAULT_WINDOW ? [windowUpdate(0, connection - DEFAULT_WINDOW)] : []),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../../core/model/time.ts';
 import { configOf, isEventOf, stateOf, triedBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { http } from './protocol.ts';
-import { USUAL_WINDOW } from './settings.ts';
+import { DEFAULT_WINDOW } from './settings.ts';
 import type { Data } from './state.ts';
 import { windowsOf } from './windows.ts';
 
@@ -105,7 +105,7 @@ const inWindow: Invariant<Left> = {
     if (got) {
       const { path, stream, from, to } = got.data;
       const ofStream = (left[`${got.from} ${stream}`] ?? windows.stream) - (to - from);
-      const ofAll = (left[`${got.from} 0`] ?? Math.max(USUAL_WINDOW, windows.connection)) - (to - from);
+      const ofAll = (left[`${got.from} 0`] ?? Math.max(DEFAULT_WINDOW, windows.connection)) - (to - from);
       if (ofStream < 0 || ofAll < 0) broken({ node, path, over: -Math.min(ofStream, ofAll) });
       left = { ...left, [`${got.from} ${stream}`]: ofStream, [`${got.from} 0`]: ofAll };
     }

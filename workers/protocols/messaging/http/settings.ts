@@ -4,7 +4,7 @@ import { DAY, MILLISECOND } from '../../../core/model/time.ts';
 /** The largest window, and the highest stream id (RFC 9113, sections 5.1.1 and 6.9.1). */
 export const LARGEST = 0x7fff_ffff;
 /** The default window size (RFC 9113, section 6.9.2). */
-export const USUAL_WINDOW = 65_535;
+export const DEFAULT_WINDOW = 65_535;
 
 /**
  * A browser that loads a page, and the files that the page references. In per-resource lists the page comes first, and
@@ -52,7 +52,7 @@ export const httpSettings = {
    * all requested data.
    */
   streamWindow: { type: 'integer', minimum: 0, maximum: LARGEST, default: 0 },
-  connectionWindow: { type: 'integer', minimum: USUAL_WINDOW, maximum: LARGEST, default: USUAL_WINDOW },
+  connectionWindow: { type: 'integer', minimum: DEFAULT_WINDOW, maximum: LARGEST, default: DEFAULT_WINDOW },
   /** The delay from each file's request until the program begins to read it. */
   readAfter: { type: 'duration', list: true, filled: true, maximum: DAY, default: [0] },
   /**

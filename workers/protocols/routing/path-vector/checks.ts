@@ -22,7 +22,7 @@ type Chosen = Table<number> | null;
 
 const PREFERRED = 'path-vector.choose-preferred';
 /** A session reset withdraws and re-announces routes, which is no oscillation of policies. */
-const sessions = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired', 'path-vector.ceased'] as const;
+const resetNotes = ['path-vector.open', 'path-vector.gap', 'path-vector.hold-expired', 'path-vector.ceased'] as const;
 
 /** Whether some network is, through others, its own provider. */
 function hasProviderCycle(providers: readonly string[]): boolean {
@@ -47,7 +47,7 @@ const preferredChoice = (event: TapeEvent) => notesOf(event, PREFERRED).at(0);
 function countChoice(chosen: Chosen, event: TapeEvent): Chosen {
   if (event.input.kind === 'intervention') return emptyTable<number>();
   if (chosen === null) return null;
-  if (event.effects.some((effect) => isNote(effect, sessions))) {
+  if (event.effects.some((effect) => isNote(effect, resetNotes))) {
     return emptyTable<number>();
   }
   const choice = preferredChoice(event);
@@ -65,7 +65,7 @@ const settles: Invariant<Chosen> = {
   name: 'path-vector.settles',
   source: 'Griffin, Shepherd & Wilfong, The Stable Paths Problem and Interdomain Routing (2002)',
   sense: 'always',
-  on: ['intervention', ...sessions, PREFERRED],
+  on: ['intervention', ...resetNotes, PREFERRED],
   initial: emptyTable<number>(),
   step(chosen, event, worldView, broken) {
     const next = countChoice(chosen, event);

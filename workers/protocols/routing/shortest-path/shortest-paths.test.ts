@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { golden, hasZoo, NEEDS_ZOO, zooFile } from '../../../dev/testing/zoo.ts';
-import { eachTightEdge, equalCostPredecessors, firstHopEdges, firstHops } from './equal-cost.ts';
+import { eachTightEdge, firstHopEdges, firstHops } from './equal-cost.ts';
+import { equalCostPredecessors } from '../testing/predecessors.ts';
 import { buildGraph } from './graph.ts';
 import { createScratch, shortestPaths } from './shortest-paths.ts';
 

@@ -23,7 +23,7 @@ import { joinNames } from '../../../core/util/names.ts';
 type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
   /** For each note, how it updates the account. */
   readonly notes: NoteReaders<AccountDraft, void, [Observed]>;
-  /** For events without notes: the further inputs that `observe` sees, after the notes. */
+  /** `observe` sees these inputs, and each event with one of the notes after those are read. */
   readonly on?: readonly Trigger[];
   readonly observe?: (work: AccountDraft, observed: Observed) => void;
 };

@@ -3,13 +3,13 @@ import type { NodeId } from '../../../core/model/topology.ts';
 /** A message's sender, and its sequence number among that sender's messages on the topic. */
 export type MessageId = { readonly origin: NodeId; readonly topic: string; readonly number: number };
 
-/** A cache of the last key, because one event converts the same number many times. */
-let last = { number: NaN, key: '' };
+/** One event converts the same number many times. */
+let cachedKey = { number: NaN, key: '' };
 
 /** A number as the key of a table, padded so that keys sort like numbers. */
 export function numberKey(number: number): string {
-  if (last.number !== number) last = { number, key: String(number).padStart(12, '0') };
-  return last.key;
+  if (cachedKey.number !== number) cachedKey = { number, key: String(number).padStart(12, '0') };
+  return cachedKey.key;
 }
 
 /** A stream is one sender's messages on one topic. The length keeps `a` + `bc` apart from `ab` + `c`. */

@@ -1,7 +1,7 @@
 /** The checksum of IP and of the protocols above it (RFC 1071). */
 
 /** The sum of all 16-bit words, which can be added to other partial sums. */
-export function pairsOf(bytes: Uint8Array): number {
+export function sumWords(bytes: Uint8Array): number {
   let sum = 0;
   for (let at = 0; at < bytes.length; at++) sum += at % 2 === 0 ? bytes[at]! * 256 : bytes[at]!;
   return sum;

@@ -3,7 +3,7 @@ import { ipv4 as address } from '../../kinds/addresses.ts';
 import { u16, u8 } from '../../kinds/numbers.ts';
 import { hex, raw } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
-import { internetChecksum, pairsOf } from './internet-checksum.ts';
+import { internetChecksum, sumWords } from './internet-checksum.ts';
 
 /** The input that the header needs about its payload: the length. */
 export type BehindIp = { readonly length: number };
@@ -40,7 +40,7 @@ export const ipv4: Codec<BehindIp> = {
     settle(() => {
       const header = Uint8Array.from(wire.since(start));
       header.fill(0, 10, 12);
-      return internetChecksum(pairsOf(header));
+      return internetChecksum(sumWords(header));
     });
   },
 };

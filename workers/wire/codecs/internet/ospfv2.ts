@@ -4,7 +4,7 @@ import type { Kind, ValueNames } from '../../kinds/kind.ts';
 import { u16, u24, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, padded, raw, rawOfSize } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
-import { internetChecksum, pairsOf } from './internet-checksum.ts';
+import { internetChecksum, sumWords } from './internet-checksum.ts';
 import type { Bits, Wire } from '../../wire.ts';
 
 const messageTypes: ValueNames = {
@@ -259,7 +259,9 @@ function message(wire: Wire): void {
   head.settleLength(() => end);
   // A digest takes the place of the checksum, and passwords are no part of it.
   head.settleChecksum(() =>
-    head.secured ? '0x0000' : internetChecksum(pairsOf(without(wire, 0, 12).subarray(0, 16)) + pairsOf(wire.since(24))),
+    head.secured
+      ? '0x0000'
+      : internetChecksum(sumWords(without(wire, 0, 12).subarray(0, 16)) + sumWords(wire.since(24))),
   );
   const behind = head.secured ? 'data' : 'trailer';
   if (wire.more(behind)) wire.field(behind, raw);

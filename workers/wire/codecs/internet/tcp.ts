@@ -4,7 +4,7 @@ import { u16, u32, u8 } from '../../kinds/numbers.ts';
 import { hex, raw } from '../../kinds/octets.ts';
 import type { Codec } from '../../codec.ts';
 import type { Wire } from '../../wire.ts';
-import { internetChecksum, pairsOf } from './internet-checksum.ts';
+import { internetChecksum, sumWords } from './internet-checksum.ts';
 import type { BehindTransport } from './udp.ts';
 
 /** The length of the header: four bits that count words of four bytes. */
@@ -82,7 +82,7 @@ export const tcp: Codec<BehindTransport> = {
     settleChecksum(() => {
       const header = Uint8Array.from(wire.since(start));
       header.fill(0, 16, 18);
-      return internetChecksum(pairsOf(header) + wire.conversation.sum);
+      return internetChecksum(sumWords(header) + wire.conversation.sum);
     });
   },
 };

@@ -2,7 +2,7 @@
 import { SECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { tableGet, tableKeys, tableSet } from '../../../../core/util/table.ts';
-import { CONNECTIONS } from '../handshake.ts';
+import { CONNECTION_ID_MAX } from '../handshake.ts';
 import type { BrokerState, ClusterFrame, Peer, Process } from '../state.ts';
 
 /** An attempt to connect is given up after this time (Erlang's `net_setuptime`). */
@@ -43,7 +43,7 @@ export function dial(self: Process, state: BrokerState, node: NodeId): BrokerSta
   const peer = tableGet(state.peers, node);
   if (!peer || (peer.outgoing !== 0 && (peer.isUp || self.monotonic - peer.dialledAt < SETUP_TIME))) return state;
   if (peer.outgoing !== 0) self.tell('tcp', { kind: 'abort', peer: node, connection: peer.outgoing });
-  const outgoing = 1 + self.random(CONNECTIONS);
+  const outgoing = 1 + self.random(CONNECTION_ID_MAX);
   const after = withPeer(state, node, { outgoing, dialledAt: self.monotonic });
   self.tell('tcp', { kind: 'open', peer: node, connection: outgoing });
   tell(self, after, node, tickOf(self, after));

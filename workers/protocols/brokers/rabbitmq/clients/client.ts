@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../core/model/topology.ts';
 import { isObject } from '../../../../core/util/json.ts';
 import { shuffled } from '../../../shared/variates.ts';
 import { planPublish } from '../../workload.ts';
-import { CONNECTIONS, handshake, OPEN_STEP, startHeartbeats } from '../handshake.ts';
+import { CONNECTION_ID_MAX, handshake, OPEN_STEP, startHeartbeats } from '../handshake.ts';
 import type { ClientDisk, ClientState, Link, Message, Process, Request } from '../state.ts';
 import { tagKey } from '../tags.ts';
 import { isOpen, say } from './connection.ts';
@@ -74,7 +74,7 @@ function listAddresses(self: Process, { link }: ClientState): readonly NodeId[] 
 
 function connect(self: Process, state: ClientState, [broker, ...untried] = listAddresses(self, state)): ClientState {
   if (broker === undefined) return state;
-  const connection = 1 + self.random(CONNECTIONS);
+  const connection = 1 + self.random(CONNECTION_ID_MAX);
   self.tell('tcp', { kind: 'open', peer: broker, connection });
   startHeartbeats(self);
   const link = { ...noLink, broker, connection, step: 0, untried, isLost: state.link.isLost };

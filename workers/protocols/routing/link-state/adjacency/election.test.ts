@@ -22,7 +22,7 @@ describe('who is designated on a shared segment (RFC 2328, section 9.4)', () => 
     expect(electDesignatedRouter(router('r3', { priority: 0 }), [])).toEqual({ designated: null, backup: null });
   });
 
-  test('(2) and (3): who has a part keeps it when a better router comes', () => {
+  test('(2) and (3): the designated router and its backup stay when a router of higher priority joins', () => {
     const standing = { designated: 'r1', backup: 'r2' };
     expect(
       electDesignatedRouter(router('r9', { priority: 99 }), [router('r1', standing), router('r2', standing)]),
