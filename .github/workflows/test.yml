@@ -4,16 +4,18 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
+    name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
     strategy:
@@ -21,8 +23,10 @@ jobs:
       matrix:
         # Everything on the oldest Node that is supported, and `npm test` on the current long-term release.
         include:
-          - { name: oldest, node: 20, command: .ci/run }
-          - { name: lts, node: lts/*, command: npm test }
+          - { name: quick, node: 20, command: npm test }
+          - { name: quick-lts, node: lts/*, command: npm test }
+          - { name: slow, node: 20, command: 'npm run test:full -- slow' }
+          - { name: chromium, node: 20, command: 'npm run test:full -- browser' }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -36,4 +40,31 @@ jobs:
         with:
           name: e2e-${{ matrix.name }}
           path: build/test*/e2e
+          if-no-files-found: ignore
+
+  browsers:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    # Debian packages both browsers; Ubuntu has Firefox only as a snap.
+    container: node:20-bookworm
+    timeout-minutes: 60
+    env:
+      # Firefox refuses to run as root in a home directory of another user.
+      HOME: /root
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: firefox, packages: firefox-esr }
+          - { name: webkit, packages: webkit2gtk-driver xvfb xauth }
+    steps:
+      - uses: actions/checkout@v5
+      - run: apt-get update && apt-get install --yes ${{ matrix.packages }}
+      - run: npm run test:browsers -- --project ${{ matrix.name }}
+      - name: Keep the screenshots of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: e2e-${{ matrix.name }}
+          path: build/browsers
           if-no-files-found: ignore

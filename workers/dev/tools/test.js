@@ -1,5 +1,5 @@
 // `npm test`, and with the argument `full` all that it leaves out. Each goes on to its end when a step fails. The last
-// line counts the tests.
+// line counts the tests. A further argument, such as `slow`, chooses the steps whose names begin so.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -24,7 +24,7 @@ const vitest = ['vitest', 'run', ...reporters, `--outputFile.json=${unitReport}`
 const playwright = ['playwright', 'test', `--output=${results}/e2e`];
 
 /** @type {Step[]} */
-const steps = isFull
+const allSteps = isFull
   ? [
       { name: 'slow tests', command: [...vitest, '.slow.test.'] },
       { name: 'browser tests', command: [...playwright, '--grep-invert=@journey'] },
@@ -36,6 +36,12 @@ const steps = isFull
       { name: 'unit tests', command: [...vitest, '--exclude=**/*.slow.test.*'] },
       { name: 'journeys in a browser', command: [...playwright, '--grep=@journey'] },
     ];
+const chosen = process.argv[3] ?? '';
+const steps = allSteps.filter(({ name }) => name.startsWith(chosen));
+if (steps.length === 0) {
+  console.error(`No step is called ${chosen}; there are: ${allSteps.map(({ name }) => name).join(', ')}.`);
+  process.exit(2);
+}
 
 /**
  * Runs a program and says whether it went well.
@@ -62,10 +68,11 @@ const build = run(process.execPath, ['workers/dev/tools/build.js']);
 const broken = [];
 for (const [at, { name, command }] of steps.entries()) {
   const [program = '', ...args] = command;
-  if (program === 'vitest' && !(await build)) broken.push('build');
+  if (['vitest', 'playwright'].includes(program)) await build;
   console.log(`\n— Step ${at + 1} of ${steps.length}, after ${elapsed()}: ${name}\n  ${command.join(' ')}`);
   if (!(await run(installed(program), args))) broken.push(name);
 }
+if (!(await build)) broken.push('build');
 
 const unit = readReport(unitReport);
 const e2e = readReport(browserReport);
