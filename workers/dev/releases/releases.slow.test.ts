@@ -1,4 +1,4 @@
-// What was written against a release keeps working. CONTRIBUTING.md, "Releases", says how the next list is made.
+// What was written against a release keeps working. workers/dev/README.md says how the next list is made.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
