@@ -115,6 +115,7 @@ function startByMethod(scenario: Scenario, registry: Registry, method: SweepMeth
     interventions,
     folds: 'metrics',
     isUnwatched: true,
+    skipsSelfTests: method.start !== undefined,
     ...neededMetrics(scenario, method),
   };
   return method.start ? startSteadily(setup, method.start) : { kernel: new Kernel(setup), isWarmed: false };

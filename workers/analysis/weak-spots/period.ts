@@ -32,6 +32,7 @@ export function startKernel(
       interventions,
       folds: 'metrics',
       isUnwatched: true,
+      skipsSelfTests: true,
       ...metrics,
     },
     world,

@@ -8,11 +8,10 @@ import {
   type WorldView,
 } from '../model/invariant.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
-import type { Scenario } from '../model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../model/time.ts';
 import { isMistake } from './handlers.ts';
 import { Liveness } from './liveness.ts';
-import type { World } from './world.ts';
+import type { Setup, World } from './world.ts';
 
 /** A run's invariants, and what is judged between events. Their values come first in `world.folds`. */
 export class Checks {
@@ -25,8 +24,11 @@ export class Checks {
     readonly protocol: string;
   }[];
 
-  constructor(scenario: Scenario, entries: readonly ProtocolEntry[]) {
-    const declared = entries.flatMap((entry) => entry.invariants);
+  constructor({ scenario, skipsSelfTests }: Setup, entries: readonly ProtocolEntry[]) {
+    const isTrusted = skipsSelfTests && scenario.bugs.length === 0;
+    const declared = entries
+      .flatMap((entry) => entry.invariants)
+      .filter(({ isSelfTest }) => !(isTrusted && isSelfTest));
     this.invariants = declared.filter((invariant) => invariant.concerns?.(scenario) ?? true);
     this.liveness = this.invariants.flatMap((invariant, fold) =>
       invariant.within === undefined ? [] : [new Liveness(invariant, fold, scenario)],

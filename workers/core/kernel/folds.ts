@@ -65,7 +65,8 @@ export class Folds {
   readonly #broken: readonly Broken[];
   #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
 
-  constructor({ scenario, registry, folds: wanted = 'all', metrics: asked }: Setup) {
+  constructor(setup: Setup) {
+    const { scenario, registry, folds: wanted = 'all', metrics: asked } = setup;
     const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
@@ -82,7 +83,7 @@ export class Folds {
     this.#system = system;
     const needs = entries.find((entry) => entry.system)?.headline?.needs;
     this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part) };
-    this.checks = new Checks(scenario, wanted === 'none' ? [] : entries);
+    this.checks = new Checks(setup, wanted === 'none' ? [] : entries);
     this.metrics = measures ? measured.map(({ metric }) => metric) : [];
     // Charts are listed from the highest protocol layer down, and those of stream transports such as TCP last.
     const charted = entries

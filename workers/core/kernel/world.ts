@@ -34,6 +34,8 @@ export type Setup = {
   readonly metrics?: readonly string[];
   /** Whether the events are never displayed, so that no captions are made. Default: if `folds` is `invariants`. */
   readonly isUnwatched?: boolean;
+  /** Leaves out the invariants with `isSelfTest`, unless a bug switch is on. */
+  readonly skipsSelfTests?: boolean;
 };
 
 /** A packet's data that stays the same over all hops. */

@@ -96,6 +96,8 @@ export interface Invariant<Value extends Json = Json> {
   /** Where the property is stated: a paper or an RFC, with the section. */
   readonly source: string;
   readonly sense: 'always' | 'sometimes' | 'eventually';
+  /** No crash, cut or load can violate this invariant, only a bug in the protocol's code. */
+  readonly isSelfTest?: true;
   /** Which events `step` is called for. */
   readonly on: readonly Trigger[];
   readonly initial: Value;

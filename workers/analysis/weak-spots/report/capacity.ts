@@ -34,12 +34,13 @@ export async function searchCapacity(scenario: Scenario, scale: Parameter, measu
   const { axes, runs, limit } = search.summarise();
   const points = pointsOf(axes, runs);
   const tried = axes[0]!.values.map(({ value }, at) => ({ scale: Number(value), runs: points[at]!.runs }));
-  const below = (limit.value === null ? [] : SHARES_BELOW).map(async (share) => {
+  // In turn, because a second thread would take longer to compile the simulator than these runs take.
+  for (const share of limit.value === null ? [] : SHARES_BELOW) {
     const set = { ...points[0]!.settings, scale: Number((share * limit.value!).toPrecision(3)) };
     const measured = (await measure(set, [scenario.seed], SHORT_RUN, limit.requestsPerS)) ?? [];
-    return { scale: set.scale, runs: measured.map((run) => ({ ...run, point: 0 })) };
-  });
-  const loads = [...tried, ...(await Promise.all(below))].filter((load) => load.runs.length > 0);
+    tried.push({ scale: set.scale, runs: measured.map((run) => ({ ...run, point: 0 })) });
+  }
+  const loads = tried.filter((load) => load.runs.length > 0);
   return { limit, expect: scenario.expect!, loads: loads.sort((a, b) => a.scale - b.scale) };
 }
 

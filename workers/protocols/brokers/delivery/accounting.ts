@@ -97,6 +97,7 @@ function accounted(holdings: Holdings): Invariant<Audit> {
     vanished.filter((copy) => !tableGet(explained, copyKey(copy)));
   return {
     name: 'broker.accounted',
+    isSelfTest: true,
     source: 'published = refused + in flight + stored + handled + superseded + lost',
     sense: 'always',
     on: [...recorded, ...removals],

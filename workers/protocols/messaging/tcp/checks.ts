@@ -25,6 +25,7 @@ export const tcpBugs: readonly BugSwitch[] = [
 
 const acknowledgedArrived: Invariant<Arrivals> = {
   name: 'tcp.acknowledged-arrived',
+  isSelfTest: true,
   source: 'RFC 9293, 3.4: an acknowledgement of X says that all bytes before X have been received',
   sense: 'always',
   on: onSegments,
@@ -55,6 +56,7 @@ function withEdge(edges: Edges, event: TapeEvent): Edges {
 
 const windowRespected: Invariant<Edges> = {
   name: 'tcp.window-respected',
+  isSelfTest: true,
   source: 'RFC 9293, 3.8.6: the window is the range of bytes that the receiver is prepared to accept',
   sense: 'always',
   on: onSegments,
@@ -138,6 +140,7 @@ type Read = { readonly arrivals: Arrivals; readonly messages: Messages };
 
 const readAsWritten: Invariant<Read> = {
   name: 'tcp.read-as-written',
+  isSelfTest: true,
   source: 'RFC 9293, 2.2: a reliable, in-order byte stream',
   sense: 'always',
   on: onSegments,

@@ -35,6 +35,7 @@ function countUnderway(before: Table<number>, { effects, node }: TapeEvent): Tab
 
 const conservation: Invariant<Table<number>> = {
   name: 'service.conservation',
+  isSelfTest: true,
   source: 'Flow conservation: arrived = done + failed + in flight',
   sense: 'always',
   on: ['service.request', 'service.done', 'service.fail', 'intervention'],
@@ -52,6 +53,7 @@ const conservation: Invariant<Table<number>> = {
 /** The state is each control plane's peak count before a scale-in. Those instances may still finish requests. */
 const onlyStartedWork: Invariant<Table<number>> = {
   name: 'service.only-started-work',
+  isSelfTest: true,
   source: 'Kubernetes, "Pod Lifecycle": a Service sends requests to a pod only after it has become ready',
   sense: 'always',
   isOff: offUnless(service, ({ autoscaling }) => autoscaling !== null),
