@@ -2,4 +2,3 @@
 export { markResponses } from '../analysis/lessons/grade.ts';
 export { judgeTask } from '../analysis/lessons/judge.ts';
 export { planLesson } from '../analysis/lessons/plan.ts';
-export { planSuggestion } from '../analysis/answer/suggestion.ts';

@@ -2,7 +2,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
-import type { WorkReport, WorkSummary } from '../../core/model/headline.ts';
+import type { WorkReport } from '../../core/model/headline.ts';
 import {
   figureSources,
   type AnswerFigure,
@@ -133,11 +133,11 @@ export class RunWatch {
   }
 
   /** The headline over the time from the action on. */
-  workSince(until: Nanoseconds): WorkSummary {
+  #workSince(until: Nanoseconds) {
     const { world, folds } = this.kernel;
     const all = folds.outcomes(world, this.kernel.readingTime(until));
     const since = { ...totalsBetween(this.#workBefore, all), waits: all.waits };
-    return summariseWork(since, until - this.#from, this.report(until).headline.state);
+    return summariseWork(since, until - this.#from);
   }
 
   #ownFigures(until: Nanoseconds): Figures {
@@ -177,7 +177,7 @@ export class RunWatch {
     const { name, metric = name, since, first, last, slot, role, number, node, route } = figure;
     const seen = this.#sightings.get(figure);
     if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
-    if (since) return this.workSince(until)[since];
+    if (since) return this.#workSince(until)[since];
     if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
     const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
     if (role) return nodes.filter((views) => views.some((view) => view.role === role)).length;

@@ -316,7 +316,8 @@ export function reportWork(
   // Throughput is averaged up to the last event, or up to now if requests or messages are still pending.
   const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : lastEventAt;
   const summarise = (groups: readonly GroupReading[], state: WorkState) => ({
-    ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed, state),
+    ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed),
+    state,
     recent: recentFigures(groups, time - windowStart(time, window)),
   });
   const run = judgeRun(readings, unavailable);

@@ -2,6 +2,7 @@
 import type { BranchId, RunId, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Judging } from '../../analysis/lessons/judge.ts';
+import { beginsAgain } from '../../core/model/presentation/suggestion.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { answerOrProblem, type Service } from './service.ts';
 
@@ -26,8 +27,9 @@ export function lessonMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async planSuggestion(run, branch, suggestion, now) {
-      const [judging, { planSuggestion }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
-      return answerOrProblem(() => judging.perform(planSuggestion(judging, suggestion, now)));
+      const { planSuggestion } = await import('../../analysis/answer/suggestion.ts');
+      const subject = beginsAgain(suggestion) ? await judgingOf(run, branch) : runs.find(run, branch).branch.tape.setup;
+      return answerOrProblem(() => jobs.finish(Urgency.answer, planSuggestion(subject, suggestion, now)));
     },
 
     async judgeTask(run, branch, task, start, attempt) {

@@ -197,10 +197,10 @@ export function computeFigures(
   };
 }
 
-export function summariseWork(outcomes: Outcomes, span: Nanoseconds, state: WorkState): WorkSummary {
+export function summariseWork(outcomes: Outcomes, span: Nanoseconds): Omit<WorkSummary, 'state'> {
   const { offered, done, failed, waits } = outcomes;
   const pending = offered - done - failed - waits.length;
-  return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending, state };
+  return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending };
 }
 
 /** @param span the length of the sliding window so far */
