@@ -2,7 +2,18 @@
 import { readFileSync } from 'node:fs';
 import { isAccessible } from './support/accessible.ts';
 import { expandRow, openDesign, watchFailure, weakSpots } from './support/design.ts';
-import { answerCard, backToAction, button, now, openScenario, untilOpened, WORK } from './support/person.ts';
+import {
+  answerCard,
+  backToAction,
+  button,
+  goTo,
+  now,
+  openScenario,
+  reload,
+  settle,
+  untilOpened,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const design = `title: Shop
@@ -75,7 +86,10 @@ test('by mouse alone, the first design of the README becomes one that passes its
   await expandRow(page, 'ads');
   await expect(list).toContainText('The check fails: reliability >= 99%');
   await expect(list).toContainText('api waits for ads without a timeout');
-  await expect(page.locator('.partcard[data-path]')).toHaveText([/users/, /lb/, /api/, /ads.*no timeout/]);
+  const path = [/users.*\d+% fail/, /lb/, /api.*\d{3} wait for ads/, /ads.*hangs/];
+  await expect(page.locator('.partcard.onpath')).toHaveText(path, WORK);
+  await expect(page.locator('.arrow[data-to=ads]')).toHaveText('no timeout');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/While ads hangs\s*(Failing|Stalled)/);
   await expect(list).toContainText(/Timeout of \d+ ms on api → ads.*\d+% → 0%/);
   await isAccessible(page, '.designcard');
   await button(page, 'Apply').first().click();
@@ -88,6 +102,9 @@ test('by mouse alone, the first design of the README becomes one that passes its
   }
   await expect(list).toContainText('The check passes', WORK);
 
+  await expect(page.getByText('risk accepted')).toHaveCount(3);
+  await expect(list).not.toContainText('own events');
+
   await list.getByText(/^\d+ accepted$/).click();
   await button(page, /^db crashes/).click();
   await button(page, 'Stop accepting').click();
@@ -96,4 +113,40 @@ test('by mouse alone, the first design of the README becomes one that passes its
   await expect(list).toContainText('The check passes', WORK);
   await button(page, 'Text').click();
   await expect(page.locator('.textpane')).toContainText(/# managed.*timeout: \d+ms.*accept:.*lb.*api-db/);
+});
+
+test('the failure of an open row is gone after Undo, an edit and a reload, and a deploy is named', async ({ page }) => {
+  const strip = page.getByRole('region', { name: 'Live metrics' });
+  const showFailure = async (): Promise<void> => {
+    await expandRow(page, 'api');
+    await expect(strip).toContainText('While', WORK);
+  };
+  const expectHealthy = async (): Promise<void> => {
+    await expect(strip).not.toContainText('While', WORK);
+    await settle(page);
+    await button(page, 'Step forward').focus();
+    await goTo(page, '7 s');
+    await expect(strip).toContainText(/State\s*Healthy/, WORK);
+  };
+  await openDesign(page, design.replace(/ {2}spare.*/s, ''));
+  await button(page, 'Find weak spots').click();
+  await showFailure();
+  await button(page, /^Undo/).click();
+  await expectHealthy();
+  await showFailure();
+  await button(page, /^api\b.*Service/i).click();
+  await page.getByRole('textbox', { name: 'Workers per instance' }).fill('2');
+  await page.keyboard.press('Enter');
+  await expectHealthy();
+  await showFailure();
+  await reload(page);
+  await expectHealthy();
+
+  await button(page, 'Find weak spots').click();
+  await showFailure();
+  for (const summary of await weakSpots(page).locator('summary').all()) await summary.click();
+  await button(page, /^api is deployed/).click();
+  await expect(strip).toContainText('While api is deployed', WORK);
+  await button(page, 'Watch this run').click();
+  await expect(button(page, /Shut down api/)).toBeAttached(WORK);
 });

@@ -201,17 +201,20 @@ export class Arrangement {
   }
 
   /**
-   * Loads the lanes' module when a node first has a column.
+   * Loads the lanes' module when a node first has a column, and then the layout that it needs.
    * @returns whether the scene has to wait for that module
    */
   private awaitsLanesModule(): boolean {
-    if (this.lanesModule || ![...this.known.values()].some(({ column }) => column !== undefined)) return false;
+    if (![...this.known.values()].some(({ column }) => column !== undefined)) return false;
+    const loading = this.lanesModule
+      ? this.lanesModule.loadLayout(this.parts.scenario())
+      : importWithRetry(() => import('./lanes/mount-lanes.ts')).then((module) => void (this.lanesModule = module));
+    if (!loading) return false;
     let stopped = false;
     this.stops.layout = () => {
       stopped = true;
     };
-    void importWithRetry(() => import('./lanes/mount-lanes.ts')).then((lanesModule) => {
-      this.lanesModule = lanesModule;
+    void loading.then(() => {
       const frame = this.parts.frame();
       if (!stopped && frame) this.rebuild(frame);
     });

@@ -1,4 +1,5 @@
 /** The interface through which the page calls the worker. The data types are in `workers/core/contract/`. */
+import type { PartPositions } from '../core/model/part-positions.ts';
 import type { CodePermission, RunningCode } from '../core/model/fault.ts';
 import type { Consequence } from '../core/model/consequence.ts';
 import type { Scenario } from '../core/model/scenario.ts';
@@ -83,8 +84,8 @@ export interface Simulator {
   open(request: OpenRequest): Promise<Answer<RunInfo>>;
   /** The protocols, each with a way to assign its roles to nodes, that the user can run on a hand-drawn network. */
   offers(): Promise<readonly Offer[]>;
-  /** A branch's scenario in the short form. */
-  shortForm(run: RunId, branch: BranchId): Promise<ShortForm>;
+  /** A branch's scenario in the short form, with the positions of its parts if these are given. */
+  shortForm(run: RunId, branch: BranchId, positions?: PartPositions): Promise<ShortForm>;
   /**
    * Parses and expands the text of a short-form scenario. On failure, the problem lists each error with its position.
    */

@@ -2,9 +2,11 @@ import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
+import { actTogether, listLastAction } from '../../run/state/act-together.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
@@ -31,8 +33,14 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const action = useStore(session.store, ({ followed }) => (followed?.isOwn ? followed.action : null));
   const repair = action && repairOf(action);
   if (!repair) return null;
+  const together = listLastAction(session.store.getState()).flatMap((each) => repairOf(each) ?? []);
+  const repairs = together.some((each) => isSameJson(each, repair)) ? together : [repair];
   return (
-    <button type="button" className="btn" onClick={() => void session.act(repair).then(() => session.player.play())}>
+    <button
+      type="button"
+      className="btn"
+      onClick={() => void actTogether(session, repairs).then(() => session.player.play())}
+    >
       <Icon name="heal" />
       {text(`answer.repair.${repair.kind}`)}
     </button>

@@ -10,12 +10,13 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
+import { listLastAction } from '../../run/state/act-together.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { editLabel } from './edit-label.ts';
 import { useScenarioBefore } from './useBranchAnswer.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
-import { suggestionLabel } from './suggestion-label.ts';
+import { abridged, suggestionLabel } from './suggestion-label.ts';
 
 type Props = {
   readonly runs: readonly RunOnPage[];
@@ -35,7 +36,10 @@ function lastChange(session: Session, answer: Props['answer'], before: Scenario 
     const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
     return editLabel(earlier ?? info.scenario, info.scenario);
   }
-  if (edit.kind !== 'remove') return actionText(edit.do, sessionNames(session));
+  if (edit.kind !== 'remove') {
+    const actions = edit.kind === 'add' ? listLastAction(session.store.getState()) : [edit.do];
+    return abridged(actions.map((action) => actionText(action, sessionNames(session)))).join(' · ');
+  }
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
   return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });
 }

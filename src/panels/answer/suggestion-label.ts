@@ -37,7 +37,7 @@ function actionLabel(action: LessonAction, names: DisplayNames): string {
 }
 
 /** One written action may stand for one on each link. */
-const abridged = (labels: string[]): string[] => (labels.length > 3 ? [`${labels[0]} …`] : labels);
+export const abridged = (labels: string[]): string[] => (labels.length > 3 ? [`${labels[0]} …`] : labels);
 
 function changeLabels(suggestion: Suggestion, scenario: Scenario, names: DisplayNames): string[] {
   const { set = {}, bugs = [], seed, without = [], do: actions = [], later = [] } = suggestion;

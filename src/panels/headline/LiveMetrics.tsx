@@ -27,9 +27,10 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const ofAnswer = answer ? answerFigures(answer, isAtAnswer.every(Boolean), text) : [];
   // The answer's figures replace the protocol's own. Delay, throughput and reliability stay.
   const withAnswer = ofResult ? ofAnswer : [...figures.filter(({ id }) => id !== 'key'), ...ofAnswer.slice(0, 1)];
+  const failure = useStore(session.store, (state) => state.previewedFailure)?.titleAt(session.player.playhead.time);
   const only = runs.length === 1 ? runs[0]! : null;
   return (
-    <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length}>
+    <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length} data-failure={failure}>
       {(ofAnswer.length > 0 ? withAnswer : (ofResult ?? figures)).map((figure) => (
         <Cell key={figure.id} session={session} id={figure.id} title={tooltipOf(figure)}>
           <span className="figurename">{figure.name} </span>
@@ -42,7 +43,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
       ))}
       {subject && !ofResult && subject.unit !== 'packets' ? (
         <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
-          <span className="figurename">{text('headline.state')} </span>
+          <span className="figurename">{failure ? text('headline.while', { failure }) : text('headline.state')} </span>
           {runs.map((run) => (
             <State key={run.letter} run={run} />
           ))}

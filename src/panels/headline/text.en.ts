@@ -23,6 +23,7 @@ export const texts = {
   'headline.reliability.formula':
     'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue} overdue) = {percent}%',
   'headline.key.formula': '{metric} on the command line',
+  'headline.while': 'While {failure}',
   'headline.state': 'State',
   'headline.state.healthy': 'Healthy',
   'headline.state.falling-behind': 'Falling behind',

@@ -21,6 +21,7 @@ export const texts = {
   'headline.reliability.definition': '已完成的占比，其余为失败或逾期。',
   'headline.reliability.formula': '从开始至今：完成 {done} ÷（{done} + 失败 {failed} + 逾期 {overdue}）= {percent}%',
   'headline.key.formula': '命令行中的 {metric}',
+  'headline.while': '{failure}期间',
   'headline.state': '状态',
   'headline.state.healthy': '正常',
   'headline.state.falling-behind': '积压',

@@ -11,7 +11,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { hasParts } from '../../stage/useIsSheet.ts';
-import { designCheckOf, forgetOtherDesign, forgetOtherRun } from './design-check.ts';
+import { designCheckOf, forgetOtherDesign, forgetOtherRun, inTurn } from './design-check.ts';
 import './weak-spots.css';
 
 type Props = { readonly session: Session };
@@ -34,12 +34,11 @@ export function offersWeakSpots({ info, lesson }: SessionState): boolean {
 export function DesignCard({ session }: Props): ReactNode {
   const scenario = useStore(session.store, ({ info }) => info.scenario);
   const isOpen = useStore(session.store, ({ showsWeakSpots }) => showsWeakSpots === true);
-  const isOpeningSpot = useStore(designCheckOf(session), ({ opened }) => opened === 'pending');
   useEffect(() => forgetOtherDesign(session, scenario), [session, scenario]);
   useEffect(() => () => designCheckOf(session).getState().task?.stop(), [session]);
   return (
     <div className={classes('designcard', { open: isOpen })}>
-      {isOpen && !isOpeningSpot ? <WeakSpots session={session} /> : null}
+      {isOpen ? <WeakSpots session={session} /> : null}
       <Questions session={session} isOpen={isOpen} />
     </div>
   );
@@ -54,7 +53,11 @@ function WeakSpots({ session }: Props): ReactNode {
     forgetOtherRun(session);
     const { start, task: running } = designCheckOf(session).getState();
     // Return to the branch that the list is about, without the failure that was opened from the list.
-    if (start) session.switchBranch(start.branch);
+    if (start) {
+      void inTurn(session, () =>
+        session.store.getState().previewedFailure ? undefined : session.switchBranch(start.branch),
+      );
+    }
     session.player.pause();
     if (running?.name !== 'spots') void loadSearches().then(async ({ findWeakSpots }) => findWeakSpots(session));
   }, [session, scenario]);

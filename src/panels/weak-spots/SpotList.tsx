@@ -12,8 +12,11 @@ import type { WeakSpots } from '../../../workers/service/contract.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { useShowsParts } from '../../stage/useIsSheet.ts';
+import { editingOf } from '../../stage/editor/system/editing.ts';
+import { hasParts, useShowsParts } from '../../stage/useIsSheet.ts';
 import { designCheckOf } from './design-check.ts';
+import { markParts } from './mark-parts.ts';
+import { previewSpot } from './open-spot.ts';
 import { SpotRow } from './SpotRow.tsx';
 import { tintStage } from './tint-stage.ts';
 
@@ -25,11 +28,19 @@ export function SpotList({ session, weakSpots }: Props): ReactNode {
   const language = useLanguage();
   const sentences = useMemo(() => new Sentences(baseline, language), [baseline, language]);
   const { of: scenario, expanded } = useStore(designCheckOf(session));
-  const drawing = useShowsParts(session) ? 'parts' : 'nodes';
+  const showsParts = useShowsParts(session);
+  const open = spots.find(({ id }) => id === expanded);
   useEffect(() => {
-    const lit = spots.find(({ id }) => id === expanded);
-    return drawing && tintStage(scenario, spots, lit, sentences, language);
-  }, [scenario, spots, expanded, sentences, language, drawing]);
+    if (!showsParts) return tintStage(scenario, spots, open, language);
+    const { store } = editingOf(session);
+    store.setState({ marks: markParts(spots, open, sentences, language) });
+    return () => store.setState({ marks: null });
+  }, [session, scenario, spots, open, sentences, language, showsParts]);
+  useEffect(
+    () =>
+      open && hasParts(session.store.getState()) ? previewSpot(session, open, sentences.failure(open)) : undefined,
+    [session, open, sentences],
+  );
   // Holds the rows in place under the pointer while results arrive.
   const [held, hold] = useState<readonly string[]>([]);
   const isComplete = spots.length === total;

@@ -9,7 +9,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { hasParts } from '../../stage/useIsSheet.ts';
-import { designCheckOf } from './design-check.ts';
+import { designCheckOf, returnToDesign } from './design-check.ts';
 import { acceptRow, applyFix, isRisk, stopAcceptingRow } from './design-edits.ts';
 import { openSpot } from './open-spot.ts';
 import { findFixes } from './searches.ts';
@@ -17,9 +17,9 @@ import { findFixes } from './searches.ts';
 type Props = { readonly session: Session; readonly spot: Spot; readonly sentences: Sentences };
 
 /** An edit replaces all rows, so the focus moves to the list. A double click makes one edit. */
-const onEdit = (edit: () => Promise<void>) => (event: MouseEvent) => {
+const onEdit = (session: Session, edit: () => Promise<void>) => (event: MouseEvent) => {
   event.currentTarget.closest('section')?.focus();
-  if (event.detail < 2) void edit();
+  if (event.detail < 2) void returnToDesign(session).then(edit);
 };
 
 function revealRow(element: Element | null): void {
@@ -80,7 +80,7 @@ function SpotDetails(props: Props): ReactNode {
           {text('design.watch')}
         </button>
         {isSystem && (spot.accepted || isRisk(spot)) ? (
-          <button type="button" onClick={onEdit(toggleAccepted)}>
+          <button type="button" onClick={onEdit(session, toggleAccepted)}>
             {text(spot.accepted ? 'design.unaccept' : 'design.accept')}
           </button>
         ) : null}
@@ -123,7 +123,7 @@ function FixList({ session, spot, sentences }: Props): ReactNode {
               type="button"
               className={classes('btn', { primary: at === 0 })}
               title={fix.title[language]}
-              onClick={onEdit(async () => applyFix(session, fix.design))}
+              onClick={onEdit(session, async () => applyFix(session, fix.design))}
             >
               {text('design.apply')}
             </button>

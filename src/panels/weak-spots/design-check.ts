@@ -19,6 +19,8 @@ export type DesignCheck = {
   readonly start?: { readonly branch: BranchId; readonly scenario: Scenario };
   /** The branch of the weak spot that was opened last; `pending` while it is made. */
   readonly opened?: BranchId | 'pending';
+  /** The branches that were made for expanded rows, by the id of their spot. */
+  readonly previews?: { readonly [spot: string]: BranchId };
   /** The id of the spot whose row is expanded. */
   readonly expanded?: string | undefined;
   /** The fixes that were tried, by the id of their spot. */
@@ -43,6 +45,26 @@ export function designCheckOf(session: Session): StoreApi<DesignCheck> {
   const check = checks.get(session) ?? createStore<DesignCheck>(() => ({ of: session.store.getState().info.scenario }));
   checks.set(session, check);
   return check;
+}
+
+const turns = new WeakMap<Session, Promise<void>>();
+
+/** The run of a weak spot takes several edits, which no other change of branch may interrupt. */
+export async function inTurn(session: Session, work: () => Promise<void> | void): Promise<void> {
+  const turn = (turns.get(session) ?? Promise.resolve()).then(work, work);
+  turns.set(session, turn);
+  await turn;
+}
+
+/** Leaves the run that an expanded row shows. */
+export async function returnToDesign(session: Session): Promise<void> {
+  await inTurn(session, () => {
+    const { left } = session.store.getState().previewedFailure ?? {};
+    if (!left) return;
+    session.store.setState({ previewedFailure: undefined });
+    session.switchBranch(left.branch);
+    session.player.seekTime(left.time);
+  });
 }
 
 /** Discards the results if the user has switched to a branch that they are not about. */

@@ -2,18 +2,18 @@ import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
-import { designCheckOf } from './design-check.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import { designCheckOf, inTurn, returnToDesign } from './design-check.ts';
 import { addRollingUpdate } from './design-edits.ts';
 
-/** Makes the run of a weak spot a branch of the run on the page, and plays it from its failure. */
-export async function openSpot(session: Session, { id }: Spot): Promise<void> {
+/** Makes the run of a weak spot a branch of the run on the page. */
+async function branchSpot(session: Session, { id }: Spot): Promise<void> {
   const { start, plan } = designCheckOf(session).getState();
   const { interventions, updated } = plan!.trials.find(({ failure }) => failure.id === id)!;
   const own = start!.scenario.interventions;
   const from = plan!.terms.baseline.fromMs * MILLISECOND;
   const added = interventions.slice(own.filter(({ at }) => at.time === 0).length);
   session.player.pause();
-  session.store.setState({ showsWeakSpots: false, hover: null });
   session.switchBranch(start!.branch);
   designCheckOf(session).setState({ opened: 'pending' });
   if (updated) await addRollingUpdate(session, updated, from);
@@ -24,5 +24,44 @@ export async function openSpot(session: Session, { id }: Spot): Promise<void> {
   const inOrder = added.toSorted((a, b) => Number(a.at.time === from) - Number(b.at.time === from));
   for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action });
   designCheckOf(session).setState({ opened: session.store.getState().branch });
-  if (!session.store.getState().startsPaused) session.player.play();
+}
+
+/** Leaves the list, and plays the run of a weak spot from its failure. */
+export async function openSpot(session: Session, spot: Spot): Promise<void> {
+  const { store, player } = session;
+  await inTurn(session, async () => {
+    const { previewedFailure, branches, branch } = store.getState();
+    store.setState({ showsWeakSpots: false, hover: null, previewedFailure: undefined });
+    if (previewedFailure) player.seekEvent(findBranch(branches, branch)!.forkEvent);
+    else await branchSpot(session, spot);
+    if (!store.getState().startsPaused) player.play();
+  });
+}
+
+/** Shows the run of a weak spot just before its repair. @returns a function that returns to the design */
+export function previewSpot(session: Session, spot: Spot, title: string): () => void {
+  const [{ store, player }, check] = [session, designCheckOf(session)];
+  let isOpen = true;
+  const close = async (): Promise<void> => {
+    check.setState({ expanded: undefined });
+    await returnToDesign(session);
+  };
+  void inTurn(session, async () => {
+    const { start, plan, previews } = check.getState();
+    if (!isOpen || !start || !plan) return;
+    const [known, { time }] = [previews?.[spot.id], player.playhead];
+    if (known === undefined) await branchSpot(session, spot);
+    const opened = known ?? store.getState().branch;
+    check.setState({ opened, previews: { ...previews, [spot.id]: opened } });
+    session.switchBranch(opened);
+    const { fromMs, forMs } = plan.terms.baseline;
+    const [from, until] = [fromMs * MILLISECOND, (fromMs + forMs) * MILLISECOND];
+    const titleAt = (now: number) => (now >= from && now < until ? title : undefined);
+    store.setState({ previewedFailure: { titleAt, left: { branch: start.branch, time }, close } });
+    player.seekTime(until - MILLISECOND);
+  });
+  return () => {
+    isOpen = false;
+    void returnToDesign(session);
+  };
 }

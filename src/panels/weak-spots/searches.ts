@@ -9,6 +9,7 @@ import { compareTrials, estimateRemainingMs } from '../../../workers/analysis/we
 import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows } from '../../../workers/analysis/weak-spots/report/rows.ts';
 import type { Language } from '../../../workers/analysis/weak-spots/report/sentences.ts';
+import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { Answer, Fixes, Spot, WeakSpotPlan } from '../../../workers/service/contract.ts';
@@ -161,7 +162,7 @@ export async function saveReport(session: Session, language: Language): Promise<
   const page = pageAddress('#').replace(/[?#].*/, '');
   const options = ['--faults', 'all', ...(isSystem(scenario) ? ['--fixes'] : [])];
   const answer = await session.simulator.writeReport(
-    { scenario },
+    { scenario: withPartPositions(scenario, session.store.getState().partPositions) },
     { language, weakSpots: { ...weakSpots!, spots }, capacity, page, options },
   );
   if (answer.ok) download(new Blob([answer.value], { type: 'text/html' }), `${scenario.id}-report.html`);

@@ -219,6 +219,7 @@ type Configure = Extract<Intervention, { kind: 'configure' }>;
 /**
  * The last part of the translation key for a change of settings:
  * - `NAME.on` or `NAME.off`: a node is added to or removed from the list setting NAME.
+ * - `NAME.changed`: a change of NAME has words of its own.
  * - `set-of`: one node's entry in a list changes.
  * - `set`: a single setting with a translated name changes.
  * - `configure`: any other change.
@@ -230,6 +231,7 @@ function settingKind({ node, set, of }: Configure): string {
   const about = of?.node ?? node;
   const listed = about !== undefined && Array.isArray(value) && (value as readonly Json[]).includes(about);
   if (about !== undefined && hasText(`action.${name}.on`)) return `${name}.${listed ? 'on' : 'off'}`;
+  if (hasText(`action.${name}.changed`)) return `${name}.changed`;
   if (of?.place !== undefined && hasText(`setting.${name}.one`)) return 'set-of';
   return hasText(`setting.${name}`) ? 'set' : 'configure';
 }

@@ -38,7 +38,7 @@ const writer = randomId();
 
 /** Converts a session to a recording. The digest is left out, so that autosave need not wait for the worker. */
 function recordingOf(session: Session, second?: Session): Recording {
-  const { info, index, branches, branch, comment: written } = session.store.getState();
+  const { info, index, branches, branch, comment: written, previewedFailure } = session.store.getState();
   const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
   // If the user has dismissed the comment that came with the recording, that comment is still saved.
   const comment = written || info.recorded?.comment;
@@ -53,6 +53,12 @@ function recordingOf(session: Session, second?: Session): Recording {
       violations: index?.violations ?? [],
     }),
     ...viewState,
+    // The user has not caused the failure that a row of weak spots shows.
+    ...(previewedFailure && {
+      ...recordedBranches(scenario, branches, previewedFailure.left.branch),
+      playhead: -1,
+      time: 0,
+    }),
     ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),
   };
@@ -91,9 +97,9 @@ function advance(name: Name): void {
 }
 
 /** The parts of a recording that count as the user's work; the playhead and the view settings do not. */
-function workIn({ scenario, branches, positions, comment, lesson, progress, beside }: Recording): Json {
+function workIn({ scenario, branches, positions, partPositions, comment, lesson, progress, beside }: Recording): Json {
   const written = [comment ?? null, lesson ?? null, progress ?? null];
-  return [scenario, branches, positions ?? null, written, beside ? workIn(beside) : null];
+  return [scenario, branches, positions ?? null, partPositions ?? null, written, beside ? workIn(beside) : null];
 }
 
 /**
@@ -192,7 +198,13 @@ function isWork(session: OpenSession, recording: Recording): boolean {
   const isCompared = recording.beside !== undefined && recording.scenario.opening.beside === undefined;
   const isChanged = [recording, recording.beside].some(
     (run) =>
-      run && (run.branches.length > 0 || algorithmCode(run.scenario) || run.positions || run.comment || run.lesson),
+      run &&
+      (run.branches.length > 0 ||
+        algorithmCode(run.scenario) ||
+        run.positions ||
+        run.partPositions ||
+        run.comment ||
+        run.lesson),
   );
   return isBrought || isCompared || isChanged || session.store.getState().drafts.length > 0;
 }
@@ -303,7 +315,9 @@ export function startAutosave(session: OpenSession, pair: Pair | null): () => vo
       now.selection !== before.selection ||
       now.hidden !== before.hidden ||
       (before.playing && !now.playing);
-    const doing = (['positions', 'comment', 'lesson', 'drafts'] as const).some((part) => now[part] !== before[part]);
+    const doing = (['positions', 'partPositions', 'comment', 'lesson', 'drafts'] as const).some(
+      (part) => now[part] !== before[part],
+    );
     if (done || doing) {
       touchedSessions.add(first);
       const name = names.get(first) ?? (restoredRecordOf(first) && nameOf(first));

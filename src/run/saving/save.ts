@@ -1,5 +1,6 @@
 import type { Problem, RecordingExtras } from '../../../workers/service/contract.ts';
 import { attachedHeader } from '../../../workers/core/model/attachment.ts';
+import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
 import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
@@ -44,6 +45,7 @@ export function saveScenario(session: Session): Promise<Problem | null> {
     branches,
     branch,
     positions,
+    partPositions,
   } = session.store.getState();
   const moved = new Map(Object.entries(positions));
   const nodes = scenario.topology.nodes.map((node) => {
@@ -54,7 +56,12 @@ export function saveScenario(session: Session): Promise<Problem | null> {
   const $schema = new URL('schema/scenario.schema.json', location.href).href;
   return saveJson(
     session,
-    { $schema, ...scenario, topology: { ...scenario.topology, nodes }, interventions },
+    {
+      $schema,
+      ...withPartPositions(scenario, partPositions),
+      topology: { ...scenario.topology, nodes },
+      interventions,
+    },
     `${scenario.id}.scenario.json`,
   );
 }

@@ -14,7 +14,16 @@ import type {
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { addressAt, factsOfBranch, findBranch, isDrawn, isRenaming, momentIn, trunkAt } from '../state/branches.ts';
+import {
+  addressAt,
+  continuesAction,
+  factsOfBranch,
+  findBranch,
+  isDrawn,
+  isRenaming,
+  momentIn,
+  trunkAt,
+} from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import type { Stop } from '../playback/shared-clock.ts';
 import type { SessionState } from '../state/types.ts';
@@ -107,6 +116,7 @@ export class RunHistory {
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
     this.turnTo(info.parent, { undone: [...undone, branch] });
+    if (continuesAction(info)) return this.undo();
     return isRenaming(info)
       ? this.here()
       : { branch: info.parent, event: info.early ? null : info.forkEvent - 1, time: info.forkTime };
@@ -117,7 +127,7 @@ export class RunHistory {
     const info = findBranch(branches, undone.at(-1) ?? -1);
     if (!info) return null;
     this.turnTo(info.branch, { undone: undone.slice(0, -1) });
-    return this.stopAt(info);
+    return continuesAction(findBranch(branches, undone.at(-2) ?? -1)) ? this.redo() : this.stopAt(info);
   }
 
   /**

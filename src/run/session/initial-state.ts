@@ -20,6 +20,7 @@ function savedView(facts: SessionState['info'], recorded: Partial<Recorded> = {}
     speed: speed ?? facts.scenario.opening.speed,
     isAuto: speed === undefined,
     positions,
+    partPositions: recorded.partPositions,
     comment,
     hidden: hidden ? hiddenAmong(facts, hidden) : (facts.belowSubject ?? []),
   };

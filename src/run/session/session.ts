@@ -224,7 +224,8 @@ export class OpenSession implements Session {
 
   private turn(way: 'undo' | 'redo'): void {
     if (turnMove(this, way)) return;
-    if (this.pair) this.pair[way]();
+    if (this.state.previewedFailure) void this.state.previewedFailure.close();
+    else if (this.pair) this.pair[way]();
     else this.go(this.history[way]());
   }
 

@@ -8,19 +8,24 @@ import type { Session, SessionState } from './types.ts';
 
 type Point = { readonly x: number; readonly y: number };
 
-/** A drag of a node. `other` is the position that undo restores, or that redo restores if the move `isUndone`. */
-export type Move = {
-  readonly node: NodeId;
+type Change<Node, Place> = { readonly node: Node; readonly at: Place; readonly other: Place };
+
+/**
+ * A drag of a node, or without a node a change of the parts' positions. `other` is what undo restores, or what redo
+ * restores if the move `isUndone`.
+ */
+export type Move = (Change<NodeId, Point> | Change<null, SessionState['partPositions']>) & {
   readonly branch: BranchId;
-  readonly at: Point;
-  readonly other: Point;
   readonly isUndone: boolean;
 };
 
 /** The node drag that the next undo or redo reverses; undefined if there is none, or it was made in another branch. */
-export function nextMove({ moves = [], branch }: SessionState, way: 'undo' | 'redo'): Move | undefined {
+export function nextMove(
+  { moves = [], branch, previewedFailure }: SessionState,
+  way: 'undo' | 'redo',
+): Move | undefined {
   const move = way === 'undo' ? moves.findLast(({ isUndone }) => !isUndone) : moves.find(({ isUndone }) => isUndone);
-  return move?.branch === branch ? move : undefined;
+  return [branch, previewedFailure?.left.branch ?? branch].includes(move?.branch ?? -1) ? move : undefined;
 }
 
 export function recordMove({ store }: Session, node: NodeId, from: Point, to: Point): void {
@@ -30,6 +35,13 @@ export function recordMove({ store }: Session, node: NodeId, from: Point, to: Po
   store.setState({ moves: [...done, { node, branch, at: to, other: from, isUndone: false }] });
 }
 
+const turn = <Own extends Move>(move: Own): Own => ({
+  ...move,
+  at: move.other,
+  other: move.at,
+  isUndone: !move.isUndone,
+});
+
 /**
  * Undoes or redoes a node drag in the store; the network view then moves the node.
  * @returns false if there was no drag to undo or redo
@@ -37,7 +49,7 @@ export function recordMove({ store }: Session, node: NodeId, from: Point, to: Po
 export function turnMove({ store }: Session, way: 'undo' | 'redo'): boolean {
   const move = nextMove(store.getState(), way);
   if (!move) return false;
-  const turned = { ...move, at: move.other, other: move.at, isUndone: !move.isUndone };
-  store.setState(({ moves = [] }) => ({ moves: moves.map((each) => (each === move ? turned : each)) }));
+  if (move.node === null) store.setState({ partPositions: move.other });
+  store.setState(({ moves = [] }) => ({ moves: moves.map((each) => (each === move ? turn(move) : each)) }));
   return true;
 }

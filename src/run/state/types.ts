@@ -164,6 +164,7 @@ export type SessionState = {
   readonly selection: Selection | null;
   /** The positions of the nodes that the user has dragged. */
   readonly positions: NonNullable<ViewState['positions']>;
+  readonly partPositions?: ViewState['partPositions'];
   /** The comment that came with a shared run; empty once the user has dismissed it. */
   readonly comment?: string;
   /** What the user has asked the "Why?" panel to explain, such as an event or a loss. */
@@ -195,6 +196,15 @@ export type SessionState = {
   readonly showsParts?: boolean;
   /** The list of weak spots replaces the answer. */
   readonly showsWeakSpots?: boolean;
+  /** The current branch only illustrates a row of that list. `close` returns to the place that was `left` for it. */
+  readonly previewedFailure?:
+    | {
+        /** The failure in words, at the times at which it lasts. */
+        readonly titleAt: (time: Nanoseconds) => string | undefined;
+        readonly left: { readonly branch: BranchId; readonly time: Nanoseconds };
+        readonly close: () => Promise<void>;
+      }
+    | undefined;
   /** Whether the text editor is open. Default: open for a user's code, closed for a scenario's YAML. */
   readonly writing?: boolean;
   readonly drafts: readonly Draft[];

@@ -290,7 +290,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       hello: (version) => ask((remote) => remote.hello(version)),
       open: (request) => askToOpen((remote) => remote.open(request)),
       offers: () => ask((remote) => remote.offers()),
-      shortForm: (run, branch) => askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch)),
+      shortForm: (run, branch, positions) =>
+        askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch, positions)),
       readShort: (text) => askAny<Answer<Scenario>>((remote) => remote.readShort(text)),
       nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
       expand: (document) => askAny<Answer<Scenario>>((remote) => remote.expand(document)),

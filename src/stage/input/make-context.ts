@@ -105,7 +105,8 @@ export function contextOf({
   const stopMoves = store.subscribe(({ moves }, before) => {
     if (moves === before.moves) return;
     const turned = moves?.find((move) => !before.moves?.includes(move));
-    const node = turned && arrangement.scene.node(turned.node);
+    if (!turned || turned.node === null) return;
+    const node = arrangement.scene.node(turned.node);
     if (node) context.moveNode(node, turned.at);
   });
   closed.addEventListener('abort', stopMoves);

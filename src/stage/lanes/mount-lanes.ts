@@ -15,6 +15,8 @@ import { coveredByBand, mountBand } from './band.ts';
 import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
+import type * as OrderTiers from './order-tiers.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
 import { mountQueues } from './queues.ts';
@@ -25,23 +27,34 @@ import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 
 export { outgrows, rowsIn } from './frames.ts';
 
+let orderTiers: typeof OrderTiers.orderTiers | undefined;
+
+/** Loads the layered layout for a system. @returns null if it is there, or if each part has a column to itself */
+export function loadLayout({ source, topology }: Scenario): Promise<void> | null {
+  const columns = new Set(topology.nodes.map(({ column }) => column));
+  if (orderTiers || Object.keys(source?.document['parts'] ?? {}).length <= columns.size) return null;
+  return importWithRetry(() => import('./order-tiers.ts')).then((module) => void (orderTiers = module.orderTiers));
+}
+
 /**
  * Lays out the nodes in rows if tickets are drawn and there is room, otherwise in columns.
  * @param queues the number of queues of each node
  * @returns null if the nodes have no fixed columns
  */
 export function layOutLanes(
-  { processes, topology }: Scenario,
+  scenario: Scenario,
   kinds: Kinds,
   links: readonly LinkSpec[],
   size: Size,
   queues: ReadonlyMap<NodeId, number>,
 ): LaneLayout | null {
+  const { processes, topology } = scenario;
   const rows = processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
     ? planRows(kinds, size)
     : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
-  const columns = planTiers(topology.nodes, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
+  const ordered = orderTiers && topology.nodes[0]?.column !== undefined ? orderTiers(scenario) : topology.nodes;
+  const columns = planTiers(ordered, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
 

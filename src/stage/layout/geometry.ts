@@ -24,6 +24,8 @@ export type Curve = {
   readonly bend?: Bend;
   /** The path bends around nodes that lie between its ends. */
   readonly around?: true;
+  /** A path of many bends, in place of the control points: its points at equal fractions. */
+  readonly points?: readonly Point[];
 };
 
 type Bend = { readonly at: Point; readonly share: number };
@@ -76,7 +78,11 @@ export function loopCurve(middle: Point, halfHeight: number, size: number): Curv
 
 export function pointAt(curve: Curve, fraction: number): Point {
   if (curve.straight) return between(curve.from, curve.to, fraction);
-  const { bend } = curve;
+  const { bend, points } = curve;
+  if (points) {
+    const at = fraction * (points.length - 1);
+    return between(points[Math.floor(at)] ?? curve.from, points[Math.ceil(at)] ?? curve.to, at % 1);
+  }
   if (!bend) return cubicAt(curve, curve.to, fraction);
   return fraction < bend.share
     ? cubicAt(curve, bend.at, fraction / bend.share)
@@ -103,7 +109,8 @@ export function angleAt(curve: Curve, fraction: number): number {
 }
 
 /** Fractions close enough to each other that the curve is nearly straight between them. */
-function fractionsOf({ straight, bend }: Curve): readonly number[] {
+function fractionsOf({ straight, bend, points }: Curve): readonly number[] {
+  if (points) return points.map((_, at) => at / (points.length - 1));
   if (straight) return [0, 1];
   const share = bend?.share ?? 1;
   const fractions = Array.from({ length: 17 }, (_, at) => (at / 16) * share);
@@ -124,6 +131,10 @@ export function lengthOf(curve: Curve): number {
 export function piece(curve: Curve, start: number, end: number): Curve {
   const { bend } = curve;
   if (curve.straight || (bend && start >= bend.share)) return straightCurve(pointAt(curve, start), pointAt(curve, end));
+  if (curve.points) {
+    const points = fractionsOf(curve).map((fraction) => pointAt(curve, start + fraction * (end - start)));
+    return { ...curve, from: points[0]!, to: points.at(-1)!, points };
+  }
   if (bend) {
     const { from, first, second } = curve;
     const bent: Curve = { from, first, second, to: bend.at, straight: false };
@@ -156,8 +167,8 @@ function short(value: number): string {
 
 export function pathOf(curve: Curve): string {
   const place = (point: Point): string => `${short(point.x)} ${short(point.y)}`;
-  const { from, first, second, to, straight, bend } = curve;
-  if (straight) return `M${place(from)}L${place(to)}`;
+  const { from, first, second, to, straight, bend, points } = curve;
+  if (straight || points) return `M${(points ?? [from, to]).map(place).join('L')}`;
   const bent = `M${place(from)}C${place(first)} ${place(second)} ${place(bend?.at ?? to)}`;
   return bend ? `${bent}L${place(to)}` : bent;
 }
@@ -165,11 +176,12 @@ export function pathOf(curve: Curve): string {
 /** Draws a curve on a canvas. */
 export function traceCurve(
   pen: Pick<CanvasPath, 'moveTo' | 'lineTo' | 'bezierCurveTo'>,
-  { from, first, second, to, straight, bend }: Curve,
+  { from, first, second, to, straight, bend, points }: Curve,
 ): void {
   const end = bend?.at ?? to;
   pen.moveTo(from.x, from.y);
-  if (!straight) pen.bezierCurveTo(first.x, first.y, second.x, second.y, end.x, end.y);
+  if (points) for (const { x, y } of points) pen.lineTo(x, y);
+  else if (!straight) pen.bezierCurveTo(first.x, first.y, second.x, second.y, end.x, end.y);
   if (straight || bend) pen.lineTo(to.x, to.y);
 }
 

@@ -81,7 +81,7 @@ export type Lanes = {
   scaled(scale: number): Detail;
   /** Null for a mark outside the lanes. */
   sizeOf(node: NodeMark): MarkSize | null;
-  curveOf(link: LinkMark): Curve | null;
+  curveOf(link: LinkMark, nodes: readonly NodeMark[]): Curve | null;
   /** Radius of a message's glyph (px). */
   readonly radius: number;
   /** The queue of tickets above the nodes, if they are in rows. */
@@ -152,7 +152,7 @@ export class Scene {
   }
 
   private curveOf(link: LinkMark): Curve {
-    return this.lanes?.curveOf(link) ?? curveOf(link, link.lane * LANE || detourOf(link, this.nodes));
+    return this.lanes?.curveOf(link, this.nodes) ?? curveOf(link, link.lane * LANE || detourOf(link, this.nodes));
   }
 
   private placeNode(node: NodeMark, camera: Transform): void {

@@ -1,30 +1,31 @@
 /** The network as SVG, with a box for each part or node, tinted by its worst failure. */
 import type { Spot } from '../../core/contract/weak-spots.ts';
 import type { NodeId, NodeSpec, Topology } from '../../core/model/topology.ts';
+import { readPartPositions } from '../../core/model/part-positions.ts';
+import type { Expanded } from '../../io/scenarios/short/expand.ts';
+import { enclose, type Box, type Point } from '../diagram/boxes.ts';
+import { listCalls, listFrames, placeCards, wrapName, type Card } from '../diagram/layout.ts';
+import { drawRoute, routeArrows } from '../diagram/routes.ts';
 import { widthOf } from '../sweep/report/chart.ts';
 import { findWorst, findWorstAt, severityOf } from '../weak-spots/report/ranking.ts';
 import type { Sentences } from '../weak-spots/report/sentences.ts';
 import { markup, type Markup } from './markup.ts';
 
-type Point = { readonly x: number; readonly y: number };
-type Box = Point & { readonly name: string; readonly nodes: readonly NodeSpec[] };
+type NamedBox = Box & { readonly name: string; readonly nodes: readonly NodeId[] };
+type Line = { readonly start: NamedBox; readonly end: NamedBox; readonly line: string; readonly label: Point };
+type Layout = {
+  readonly boxes: readonly NamedBox[];
+  readonly lines: readonly (Line & { readonly head?: string; readonly kind?: string })[];
+  readonly frames: ReturnType<typeof listFrames>;
+  readonly bounds: Box;
+};
 
 const WIDTH = 700;
-const BOX_HEIGHT = 36;
+const BOX = { width: 84, height: 36 };
 const ROW = 50;
-/** The height of a drawing that has no columns. */
 const MAP_HEIGHT = 330;
 /** More boxes would cover each other. */
 const BOXES_MAX = 40;
-
-/** Places each box in its column, and centres the columns. */
-function placeInColumns(groups: readonly (readonly NodeSpec[])[]): Point[] {
-  const columnOf = (nodes: readonly NodeSpec[]): number => nodes[0]!.column!;
-  return groups.map((nodes) => {
-    const column = groups.filter((other) => columnOf(other) === columnOf(nodes));
-    return { x: columnOf(nodes), y: ROW * (column.indexOf(nodes) - (column.length - 1) / 2) };
-  });
-}
 
 function placeOnMap(nodes: readonly NodeSpec[]): Point[] {
   const known = nodes.map(({ position, drawn }) =>
@@ -48,38 +49,71 @@ function stretch(values: readonly number[], from: number, to: number): number[] 
 }
 
 /** Moves each box down until it covers none of those above it. */
-function separate(boxes: readonly Box[], boxWidth: number): Box[] {
-  const placed: Box[] = [];
+function separate(boxes: readonly NamedBox[]): NamedBox[] {
+  const placed: NamedBox[] = [];
   for (const box of boxes.toSorted((a, b) => a.y - b.y)) {
-    const above = placed.filter(({ x }) => Math.abs(x - box.x) < boxWidth);
+    const above = placed.filter(({ x }) => Math.abs(x - box.x) < BOX.width);
     placed.push({ ...box, y: Math.max(box.y, ...above.map(({ y }) => y + ROW)) });
   }
   return placed;
 }
 
-function layOut({ nodes }: Topology, partOf: ReadonlyMap<NodeId, string>) {
-  const byPart = new Map<string, NodeSpec[]>();
-  for (const node of nodes) {
-    const key = partOf.get(node.id) ?? node.id;
-    byPart.set(key, [...(byPart.get(key) ?? []), node]);
-  }
-  const groups = [...byPart.values()];
-  const hasColumns = nodes.every(({ column }) => column !== undefined);
-  const points = hasColumns ? placeInColumns(groups) : placeOnMap(groups.map(([first]) => first!));
-  const across = hasColumns ? new Set(points.map(({ x }) => x)).size : 5;
-  const boxWidth = Math.min(hasColumns ? 110 : 84, (0.66 * WIDTH) / across);
+function layOutNetwork({ nodes, links }: Topology): Layout {
+  const points = placeOnMap(nodes);
   const xs = stretch(
     points.map(({ x }) => x),
-    boxWidth / 2 + 1,
-    WIDTH - boxWidth / 2 - 1,
+    0,
+    WIDTH - BOX.width,
   );
-  const top = Math.min(...points.map(({ y }) => y)) - ROW / 2;
-  const wanted = [...byPart].map(([part, own], at): Box => {
-    const name = partOf.size > 0 ? part : (own[0]!.name ?? own[0]!.label);
-    return { name, nodes: own, x: xs[at]!, y: points[at]!.y - top };
-  });
-  const boxes = separate(wanted, boxWidth);
-  return { boxes, boxWidth, hasColumns, height: Math.max(...boxes.map(({ y }) => y)) + ROW / 2 };
+  const boxes = separate(
+    nodes.map(({ id, name, label: short }, at) => ({
+      ...BOX,
+      name: name ?? short,
+      nodes: [id],
+      x: xs[at]!,
+      y: points[at]!.y,
+    })),
+  );
+  const lines = boxes.flatMap((start, at) =>
+    boxes
+      .slice(at + 1)
+      .filter((end) => listLinks(links, start, end).length > 0)
+      .map((end) => {
+        const [a, b] = [middleOf(start), middleOf(end)];
+        return { start, end, line: `M${a.x} ${a.y}L${b.x} ${b.y}`, label: middleOf(enclose([a, b])) };
+      }),
+  );
+  return { boxes, lines, frames: [], bounds: enclose(boxes) };
+}
+
+function layOutSystem({ scenario, parts, instances }: Expanded): Layout {
+  const regionsOf = (own: typeof instances): string[] => [...new Set(own.flatMap(({ region }) => region ?? []))];
+  const instancesOf = (name: string) => instances.filter(({ part }) => part === name);
+  const graph = {
+    parts: parts.map(({ name }) => ({ name, count: instancesOf(name).length, regions: regionsOf(instancesOf(name)) })),
+    regions: regionsOf(instances),
+    calls: parts.flatMap((part) => listCalls(part.name, (kind) => part[kind] ?? [])),
+  };
+  const cards = placeCards(graph, readPartPositions(scenario.source!.document));
+  const boxOf = (card: Card): NamedBox => {
+    const nodes = instancesOf(card.part).flatMap(({ id, region }) => (region === card.region ? id : []));
+    return { ...card, name: card.part, nodes };
+  };
+  const [routes, frames] = [routeArrows(cards, graph.calls), listFrames(cards)];
+  return {
+    boxes: cards.map(boxOf),
+    lines: routes.map((route) => ({ ...route, ...drawRoute(route), start: boxOf(route.start), end: boxOf(route.end) })),
+    frames,
+    bounds: enclose([...cards, ...frames, ...routes.flatMap(({ points }) => points)]),
+  };
+}
+
+const middleOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
+
+function listLinks(links: Topology['links'], ...sides: readonly NamedBox[]): string[] {
+  return links.flatMap(({ id, ends }) =>
+    sides.every(({ nodes }) => ends.some((end) => nodes.includes(end))) ? id : [],
+  );
 }
 
 /** A long name is squeezed into its box. */
@@ -88,51 +122,51 @@ function label(text: string, { x, y }: Point, room: number, kind: string): Marku
   return markup`<text class="${kind}" x="${x}" y="${y}"${squeezed}>${text}</text>`;
 }
 
-/**
- * @param partOf the part of each node of a system
- * @returns null for a network that is too large
- */
+/** @returns null for a network that is too large */
 export function drawDiagram(
   topology: Topology,
-  partOf: ReadonlyMap<NodeId, string>,
+  system: Expanded | null,
   spots: readonly Spot[],
   sentences: Sentences,
 ): Markup | null {
-  if (new Set(topology.nodes.map(({ id }) => partOf.get(id) ?? id)).size > BOXES_MAX) return null;
-  const { boxes, boxWidth, hasColumns, height } = layOut(topology, partOf);
+  if ((system?.parts ?? topology.nodes).length > BOXES_MAX) return null;
+  const { boxes, lines, frames, bounds } = system ? layOutSystem(system) : layOutNetwork(topology);
   const path = findWorst(spots)?.cause?.path ?? [];
   const read = (kind: 'node' | 'link', ids: readonly string[]) => {
     const spot = findWorstAt(spots, kind, ids);
     return { tint: `tint${spot ? severityOf(spot) : 0}`, figure: spot ? sentences.figure(spot) : '' };
   };
-  const lines = boxes.flatMap((a) =>
-    boxes.flatMap((b) => {
-      const joins = (one: Box, other: Box, [from, to]: readonly NodeId[]): boolean =>
-        one.nodes.some(({ id }) => id === from) && other.nodes.some(({ id }) => id === to);
-      const links = topology.links.filter(({ ends }) => joins(a, b, ends) || joins(b, a, ends));
-      if (links.length === 0 || (a.x - b.x || a.y - b.y) >= 0) return [];
-      const { tint, figure } = read(
-        'link',
-        links.map(({ id }) => id),
-      );
-      const inset = hasColumns && a.x < b.x ? boxWidth / 2 : 0;
-      const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 - 4 };
-      const course = `M${a.x + inset} ${a.y}L${b.x - inset} ${b.y}`;
-      const isLit = path.some((part, at) => part === a.name && [path[at - 1], path[at + 1]].includes(b.name));
-      const line = markup`${isLit && markup`<path class="lit" d="${course}"/>`}<path class="${tint}" d="${course}"/>`;
-      return { line, figure: figure !== '' && label(figure, middle, WIDTH, 'figure') };
-    }),
+  const regions = frames.map(
+    (frame) =>
+      markup`<g class="region">${drawBox(frame)}<text x="${frame.x + 10}" y="${frame.y + 18}">${frame.region}</text></g>`,
   );
-  const drawn = boxes.map(({ name, nodes, x, y }) => {
-    const { tint, figure } = read(
-      'node',
-      nodes.map(({ id }) => id),
-    );
-    const title = nodes.length > 1 ? `${name} ×${nodes.length}` : name;
-    return markup`<g class="${tint}${path.includes(name) && ' lit'}">
-<rect x="${x - boxWidth / 2}" y="${y - BOX_HEIGHT / 2}" width="${boxWidth}" height="${BOX_HEIGHT}" rx="7"/>
-${label(title, { x, y: y + (figure ? -3 : 4) }, boxWidth - 8, 'name')}${label(figure, { x, y: y + 12 }, boxWidth, '')}</g>`;
+  const links = lines.map(({ start, end, line, head, kind = '', label: place }) => {
+    const { tint, figure } = read('link', listLinks(topology.links, start, end));
+    const isLit = path.some((part, at) => part === start.name && [path[at - 1], path[at + 1]].includes(end.name));
+    return {
+      light: isLit && markup`<path class="lit" d="${line}"/>`,
+      line: markup`<path class="${tint} ${kind}" d="${line}"/>${head !== undefined && markup`<path class="${tint} head" d="${head}"/>`}`,
+      figure: figure !== '' && label(figure, { ...place, y: place.y - 5 }, WIDTH, 'figure'),
+    };
   });
-  const content = [lines.map(({ line }) => line), lines.map(({ figure }) => figure), drawn];
-  return markup`<svg class="diagram" viewBox="0 0 ${WIDTH} ${height}">${content}</svg>`;
+  const drawn = boxes.map((box) => {
+    const [{ name, nodes, width }, { x, y }, { tint, figure }] = [box, middleOf(box), read('node', box.nodes)];
+    const title = system ? wrapName(name) : [name];
+    const rows = [
+      ...title.with(title.length - 1, title.at(-1) + (nodes.length > 1 ? ` ×${nodes.length}` : '')),
+      figure,
+    ].filter(Boolean);
+    const texts = rows.map((row, at) =>
+      label(row, { x, y: y + 10 + 12.5 * (at - rows.length / 2) }, width - 8, at < title.length ? 'name' : ''),
+    );
+    return markup`<g class="${tint}${path.includes(name) && ' lit'}">${drawBox(box)}${texts}</g>`;
+  });
+  const layers = (['light', 'line', 'figure'] as const).map((layer) => links.map((link) => link[layer]));
+  const width = Math.max(WIDTH, bounds.width);
+  const view = [middleOf(bounds).x - width / 2, bounds.y - 8, width, bounds.height + 16].join(' ');
+  return markup`<svg class="diagram" viewBox="${view}">${[regions, layers, drawn]}</svg>`;
+}
+
+function drawBox({ x, y, width, height }: Box): Markup {
+  return markup`<rect x="${x}" y="${y}" width="${width}" height="${height}" rx="7"/>`;
 }

@@ -64,12 +64,13 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
   // The short form may leave out the lower layers, which are of any family.
   const registry = scenario.source ? await registryFor(scenario, catalog) : await catalog.registry();
   const [text, sentences] = [translator<keyof typeof en>({ en, zh }, language), new Sentences(baseline, language)];
-  const { parts = [], instances = [] } = expansionOf(scenario, registry) ?? {};
+  const expansion = expansionOf(scenario, registry);
+  const parts = expansion?.parts ?? [];
   const name = (scenario.text.en.title === UNTITLED.en && fileName) || scenario.text[language].title;
   const title = text(capacity ? 'report.title.system' : 'report.title', { title: name });
   const diagram = drawDiagram(
     scenario.topology,
-    new Map(instances.map(({ id, part }) => [id, part])),
+    parts.length > 0 ? expansion : null,
     spots.filter(({ accepted }) => !accepted),
     sentences,
   );

@@ -32,7 +32,10 @@ td.bar i { display: block; min-width: 3px; height: 9px; border-radius: 2px; back
 svg { display: block; max-width: 100%; height: auto; }
 .diagram { overflow: visible; width: 100%; font-size: 11.5px; text-anchor: middle; }
 .diagram rect { fill: var(--fill); stroke: var(--line); }
-.diagram path { stroke: var(--line); stroke-width: 2.5; }
+.diagram .region { --fill: #f6f7f8; --line: #b5b8be; text-anchor: start; }
+.diagram path { fill: none; stroke: var(--line); stroke-width: 2; }
+.diagram .head { fill: var(--line); }
+.diagram :is(.publishes, .consumes) { stroke-dasharray: 5 3; }
 .diagram path.tint0 { stroke-width: 1; }
 .diagram path.lit { stroke: #ffd24d; stroke-width: 11; }
 .diagram .lit rect { stroke: #ffd24d; stroke-width: 4; }

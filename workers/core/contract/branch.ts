@@ -7,8 +7,17 @@ export type BranchId = number;
 
 /** An edit that creates a branch: a change to the interventions, or to the scenario itself. */
 export type BranchEdit =
-  /** Adds an intervention. `id` is given only if the intervention already has an id, as when a recording is loaded. */
-  | { readonly kind: 'add'; readonly id?: string; readonly at: Address; readonly do: Intervention }
+  /**
+   * Adds an intervention. `id` is given only if the intervention already has an id, as when a recording is loaded. With
+   * `continues`, it is one action with the edit before it, for Undo and for the answer.
+   */
+  | {
+      readonly kind: 'add';
+      readonly id?: string;
+      readonly at: Address;
+      readonly do: Intervention;
+      readonly continues?: true;
+    }
   | { readonly kind: 'remove'; readonly id: string }
   | { readonly kind: 'replace'; readonly id: string; readonly do: Intervention }
   /** Edits the scenario. The branch starts again from time 0. */

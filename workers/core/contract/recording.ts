@@ -1,4 +1,5 @@
 /** Recordings: a run as a file or a link stores it, together with the state of the view. */
+import type { PartPositions } from '../model/part-positions.ts';
 import type { AddressedIntervention } from '../model/intervention.ts';
 import type { ViolationPlace } from '../model/invariant.ts';
 import type { PacketId } from '../model/packet.ts';
@@ -24,6 +25,8 @@ export type ViewState = {
   readonly speed?: number | 'even';
   /** The positions of nodes that the user has moved, in layout units. */
   readonly positions?: { readonly [node: NodeId]: readonly [x: number, y: number] };
+  /** The user's arrangement of a system's diagram, in place of the `positions` in its source. */
+  readonly partPositions?: PartPositions;
   /** The branches whose edits the user has undone, the most recently undone last. */
   readonly undone?: readonly BranchId[];
   /** The names of the protocol layers that the user does not see. */

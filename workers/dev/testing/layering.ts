@@ -44,6 +44,7 @@ const vocabulary = ['workers/core/model', 'workers/core/util'];
 const forPage = within(
   'workers/service/contract.ts',
   'workers/io/scenarios/search.ts',
+  'workers/analysis/diagram',
   'workers/analysis/runs/effect',
   'workers/analysis/sweep/report',
   'workers/analysis/weak-spots/report',

@@ -15,7 +15,13 @@ import { lessonSchema, progressSchema } from './lesson-schema.ts';
 const INVARIANTS_MAX = 1_000;
 
 const edit = v.variant('kind', [
-  object({ kind: v.literal('add'), id: name, at: addressSchema, do: interventionSchema }),
+  object({
+    kind: v.literal('add'),
+    id: name,
+    at: addressSchema,
+    do: interventionSchema,
+    continues: v.exactOptional(v.literal(true)),
+  }),
   object({ kind: v.literal('remove'), id: name }),
   object({ kind: v.literal('replace'), id: name, do: interventionSchema }),
   object({ kind: v.literal('draw'), do: drawingSchema }),
@@ -44,6 +50,7 @@ const viewState = {
   selection: v.exactOptional(v.nullable(object({ kind: v.picklist(['node', 'link', 'packet']), id: name }))),
   speed: v.exactOptional(speedSchema),
   positions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
+  partPositions: v.exactOptional(tableOf(v.strictTuple([coordinate, coordinate]))),
   undone: v.exactOptional(v.array(whole)),
   hidden: v.exactOptional(list(name, 100)),
   lesson: v.exactOptional(lessonSchema),

@@ -172,6 +172,7 @@ export function shortSchema(registry: Registry): JsonObject {
       run: oneOrList(reference('run')),
       events: oneOrList({ allOf: [reference('event'), { type: 'object', required: ['at'] }] }),
       expect: oneOrList({ type: 'string' }),
+      positions: tableOf({ ...listOf({ type: 'number' }), minItems: 2, maxItems: 2 }),
       accept: oneOrList({ anyOf: [name, listOf(name)] }),
       suggestion: suggestion(text),
       workload: oneOrList(objectOf(request, ['at', 'request', 'on'])),

@@ -49,7 +49,8 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
       const { scenario } = untouched(other.run, other.branch).tape.setup;
       return [{ tape: other.branch.tape, branch: null, original: scenario }];
     }
-    const { parent } = branch.info;
+    const { parent, edit } = branch.info;
+    if (edit?.kind === 'add' && edit.continues) return baselinesOf(run, run.branch(parent!)!, compared);
     if (parent === null && compared.before) {
       const { scenario, registry } = await requestedScenario({ scenario: compared.before }, service.catalog);
       const interventions = scenario.interventions.toSorted((a, b) => compareAddresses(a.at, b.at));

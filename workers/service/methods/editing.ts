@@ -54,10 +54,10 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       return offersOf(await service.catalog.registry());
     },
 
-    async shortForm(run, branch) {
+    async shortForm(run, branch, positions) {
       const { scenario } = runs.find(run, branch).branch.tape.setup;
       const { shortFormOf } = await import('../../io/scenarios/short/describe.ts');
-      return shortFormOf(scenario, await registryFor({ ...scenario, runs: {} }, service.catalog));
+      return shortFormOf(scenario, await registryFor({ ...scenario, runs: {} }, service.catalog), positions);
     },
 
     async readShort(text) {

@@ -1,92 +1,125 @@
 import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { drawRoute, type Route } from '../../../../workers/analysis/diagram/routes.ts';
 import type { PartFlow } from '../../../../workers/core/model/presentation/system.ts';
+import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { formatNumber } from '../../../base/i18n/format.ts';
-import { translateOr, useText, type Translate } from '../../../base/i18n/text.ts';
+import { translateOr, useText } from '../../../base/i18n/text.ts';
+import { Icon } from '../../../base/ui/icons.tsx';
+import type { Frame } from '../../../run/state/types.ts';
 import { classes } from '../../scene/classes.ts';
-import { partOfEnd, topicOfEnd, type Arrow } from './document.ts';
-import { curveBetween, type Flow, type Layout } from './layout.ts';
-
-/** An arrow points the way in which requests or messages travel. */
-export function flowOf({ part, kind, end }: Arrow): Flow {
-  return kind === 'consumes' ? { from: partOfEnd(end), to: part } : { from: part, to: partOfEnd(end) };
-}
-
-/** Width of the busiest arrow's band (px). Other bands are in proportion to their rates. */
-const BAND_MAX = 18;
-
-function rateText({ rate, failed }: PartFlow, text: Translate): string {
-  return failed > 0 ? text('system.failing', { rate: formatNumber(failed, 2) }) : `${formatNumber(rate, 3)}/s`;
-}
+import { arrowsOf, partOfEnd, topicOfEnd } from './document.ts';
+import type { Editing } from './editing.ts';
+import { cutOrRestore, isCut, listLinks } from './faults.ts';
+import { onKeys } from './gestures.tsx';
+import { isOnPath } from './marks.ts';
 
 type Props = {
-  readonly arrows: readonly Arrow[];
+  readonly editing: Editing;
+  readonly form: ShortForm;
+  readonly frame: Frame | null;
+  readonly routes: readonly Route[];
   readonly flows: readonly PartFlow[];
-  readonly layout: Layout;
-  readonly downward: boolean;
 };
 
-/** The arrows between the cards, with the calls of the trailing window. Screen readers find them in the inspector. */
-export function Arrows({ arrows, flows, layout, downward }: Props): ReactNode {
-  const text = useText();
-  const keyOf = ({ part, kind, end }: Arrow): string => JSON.stringify([part, kind, partOfEnd(end)]);
-  const highest = Math.max(...flows.map(({ rate }) => rate));
-  const distinct = [...new Map(arrows.map((arrow) => [keyOf(arrow), arrow]))];
-  return (
-    <svg className="arrows" width={layout.width} height={layout.height} aria-hidden="true">
-      {['arrowhead', 'failinghead'].map((id) => (
-        <marker key={id} id={id} viewBox="0 0 8 8" refX="8" refY="4" markerWidth="6" markerHeight="6" orient="auto">
-          <path d="M0 0l8 4-8 4z" />
-        </marker>
+function useArrows({ editing, form, frame, routes, flows }: Props) {
+  const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
+  const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
+  return routes.map((route) => {
+    const { from, to, kind, start, end } = route;
+    const key = `${start.id} ${kind} ${end.id}`;
+    const isOwn = (call: Pick<Route, 'from' | 'to'>): boolean => call.from === from && call.to === to;
+    const [links, flow] = [listLinks(form, frame, route), flows.find(isOwn)];
+    const states = {
+      lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
+      selected: key === selectedArrow,
+      failing: flow !== undefined && flow.failed > 0,
+      severed: links.some(isCut),
+      onpath: isOnPath(marks?.path ?? [], from, to),
+    };
+    const topics = declared.flatMap(
+      (arrow) =>
+        (arrow.kind === kind && isOnPath([from, to], arrow.part, partOfEnd(arrow.end)) && topicOfEnd(arrow.end)) || [],
+    );
+    const mark = marks?.ofCall(
+      route,
+      links.map(({ spec }) => spec.id),
+    );
+    return { ...route, ...drawRoute(route), key, links, flow, states, topics, mark };
+  });
+}
+
+type ArrowProps = { readonly editing: Editing; readonly arrow: ReturnType<typeof useArrows>[number] };
+
+/** The arrows between the cards, with the calls of the trailing window. Callers whose arrows cross differ in hue. */
+export function Arrows(props: Props): ReactNode {
+  const arrows = useArrows(props);
+  const bundles = [...new Set(arrows.map(({ start }) => start))].map((card) =>
+    arrows.filter(({ start }) => start === card),
+  );
+  const tangled = bundles.filter((bundle) => bundle.length > 1 && bundle.some(({ isCrossed }) => isCrossed));
+  tangled.sort((a, b) => b.length - a.length);
+  return bundles.map((bundle) => (
+    <div key={bundle[0]!.start.id} className="arrows" data-hue={bundle[0]!.mark ? undefined : tangled.indexOf(bundle)}>
+      {/* A gap in the arrows below tells a crossing from a fork. */}
+      <svg aria-hidden="true">
+        <path className="casing" d={bundle.map(({ line }) => line).join('')} />
+      </svg>
+      {bundle.map((arrow) => (
+        <Arrow key={arrow.key} editing={props.editing} arrow={arrow} />
       ))}
-      {distinct.map(([key, arrow]) => {
-        const { from, to } = flowOf(arrow);
-        const start = layout.cards.find(({ part }) => part === from);
-        const ends = layout.cards.filter(({ part }) => part === to);
-        const end = ends.find(({ region }) => region === start?.region) ?? ends[0];
-        if (!start || !end) return null;
-        const { path, middle: halfway } = curveBetween(start, end, downward);
-        // Arrows that fan out cross near their middles, so their figures go at their ends.
-        const count = (isOwn: (flow: Flow) => boolean): number =>
-          distinct.filter(([, each]) => isOwn(flowOf(each))).length;
-        const fansOut =
-          !downward &&
-          end.x > start.x &&
-          count((each) => each.from === from) > 2 &&
-          count((each) => each.to === to) === 1;
-        const middle = fansOut ? { x: end.x - 24, y: end.y + end.height / 2 } : halfway;
-        const topics = arrows.flatMap(
-          (each) => (keyOf(each) === key && each.kind !== 'calls' && topicOfEnd(each.end)) || [],
-        );
-        const flow = flows.find((each) => each.from === from && each.to === to);
-        const isFailing = flow !== undefined && flow.failed > 0;
-        return (
-          <g key={key} className={classes(arrow.kind, { failing: isFailing })} data-from={from} data-to={to}>
-            {flow && flow.rate > 0 ? (
-              <path
-                d={path}
-                className="flow"
-                style={{
-                  strokeWidth: (BAND_MAX * (isFailing ? Math.min(flow.failed, flow.rate) : flow.rate)) / highest,
-                }}
-              />
-            ) : null}
-            <path d={path} />
-            <text x={middle.x} y={middle.y - (downward ? 2 : 7)}>
-              {flow ? rateText(flow, text) : translateOr(`system.arrow.${arrow.kind}`, arrow.kind)}
-            </text>
-            {flow && flow.retries > 0 ? (
-              <text className="retries" x={middle.x} y={middle.y + (downward ? 10 : 15)}>
-                {text('system.retries', { rate: formatNumber(flow.retries, 2) })}
-              </text>
-            ) : null}
-            {topics.map((topic, at) => (
-              <text key={topic} className="topic" x={middle.x} y={middle.y + (downward ? 10 : 15) + 12 * at}>
-                {topic}
-              </text>
-            ))}
-          </g>
-        );
-      })}
-    </svg>
+    </div>
+  ));
+}
+
+function Arrow({ editing, arrow }: ArrowProps): ReactNode {
+  const text = useText();
+  const { key, from, to, kind, line, head, label, links, states, mark } = arrow;
+  const select = (): void => editing.select([], key);
+  const toggle = (): void => void cutOrRestore(editing.session, links);
+  const name = text('system.arrow', { from, to, kind: translateOr(`system.arrow.${kind}`, kind) });
+  return (
+    <div className={classes(`arrow ${kind}`, states)} data-from={from} data-to={to} data-severity={mark?.severity}>
+      <svg>
+        <path className="stroke" d={line} />
+        <path className="tip" d={head} />
+        <path
+          className="target"
+          d={line}
+          // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- SVG has no button
+          role="button"
+          tabIndex={0}
+          aria-label={name}
+          aria-pressed={states.selected}
+          onClick={select}
+          onKeyDown={onKeys({ Enter: select, ' ': select, [states.severed ? 'h' : 'x']: toggle })}
+        />
+      </svg>
+      <div className="arrowlabel" style={{ left: label.x, top: label.y }}>
+        {mark?.figure ? <span className="causelabel">{mark.figure}</span> : <ArrowFigures arrow={arrow} />}
+        {states.selected && links.length > 0 ? (
+          <button type="button" className="faultbutton" onClick={toggle}>
+            <Icon name={states.severed ? 'heal' : 'scissors'} />
+            {text(states.severed ? 'act.restore' : 'act.cut')}
+          </button>
+        ) : null}
+      </div>
+    </div>
+  );
+}
+
+function ArrowFigures({ arrow: { flow, topics, states } }: Pick<ArrowProps, 'arrow'>): ReactNode {
+  const text = useText();
+  const { rate = 0, failed = 0, retries = 0 } = flow ?? {};
+  return (
+    <>
+      {states.severed ? <Icon name="scissors" /> : null}
+      {failed > 0 ? <span>{text('system.failing', { rate: formatNumber(failed, 2) })}</span> : null}
+      {flow && failed === 0 ? <span className="detail">{formatNumber(rate, 3)}/s</span> : null}
+      {retries > 0 ? (
+        <span className="retries">{text('system.retries', { rate: formatNumber(retries, 2) })}</span>
+      ) : null}
+      {topics.length > 0 ? <span className="detail">{topics.join('\n')}</span> : null}
+    </>
   );
 }

@@ -1,4 +1,6 @@
 import type { DragEvent, ReactNode } from 'react';
+import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
+import { cardId } from '../../../../workers/analysis/diagram/layout.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import {
   arrowBetween,
@@ -18,15 +20,18 @@ import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 
 const REGION = 'region';
-/** The drag-and-drop data types: a kind from the palette, or a part of the sheet. */
+/** The drag-and-drop data type of a kind from the palette. */
 export const DRAGGED_KIND = 'application/x-netsplit-kind';
-export const DRAGGED_PART = 'application/x-netsplit-part';
 
 /**
  * Adds a part or a region, and selects it. A part is put into a region, or behind a part.
  * @param dropped what the part was dropped on; absent for a click, which means the selection
  */
-export function add(editing: Editing, kind: string, dropped?: { readonly on: string | undefined }): void {
+export function add(
+  editing: Editing,
+  kind: string,
+  dropped?: { readonly on: string | undefined; readonly point?: Point },
+): void {
   editing.change((document, { kinds }) => {
     // Read the selection only now, after the earlier edits are done.
     const at = dropped ? dropped.on : editing.store.getState().selected.at(-1);
@@ -36,6 +41,7 @@ export function add(editing: Editing, kind: string, dropped?: { readonly on: str
     const added = withValue(document, ['parts', name], { is: kind });
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
     const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1)) : added;
+    if (dropped?.point) editing.pinCards({ [cardId(name, at ?? null)]: [dropped.point.x - 50, dropped.point.y - 20] });
     if (!dropped) return connectAsMeant(placed, name, at, kinds);
     if (at === undefined) return placed;
     // No arrow can end at clients, so clients that are dropped on a part call that part.

@@ -1,30 +1,33 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
-import type { PartLoad } from '../../../../workers/core/model/presentation/system.ts';
-import type { WorkReport } from '../../../../workers/core/model/headline.ts';
+import { useStore } from 'zustand';
+import { wrapName, type Card } from '../../../../workers/analysis/diagram/layout.ts';
+import type { useMeasures } from '../../../run/state/measures.ts';
+import type { Frame } from '../../../run/state/types.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
-import { ENDPOINTS_SHOWN, type Card } from './layout.ts';
+import type { Editing } from './editing.ts';
+import { crashOrRestart, listInstances, listNodes } from './faults.ts';
+import { findWaiting } from './marks.ts';
 import { kindName } from './names.ts';
-import { DRAGGED_PART } from './Palette.tsx';
 import { PartIcon } from './PartIcon.tsx';
 import { EndpointFigures } from './EndpointFigures.tsx';
 import { listEndpoints } from './steps.ts';
 import { summariseValue } from './values.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 
-type Props = Omit<ComponentProps<'button'>, 'form'> & {
+type Props = {
+  readonly editing: Editing;
   readonly card: Card;
   readonly form: ShortForm;
-  readonly load: PartLoad | undefined;
-  readonly groups: WorkReport['groups'];
-  readonly isBottleneck: boolean;
-  /** The nodes that are down. */
-  readonly down: readonly string[];
+  readonly frame: Frame | null;
+  readonly measures: ReturnType<typeof useMeasures>;
 };
+
+const loadOf = ({ measures, card }: Props) => measures?.system?.parts.find(({ name }) => name === card.part);
 
 function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
   const present = { ...defaultsOf(settings, given), ...given };
@@ -43,60 +46,138 @@ function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes
   return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;
 }
 
-/** A part on the sheet: its name, its main settings, and how busy it is. */
-export function PartCard({ card, form, load, groups, isBottleneck, down, ...button }: Props): ReactNode {
+/** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
+export function PartCard(
+  props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
+): ReactNode {
   const text = useText();
-  const { part: name, region, x, y, width, height } = card;
-  const given = partsOf(form.document).get(name) ?? {};
-  const kind = kindOf(form.document, name, form.kinds);
-  const endpoints = [...listEndpoints(given).keys()];
-  const here = form.instances.filter(
-    (instance) => instance.part === name && instance.region === region && instance.id !== `${name}-control`,
-  );
-  const most = findMost(given, kind, here.length);
-  const count = most
-    ? text('system.scaled', { count: load?.instances ?? 0, most: summariseValue({ type: 'integer' }, 'max', most) })
-    : here.length > 1 && `×${here.length}`;
-  const crashed = here.filter(({ id }) => down.includes(id)).length;
-  const percent = Math.round(100 * (load?.utilisation ?? 0));
+  const { editing, card, form, frame, measures, isLit, handlers } = props;
+  const { part, x, y, width, height } = card;
+  const { marks } = useStore(editing.store);
+  const [instances, nodes] = [listInstances(form, card), listNodes(form, frame, card)];
+  const { severity, figure, note } = marks?.ofPart(part, instances) ?? {};
+  const { path = [], failed = [] } = marks ?? {};
+  const crashed = nodes.filter(({ up }) => !up).length;
+  const bottleneck = measures?.system?.bottleneck;
+  // A name of two lines leaves no room for a figure.
+  const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
+  const states = {
+    several: instances.length > 1,
+    bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
+    crashed: !marks && crashed > 0,
+    lit: isLit,
+    onpath: path.includes(part) || failed.includes(part),
+  };
+  const state =
+    crashed > 0 ? (
+      <span className="handtext">{text('system.down', { count: crashed })}</span>
+    ) : (
+      <PartDetails {...props} />
+    );
   return (
-    <button
-      type="button"
-      draggable
-      data-part={name}
-      data-instances={JSON.stringify(here.map(({ id }) => id))}
-      className={classes('partcard', { several: here.length > 1, bottleneck: isBottleneck })}
-      style={{ left: x, top: y, width, height }}
-      onDragStart={(event) => event.dataTransfer.setData(DRAGGED_PART, JSON.stringify([name, region]))}
-      {...button}
-    >
-      <span className="head">
-        {isBottleneck ? <Icon name="warning" /> : <PartIcon icon={kind?.icon ?? ''} />}
-        <b>{name}</b>
-        {count ? ` ${count}` : null}
-      </span>
+    <div className="part" style={{ left: x, top: y, width, height }}>
+      <button
+        type="button"
+        data-part={part}
+        data-severity={severity}
+        className={classes('partcard', states)}
+        {...handlers}
+      >
+        <span className="cardlines">
+          <Heading {...props} isBottleneck={states.bottleneck} />
+          {part === findWaiting(path, form) ? <PendingCalls {...props} callee={path.at(-1)!} /> : null}
+          {figure && !isFull ? <strong>{figure}</strong> : state}
+        </span>
+      </button>
+      <small>{note ?? (isFull && figure)}</small>
+      <CrashButton {...props} />
+    </div>
+  );
+}
+
+function CrashButton({ editing, card, form, frame }: Props): ReactNode {
+  const text = useText();
+  const isSelected = useStore(editing.store, ({ selected }) => selected.length === 1 && selected[0] === card.part);
+  const nodes = isSelected ? listNodes(form, frame, card) : [];
+  const isUp = nodes.every(({ up }) => up);
+  return nodes.length === 0 ? null : (
+    <button type="button" className="faultbutton" onClick={() => void crashOrRestart(editing.session, nodes)}>
+      <Icon name={isUp ? 'crash' : 'restart'} />
+      {text(isUp ? 'act.crash' : 'system.restart-part')}
+    </button>
+  );
+}
+
+function Heading(props: Props & { readonly isBottleneck: boolean }): ReactNode {
+  const text = useText();
+  const { card, form, isBottleneck } = props;
+  const kind = kindOf(form.document, card.part, form.kinds);
+  const { length } = listInstances(form, card);
+  const most = findMost(partsOf(form.document).get(card.part) ?? {}, kind, length);
+  const count = most
+    ? text('system.scaled', {
+        count: loadOf(props)?.instances ?? 0,
+        most: summariseValue({ type: 'integer' }, 'max', most),
+      })
+    : length > 1 && `×${length}`;
+  const [first, second] = wrapName(card.part);
+  return (
+    <span className="head" title={kindName(kind?.name ?? '')}>
+      {isBottleneck ? <Icon name="warning" /> : <PartIcon icon={kind?.icon ?? ''} />}
+      <b aria-label={second && card.part}>
+        {first}
+        {second ? <br /> : null}
+        {second}
+      </b>
+      {count ? <span> {count}</span> : null}
       <span className="unseen">
         , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text('system.bottleneck')}, ` : null}
       </span>
-      {crashed > 0 ? (
-        <span className="handtext">{text('system.down', { count: crashed })}</span>
-      ) : (
-        <span>{kind ? summarise(kind, given, text) : null}</span>
-      )}
-      {endpoints
-        .filter(Boolean)
-        .slice(0, ENDPOINTS_SHOWN)
-        .map((endpoint) => (
-          <span key={endpoint} className="endpoint">
-            <EndpointFigures name={endpoint} group={groups.find((group) => group.name === `${name}/${endpoint}`)} />
-          </span>
+    </span>
+  );
+}
+
+const DOTS_MAX = 30;
+
+/** The calls to `callee` that have no answer yet. */
+function PendingCalls({ card, measures, callee }: Props & { readonly callee: string }): ReactNode {
+  const text = useText();
+  const count = measures?.system?.flows.find(({ from, to }) => from === card.part && to === callee)?.pending;
+  return count ? (
+    <strong className="pendingcalls">
+      <span>
+        {Array.from({ length: Math.min(DOTS_MAX, count) }, (_, at) => (
+          <i key={at} />
         ))}
+      </span>
+      {text('system.pending', { count, part: callee })}
+    </strong>
+  ) : null;
+}
+
+/** How busy a part is, its endpoints and its main settings. */
+export function PartDetails(props: Props): ReactNode {
+  const text = useText();
+  const [{ card, form, measures }, load] = [props, loadOf(props)];
+  const given = partsOf(form.document).get(card.part) ?? {};
+  const kind = kindOf(form.document, card.part, form.kinds);
+  const groupOf = (endpoint: string) => measures?.work?.groups.find(({ name }) => name === `${card.part}/${endpoint}`);
+  const percent = Math.round(100 * (load?.utilisation ?? 0));
+  return (
+    <>
       {load && (load.instances > 0 || load.waiting > 0) ? (
         <span className="load">
-          <span>{text('system.busy', { percent })}</span> <span>{text('system.waiting', { count: load.waiting })}</span>
+          <span>{text('system.busy', { percent })}</span>{' '}
+          {load.waiting > 0 ? <span>{text('system.waiting', { count: load.waiting })}</span> : null}
           <i style={{ backgroundSize: `${percent}% 100%` }} />
         </span>
       ) : null}
-    </button>
+      {[...listEndpoints(given).keys()].filter(Boolean).map((endpoint) => (
+        <span key={endpoint} className="endpoint">
+          <EndpointFigures name={endpoint} group={groupOf(endpoint)} />
+        </span>
+      ))}
+      <span>{kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : null}</span>
+    </>
   );
 }

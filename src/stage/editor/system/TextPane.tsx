@@ -28,7 +28,12 @@ export function TextPane({ session }: { readonly session: Session }): ReactNode 
       ),
     [form, code, selected],
   );
-  const file = `${session.store.getState().info.scenario.id}.yaml`;
+  const save = async (shown: string): Promise<void> => {
+    const { info, branch, partPositions } = session.store.getState();
+    const arranged =
+      partPositions && shown === form?.text && (await session.simulator.shortForm(info.run, branch, partPositions));
+    download(new Blob([arranged ? arranged.text : shown], { type: 'application/yaml' }), `${info.scenario.id}.yaml`);
+  };
   return (
     <section className="textpane" aria-label={text('system.text')}>
       {code === undefined ? null : (
@@ -50,11 +55,7 @@ export function TextPane({ session }: { readonly session: Session }): ReactNode 
                 </li>
               ))}
             </ul>
-            <button
-              type="button"
-              className="act-b"
-              onClick={() => download(new Blob([code], { type: 'application/yaml' }), file)}
-            >
+            <button type="button" className="act-b" onClick={() => void save(code)}>
               <Icon name="save" size={14} />
               {text('system.text.download')}
             </button>

@@ -11,7 +11,6 @@ import {
   withRegion,
   type Kinds,
 } from './document.ts';
-import { layoutOf } from './layout.ts';
 import { typedValue } from './values.ts';
 
 const kinds: Kinds = [
@@ -81,12 +80,6 @@ test('clients join the entry, whatever is selected', () => {
 test('a part that moves leaves its old region, and a second region is far away', () => {
   expect(inRegions(shop, 'api', ['us'])).toMatchObject({ parts: { api: { region: 'us' } }, regions: { eu: [] } });
   expect(withRegion(withRegion({}, 'eu'), 'us')['links']).toEqual({ between: { latency: '40ms' } });
-});
-
-test('parts stand in the order of the flow, also where it has a cycle', () => {
-  const flows = ['ab', 'bc', 'cb'].map(([from = '', to = '']) => ({ from, to }));
-  const { cards } = layoutOf(new Map(['c', 'b', 'a'].map((part) => [part, []])), [], flows, false);
-  expect(cards.toSorted((one, other) => one.x - other.x).map(({ part }) => part)).toEqual(['a', 'b', 'c']);
 });
 
 test.each([

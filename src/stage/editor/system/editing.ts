@@ -3,11 +3,17 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { PlacedProblem, Problem, Served, ShortForm } from '../../../../workers/service/contract.ts';
 import { algorithmCode, type Source } from '../../../../workers/core/model/scenario.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
+import type { Card } from '../../../../workers/analysis/diagram/layout.ts';
+import { readPartPositions, type PartPositions } from '../../../../workers/core/model/part-positions.ts';
+import { isSameJson } from '../../../../workers/core/util/canonical.ts';
+import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
 import { isPlayingLesson } from '../../../run/state/lesson.ts';
 import type { Session, SessionState } from '../../../run/state/types.ts';
-import { withoutStaleAccepted } from './document.ts';
+import { partsOf, regionsOf, withoutStaleAccepted } from './document.ts';
+import type { Marks } from './marks.ts';
 
 /** Debounce time for typed text (ms). */
 const TYPING = 400;
@@ -22,6 +28,13 @@ export type EditingState = {
   readonly problems: readonly PlacedProblem[];
   /** The names of the selected parts and regions. */
   readonly selected: readonly string[];
+  readonly selectedArrow: string | null;
+  /** The part under the pointer. */
+  readonly pointed: string | null;
+  /** The cards of the diagram, at rest. */
+  readonly cards: readonly Card[];
+  readonly drag: { readonly ids: readonly string[]; readonly by: Point } | null;
+  readonly marks: Marks | null;
   /** The name of the file that `netsplit serve` follows. Such code is edited there, not here. */
   readonly served: string | null;
 };
@@ -32,6 +45,11 @@ export class Editing {
     typed: null,
     problems: [],
     selected: [],
+    selectedArrow: null,
+    pointed: null,
+    cards: [],
+    drag: null,
+    marks: null,
     served: null,
   }));
   readonly session: Session;
@@ -52,9 +70,15 @@ export class Editing {
     });
   }
 
-  select(selected: readonly string[]): void {
+  select(selected: readonly string[], selectedArrow: string | null = null): void {
     this.session.select(null);
-    this.store.setState({ selected });
+    this.store.setState({ selected, selectedArrow });
+  }
+
+  /** Keeps the cards where they are, and gives positions to some that are about to be added. */
+  pinCards(added: PartPositions): void {
+    const present = Object.fromEntries(this.store.getState().cards.map(({ id, x, y }) => [id, [x, y] as const]));
+    this.session.store.setState(({ partPositions }) => ({ partPositions: { ...partPositions, ...present, ...added } }));
   }
 
   /** Changes the document. The text follows, with its comments. */
@@ -63,10 +87,15 @@ export class Editing {
     const draft = currentDraft(this.session.store.getState());
     if (draft && !draft.imported) this.save();
     this.#enqueue(async () => {
+      await this.#closePreview();
       const { form } = this.store.getState();
       const document = form && edit(form.document, form);
       if (!document || document === form.document) return;
-      await this.#apply({ document: withoutStaleAccepted(form.document, document, form.kinds), text: form.text });
+      const positions = 'positions' in document && { positions: readPartPositions(document) };
+      await this.#apply({
+        document: { ...withoutStaleAccepted(form.document, document, form.kinds), ...positions },
+        text: form.text,
+      });
     });
   }
 
@@ -127,14 +156,30 @@ export class Editing {
     if (!isStale() && code === this.#code) this.#keepDraft(null);
   }
 
+  /** An edit is made to the design, without the failure that a row of weak spots shows. */
+  async #closePreview(): Promise<void> {
+    await this.session.store
+      .getState()
+      .previewedFailure?.close()
+      .then(async () => this.#refresh());
+  }
+
   async #read(text: string): Promise<void> {
+    await this.#closePreview();
     const answer = await this.session.simulator.readShort(text);
     if (this.store.getState().typed !== text) return;
     const atStart = { line: 1, column: 1, from: 0, to: 0 };
     this.store.setState({ problems: answer.ok ? [] : (answer.problem.placed ?? [{ ...answer.problem, ...atStart }]) });
     if (!answer.ok || !answer.value.source) return;
+    const positions = readPartPositions(answer.value.source.document);
+    const written = readPartPositions({
+      ...answer.value.source.document,
+      positions: this.#source?.document['positions'] ?? {},
+    });
     const isRunning =
       text === this.store.getState().form?.text || (await this.#apply(answer.value.source, { keepsText: true }));
+    // Typed positions win over dragged ones.
+    if (isRunning && !isSameJson(positions, written)) recordPartPositions(this.session, positions);
     if (isRunning && this.store.getState().typed === text) this.#keepDraft(null);
   }
 
@@ -151,6 +196,7 @@ export class Editing {
     const { time } = player.playhead;
     const isAtEnd = time >= info.scenario.horizon;
     this.#keepsText = keepsText;
+    this.#keepLayout(source.document);
     await this.session
       .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
       .finally(() => (this.#keepsText = false));
@@ -159,6 +205,24 @@ export class Editing {
     if (plays && store.getState().info.scenario.processes.length > 0) player.play();
     else if (keepsTime) player.seekTime(time);
     return store.getState().info.scenario !== info.scenario;
+  }
+
+  /** Adding, removing or renaming a part moves no other. A document that is mostly new is laid out afresh. */
+  #keepLayout(next: JsonObject): void {
+    const { form, cards } = this.store.getState();
+    if (!form || cards.length === 0) return;
+    const [before = [], after = []] = [form.document, next].map((each) => [
+      ...partsOf(each).keys(),
+      ...regionsOf(each),
+    ]);
+    const [added, removed] = [
+      after.filter((name) => !before.includes(name)),
+      before.filter((name) => !after.includes(name)),
+    ];
+    if (added.length + removed.length > 0 && added.length <= Math.ceil(after.length / 2)) {
+      const rename = (name: string): string => added[removed.indexOf(name)] ?? name;
+      this.pinCards(Object.fromEntries(cards.map(({ id, x, y }) => [id.split('/').map(rename).join('/'), [x, y]])));
+    }
   }
 
   async #refresh(): Promise<void> {

@@ -67,6 +67,8 @@ export type PartFlow = {
   readonly rate: number;
   readonly retries: number;
   readonly failed: number;
+  /** The number of calls that wait for their answer now, if the caller has workers. */
+  readonly pending: number;
 };
 
 /** A component's load as a fraction of its capacity, and the number of requests on which that figure rests. */

@@ -1,5 +1,6 @@
 /** The data that the page needs to edit a scenario as a sheet of parts or as text. */
 import type { KindOfPart, ShortForm } from '../../../core/contract/types.ts';
+import { withPartPositions, type PartPositions } from '../../../core/model/part-positions.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
@@ -28,8 +29,8 @@ const kinds: readonly KindOfPart[] = JSON.parse(
   ),
 );
 
-export function shortFormOf(scenario: Scenario, registry: Registry): ShortForm {
-  const source = shortened(scenario, registry);
+export function shortFormOf(scenario: Scenario, registry: Registry, positions?: PartPositions): ShortForm {
+  const source = shortened(withPartPositions(scenario, positions), registry);
   const text = writeShort(source);
   const form = { document: source.document, text, kinds, ranges: {}, problems: [], instances: [] };
   try {

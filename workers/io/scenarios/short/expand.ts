@@ -27,6 +27,7 @@ import { readSuggestion } from './suggestion.ts';
 import { transportOf } from './transport.ts';
 import { readSettings } from './values.ts';
 import { checkAccepted } from './accept.ts';
+import { checkPositions } from './positions.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
@@ -86,6 +87,7 @@ const OTHER_KEYS = [
   'bugs',
   'expect',
   'accept',
+  'positions',
   'opening',
   'allows',
   'view',
@@ -407,6 +409,7 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   const isTest = runsMaelstrom(document);
   const all = [
     ...importWarnings(document),
+    ...checkPositions(reader, document),
     ...(isTest ? [] : running.warnings),
     ...warnings,
     ...(context.parts?.warnings ?? []),

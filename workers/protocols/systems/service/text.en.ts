@@ -126,6 +126,8 @@ export const texts = {
   'service.timer.pool.next': 'a call of {node} stops waiting for a connection',
   'service.says.standby': 'not started',
   'service.says.starting': 'starting',
+  'action.revision.changed': 'Deploy a new version',
+  'caption.did.revision.changed': '<h>{who}</h> deployed a new version: <n>{node}</n> begins a rolling update.',
   'service.field.ready': 'Instances running',
   'service.field.starting': 'Instances starting',
   'service.field.absent': 'Not called',

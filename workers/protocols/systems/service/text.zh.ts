@@ -117,6 +117,8 @@ export const texts = {
   'service.timer.pool.next': '{node} 的一次调用等待连接超时',
   'service.says.standby': '未启动',
   'service.says.starting': '启动中',
+  'action.revision.changed': '发布新版本',
+  'caption.did.revision.changed': '<h>{who}</h>发布了新版本：<n>{node}</n> 开始滚动更新。',
   'service.field.ready': '运行中的实例',
   'service.field.starting': '启动中的实例',
   'service.field.absent': '不接收调用',

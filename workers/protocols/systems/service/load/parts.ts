@@ -4,6 +4,7 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { numberMapValues } from '../../../../core/util/number-map.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
@@ -88,6 +89,13 @@ function callsInPeriod({ first, last, query: { worldView } }: Period): readonly 
   return [...byParts.values()];
 }
 
+function countPending(worldView: WorldView, from: string, to: string): number {
+  const nodes = worldView.nodes.filter((node) => partName(worldView, node) === from);
+  return workingInstances(worldView, nodes)
+    .flatMap(({ calls }) => numberMapValues(calls))
+    .filter(({ target }) => configOf(service, worldView, nodes[0]!)?.calls[target]?.part === to).length;
+}
+
 export function measureFlows(period: Period): readonly PartFlow[] {
   const seconds = Math.max(1, period.last.time - period.first.time) / SECOND;
   return callsInPeriod(period).map(({ from, to, calls, retries, failed }) => ({
@@ -96,6 +104,7 @@ export function measureFlows(period: Period): readonly PartFlow[] {
     rate: calls / seconds,
     retries: retries / seconds,
     failed: failed / seconds,
+    pending: countPending(period.query.worldView, from, to),
   }));
 }
 

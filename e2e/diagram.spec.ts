@@ -1,0 +1,146 @@
+// The diagram of a system: reading it, arranging it, and breaking things in it.
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright/test';
+import { isAccessible } from './support/accessible.ts';
+import { openDesign } from './support/design.ts';
+import { answerCard, button, goTo, now, pause, reload, settle, undoButton, visit, WORK } from './support/person.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
+
+const design = `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 1s }
+  api: { is: service, count: 2, calls: [db, ads] } # ours
+  db: { is: database }
+  ads: { is: service }
+`;
+
+const part = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
+const placesIn = async (page: Page) =>
+  page.locator('.part').evaluateAll((cards) => cards.map(({ style }) => `${style.left} ${style.top}`));
+
+async function open(page: Page, text: string): Promise<void> {
+  await openDesign(page, text);
+  await pause(page);
+  await goTo(page, '2 s');
+}
+
+async function drag(page: Page, name: string, right: number, down: number): Promise<void> {
+  const { x, y } = (await part(page, name).boundingBox())!;
+  await page.mouse.move(x + 20, y + 20);
+  await page.mouse.down();
+  await page.mouse.move(x + 20 + right, y + 20 + down, { steps: 4 });
+  await page.mouse.up();
+}
+
+test('twenty parts are in view, pointing lights the neighbours, and no link passes behind a node', async ({ page }) => {
+  await open(page, readFileSync('e2e/fixtures/twenty-parts.yaml', 'utf8'));
+  await expect(button(page, /^Arrow from orders to events: publishes/)).toBeAttached();
+  await expect(page.locator('.partcard')).toHaveCount(20);
+  for (const card of await page.locator('.partcard').all()) await expect(card).toBeInViewport({ ratio: 0.99 });
+  expect((await part(page, 'cart').locator('b').boundingBox())!.height).toBeGreaterThan(14);
+  await part(page, 'cart').hover();
+  await expect(page.locator('.partcard.lit b')).toHaveText(['gateway', 'sessions', 'catalog', 'cart']);
+  await isAccessible(page, '.partsheet');
+
+  const details = part(page, 'cart').getByText('4 workers');
+  await expect(details).not.toBeInViewport({ ratio: 0.5 });
+  await button(page, 'Zoom in').click({ clickCount: 2 });
+  await expect(details).toBeInViewport({ ratio: 0.5 });
+  await expect(part(page, 'web')).not.toBeInViewport();
+  await button(page, 'Fit').click();
+  await expect(part(page, 'web')).toBeInViewport();
+
+  await button(page, 'Nodes').click();
+  await settle(page);
+  const covered = await page.locator('[data-link] path.net').evaluateAll((paths: SVGPathElement[]) => {
+    const boxes = [...document.querySelectorAll('[data-node] .box')].map((box) => box.getBoundingClientRect());
+    const isCovered = ({ x, y }: DOMPoint) =>
+      boxes.some(({ left, right, top, bottom }) => x > left + 2 && x < right - 2 && y > top + 2 && y < bottom - 2);
+    const pointsOf = (path: SVGPathElement) =>
+      Array.from({ length: path.getTotalLength() / 5 }, (_, at) =>
+        path.getPointAtLength(5 * at).matrixTransform(path.getScreenCTM()!),
+      );
+    return {
+      isDrawn: boxes.length > 20 && paths.length > 20,
+      links: paths.filter((path) => pointsOf(path).some(isCovered)).length,
+    };
+  });
+  expect(covered).toEqual({ isDrawn: true, links: 0 });
+});
+
+test('a dragged part leaves the run as it is, and stays through a reload, a link and a file', async ({
+  page,
+  browser,
+}) => {
+  await open(page, design);
+  await part(page, 'ads').press('k');
+  await settle(page);
+  const [tidy, moment] = [await placesIn(page), await now(page)];
+  await drag(page, 'db', -250, 200);
+  const arranged = await placesIn(page);
+  expect(arranged.map((place, at) => place === tidy[at])).toEqual([true, true, false, true]);
+  await button(page, 'Tidy up').click();
+  expect(await placesIn(page)).toEqual(tidy);
+  await undoButton(page).click();
+  await expect.poll(async () => placesIn(page)).toEqual(arranged);
+  expect(await now(page)).toEqual(moment);
+  await expect(part(page, 'ads')).toContainText('1 crashed');
+
+  await reload(page);
+  await expect.poll(async () => placesIn(page)).toEqual(arranged);
+  await button(page, 'Text').click();
+  const download = page.waitForEvent('download');
+  await button(page, 'Download').click();
+  const file = readFileSync(await (await download).path(), 'utf8');
+  expect(file).toMatch(/# ours.*positions:/s);
+  await button(page, 'Share').click();
+  const link = page.getByRole('dialog').getByRole('textbox').first();
+  await expect(link).toHaveValue(/\?r=/, WORK);
+  const other = await browser.newPage({ serviceWorkers: 'block' });
+  await visit(other, await link.inputValue());
+  await expect.poll(async () => placesIn(other)).toEqual(arranged);
+  await openDesign(other, `title: Copy\n${file}`);
+  await expect.poll(async () => placesIn(other)).toEqual(arranged);
+  await other.close();
+});
+
+test('adding, renaming and connecting a part moves no other', async ({ page }) => {
+  await open(page, design);
+  const before = await placesIn(page);
+  await part(page, 'api').click();
+  await button(page, 'Add: Service').click();
+  await part(page, 'service').press('ArrowRight');
+  const after = await placesIn(page);
+  expect(after.slice(0, 4)).toEqual(before);
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('mail');
+  await page.keyboard.press('Enter');
+  await part(page, 'mail').dragTo(part(page, 'db'));
+  await expect(button(page, /^Arrow from mail to db/)).toBeAttached(WORK);
+  expect(await placesIn(page)).toEqual(after);
+});
+
+test('a part is crashed and restarted, and an arrow cut and restored, in the diagram', async ({ page }) => {
+  await open(page, design);
+  await part(page, 'api').click();
+  await button(page, 'Crash').click();
+  await expect(part(page, 'api')).toContainText('2 crashed', WORK);
+  await expect(answerCard(page)).toContainText(/Crash .?api-1.*Crash .?api-2.*instead of 0 of/, WORK);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(part(page, 'api')).not.toContainText('crashed', WORK);
+  await page.keyboard.press('ControlOrMeta+Shift+z');
+  await expect(part(page, 'api')).toContainText('2 crashed', WORK);
+  await goTo(page, '3 s');
+  await button(page, 'Restart part').click();
+  await expect(part(page, 'api')).not.toContainText('crashed', WORK);
+
+  const arrow = page.locator('.arrow[data-to=db]');
+  const { x, y, height } = (await arrow.locator('.tip').boundingBox())!;
+  await page.mouse.click(x, y + height / 2);
+  await button(page, 'Cut').click();
+  await goTo(page, '6 s');
+  await expect(page.locator('.arrow[data-to=api]')).toContainText('fail', WORK);
+  await expect(arrow).toContainText('Restore');
+  await arrow.getByRole('button', { name: /^Arrow/ }).press('h');
+  await expect(arrow).toContainText('Cut', WORK);
+});

@@ -1,0 +1,45 @@
+/** The nodes and links that a card or an arrow stands for, and the faults that it offers. */
+import type { Call, Card } from '../../../../workers/analysis/diagram/layout.ts';
+import type { ShortForm } from '../../../../workers/service/contract.ts';
+import { actTogether } from '../../../run/state/act-together.ts';
+import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
+
+/** A part's control plane is none of its instances. */
+export function listInstances({ instances }: ShortForm, card: Card): string[] {
+  return instances
+    .filter(({ id, part, region }) => part === card.part && region === card.region && id !== `${part}-control`)
+    .map(({ id }) => id);
+}
+
+export function listNodes(form: ShortForm, frame: Frame | null, card: Card): NodeAt[] {
+  const ids = listInstances(form, card);
+  return frame?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
+}
+
+/** Empty for a call that passes routers. */
+export function listLinks({ instances }: ShortForm, frame: Frame | null, { from, to }: Call): LinkAt[] {
+  const sides = [from, to].map(
+    (name) => new Set(instances.flatMap(({ id, part }) => (part === name && id !== `${part}-control` ? id : []))),
+  );
+  return frame?.links.filter(({ spec }) => sides.every((side) => spec.ends.some((end) => side.has(end)))) ?? [];
+}
+
+export const isCut = ({ state }: LinkAt): boolean => state.cut.some((place) => place !== null);
+
+/** Restarts the nodes that are down, or else crashes all. */
+export async function crashOrRestart(session: Session, nodes: readonly NodeAt[]): Promise<void> {
+  const down = nodes.filter(({ up }) => !up);
+  const [kind, targets] = down.length > 0 ? (['restart', down] as const) : (['crash', nodes] as const);
+  await actTogether(
+    session,
+    targets.map(({ spec }) => ({ kind, node: spec.id })),
+  );
+}
+
+/** Restores the links that are cut, or else cuts all. */
+export async function cutOrRestore(session: Session, links: readonly LinkAt[]): Promise<void> {
+  const cut = links.filter(isCut).map(({ spec }) => spec.id);
+  const cuts = links.map(({ spec }) => ({ link: spec.id }));
+  if (cuts.length === 1) await session.act({ kind: cut.length > 0 ? 'restore' : 'cut', ...cuts[0]! });
+  if (cuts.length > 1) await session.act(cut.length > 0 ? { kind: 'heal', links: cut } : { kind: 'partition', cuts });
+}
