@@ -28,6 +28,11 @@ const ViewButtons = lazyComponent(
   (module) => module.ViewButtons,
 );
 
+const AddServerButton = lazyComponent(
+  () => import('./AddServerButton.tsx'),
+  (module) => module.AddServerButton,
+);
+
 const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly shortcut: string }[] = [
   { tool: 'select', icon: 'select', shortcut: 'V' },
   { tool: 'scissors', icon: 'scissors', shortcut: 'C' },
@@ -76,6 +81,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
       {(hasSource || drawing) && isAlone ? <ViewButtons session={session} /> : null}
       {drawing ? <ShapesButton session={session} fit={fit} /> : null}
+      {calm || fixed ? null : <AddServerButton session={session} />}
       {calm ? (
         <button
           type="button"

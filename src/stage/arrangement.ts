@@ -20,6 +20,8 @@ import { inSlices } from './layout/time-slices.ts';
 import type { SearchView } from './scene/search-view.ts';
 import type { LaneView } from './scene/lane-view.ts';
 import { project, identity, type Transform, svgTransform } from './layout/transform.ts';
+import { placeInGaps } from './layout/gap.ts';
+import { meshLayout } from './layout/mesh.ts';
 
 /** Marks are added in batches of at least this size, so that a thousand nodes do not block the page. */
 const PORTION = 60;
@@ -174,7 +176,13 @@ export class Arrangement {
       this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0);
       return;
     }
-    if (unplaced > nodes.length / 2) {
+    const clients = new Set([...this.known].flatMap(([id, { end }]) => (end ? [id] : [])));
+    // A cluster makes room for a new member, unless the user has arranged it.
+    const hasGrown = !sheet.moved && unplaced > 0;
+    if (
+      unplaced > nodes.length / 2 ||
+      (hasGrown && !sheet.places && !nodes[0]!.drawn && meshLayout(nodes, links, clients))
+    ) {
       this.stops.layout = layOut(
         nodes,
         links,
@@ -185,11 +193,12 @@ export class Arrangement {
           sheet.places = places;
           this.takeUp(new Scene(nodes, links, sheet.positions), true);
         },
-        new Set([...this.known].flatMap(([id, { end }]) => (end ? [id] : []))),
+        clients,
       );
       return;
     }
     if (unplaced > 0) {
+      placeInGaps(links, sheet.positions, this.known, BESIDE);
       placeBesideNeighbours(
         nodes.map((node) => node.id),
         links,
@@ -197,7 +206,10 @@ export class Arrangement {
         BESIDE,
       );
     }
-    this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0 && this.parts.camera().fitted);
+    this.takeUp(
+      new Scene(nodes, links, sheet.positions),
+      unplaced > 0 || (this.scene.nodes.length === 0 && this.parts.camera().fitted),
+    );
   }
 
   /**

@@ -2,7 +2,6 @@ import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { lookUp } from '../core/util/names.ts';
-import { drawn } from '../io/scenarios/drawn.ts';
 import { ownRegistryFor, registryFor } from '../io/scenarios/needs.ts';
 import { readScenario } from '../io/scenarios/scenario.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
@@ -10,6 +9,7 @@ import { InputError } from '../io/text/input-error.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { OpenRequest } from './contract.ts';
 
+const loadDrawn = () => import('../io/scenarios/drawn.ts');
 const loadRevisions = () => import('../io/recordings/revisions.ts');
 
 /** A scenario, and the protocols that it needs. */
@@ -26,7 +26,9 @@ export async function requestedScenario(request: OpenRequest, catalog: Catalog):
   const isRebuilt = named.scenario.source && Object.keys(request.set ?? {}).length + (request.bugs?.length ?? 0) > 0;
   const rebuilt = isRebuilt ? await registryFor(named.scenario, catalog) : named.registry;
   const registry = runs ? await catalog.registry() : rebuilt;
-  const placed = runs ? drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry) : named.scenario;
+  const placed = runs
+    ? (await loadDrawn()).drawn(named.scenario, { kind: 'run', runs, changes: [] }, registry)
+    : named.scenario;
   const set = await withTracesRead(placed, request.set ?? {});
   return { scenario: applySettings(placed, { ...request, set }, registry), registry };
 }

@@ -1,6 +1,5 @@
 // A run and the tree of its branches.
 import { describe, expect, test } from 'vitest';
-import type { BranchEdit } from './contract.ts';
 import type { Intervention } from '../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import { recordRun } from './record-run.ts';
@@ -12,7 +11,7 @@ import { Kernel } from '../core/kernel/kernel.ts';
 const own = actions([20 * MILLISECOND, { kind: 'crash', node: 'c' }]);
 const scenario = chatterScenario(lineOf(['a', 'b', 'c']), {}, { interventions: own, horizon: SECOND });
 const at = (time: number) => ({ time, done: 0, order: 0 });
-const add = (time: number, action: Intervention): BranchEdit => ({ kind: 'add', at: at(time), do: action });
+const add = (time: number, action: Intervention) => ({ kind: 'add', at: at(time), do: action }) as const;
 const cut: Intervention = { kind: 'cut', link: 'a-b' };
 const make = () => new Run('r', scenario, chatterRegistry);
 const COUNT = 200;
@@ -101,7 +100,9 @@ describe('a recording', () => {
     });
     expect(recording.events).toBeGreaterThan(50);
     const again = new Run('again', recording.scenario, chatterRegistry, undefined, recording);
-    for (const { parent, edit } of recording.branches) finish(again.fork(again.branch(parent)!, edit));
+    for (const { parent, edit } of recording.branches) {
+      if (edit.kind !== 'draw') finish(again.fork(again.branch(parent)!, edit));
+    }
     expect(again.info.branches).toEqual(run.info.branches);
     expect(again.info.recorded).toEqual({
       violations: [],

@@ -1,6 +1,5 @@
 /** One run in the worker: its scenario, and its tree of branches, each with its own computed events (its "tape"). */
 import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, RunId, RunInfo } from './contract.ts';
-import { drawn } from '../io/scenarios/drawn.ts';
 import { keptBy } from '../core/contract/source-edits.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols } from '../io/recordings/changed-protocols.ts';
@@ -137,11 +136,9 @@ export class Run {
 
   /**
    * Creates a branch, and computes it up to the first event that may differ from its parent's.
-   * @param registry the protocols of the new branch, if the edit needs others than the parent's
    * @throws InputError if an edited message is not valid in its protocol
    */
-  *fork(parent: Branch, edit: BranchEdit, track = untracked, registry = parent.tape.setup.registry): Steps<BranchInfo> {
-    if (edit.kind === 'draw') return this.#draw(parent, edit, registry);
+  *fork(parent: Branch, edit: Exclude<BranchEdit, { kind: 'draw' }>, track = untracked): Steps<BranchInfo> {
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
@@ -170,14 +167,15 @@ export class Run {
    * interventions. An edit of the source lists those that it keeps.
    * @throws InputError if the edited scenario is invalid
    */
-  #draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry): BranchInfo {
+  async draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry): Promise<BranchInfo> {
+    const { drawn, interventionsAfter } = await import('../io/scenarios/drawn.ts');
     const { setup } = parent.tape;
     const kept = keptBy(edit);
     const scenario = drawn(setup.scenario, edit.do, registry);
     const isNew = edit.do.kind === 'source';
     const interventions = isNew
       ? (kept ?? scenario).interventions.toSorted((a, b) => compareAddresses(a.at, b.at))
-      : parent.info.interventions;
+      : interventionsAfter(edit.do, setup.scenario, parent.info.interventions, registry);
     const { seed } = scenario;
     const tape = Tape.start({ ...setup, scenario, seed, interventions, registry }, this.#keyframes);
     const last = kept?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
@@ -186,7 +184,7 @@ export class Run {
     if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const from = parent.info.branch;
     const facts = this.#factsOf(tape.setup);
-    const count = kept?.dropped.length ?? 0;
+    const count = isNew ? (kept?.dropped.length ?? 0) : setup.interventions.length - interventions.length;
     const dropped = count > 0 ? [{ key: 'warning.interventions-dropped', args: { count } }] : [];
     const info: BranchInfo = {
       branch: this.#branches.length,

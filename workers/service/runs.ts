@@ -35,7 +35,8 @@ export class Runs {
     const { scenario, seed, branches } = recording;
     const run = this.#open({ ...scenario, seed }, registry, this.#keyframeBudget, recording);
     for (const { parent, edit } of branches) {
-      await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
+      if (edit.kind === 'draw') await run.draw(run.branch(parent)!, edit, registry);
+      else await this.#jobs.finish(Urgency.picture, run.fork(run.branch(parent)!, edit, track));
     }
     for (const branch of new Set([0, recording.branch])) this.computeAhead(run, branch);
     return run.info;

@@ -17,6 +17,7 @@ import { editLabel } from './edit-label.ts';
 import { useScenarioBefore } from './useBranchAnswer.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 import { abridged, suggestionLabel } from './suggestion-label.ts';
+import { memberChangesIn } from '../../../workers/core/model/members.ts';
 
 type Props = {
   readonly runs: readonly RunOnPage[];
@@ -32,7 +33,7 @@ type Props = {
 function lastChange(session: Session, answer: Props['answer'], before: Scenario | undefined): string {
   const { branches, branch, info } = session.store.getState();
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
-  if (!edit || edit.kind === 'draw') {
+  if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {
     const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
     return editLabel(earlier ?? info.scenario, info.scenario);
   }

@@ -71,7 +71,7 @@ export function NodeInspector({ session, frame, node }: Props): ReactNode {
         <ActionButtons
           session={session}
           actions={actionsOnNode(node)}
-          only={['crash', 'power-failure', 'restart-node', 'resume-node']}
+          only={['crash', 'power-failure', 'restart-node', 'resume-node', 'remove-node']}
         />
       </InspectorHeader>
       {session.store.getState().info.scenario.runs ? <RoleSection session={session} only={spec.id} /> : null}

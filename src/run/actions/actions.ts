@@ -4,13 +4,12 @@
  */
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { DRIFT_MIN, isStopped } from '../../../workers/core/model/clock.ts';
-import type { Cut, Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
+import type { Cut, Intervention } from '../../../workers/core/model/intervention.ts';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
-import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf, kindOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt, Selection } from '../state/types.ts';
-import { newLink, newNode } from './new-elements.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
 export type OfferedAction = {
@@ -26,7 +25,7 @@ export type OfferedAction = {
 
 /**
  * The actions that a node offers in its current state.
- * @param frame the whole network, whose links "copy node" needs; without it, that action is not offered
+ * @param frame the network around the node; without it, no copy is offered
  */
 export function actionsOnNode(
   { spec, up, paused, clock, processes }: NodeAt,
@@ -39,6 +38,8 @@ export function actionsOnNode(
   const pause: OfferedAction = paused
     ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }
     : { id: 'pause-node', icon: 'pause', shortcut: '⇧K', intervention: { kind: 'pause', node } };
+  const top = processes.findLast(kindOf);
+  const hasCopies = !top || appearanceOf(top.process)?.members?.({}).kinds[top.view.glyph];
   return [
     up
       ? { id: 'crash', icon: 'crash', shortcut: 'K', intervention: { kind: 'crash', node } }
@@ -53,35 +54,21 @@ export function actionsOnNode(
     clock && isStopped(clock)
       ? { id: 'run-clock', icon: 'clock', shortcut: 'P', intervention: { kind: 'set-clock', node, drift: 0 } }
       : { id: 'stop-clock', icon: 'clock', shortcut: 'P', intervention: { kind: 'set-clock', node, drift: DRIFT_MIN } },
-    ...(frame
-      ? [{ id: 'copy-node', icon: 'duplicate', shortcut: '⇧C', intervention: copyOf(spec, frame) } as const]
+    ...(frame && hasCopies
+      ? [{ id: 'copy-node', icon: 'duplicate', shortcut: '⇧C', intervention: copyOf([spec]) } as const]
       : []),
-    { id: 'remove-node', icon: 'bin', shortcut: '⌫', intervention: { kind: 'remove-node', node } },
+    { id: 'remove-node', icon: 'bin', shortcut: '⌫', intervention: removalOf([spec]) },
   ];
 }
 
-/** A new node with the same links as the given node. */
-function copyOf({ id, label }: NodeSpec, { nodes, links }: Frame): Intervention {
-  const fresh = newNode((taken) => nodes.some(({ spec }) => spec.id === taken));
-  const node =
-    label === id ? fresh : { ...fresh, label: freshLabel(label, new Set(nodes.map(({ spec }) => spec.label))) };
-  const names = new Set(links.map(({ spec }) => spec.id));
-  const joined = links.flatMap(({ spec: { ends }, state: { directions } }): NetworkChange[] => {
-    if (!ends.includes(id) || ends[0] === ends[1]) return [];
-    const [from, to] = ends[0] === id ? [node.id, ends[1]] : [ends[0], node.id];
-    const link = newLink((taken) => names.has(taken), from, to, directions);
-    names.add(link.id);
-    return [{ kind: 'add-link', link }];
-  });
-  return { kind: 'redraw', changes: [{ kind: 'add-node', node }, ...joined] };
+/** A copy of each node, in one step. The session gives the copies their names and links: see `members.ts`. */
+export function copyOf(nodes: readonly NodeSpec[]): Intervention {
+  return { kind: 'redraw', changes: nodes.map((node) => ({ kind: 'add-node', node, like: node.id })) };
 }
 
-/** An unused label like the given one: `Lab2` for `Lab`. */
-function freshLabel(label: string, taken: ReadonlySet<string>): string {
-  const stem = label.replace(/\d+$/, '');
-  let number = 2;
-  while (taken.has(`${stem}${number}`)) number += 1;
-  return `${stem}${number}`;
+/** Removes nodes in one step. The session lets each leave as its protocols declare. */
+export function removalOf(nodes: readonly NodeSpec[]): Intervention {
+  return { kind: 'redraw', changes: nodes.map(({ id }) => ({ kind: 'remove-node', node: id, leaves: true })) };
 }
 
 /**

@@ -18,8 +18,10 @@ export function restartForNewNode(
   const drawn = action.kind === 'redraw' ? action.changes : action.kind === 'add-node' ? [action] : [];
   if (
     !runs ||
-    !drawn.some(({ kind }) => kind === 'add-node') ||
-    processes.every(({ protocol }) => appearanceOf(protocol)?.admitsNodes)
+    !drawn.some((change) => change.kind === 'add-node' && change.like === undefined) ||
+    processes.every(({ protocol }) =>
+      Object.values(appearanceOf(protocol)?.members?.({}).kinds ?? {}).includes('by-itself'),
+    )
   ) {
     return null;
   }

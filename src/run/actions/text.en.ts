@@ -20,6 +20,12 @@ export const texts = {
   'act.remove-node': 'Remove',
   'act.remove-link': 'Remove',
   'act.duplicate': 'Duplicate',
+  'members.add': 'Add a server',
+  'members.add.like': 'One more like {name}',
+  'members.begins-again':
+    'Netsplit cannot change these members during a run, so it begins again. Your earlier actions are kept.',
+  'members.no-copy': 'This run cannot take one more like {name}.',
+  'members.last': '{name} needs at least one instance. Crash it, or delete the whole part.',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

@@ -14,6 +14,7 @@ import { currentLanguage, hasText, translate, translateOr } from '../../base/i18
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { type TextKey, runtimeKey } from '../../base/i18n/keys.ts';
+import { memberChangesIn } from '../../../workers/core/model/members.ts';
 
 /** A translation key, and the values for its placeholders. */
 export type Sentence = { readonly key: TextKey; readonly args: NoteArgs };
@@ -26,7 +27,9 @@ type Variant =
   | 'power-failure'
   | 'stop-clock'
   | 'run-clock'
-  | 'pause-for';
+  | 'pause-for'
+  | 'join'
+  | 'leave';
 
 /** An intervention at the playhead, or an edit of the run's initial network. */
 type Action = Intervention | Drawing;
@@ -36,6 +39,8 @@ type Action = Intervention | Drawing;
  * data, a timed pause, or stopping or resuming a clock.
  */
 function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
+  const last = memberChangesIn(action).at(-1);
+  if (last) return last.copy ? 'join' : 'leave';
   if ((action.kind === 'cut' || action.kind === 'set-link') && action.from !== undefined) {
     return `${action.kind}-one-way`;
   }
@@ -49,6 +54,13 @@ function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
 
 /** The values for the placeholders in an action's label and caption. */
 function actionArgs(action: Action): NoteArgs {
+  const members = memberChangesIn(action);
+  if (members.length > 0) {
+    return {
+      label: members.flatMap(({ copy }) => copy?.label ?? []),
+      node: members.flatMap(({ member, copy }) => (copy ? [] : member)),
+    };
+  }
   switch (action.kind) {
     case 'cut':
       return { link: action.link, from: action.from ?? null };

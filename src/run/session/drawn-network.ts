@@ -1,9 +1,9 @@
 /** Adjusts interventions in a network that the user has drawn. `runs` are the side-by-side runs. */
 import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import type { BranchEdit } from '../../../workers/service/contract.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { isDrawn } from '../state/branches.ts';
+import type { Plan } from './change-members.ts';
 import type { Session } from '../state/types.ts';
 
 const scenarioOf = ({ store }: Session) => store.getState().info.scenario;
@@ -21,20 +21,8 @@ export async function timeOfFault(session: Session, runs: readonly Session[], ac
   return Math.max(0, ...offers.map(({ what, convergedBy }) => (placed.includes(what) ? (convergedBy ?? 0) : 0)));
 }
 
-/**
- * Some protocols take in a new node only by restarting the run. Runs side by side play together, so both restart if
- * either has such a protocol.
- * @returns the edit that restarts the run with the node; null if no restart is needed
- */
-export async function restartFor(
-  session: Session,
-  runs: readonly Session[],
-  action: Intervention,
-): Promise<BranchEdit | null> {
-  const scenario = scenarioOf(session);
-  const frame = session.player.frame();
-  if (!scenario.runs || !frame || frame.playhead.event === -1 || !isDrawn(action)) return null;
-  const processes = runs.flatMap((run) => scenarioOf(run).processes);
-  const { restartForNewNode } = await importWithRetry(() => import('../actions/restart-for-new-node.ts'));
-  return restartForNewNode(action, { ...scenario, processes }, frame);
+/** What an action becomes. Only nodes that come or go need a plan. */
+export async function planAction(session: Session, runs: readonly Session[], action: Intervention): Promise<Plan> {
+  if (action.kind !== 'add-node' && action.kind !== 'redraw') return { action };
+  return (await importWithRetry(() => import('./change-members.ts'))).planRedrawing(session, runs, action);
 }

@@ -18,7 +18,7 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { trackWork } from '../../base/util/pending-work.ts';
 import { isCodeStopped, type SimulatorClient, type WorkerDied } from '../worker/client.ts';
-import { restartFor, timeOfFault } from './drawn-network.ts';
+import { planAction, timeOfFault } from './drawn-network.ts';
 import { RunHistory } from './history.ts';
 import { initialState } from './initial-state.ts';
 import { watchedNode } from './watched-node.ts';
@@ -201,11 +201,15 @@ export class OpenSession implements Session {
    * @returns where the playhead should go
    */
   async record(intervention: Intervention): Promise<Stop | null> {
-    const anew = await restartFor(this, this.runs, intervention);
-    if (anew) return this.history.edit(anew);
+    const { action, edit, says } = await planAction(this, this.runs, intervention);
+    if (!action) {
+      const stop = edit ? await this.history.edit(edit) : null;
+      if (says && (stop || !edit)) this.store.setState({ problem: says });
+      return stop;
+    }
     // A fault that an edited design has taken over stays in it, and so it must stay in the run beside it.
     const staying = this.runs.flatMap(({ state }) => sourceBranch(state.branches, state.branch)?.interventions ?? []);
-    return this.history.act(intervention, await timeOfFault(this, this.runs, intervention), staying);
+    return this.history.act(action, await timeOfFault(this, this.runs, action), staying);
   }
 
   edit(edit: BranchEdit, alone = false): Promise<void> {

@@ -6,6 +6,8 @@ import type { Parameter, Scenario } from '../../../workers/core/model/scenario.t
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { Playhead } from '../state/types.ts';
+import { memberChangesIn, originalOf, relisted } from '../../../workers/core/model/members.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 
 /**
  * At most this many of a node's settings are shown before the user expands the list. The scenario's main settings come
@@ -45,7 +47,8 @@ export function currentSettings(
   node: NodeId | null,
 ): JsonObject {
   const runs = processes.filter((spec) => spec.protocol === protocol);
-  const spec = runs.find(({ nodes }) => node !== null && nodes !== 'all' && nodes.includes(node)) ?? runs[0];
+  const spec =
+    runs.find(({ nodes }) => node !== null && nodes !== 'all' && nodes.includes(originalOf(node, done))) ?? runs[0];
   const settings: { [name: string]: Json } = {};
   for (const parameter of parameters) {
     for (const { config } of parameter.sets.filter((set) => set.protocol === protocol)) {
@@ -53,11 +56,16 @@ export function currentSettings(
     }
   }
   Object.assign(settings, spec?.config);
-  for (const { do: action } of done) {
+  for (const [at, { do: action }] of done.entries()) {
+    for (const { member, copy } of memberChangesIn(action)) {
+      if (copy) {
+        Object.assign(settings, relisted(settings, appearanceOf(protocol)?.members?.(settings), member, copy.id));
+      }
+    }
     if (
       action.kind === 'configure' &&
       action.process === protocol &&
-      (action.node === undefined || action.node === node)
+      (action.node === undefined || action.node === (node && originalOf(node, done.slice(at))))
     ) {
       Object.assign(settings, action.set);
     }

@@ -25,13 +25,15 @@ function hasStarted({ spec, processes }: NodeAt, scenario: Scenario): boolean {
  * that starts alone has the lowest priority.
  */
 export function kindsOf(nodes: readonly NodeAt[], known: Kinds, chunk: EventChunk | null, scenario: Scenario): Kinds {
+  const planned = kindsIn(scenario);
   const starting = new Map(
-    (chunk?.events ?? []).flatMap(({ process, view, node }) => {
+    (chunk?.events ?? []).flatMap(({ process, view, node, input }) => {
+      // The scenario does not know the highest layer of an added node, which starts last.
+      if (input.kind !== 'start' && !planned.has(node ?? '')) return [];
       const kind = view && process !== null && kindOf({ process, view });
       return kind && node !== null ? [[node, { kind, process }] as const] : [];
     }),
   );
-  const planned = kindsIn(scenario);
   return new Map(
     nodes.flatMap((at): [NodeId, NodeKind][] => {
       const { id } = at.spec;

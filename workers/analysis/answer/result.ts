@@ -10,6 +10,8 @@ import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { tellRoutes } from './routes.ts';
 import type { TwoRuns } from './two-runs.ts';
+import { isAboutRouting } from '../paths.ts';
+import { tableKeys } from '../../core/util/table.ts';
 
 const RESULTS_SHOWN = 2;
 
@@ -37,6 +39,21 @@ function listTellers({ setup: { scenario, registry } }: Kernel): ClusterEntry[] 
   return entries.filter((entry) => entry.result && !isHidden(entry)).reverse();
 }
 
+/** What has become of a consumer or a router that only the changed run has. */
+function tellNewMember({ without, with: { kernel, handled } }: TwoRuns): AnswerSentence | null {
+  const { world, worldView } = kernel;
+  const node = world.roster.joined.findLast((id) => worldView.isUp(id) && !without.kernel.world.nodeIndices.has(id));
+  if (node === undefined) return null;
+  if (isAboutRouting(kernel)) {
+    const count = tableKeys(worldView.routes(node)).filter((to) => to !== node).length;
+    return count > 0 ? { key: 'answer.joined.routes', args: { node, count } } : null;
+  }
+  const { entry, state } = world.processes.findLast((process) => process.node === world.nodeIndices.get(node)) ?? {};
+  if (state === undefined || entry?.view.project(state).glyph !== 'consumer') return null;
+  const all = [...handled.values()].reduce((sum, count) => sum + count, 0);
+  return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0, all } };
+}
+
 /** The results that have changed, or else that of the highest protocol, which has held. */
 export function tellResults(runs: TwoRuns): AnswerSentence[] {
   const results = listTellers(runs.with.kernel).map((entry) => {
@@ -48,5 +65,7 @@ export function tellResults(runs: TwoRuns): AnswerSentence[] {
     return { sentence, hasHeld: isSameJson(sentence, entry.result!(without, without)) };
   });
   const news = results.flatMap(({ sentence, hasHeld }) => (sentence && !hasHeld ? sentence : []));
+  const member = tellNewMember(runs);
+  if (member) news.unshift(member);
   return news.length > 0 ? news.slice(0, RESULTS_SHOWN) : [results[0]?.sentence ?? tellRoutes(runs) ?? []].flat();
 }

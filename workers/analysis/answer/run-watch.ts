@@ -64,6 +64,8 @@ export class RunWatch {
   readonly work: WorkRecorder;
   /** The work of the run's last stretch. */
   tail: { readonly from: Nanoseconds; readonly work: WorkRecorder } | null = null;
+  /** How many messages each consumer has handled, in a run that a node has joined. */
+  readonly handled = new Map<string | null, number>();
   readonly #from: Nanoseconds;
   readonly #workBefore: Outcomes;
   readonly #figures: readonly AnswerFigure[];
@@ -97,6 +99,12 @@ export class RunWatch {
     const event = this.kernel.step(until);
     if (!event) return;
     this.facts.see(event);
+    if (this.kernel.world.roster.joined.length > 0) {
+      this.handled.set(
+        event.node,
+        (this.handled.get(event.node) ?? 0) + notesOf(event, { note: 'broker.handle' }).length,
+      );
+    }
     for (const [figure, seen] of this.#sightings) {
       for (const args of matchesOf(event, figure)) {
         seen.count++;

@@ -72,6 +72,8 @@ export const texts = {
   'answer.search.unfinished': 'The search <b>does not finish</b>.',
   'answer.distance': '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}.',
   'answer.distance.same': 'All distances from <n>{from}</n> stay the same.',
+  'answer.joined.routes': '<n>{node}</n> ends with routes to <b>{count}</b> {count:node|nodes}.',
+  'answer.joined.messages': '<n>{node}</n> handles <b>{count} of {all}</b> messages from then on.',
   'answer.route.same': 'The running routers end with the same routes to each other.',
   'answer.route.none': 'There is <b>no path</b> from <n>{from}</n> to <n>{to}</n>.',
   'answer.route.back': '<n>{from}</n> can reach <n>{to}</n>.',

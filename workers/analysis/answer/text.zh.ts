@@ -69,6 +69,8 @@ export const texts = {
   'answer.search.unfinished': '搜索<b>没能完成</b>。',
   'answer.distance': '<n>{from}</n> 到 <n>{to}</n> 的距离从 {before} 变为 <b>{now}</b>。',
   'answer.distance.same': '<n>{from}</n> 到各节点的距离都不变。',
+  'answer.joined.routes': '<n>{node}</n> 最终学到了去往 <b>{count}</b> 个节点的路由。',
+  'answer.joined.messages': '此后的 {all} 条消息中，有 <b>{count}</b> 条由 <n>{node}</n> 处理。',
   'answer.route.same': '在运行的路由器之间，最终的路由不变。',
   'answer.route.none': '从 <n>{from}</n> 到 <n>{to}</n> <b>无路可走</b>。',
   'answer.route.back': '<n>{from}</n> 可以到达 <n>{to}</n> 了。',

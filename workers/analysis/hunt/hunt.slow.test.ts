@@ -50,7 +50,7 @@ describe.each(caught)('raft-chaos with %s', (bug, invariant, last) => {
         scenario: { ...recording.scenario, bugs },
         seed: recording.seed,
         registry,
-        interventions: interventionsIn(recording, recording.branch),
+        interventions: interventionsIn(recording, recording.branch, registry),
       });
       while (kernel.world.event < recording.events && kernel.step()) continue;
       return kernel.world.violations.map(({ invariant: name, event }) => ({ name, event }));

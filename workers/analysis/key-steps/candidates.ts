@@ -5,7 +5,7 @@ import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Happening, Reading } from './happenings.ts';
-import { slotsOf, wordingOf, type Sentences } from './wording.ts';
+import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
 
 /** On the scale of the notes' weights. */
 const WEIGHTS = { action: 130, check: 130, lost: 110, stuck: 90 } as const;
@@ -168,7 +168,7 @@ export function withoutRoutine(candidates: readonly Candidate[]): readonly Candi
   return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));
 }
 
-/** If the weightiest news comes a few times and ends at another node, as a change of leader may, its end is told too. */
+/** If the weightiest news comes a few times and ends at other nodes, as a change of leader may, its end is told too. */
 export function withLastTurn(
   candidates: readonly Candidate[],
   run: Reading,
@@ -180,7 +180,9 @@ export function withLastTurn(
   const turns = run.happenings.filter((each) => kindOf(each, sentences) === top.kind);
   if (top.isBelow || turns.length > KEY_STEPS_MAX) return candidates;
   const last = turns.at(-1)!;
-  const isElsewhere = subjectOf(last, sentences) !== subjectOf(top.happening, sentences);
+  const lists = slotsOf(wordingOf(last, sentences) ?? {}).same.filter((slot) => Array.isArray(last.args[slot]));
+  const nodesOf = (each: Happening): string => subjectOf(each, sentences) + valuesIn(each, lists);
+  const isElsewhere = nodesOf(last) !== nodesOf(top.happening);
   return isElsewhere ? [...candidates, { ...top, happening: last, usualTime: undefined }] : candidates;
 }
 

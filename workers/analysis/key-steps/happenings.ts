@@ -7,6 +7,7 @@ import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
 import type { Steps, Tape } from '../../core/tape/tape.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { memberChangesIn } from '../../core/model/members.ts';
 
 const PAUSE_EVENTS = 64;
 const NAME_MAX = 40;
@@ -65,7 +66,21 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
   const found: Happening[] = [];
   if (input.kind === 'intervention' && input.applied) {
     const action = input.intervention.do;
-    found.push({ source: 'action', key: `action.${action.kind}`, args: actionArgs(action, world), event });
+    const members = memberChangesIn(action);
+    for (const { member, copy } of members) {
+      found.push({
+        source: 'action',
+        key: `action.${copy ? 'join' : 'leave'}`,
+        args: { node: copy?.id ?? member },
+        event,
+      });
+    }
+    if (members.length === 0) {
+      found.push({ source: 'action', key: `action.${action.kind}`, args: actionArgs(action, world), event });
+    }
+  }
+  if (input.kind === 'exit' && effects.some(({ kind }) => kind === 'removed-node')) {
+    found.push({ source: 'action', key: 'action.remove-node', args: { node }, event });
   }
   if (input.kind === 'drop') {
     const { source, message, process } = world.lastDropped!.packet;

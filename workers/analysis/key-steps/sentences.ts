@@ -54,6 +54,8 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
   'action.configure': say('The settings of {node+} change.', '{node+} 的设置改变。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
+  'action.join': say('{node+} {node+:is|are} added and linked.', '新增 {node+}，并接入网络。'),
+  'action.leave': say('{node+} {node+:is|are} told to leave.', '{node+} 收到退出命令。'),
   'action.add-link': say('A link is added.', '新增一条链路。'),
   'action.remove-node': say('{node} is removed.', '{node} 被移除。'),
   'action.remove-link': say('The link {link} is removed.', '链路 {link} 被移除。'),

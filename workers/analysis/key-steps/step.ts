@@ -7,6 +7,7 @@ import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
 import { fillIn, nameOf, slotsOf, valuesIn } from './wording.ts';
+import { changesIn, withAdded } from '../../core/model/members.ts';
 
 export type Chosen = {
   readonly run: KeyStep['run'];
@@ -37,11 +38,10 @@ function joinLike(
 
 /** Every node and link that the run has at some time. */
 function wholeTopology({ scenario: { topology }, interventions }: Setup): Topology {
-  const changes = interventions.flatMap(({ do: done }) => [done, ...(done.kind === 'redraw' ? done.changes : [])]);
-  return {
-    nodes: [...topology.nodes, ...changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []))],
-    links: [...topology.links, ...changes.flatMap((change) => (change.kind === 'add-link' ? change.link : []))],
-  };
+  return withAdded(
+    topology,
+    interventions.flatMap((each) => changesIn(each.do)),
+  );
 }
 
 function litBy(

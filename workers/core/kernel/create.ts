@@ -11,6 +11,7 @@ import { EventQueue } from './event-queue.ts';
 import { nameWords } from './draws.ts';
 import { SWEEP_MIN } from './timers.ts';
 import { findNode, processNamed, schedule, scheduleRequest, type Setup, type World } from './world.ts';
+import { emptyRoster, originalOf } from '../model/members.ts';
 
 function processConfig(entry: ProtocolEntry, spec: ProcessSpec): Json {
   // Unlike a spread, this gives equal keys the same hidden class.
@@ -87,10 +88,21 @@ function reviveNode(world: World, setup: Setup, index: number, spec: NodeSpec): 
   return index;
 }
 
-function createNode(world: World, setup: Setup, spec: NodeSpec): number {
+/** Adds a node with the processes of another, and their present settings. @returns the node's index */
+export function addCopy(world: World, setup: Setup, spec: NodeSpec, original: number): number {
+  const specs = processesOn(setup, originalOf(spec.id, setup.interventions));
+  const index = createNode(world, setup, spec, specs);
+  for (const process of world.nodes[index]!.processes) {
+    const record = world.processes[process]!;
+    record.config = world.processes[processNamed(world, world.nodes[original]!, record.name) ?? process]!.config;
+  }
+  return index;
+}
+
+function createNode(world: World, setup: Setup, spec: NodeSpec, specs = processesOn(setup, spec.id)): number {
   const index = world.nodes.length;
   const processes: number[] = [];
-  for (const process of processesOn(setup, spec.id)) {
+  for (const process of specs) {
     const entry = findEntry(setup.registry, process.protocol);
     processes.push(world.processes.length);
     world.processes.push({
@@ -186,6 +198,8 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     nodeIndices: new Map(),
     linkIndices: new Map(),
     membership: 0,
+    roster: emptyRoster,
+    leaving: [],
     pausedNodes: 0,
     eventQueue: new EventQueue(),
     foreground: 0,

@@ -5,11 +5,11 @@
 import type { ClockError } from '../model/clock.ts';
 import type { Effect } from '../model/event.ts';
 import type { Cut, DiskFate, Intervention } from '../model/intervention.ts';
-import type { Json, JsonObject } from '../util/json.ts';
+import { sortedEntries, type Json, type JsonObject } from '../util/json.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
-import { addLink, addNode, settlingTime } from './create.ts';
+import { addCopy, addLink, addNode, settlingTime } from './create.ts';
 import { crashDisk, syncDisk } from './disk.ts';
 import type { Handlers } from './handlers.ts';
 import { isDirectionUsable } from './network.ts';
@@ -26,7 +26,7 @@ import {
   takeOff,
 } from './packet-interventions.ts';
 import { beginPause, endPause } from './pause.ts';
-import { beginShutdown, endShutdown } from './shutdown.ts';
+import { beginShutdown, endShutdown, stopLeavers } from './shutdown.ts';
 import { forgetTimers, setNodeClock } from './timers.ts';
 import {
   findLink,
@@ -40,6 +40,7 @@ import {
   type World,
   type Work,
 } from './world.ts';
+import { relisted } from '../model/members.ts';
 
 /**
  * Applies one intervention, and collects the changes in `effects`. No effects means that nothing changed: the target no
@@ -72,7 +73,8 @@ export class InterventionRunner {
       case 'set-link':
         return this.#setLink(intervention.link, intervention.from, intervention.set);
       case 'crash':
-        return this.#crash(intervention.node, intervention.disk ?? 'kept');
+        this.#crash(intervention.node, intervention.disk ?? 'kept');
+        return this.#removeIfDismissed(intervention.node);
       case 'stop':
         return this.#beginStop(intervention.node);
       case 'restart':
@@ -105,9 +107,9 @@ export class InterventionRunner {
       case 'clear-breakpoint':
         return this.#breakpoint(intervention.filter, false);
       case 'add-node':
-        return this.#addNode(intervention.node);
+        return this.#addNode(intervention.node, intervention.like);
       case 'remove-node':
-        return this.#removeNode(intervention.node);
+        return intervention.leaves ? this.#dismiss(intervention.node) : this.#removeNode(intervention.node);
       case 'add-link':
         return this.#addLink(intervention.link);
       case 'remove-link':
@@ -282,6 +284,7 @@ export class InterventionRunner {
       for (const process of node.processes) syncDisk(this.#world.processes[process]!);
       for (const link of node.links) this.#lightChanged(link);
     }
+    this.#removeIfDismissed(node.spec.id);
     if (restarts) this.#restart(node.spec.id);
   }
 
@@ -335,10 +338,14 @@ export class InterventionRunner {
 
   // ── adding and removing ──
 
-  #addNode(spec: NodeSpec): void {
+  #addNode(spec: NodeSpec, like?: NodeId): void {
     const world = this.#world;
     if (findNode(world, spec.id) >= 0) return;
-    const index = addNode(world, this.#setup, spec);
+    const original = like === undefined ? undefined : world.nodeIndices.get(like);
+    // Protocols remember their former members, so a copy cannot take the id of one.
+    if (like !== undefined && (original === undefined || world.nodeIndices.has(spec.id))) return;
+    const index =
+      original === undefined ? addNode(world, this.#setup, spec) : addCopy(world, this.#setup, spec, original);
     world.nodeIndices = new Map(world.nodeIndices).set(spec.id, index);
     world.membership++;
     world.settling = settlingTime(world);
@@ -346,6 +353,37 @@ export class InterventionRunner {
     for (const process of world.nodes[index]!.processes) {
       schedule(world, world.time, { kind: 'start', process, reason: 'boot' }, world.event, false, this.#by);
     }
+    if (like === undefined) return;
+    world.roster = { ...world.roster, joined: [...world.roster.joined, spec.id] };
+    this.#tellMembers((config, { view }) => relisted(config, view.members?.(config), like, spec.id));
+  }
+
+  /** A node that does not run, or is dismissed a second time, goes at once. */
+  #dismiss(id: NodeId): void {
+    const world = this.#world;
+    this.#removeIfDismissed(id);
+    const index = findNode(world, id);
+    const node = world.nodes[index];
+    if (!node) return;
+    world.roster = { ...world.roster, dismissed: [...world.roster.dismissed, id] };
+    this.#tellMembers(() => ({}));
+    if (!node.up || node.isPaused) return this.#removeNode(id);
+    world.leaving = [...world.leaving, index];
+    this.effects.push({ kind: 'stopping', node: id, restarts: false });
+    stopLeavers(world);
+  }
+
+  #tellMembers(changeOf: (config: JsonObject, entry: ProcessRecord['entry']) => JsonObject): void {
+    for (const { node, name, config, entry } of this.#world.processes) {
+      const set = changeOf(config as JsonObject, entry);
+      if (entry.protocol.mayLeave || sortedEntries(set).length > 0) {
+        this.#configure(this.#world.nodes[node]!.spec.id, name, set);
+      }
+    }
+  }
+
+  #removeIfDismissed(id: NodeId): void {
+    if (this.#world.roster.dismissed.includes(id)) this.#removeNode(id);
   }
 
   #removeNode(id: NodeId): void {

@@ -22,6 +22,7 @@ import { stepLayerOf } from './step-layer.ts';
 import { passAlarm, sweepTimers } from './timers.ts';
 import { processView } from './views.ts';
 import { isRunning, type ProcessRecord, type QueueEntry, type Halt, type Setup, type World } from './world.ts';
+import { stopLeavers } from './shutdown.ts';
 
 /** The run halts after this many events at one virtual instant, because a protocol must be looping without a delay. */
 export const EVENTS_AT_ONE_INSTANT_MAX = 10_000_000;
@@ -292,6 +293,7 @@ export class Kernel {
       this.#disturbed();
     }
     const handled = this.#handle(entry);
+    if (world.leaving.length > 0) stopLeavers(world);
     this.#countAtInstant(entry, handled);
     sweepTimers(world);
     if (world.eventQueue.size > EVENT_QUEUE_MAX) {

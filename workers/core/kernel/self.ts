@@ -52,6 +52,7 @@ import {
   type World,
   type Work,
 } from './world.ts';
+import { emptyRoster, type Roster } from '../model/members.ts';
 
 /**
  * The API that a protocol's handlers call. A single instance serves all processes: `attend` selects the process whose
@@ -130,6 +131,15 @@ export class ProcessSelf implements Self<Json, Json, string> {
       .map((process) => world.nodes[process.node]!.spec.id);
     this.#peers.push({ protocol: name, cluster, ids });
     return ids;
+  }
+
+  get roster(): Roster {
+    const world = this.#world;
+    if (world.roster === emptyRoster) return emptyRoster;
+    const { name, cluster } = this.#process;
+    const isPeer = (id: NodeId): boolean =>
+      world.processes[processNamed(world, world.nodes[world.nodeIndices.get(id)!]!, name) ?? -1]?.cluster === cluster;
+    return { joined: world.roster.joined.filter(isPeer), dismissed: world.roster.dismissed.filter(isPeer) };
   }
 
   get followers(): readonly string[] {

@@ -5,7 +5,7 @@
 import { SECOND } from '../model/time.ts';
 import { isDraining } from './connections.ts';
 import { forgetTimers } from './timers.ts';
-import { createQueueEntry, schedule, type QueueEntry, type World } from './world.ts';
+import { createQueueEntry, isRunning, schedule, type QueueEntry, type World } from './world.ts';
 
 /** The time between SIGTERM and SIGKILL: the default of Kubernetes' `terminationGracePeriodSeconds`. */
 export const GRACE_PERIOD = 30 * SECOND;
@@ -16,6 +16,28 @@ export function beginShutdown(world: World, node: number, by: string | null): vo
   world.nodes[node]!.shutdown = { by, restarts: false };
   schedule(world, world.time + grace, { kind: 'exit', node }, world.event, false, by);
   stopNext(world, node, by);
+}
+
+/** Begins to stop the dismissed nodes that their protocols no longer need. */
+export function stopLeavers(world: World): void {
+  for (const index of world.leaving) {
+    const { spec, processes, up, shutdown } = world.nodes[index]!;
+    const mayLeave = processes.every((process) => {
+      const { entry, cluster } = world.processes[process]!;
+      const peers = world.processes.filter(
+        (peer) => peer.entry === entry && peer.cluster === cluster && isRunning(peer),
+      );
+      return (
+        entry.protocol.mayLeave?.(
+          peers.map(({ state }) => state!),
+          spec.id,
+        ) ?? true
+      );
+    });
+    if (up && !mayLeave) continue;
+    world.leaving = world.leaving.filter((other) => other !== index);
+    if (up && !shutdown) beginShutdown(world, index, null);
+  }
 }
 
 /**

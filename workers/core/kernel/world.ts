@@ -15,6 +15,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, LinkSpec, NodeId, NodeSpec } from '../model/topology.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { DrawWords } from './draws.ts';
+import type { Roster } from '../model/members.ts';
 
 /** The inputs of a run, which never change while the kernel runs. */
 export type Setup = {
@@ -349,6 +350,9 @@ export type World = {
   linkIndices: ReadonlyMap<string, number>;
   /** Incremented whenever a node or link is added or removed; invalidates cached lists of peers. */
   membership: number;
+  roster: Roster;
+  /** Indices of the dismissed nodes that their protocols still need. The array is replaced, never mutated. */
+  leaving: readonly number[];
   /** The number of paused nodes. While the number is 0, the kernel skips the check for pauses. */
   pausedNodes: number;
   eventQueue: EventQueue;
@@ -497,6 +501,8 @@ export function copyWorld(world: World): World {
     nodeIndices: world.nodeIndices,
     linkIndices: world.linkIndices,
     membership: world.membership,
+    roster: world.roster,
+    leaving: world.leaving,
     pausedNodes: world.pausedNodes,
     eventQueue: world.eventQueue.copy(),
     foreground: world.foreground,

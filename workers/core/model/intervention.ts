@@ -21,8 +21,10 @@ export type DiskFate = 'kept' | 'synced' | 'lost';
  * change.
  */
 export type NetworkChange =
-  | { readonly kind: 'add-node'; readonly node: NodeSpec }
-  | { readonly kind: 'remove-node'; readonly node: NodeId }
+  /** With `like`, the node gets the processes and settings of that node, and joins their protocols. */
+  | { readonly kind: 'add-node'; readonly node: NodeSpec; readonly like?: NodeId }
+  /** With `leaves`, the node first leaves its protocols and stops gracefully. */
+  | { readonly kind: 'remove-node'; readonly node: NodeId; readonly leaves?: true }
   | { readonly kind: 'add-link'; readonly link: LinkSpec }
   | { readonly kind: 'remove-link'; readonly link: LinkId }
   | { readonly kind: 'set-link'; readonly link: LinkId; readonly from?: NodeId; readonly set: Partial<LinkDirection> };

@@ -73,6 +73,11 @@ export interface Shutdown<Config, State, Message, Timer extends string> {
    * or is killed after `gracePeriod`. Without this handler the process exits at once.
    */
   readonly stop?: (self: Self<Config, Message, Timer>, state: State) => State;
+  /**
+   * Whether the running processes can do without a dismissed node, which is then stopped. A protocol with this test
+   * hears of each change of `Self.roster` as of changed settings.
+   */
+  readonly mayLeave?: (states: readonly State[], node: NodeId) => boolean;
   /** The time from SIGTERM to SIGKILL, if this is the node's highest layer. Default: 30 s. */
   readonly gracePeriod?: (config: Config) => Nanoseconds;
   /**

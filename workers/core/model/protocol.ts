@@ -20,6 +20,7 @@ import type { LinkId, NodeId, Topology } from './topology.ts';
 import type { ResultTeller } from './result.ts';
 import type { Trials } from './trials.ts';
 import type { AnyProtocolView, ProtocolView } from './presentation/appearance.ts';
+import type { Roster } from './members.ts';
 
 /** A next hop: a neighbour, and the link to it. */
 export type NextHop = { readonly link: LinkId; readonly node: NodeId };
@@ -62,6 +63,8 @@ export interface Self<Config, Message, Timer extends string> {
   readonly links: readonly Interface[];
   /** Ids of all nodes that run this protocol, including this node, in a deterministic order. */
   readonly peers: readonly NodeId[];
+  /** The changes among the nodes of this protocol, as an operator knows them. Not available during `explore`. */
+  readonly roster?: Roster;
   /**
    * Reads the configuration of another node that runs this protocol. A real program could not do that, so the result
    * must not affect behaviour: use it only in notes, or for message fields that are not part of recorded events. Not

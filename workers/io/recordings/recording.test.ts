@@ -36,7 +36,10 @@ test('come back as they were written', () => {
 
 test('a branch has what its parents have, edited on the way', () => {
   const of = (branch: number) =>
-    interventionsIn(read({}), branch).map(({ id, do: action }) => [id, action.kind === 'crash' && action.node]);
+    interventionsIn(read({}), branch, registry).map(({ id, do: action }) => [
+      id,
+      action.kind === 'crash' && action.node,
+    ]);
   expect([0, 1, 2, 3].map(of)).toEqual([[], [['i1', 'n0']], [['i1', 'n1']], []]);
 });
 

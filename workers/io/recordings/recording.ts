@@ -8,7 +8,7 @@ import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX, RECORDING_VERSION } from '../..
 import type { Scenario } from '../../core/model/scenario.ts';
 import { parseDuration } from '../../core/model/time.ts';
 import revisions from '../../protocols/revisions/current.json' with { type: 'json' };
-import { drawn } from '../scenarios/drawn.ts';
+import { drawn, interventionsAfter } from '../scenarios/drawn.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { registryFor, secondRegistryFor } from '../scenarios/needs.ts';
 import { fileError } from '../text/file-error.ts';
@@ -17,6 +17,7 @@ import { recordingSchema } from './recording-schema.ts';
 import { handWrittenInterventionsSchema } from '../scenarios/scenario-schema.ts';
 import { checkIntervention, checkInterventions, namesOf, scenarioFrom } from '../scenarios/scenario.ts';
 import { validated } from '../text/validate.ts';
+import { memberChangesIn } from '../../core/model/members.ts';
 
 /** The migrations from each recording version to the next, by the older version's number. */
 const migrations: { readonly [version: number]: (document: JsonObject) => JsonObject } = {
@@ -170,7 +171,11 @@ function checkBranches(
         assertUniqueIds(kept, path);
         checkInterventions(kept, namesOf(edited, kept, registry), `${path}interventions`);
       }
-      lists.push(edit.do.kind === 'source' ? (kept ?? edited.interventions) : before);
+      lists.push(
+        edit.do.kind === 'source'
+          ? (kept ?? edited.interventions)
+          : interventionsAfter(edit.do, begun, before, registry),
+      );
       return;
     }
     const { id = '' } = edit;
@@ -191,16 +196,18 @@ function checkBranches(
 
 /** All interventions of one branch of a recording, in tape order. */
 export function interventionsIn(
-  { interventions, branches }: Pick<Recording, 'interventions' | 'branches'>,
+  recording: Pick<Recording, 'scenario' | 'interventions' | 'branches'>,
   branch: BranchId,
+  registry: Registry,
 ): readonly AddressedIntervention[] {
-  const made = branches[branch - 1];
-  if (!made) return interventions;
-  return interventionsAfterEdit(
-    interventionsIn({ interventions, branches }, made.parent),
-    made.edit,
-    'id' in made.edit ? (made.edit.id ?? '') : '',
-  );
+  const made = recording.branches[branch - 1];
+  if (!made) return recording.interventions;
+  const { edit, parent } = made;
+  const before = interventionsIn(recording, parent, registry);
+  if (edit.kind === 'draw' && memberChangesIn(edit.do).length > 0) {
+    return interventionsAfter(edit.do, scenarioIn(recording, parent, registry), before, registry);
+  }
+  return interventionsAfterEdit(before, edit, 'id' in edit ? (edit.id ?? '') : '');
 }
 
 /** The initial scenario of one branch of a recording. */
@@ -242,7 +249,7 @@ export function fromLastSource(recording: Recording, registry: Registry): Record
 export function recordedScenario(recording: Recording, registry: Registry): Scenario {
   const rooted = fromLastSource(recording, registry);
   const scenario = scenarioIn(rooted, rooted.branch, registry);
-  const interventions = interventionsIn(rooted, rooted.branch);
+  const interventions = interventionsIn(rooted, rooted.branch, registry);
   // An intervention after the horizon gets time to take effect, as on the page.
   const last = interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0);
   const horizon = last > scenario.horizon ? last + Math.ceil(scenario.horizon / 2) : scenario.horizon;

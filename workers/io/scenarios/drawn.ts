@@ -1,16 +1,17 @@
 import type { Intervention, NetworkChange } from '../../core/model/intervention.ts';
 import type { Json } from '../../core/util/json.ts';
-import type { Drawing } from '../../core/model/placement.ts';
+import { assignRoles, type Drawing } from '../../core/model/placement.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { ProcessSpec, Scenario } from '../../core/model/scenario.ts';
 import { namedBy, type Settings } from '../../core/model/setting.ts';
 import type { LinkId, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
 import { InputError, shown } from '../text/input-error.ts';
-import { place } from './placement.ts';
+import { findPlacement, place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 import { applySettings } from './settings.ts';
 import { withSource } from './short/source.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { memberChangesIn, relisted } from '../../core/model/members.ts';
 
 /**
  * The scenario with an edited network or another protocol on it.
@@ -32,6 +33,17 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
   const after = place(redrawn(full, drawing, registry), scenario, registry);
   checkWhole(after, registry);
   return after;
+}
+
+/** A run's interventions after an edit of its network. Those on a member go with that member. */
+export function interventionsAfter(
+  drawing: Drawing,
+  scenario: Scenario,
+  interventions: Scenario['interventions'],
+  registry: Registry,
+): Scenario['interventions'] {
+  if (memberChangesIn(drawing).every(({ copy }) => copy)) return interventions;
+  return drawn({ ...scenario, interventions }, drawing, registry).interventions;
 }
 
 /** A drawing whose text was edited stays a drawing, as long as its placement gives the processes of that text. */
@@ -63,10 +75,36 @@ function redrawn(
 
 function changed(scenario: Scenario, changes: readonly NetworkChange[], registry: Registry): Scenario {
   checkIntervention({ kind: 'redraw', changes }, namesOf(scenario, scenario.interventions, registry), 'do');
-  const after = joined({ ...scenario, topology: changes.reduce(changedBy, scenario.topology) }, scenario, registry);
+  const topology = changes.reduce(changedBy, scenario.topology);
+  const members = changes.flatMap(memberChangesIn);
+  const listed = members.reduce((before, { member, copy }) => withMember(before, member, copy?.id, registry), scenario);
+  const after = members.length > 0 ? { ...listed, topology } : joined({ ...scenario, topology }, scenario, registry);
   return changes.some(({ kind }) => kind === 'remove-node' || kind === 'remove-link')
     ? relieved(after, scenario, registry)
     : after;
+}
+
+/** Gives a copy the processes, settings and role of a member. Without `copy`, strikes the member from the settings. */
+function withMember(scenario: Scenario, member: NodeId, copy: NodeId | undefined, registry: Registry): Scenario {
+  const processes = scenario.processes.map(({ nodes, config, ...spec }): ProcessSpec => {
+    const members = registry.find(({ protocol }) => protocol.name === spec.protocol)?.view.members?.(config);
+    const runsOnCopy = copy !== undefined && nodes !== 'all' && nodes.includes(member);
+    return {
+      ...spec,
+      nodes: runsOnCopy ? [...nodes, copy] : nodes,
+      config: { ...config, ...relisted(config, members, member, copy) },
+    };
+  });
+  const parameters = scenario.parameters.map((parameter) => {
+    const shows = parameter.list ? parameter.sets[0] : parameter.counts;
+    const list = shows && processes.find(({ protocol }) => protocol === shows.protocol)?.config[shows.config];
+    return Array.isArray(list) ? { ...parameter, default: parameter.list ? list : list.length } : parameter;
+  });
+  const { runs, topology } = scenario;
+  if (!runs) return { ...scenario, processes, parameters };
+  const roles = runs.roles ?? assignRoles(findPlacement(runs.what, registry).placement.nodeRoles ?? [], topology, runs);
+  const copied = roles.flatMap(({ node, role }) => (node === member && copy !== undefined ? { node: copy, role } : []));
+  return { ...scenario, processes, runs: { ...runs, roles: [...roles, ...copied] } };
 }
 
 function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology {

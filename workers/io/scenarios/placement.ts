@@ -24,7 +24,7 @@ export function offered(registry: Registry): readonly Placed[] {
   );
 }
 
-function findPlacement(what: string | undefined, registry: Registry): Placed {
+export function findPlacement(what: string | undefined, registry: Registry): Placed {
   const all = offered(registry);
   const found = what === undefined ? all[0] : all.find(({ placement }) => placement.name === what);
   if (found) return found;

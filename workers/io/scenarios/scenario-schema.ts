@@ -125,8 +125,8 @@ const cutEntries = { link: name, position: v.exactOptional(place), from: v.exact
 
 const setLink = object({ kind: v.literal('set-link'), link: name, from: v.exactOptional(name), set: directionChange });
 const comingAndGoing = [
-  object({ kind: v.literal('add-node'), node: nodeSpec }),
-  object({ kind: v.literal('remove-node'), node: name }),
+  object({ kind: v.literal('add-node'), node: nodeSpec, like: v.exactOptional(name) }),
+  object({ kind: v.literal('remove-node'), node: name, leaves: v.exactOptional(v.literal(true)) }),
   object({ kind: v.literal('add-link'), link: linkSpec }),
   object({ kind: v.literal('remove-link'), link: name }),
 ] as const;

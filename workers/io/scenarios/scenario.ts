@@ -15,6 +15,7 @@ import { checkParameterValue } from './parameter.ts';
 import { scenarioSchema } from './scenario-schema.ts';
 import { validated } from '../text/validate.ts';
 import { checkExpectation } from './expectations.ts';
+import { changesIn, memberChangesIn, originalOf } from '../../core/model/members.ts';
 
 function unknownThing(path: string, found: string, known: Iterable<string>): InputError {
   const meant = nearest(found, known);
@@ -72,12 +73,11 @@ export function namesOf(
       nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
       links: new Map(scenario.topology.links.map((link) => [link.id, link])),
     },
-    interventions.flatMap(({ do: action }): readonly Intervention[] =>
-      action.kind === 'redraw' ? action.changes : [action],
-    ),
+    interventions.flatMap((each) => changesIn(each.do)),
   );
   const everywhere = scenario.processes.filter((spec) => spec.nodes === 'all').map((spec) => spec.protocol);
   const all = [...new Set(scenario.processes.map((spec) => spec.protocol))];
+  const copying = interventions.filter((each) => memberChangesIn(each.do).length > 0);
   const own = new Map<string, string[]>();
   for (const spec of scenario.processes) {
     if (spec.nodes === 'all') continue;
@@ -86,7 +86,8 @@ export function namesOf(
   return {
     nodes,
     links,
-    processes: (node) => (node === null ? all : [...everywhere, ...(own.get(node) ?? [])]),
+    processes: (node) =>
+      node === null ? all : [...everywhere, ...(own.get(node) ?? own.get(originalOf(node, copying)) ?? [])],
     declared: (protocol) => registry.find((entry) => entry.protocol.name === protocol) ?? { settings: {} },
   };
 }
@@ -173,6 +174,7 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
         names.processes(null).flatMap((protocol) => [protocol, ...formatsOf(names.declared(protocol))]),
       );
     case 'add-node':
+      return action.like === undefined ? undefined : assertKnown(action.like, names.nodes, `${path}.like`);
     case 'drop':
     case 'delay':
     case 'hold':
@@ -181,7 +183,7 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
     case 'change':
     case 'damage':
     case 'clear-breakpoint':
-      // A new node may have any id; a packet is known only when it is sent.
+      // A packet is known only when it is sent.
       return undefined;
   }
 }

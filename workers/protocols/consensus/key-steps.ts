@@ -109,6 +109,17 @@ export const keySteps: FamilySteps = {
       '{node+} 删除冲突的条目，换成 {leader} 的。',
     ),
     'raft.step-down': say('{node} hears of term {term}, and steps down.', '{node} 得知已到任期 {term}，随即退位。'),
+    'raft.catch-up': say(
+      '{node} sends its log to {server+}.',
+      '{node} 把日志发给 {server+}。',
+      'A new server gets no vote until it has caught up, so that it cannot hold up commits.',
+      '新服务器追上日志之前没有投票权，以免拖住提交。',
+    ),
+    'raft.caught-up': say('{server+} {server+:has|have} caught up.', '{server+} 追上了日志。'),
+    'raft.configuration': say(
+      '{node} changes the voters to {voters}: a majority is now {majority} of {servers}.',
+      '{node} 把投票成员改为 {voters}，多数派变为 {servers} 台中的 {majority} 台。',
+    ),
     lost_raft: say(
       'Raft needs only a majority. But a follower that misses the leader’s heartbeats asks for votes.',
       'Raft 有多数派就能工作，但收不到领导者心跳的跟随者会发起选举。',

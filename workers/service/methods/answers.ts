@@ -11,6 +11,7 @@ import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
 import type { Branch, Run } from '../run.ts';
 import { answerOrProblem, type Service } from './service.ts';
+import { memberChangesIn } from '../../core/model/members.ts';
 
 /** By the tape of the untouched run. */
 const preparedAnswers = new WeakMap<Tape, PreparedAnswer>();
@@ -26,12 +27,17 @@ export function untouched(run: Run, branch: Branch): Branch {
 function isExperiment({ edit }: BranchInfo, scenario: Scenario): boolean {
   if (edit?.kind !== 'draw') return edit !== null;
   if (scenario.topology.nodes.length === 0) return false;
+  if (memberChangesIn(edit.do).length > 0) return true;
   return edit.do.kind === 'settings' || (edit.do.kind === 'source' && algorithmCode(scenario) === undefined);
 }
 
 /** A fault whose target an edit has removed leaves both runs, or the edit would get the credit for its absence. */
-function withoutDropped(tape: Tape, { edit }: BranchInfo): Tape {
-  const dropped = new Set(keptBy(edit)?.dropped.map(({ id }) => id));
+function withoutDropped(tape: Tape, { edit, interventions }: BranchInfo): Tape {
+  const isOfMembers = edit?.kind === 'draw' && memberChangesIn(edit.do).length > 0;
+  const gone = isOfMembers
+    ? tape.setup.interventions.filter(({ id }) => !interventions.some((kept) => kept.id === id))
+    : keptBy(edit)?.dropped;
+  const dropped = new Set(gone?.map(({ id }) => id));
   return dropped.size === 0 ? tape : tape.fork(tape.setup.interventions.filter(({ id }) => !dropped.has(id)));
 }
 

@@ -1,6 +1,5 @@
 /** The methods that the scenario editors call, and those that make a branch from an edit. */
 import type { BranchEdit, Simulator } from '../contract.ts';
-import { drawn } from '../../io/scenarios/drawn.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
@@ -11,16 +10,17 @@ import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { answerOrProblem, type Service } from './service.ts';
 
+const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadFiles = () => import('../files.ts');
 const loadRerun = () => import('../../io/scenarios/rerun.ts');
 
 /** An intervention from the page is validated like one in a file. */
-function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
+async function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): Promise<void> {
   const { scenario, interventions } = setup;
   if (protocolsOf(scenario, setup.registry).some(({ view }) => view.recorded)) throw new InputError('capture.fixed');
   if (isOfRealProcesses(scenario, setup.registry)) throw new InputError('node.recorded');
   if (edit.kind === 'draw') {
-    const after = drawn(scenario, edit.do, registry);
+    const after = (await loadDrawn()).drawn(scenario, edit.do, registry);
     checkMemory(after, registry, after.horizon);
   } else if (edit.kind !== 'remove') {
     checkIntervention(edit.do, namesOf(scenario, interventions, registry), 'do');
@@ -31,7 +31,7 @@ function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): void {
 async function withKept(edit: BranchEdit, before: Setup, registry: Registry): Promise<BranchEdit> {
   if (edit.kind !== 'draw' || edit.do.kind !== 'source' || !edit.do.rerun) return edit;
   const { rerun: _, ...drawing } = edit.do;
-  const after = drawn(before.scenario, drawing, registry);
+  const after = (await loadDrawn()).drawn(before.scenario, drawing, registry);
   if (after.topology.nodes.length === 0) return { ...edit, do: drawing };
   return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry) } };
 }
@@ -94,10 +94,11 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       const { setup } = found.branch.tape;
       const made = await answerOrProblem(async () => {
         const registry = await registryAfter(edit, setup);
-        checkEdit(edit, setup, registry);
+        await checkEdit(edit, setup, registry);
         const resolved = await withKept(edit, found.run.lastFinished(found.branch).tape.setup, registry);
+        if (resolved.kind === 'draw') return found.run.draw(found.branch, resolved, registry);
         const track = tasks.stoppable('run');
-        return jobs.finish(Urgency.picture, found.run.fork(found.branch, resolved, track, registry));
+        return jobs.finish(Urgency.picture, found.run.fork(found.branch, resolved, track));
       });
       if (made.ok) runs.computeAhead(found.run, made.value.branch);
       return made;

@@ -5,6 +5,7 @@ import type { NoteKinds } from '../note.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
 import type { Version, View } from './view.ts';
+import type { Members } from '../members.ts';
 
 /** The symbol drawn for a kind of message. Shape and hue identify the kind; a hollow symbol marks a reply. */
 export type MessageGlyph = {
@@ -118,8 +119,8 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly termName?: string;
   /** The protocol uses link costs, so the page shows each link's cost. */
   readonly costs?: true;
-  /** A node that is added during a run joins the protocol without any reconfiguration. */
-  readonly admitsNodes?: true;
+  /** How nodes join and leave. `config` may lack the defaults. */
+  readonly members?: (config: JsonObject) => Members;
   /** The symbol drawn for each kind of message, by message name. */
   readonly glyphs: { readonly [name: string]: MessageGlyph };
   /**

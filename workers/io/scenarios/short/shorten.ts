@@ -92,6 +92,7 @@ export function actionOf(action: Intervention, registry: Registry): JsonObject {
     case 'resume':
     case 'remove-node':
     case 'set-clock':
+      if ('leaves' in action) return { do: action };
       return { [action.kind]: action.node, ...writtenSettings(clockSettings, omitted(action, ['kind', 'node'])) };
     case 'pause':
       return { pause: action.node, ...(action.for !== undefined && { for: duration(action.for) }) };

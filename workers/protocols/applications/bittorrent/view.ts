@@ -10,6 +10,7 @@ export const bittorrentAppearance: ProtocolAppearance<Message> = {
     network: { name: 'bittorrent.node.network', outline: 'circle', column: 0 },
     sharer: { name: 'bittorrent.node.peer', outline: 'frame', column: 1, setting: 'peers' },
   },
+  members: () => ({ kinds: { sharer: 'restart' }, lists: { peers: { joins: null }, seeds: {} } }),
   glyphs: {
     Handshake: { shape: 'diamond', hue: 'teal' },
     Bitfield: { shape: 'hexagon', hue: 'teal' },

@@ -16,6 +16,7 @@ export const multiPrimaryAppearance: ProtocolAppearance<Message> = {
     },
     primary: { name: 'multi-primary.node.server', outline: 'frame', column: 1, setting: 'servers' },
   },
+  members: () => ({ kinds: { primary: 'restart' }, cluster: 'primary', lists: { servers: {} } }),
   glyphs: {
     Get: { shape: 'circle', hue: 'slate' },
     Found: { shape: 'circle', hue: 'slate', hollow: true },

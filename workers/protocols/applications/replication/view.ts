@@ -9,6 +9,7 @@ export const replicationAppearance: ProtocolAppearance<Message> = {
     monitor: { name: 'replication.node.monitor', outline: 'tag', setting: 'monitor', end: true },
     client: { name: 'replication.node.client', outline: 'circle', setting: 'clients', end: true, offersWork: true },
   },
+  members: () => ({ kinds: { database: 'restart' }, cluster: 'database', lists: { servers: {} } }),
   glyphs: {
     Write: { shape: 'diamond', hue: 'slate' },
     Written: { shape: 'diamond', hue: 'slate', hollow: true },

@@ -19,5 +19,6 @@ export const balanceResult: ResultTeller<State> = ({ running, worldView }, witho
   const used = servers.filter((server) => !out.some((each) => each.node === server));
   const dead = used.filter((server) => !answers(server) || !reached.has(server));
   if (dead.length > 0) return { key: 'answer.balancer.unaware', args: { node, nodes: dead } };
-  return { key: 'answer.balancer.servers', args: { node, count: used.length, all: servers.length } };
+  const all = servers.filter((server) => worldView.nodes.includes(server)).length;
+  return { key: 'answer.balancer.servers', args: { node, count: used.length, all } };
 };

@@ -9,6 +9,11 @@ export const balanceAppearance: ProtocolAppearance<Message> = {
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, setting: 'balancers' },
     server: { name: 'balance.node.server', outline: 'box', column: 2, setting: 'servers', weighted: true },
   },
+  members: ({ scaleTarget, requestsMax = 0 }) => ({
+    // An autoscaler decides by itself how many servers work.
+    kinds: { ...(!scaleTarget && { server: 'live' }), client: 'live' },
+    lists: { servers: { weights: 0, speeds: 1, serverLimits: requestsMax, maxFails: null, failTimeout: null } },
+  }),
   glyphs: {
     Request: { shape: 'circle', hue: 'blue' },
     Response: { shape: 'circle', hue: 'teal', hollow: true },

@@ -52,9 +52,14 @@ function resumesAt(
  */
 function inLogs(replicas: Table<Replica>, worldView: WorldView): readonly Holding[] {
   const holdings: Holding[] = [];
+  // A group outlives the removal of its last member.
+  const nodes = new Set([
+    ...worldView.nodes,
+    ...worldView.nodes.flatMap((node) => configOf(kafka, worldView, node)?.consumers ?? []),
+  ]);
   tableForEach(replicas, (replica, partition) => {
     if (isInternal(partition)) return;
-    const readers = readersAmong(worldView.nodes, (node) => configOf(kafka, worldView, node), topicOf(partition));
+    const readers = readersAmong([...nodes], (node) => configOf(kafka, worldView, node), topicOf(partition));
     const groups = readers.length > 0 ? readers : [{ group: '', committedOnly: true, reset: 'earliest' } as const];
     for (const reader of groups) {
       const { group, committedOnly } = reader;

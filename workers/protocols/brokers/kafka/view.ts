@@ -17,6 +17,11 @@ export const kafkaAppearance: ProtocolAppearance<Message> = {
     controller: { name: 'kafka.node.controller', outline: 'tag', column: 0, setting: 'controllers' },
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },
   },
+  members: () => ({
+    kinds: { consumer: 'live', producer: 'live', broker: 'restart' },
+    cluster: 'broker',
+    lists: { brokers: {}, controllers: {}, producers: {}, consumers: { handling: null } },
+  }),
   glyphs: {
     Produce: { shape: 'square', hue: 'blue' },
     ProduceResponse: { shape: 'square', hue: 'blue', hollow: true },

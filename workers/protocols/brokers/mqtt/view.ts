@@ -13,6 +13,11 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'broker' },
     consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },
+  members: ({ carries }) => ({
+    // As a transport, MQTT needs a topic of its own for each node.
+    kinds: Array.isArray(carries) && carries.length > 0 ? {} : { consumer: 'live', producer: 'live' },
+    lists: { producers: {}, consumers: { handling: null, subscriptions: null, resultTopics: null } },
+  }),
   glyphs: {
     PUBLISH: { shape: 'square', hue: 'blue' },
     PUBACK: { shape: 'square', hue: 'blue', hollow: true },

@@ -15,6 +15,10 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
     consumer: { name: 'broker.node.consumer', outline: 'circle', column: 2, setting: 'consumers' },
     program: { name: 'broker.node.program', outline: 'circle', column: 2 },
   },
+  members: () => ({
+    kinds: { consumer: 'live', producer: 'live' },
+    lists: { producers: {}, consumers: { handling: null, consume: null, forwardTo: null } },
+  }),
   glyphs: {
     Publish: { shape: 'square', hue: 'blue' },
     Deliver: { shape: 'square', hue: 'blue' },

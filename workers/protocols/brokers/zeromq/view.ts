@@ -14,6 +14,10 @@ export const zeromqAppearance: ProtocolAppearance<Message> = {
     worker: { name: 'zeromq.node.worker', outline: 'tag', column: 1, setting: 'workers' },
     consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },
+  members: () => ({
+    kinds: { worker: 'restart', consumer: 'restart' },
+    lists: { workers: {}, consumers: { handling: null, SUBSCRIBE: null, connectFrom: null } },
+  }),
   glyphs: {
     Message: { shape: 'square', hue: 'blue' },
     Answer: { shape: 'square', hue: 'blue', hollow: true },

@@ -4,7 +4,11 @@ import { notes } from './notes.ts';
 
 /** The protocol's appearance. Voting is orange, the decision blue. */
 export const commitAppearance: ProtocolAppearance<Message> = {
-  nodes: { disc: { name: 'commit.node.manager', outline: 'disc' } },
+  nodes: {
+    disc: { name: 'commit.node.manager', outline: 'disc' },
+    coordinator: { name: 'commit.node.manager', outline: 'disc', setting: 'coordinator' },
+  },
+  members: () => ({ kinds: { disc: 'restart' }, cluster: 'disc', lists: { managers: {} } }),
   glyphs: {
     Begin: { shape: 'triangle', hue: 'orange', line: 'solid' },
     Prepared: { shape: 'triangle', hue: 'orange', hollow: true },

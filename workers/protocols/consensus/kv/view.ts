@@ -48,7 +48,12 @@ function isRequest(request: Json): request is Request {
 export const kvAppearance: ProtocolAppearance<Message> = {
   workload: true,
   spelling: 'KV',
-  nodes: { disc: server, client },
+  nodes: { disc: { ...server, setting: 'servers' }, client },
+  members: ({ servedBy }) => ({
+    kinds: servedBy ? {} : { disc: 'live', client: 'live' },
+    cluster: 'disc',
+    lists: { servers: {} },
+  }),
   glyphs: {
     RegisterClient: { shape: 'diamond', hue: 'slate' },
     RegisterClientReply: { shape: 'diamond', hue: 'slate', hollow: true },

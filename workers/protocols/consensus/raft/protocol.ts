@@ -43,6 +43,7 @@ import {
 } from './transfer.ts';
 import { receiveRequestVote } from './vote.ts';
 import { highestTerm, initialOf, type Initial } from './initial.ts';
+import { followRoster, mayLeave } from './membership/roster.ts';
 
 /**
  * Raft (Ongaro, Ousterhout: "In Search of an Understandable Consensus Algorithm", extended version; Ongaro's
@@ -71,8 +72,12 @@ export const raft: Protocol<Config, State, Message, Timer, Request> = {
     request.kind === 'snapshot' && self.config.stateMachine !== ''
       ? state
       : conclude(self, state, answer(self, state, request)),
-  told: (self, state, layer, data) =>
-    isRequest(layer, data) ? conclude(self, state, answer(self, state, data)) : state,
+  told(self, state, layer, data) {
+    if (isRequest(layer, data)) return conclude(self, state, answer(self, state, data));
+    const after = followRoster(self, state);
+    return after === state ? state : conclude(self, state, after);
+  },
+  mayLeave,
   needsStop: handsOverAtStop,
   stop: (self, state) => conclude(self, state, stopLeading(self, state)),
 };
@@ -94,7 +99,7 @@ function isStalled(self: Process, from: NodeId, link: LinkId | null): boolean {
  * they begin as followers").
  */
 function start(self: Process, config: Config, disk: Disk | undefined): State {
-  const kept = disk ?? initialDisk(initialOf(config, self.id));
+  const kept = disk ?? initialDisk(self.roster?.joined.includes(self.id) ? { terms: [] } : initialOf(config, self.id));
   const snapshotIndex = kept.snapshot?.lastIncludedIndex ?? 0;
   const recoveredAt = disk === undefined ? null : self.monotonic;
   const { configuration, configurationIndex } = configurationAtStart(self, kept.log, kept.snapshot);
@@ -189,7 +194,7 @@ function expire(self: Process, state: State, timer: Timer): State {
     case 'election':
       return electionExpired(self, state);
     case 'heartbeat':
-      return heartbeatExpired(self, state);
+      return followRoster(self, heartbeatExpired(self, state));
     case 'transfer':
       return transferExpired(self, state);
     case 'stop':

@@ -10,6 +10,12 @@ export const raftAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Raft', zh: 'Raft 算法' },
   nodes: { disc: server },
   termOf: ({ numbers }) => numbers['currentTerm'],
+  members: ({ logs, noOp = !logs }) => ({
+    // A leader may change the voters only after it has committed an entry of its own.
+    kinds: { disc: noOp ? 'live' : 'restart' },
+    cluster: 'disc',
+    lists: { voters: {}, learners: {} },
+  }),
   glyphs: {
     AppendEntries: { shape: 'square', hue: 'blue', line: 'solid' },
     AppendEntriesReply: { shape: 'square', hue: 'blue', hollow: true },

@@ -36,6 +36,7 @@ export const consulAppearance: ProtocolAppearance<Message, Request> = {
     instance: { name: 'consul.node.instance', outline: 'tag', column: 2 },
   },
   called,
+  members: () => ({ kinds: { server: 'restart', instance: 'restart' }, cluster: 'server', lists: { servers: {} } }),
   glyphs: {
     'Catalog.Register': { shape: 'diamond', hue: 'teal' },
     'Session.Apply': { shape: 'diamond', hue: 'violet' },

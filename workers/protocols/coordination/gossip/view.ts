@@ -12,6 +12,7 @@ export const gossipAppearance: ProtocolAppearance<Message, Request> = {
   models: 'memberlist 0.2, Serf 0.9',
   title: { en: 'Gossip (SWIM)', zh: 'Gossip（SWIM）' },
   nodes: { member: { name: 'gossip.node.member', outline: 'circle' } },
+  members: () => ({ kinds: { member: 'restart' }, cluster: 'member' }),
   glyphs: {
     Gossip: { shape: 'square', hue: 'blue' },
     Ping: { shape: 'circle', hue: 'slate' },

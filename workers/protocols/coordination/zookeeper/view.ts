@@ -42,6 +42,7 @@ export const zookeeperAppearance: ProtocolAppearance<Message, Request> = {
     },
     server: { name: 'zookeeper.node.server', outline: 'frame', column: 2, setting: ['servers', 'observers'] },
   },
+  members: () => ({ kinds: { server: 'restart' }, cluster: 'server', lists: { servers: {}, observers: {} } }),
   glyphs: {
     create: requestGlyph('square', 'blue'),
     'create response': responseGlyph('square', 'blue'),

@@ -10,6 +10,10 @@ export const patternsAppearance: ProtocolAppearance<Message> = {
     relay: { name: 'patterns.node.relay', outline: 'circle' },
     peer: { name: 'patterns.node.peer', outline: 'disc' },
   },
+  members: ({ pattern }) => ({
+    kinds: pattern === 'publish-subscribe' ? { subscriber: 'restart' } : {},
+    lists: { receivers: { handling: null, filters: '#' }, repliers: {} },
+  }),
   glyphs: {
     Message: { shape: 'square', hue: 'blue' },
     Reply: { shape: 'square', hue: 'blue', hollow: true },

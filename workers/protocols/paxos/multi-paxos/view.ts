@@ -12,6 +12,7 @@ export const multiPaxosAppearance: ProtocolAppearance<Message> = {
   spelling: 'Multi-Paxos',
   pseudocode: true,
   nodes: { disc: { name: 'multi-paxos.node.server', outline: 'disc' } },
+  members: () => ({ kinds: { disc: 'restart' }, cluster: 'disc' }),
   glyphs: {
     Prepare: { shape: 'triangle', hue: 'orange', line: 'dashed' },
     Promise: { shape: 'triangle', hue: 'orange', hollow: true },

@@ -8,6 +8,7 @@ export const paxosAppearance: ProtocolAppearance<Message, Request> = {
     disc: { name: 'paxos.node.server', outline: 'disc' },
     client: { name: 'paxos.node.client', outline: 'circle', end: true, setting: 'clients', offersWork: true },
   },
+  members: () => ({ kinds: { disc: 'restart' }, cluster: 'disc', lists: { proposers: {}, acceptors: {} } }),
   glyphs: {
     Prepare: { shape: 'triangle', hue: 'orange', line: 'solid' },
     Promise: { shape: 'triangle', hue: 'orange', hollow: true },

@@ -21,6 +21,7 @@ function carried(message: Message): number {
  */
 export const viewstampedAppearance: ProtocolAppearance<Message> = {
   nodes: { replica: { name: 'viewstamped.node.replica', outline: 'disc' } },
+  members: () => ({ kinds: { replica: 'restart' }, cluster: 'replica' }),
   glyphs: {
     Prepare: { shape: 'diamond', hue: 'violet', line: 'solid' },
     PrepareOk: { shape: 'diamond', hue: 'violet', hollow: true },

@@ -7,7 +7,7 @@ export const dijkstraAppearance: ProtocolAppearance<never> = {
   title: { en: 'Dijkstra', zh: 'Dijkstra 算法' },
   nodes,
   costs: true,
-  admitsNodes: true,
+  members: () => ({ kinds: { router: 'by-itself' } }),
   glyphs: {},
   versionsIn: () => [],
   pseudocode: true,

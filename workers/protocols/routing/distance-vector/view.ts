@@ -7,7 +7,7 @@ export const distanceVectorAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Distance vector', zh: '距离向量' },
   nodes,
   costs: true,
-  admitsNodes: true,
+  members: () => ({ kinds: { router: 'by-itself' } }),
   glyphs: {
     Response: { shape: 'hexagon', hue: 'violet' },
     Request: { shape: 'hexagon', hue: 'violet', hollow: true },

@@ -21,7 +21,8 @@ export const linkStateAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Link-State', zh: '链路状态' },
   nodes: { ...nodes, segment: { name: 'link-state.node.segment', outline: 'diamond', setting: 'segments' } },
   costs: true,
-  admitsNodes: true,
+  // A new router would be in no area.
+  members: ({ areas }) => ({ kinds: Array.isArray(areas) && areas.length > 0 ? {} : { router: 'by-itself' } }),
   glyphs: {
     LinkStateUpdate: { shape: 'hexagon', hue: 'teal' },
     LinkStateAck: { shape: 'hexagon', hue: 'teal', hollow: true },

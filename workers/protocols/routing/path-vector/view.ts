@@ -6,7 +6,7 @@ export const pathVectorAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Path vector', zh: '路径向量' },
   nodes: { network: { name: 'path-vector.node.network', outline: 'tag' } },
   costs: true,
-  admitsNodes: true,
+  members: () => ({ kinds: { network: 'by-itself' } }),
   glyphs: {
     Update: { shape: 'hexagon', hue: 'orange' },
     Open: { shape: 'hexagon', hue: 'orange', hollow: true },

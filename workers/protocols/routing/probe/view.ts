@@ -6,6 +6,7 @@ import { notes } from './notes.ts';
 export const probeAppearance: ProtocolAppearance<Message> = {
   workload: true,
   nodes,
+  members: () => ({ kinds: { router: 'by-itself' } }),
   glyphs: { Probe: { shape: 'square', hue: 'blue' } },
   versionsIn: () => [],
   notes,

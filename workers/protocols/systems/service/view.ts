@@ -27,6 +27,9 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
     },
     control: { name: 'service.node.control', outline: 'frame', column: 2, end: true },
   },
+  members: () => ({
+    kinds: { service: 'restart', balancer: 'restart', cache: 'restart', database: 'restart', client: 'restart' },
+  }),
   glyphs: {
     ...balanceAppearance.glyphs,
     Probe: { shape: 'dot', hue: 'slate' },

@@ -64,10 +64,11 @@ function shareByPriority(lanes: readonly Lane[], threshold: number) {
 
 /** The servers that may get requests now, and the reason for each that may not. */
 export function availability(
-  { config }: Pick<Process, 'config'>,
+  { config, roster }: Pick<Process, 'config' | 'roster'>,
   { servers, scale }: Pick<BalancerState, 'servers' | 'scale'>,
 ): Pick<BalancerState, 'open' | 'spare' | 'out' | 'panic' | 'spill'> {
-  const lanes = servers.map((known) => ({ known, why: whyOut(config, scale, known) }));
+  const draining = [...config.draining, ...(roster?.dismissed ?? [])];
+  const lanes = servers.map((known) => ({ known, why: whyOut(draining, scale, known) }));
   const hasPriorities = config.like === 'envoy';
   const ranked = hasPriorities ? lanes : lanes.filter(({ known }) => !known.isBackup);
   const { primaries, backups } = shareByPriority(ranked, config.panicThreshold);
@@ -85,7 +86,7 @@ export function availability(
 
 /** Updates the available servers. If the servers or their weights have changed, some policies restart their round. */
 export function updateAvailableServers(
-  self: Pick<Process, 'config'>,
+  self: Pick<Process, 'config' | 'roster'>,
   before: BalancerState,
   after: BalancerState,
 ): BalancerState {
@@ -113,7 +114,11 @@ function isIgnoredInPanic(why: Why): boolean {
   return why === 'down' || why === 'ejected';
 }
 
-function whyOut({ draining }: BalancerConfig, { ready, starting }: BalancerState['scale'], known: Known): Why | null {
+function whyOut(
+  draining: BalancerConfig['draining'],
+  { ready, starting }: BalancerState['scale'],
+  known: Known,
+): Why | null {
   const { index, server, weight, healthy } = known;
   if (index >= ready && index < ready + starting.length) return 'starting';
   if (index >= ready || weight === 0) return 'standby';

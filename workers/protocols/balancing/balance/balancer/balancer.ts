@@ -66,6 +66,17 @@ export function startBalancer(self: Process, config: BalancerConfig): BalancerSt
   });
 }
 
+/** Takes in the servers that have joined. The policy begins anew, as after a reload of nginx. */
+export function withJoinedServers(self: Process, state: BalancerState): BalancerState {
+  const { config, now } = self;
+  const count = config.servers.length;
+  if (count === state.servers.length) return state;
+  const servers = config.servers.map((_server, index) => state.servers[index] ?? knowsNothing(config, index, now));
+  const grown = { ...state, servers, memory: policyOf(state.policy).initial(count) };
+  const starting = servers.slice(state.servers.length).map(() => now);
+  return state.scale.on ? grown : addBootedServers(self, { ...grown, scale: { ...state.scale, starting } });
+}
+
 /** Resets the timers after a change of settings. The other settings take effect with the next request. */
 export function reconfigureBalancer(self: Process, state: BalancerState): BalancerState {
   planChecks(self, state.checkedAt, state.servers);

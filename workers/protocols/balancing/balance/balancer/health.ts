@@ -57,14 +57,19 @@ export function planChecks(self: Process, last: Nanoseconds, servers: readonly K
   else self.clearTimer('health');
 }
 
+function isChecked({ roster }: Process, { scale }: BalancerState, { index, server }: Known): boolean {
+  return index < scale.ready && !roster?.dismissed.includes(server);
+}
+
 /** Sends a health check to every server. A check that is still unanswered at the next round has failed. */
 export function checkAll(self: Process, state: BalancerState): BalancerState {
   const number = state.checks + 1;
-  const { ready } = state.scale;
   const servers = state.servers.map((known, index) =>
-    index >= ready ? known : { ...(known.checked > 0 ? failed(self, known, index) : known), checked: number },
+    isChecked(self, state, known)
+      ? { ...(known.checked > 0 ? failed(self, known, index) : known), checked: number }
+      : known,
   );
-  for (const server of self.config.servers.slice(0, ready)) {
+  for (const { server } of servers.filter((known) => isChecked(self, state, known))) {
     self.sendInBackground(server, { kind: 'HealthCheck', number });
   }
   planChecks(self, self.now, servers);
@@ -82,7 +87,7 @@ function planCheck(self: Process, { index, checked, check }: Known): void {
 export function checkOne(self: Process, state: BalancerState, index: number): BalancerState {
   const known = state.servers[index]!;
   if (known.checked > 0) return checkFailed(self, state, index);
-  const isRunning = index < state.scale.ready;
+  const isRunning = isChecked(self, state, known);
   const number = state.checks + 1;
   const begun = { ...known, checked: isRunning ? number : 0, check: { ...known.check, at: self.now } };
   const after = { ...state, checks: number, servers: state.servers.with(index, begun) };

@@ -38,6 +38,10 @@ export function changeMembers(self: Process, state: State, change: Change): Stat
   return catchUpNext(self, state, added, goal);
 }
 
+export function mayChange(self: Process, state: State, change: Change): boolean {
+  return whyNot(self, state, goalOf(state.configuration, change)) === null;
+}
+
 function goalOf({ voters, learners }: Configuration, change: Change): Configuration {
   if (change.kind === 'change-configuration') {
     return {

@@ -7,13 +7,20 @@ import { entryAt, type Log } from '../log.ts';
 import type { Process } from '../persistence.ts';
 import { majoritySize } from './quorum.ts';
 import type { Config, Configuration, Draft, Progress, Snapshot, State } from '../state.ts';
+import { emptyRoster } from '../../../../core/model/members.ts';
 
 /** The cluster's initial configuration, which applies until the log contains a configuration entry. */
-export function firstConfiguration(self: Pick<Process, 'peers'>, { voters, learners }: Config): Configuration {
+export function firstConfiguration(
+  self: Pick<Process, 'peers' | 'roster'>,
+  { voters, learners }: Config,
+): Configuration {
+  const { joined, dismissed } = self.roster ?? emptyRoster;
+  const isFounder = (server: NodeId): boolean => !joined.includes(server);
+  const servers = [...new Set([...self.peers, ...dismissed])];
   return {
-    voters: voters.length > 0 ? voters : self.peers.filter((peer) => !learners.includes(peer)),
+    voters: (voters.length > 0 ? voters : servers.filter((peer) => !learners.includes(peer))).filter(isFounder),
     votersOld: [],
-    learners,
+    learners: learners.filter(isFounder),
   };
 }
 

@@ -1,0 +1,23 @@
+/** More or fewer instances of a system's parts. */
+import { isObject, type JsonObject } from '../../../workers/core/util/json.ts';
+import type { ShortForm } from '../../../workers/service/contract.ts';
+
+/** The document with one instance more or fewer. An autoscaler's limits move instead. Null if the part cannot have that many. */
+export function withInstance({ document, kinds }: ShortForm, name: string, more: 1 | -1): JsonObject | null {
+  const parts = document['parts'] as JsonObject;
+  const written = parts[name] ?? null;
+  const part: JsonObject = isObject(written) ? written : { is: written };
+  const { settings = {}, autoscaling } = kinds.find((kind) => kind.name === part['is']) ?? {};
+  const key = 'brokers' in settings ? 'brokers' : 'count';
+  const [setting, given] = [settings[key], part[key]];
+  if (setting?.type !== 'integer') return null;
+  const limits = isObject(given)
+    ? ['min', 'max', ...(given['initial'] ? ['initial'] : [])].map(
+        (limit) => [limit, given[limit] ?? autoscaling?.[limit]?.default] as const,
+      )
+    : [[key, given ?? setting.default] as const];
+  const moved = Object.fromEntries(limits.map(([limit, count]) => [limit, Number(count) + more]));
+  if (!Object.values(moved).every((count) => count >= 1 && count <= setting.maximum!)) return null;
+  const set = isObject(given) ? { [key]: { ...given, ...moved } } : moved;
+  return { ...document, parts: { ...parts, [name]: { ...part, ...set } } };
+}

@@ -1,0 +1,116 @@
+/** Turns the wish for a copy of a node, or for its removal, into the changes that its protocols declare. */
+import type { NetworkChange } from '../../../workers/core/model/intervention.ts';
+import { changesIn, originalOf, withAdded, type Joining } from '../../../workers/core/model/members.ts';
+import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import {
+  otherEnd,
+  type LinkSpec,
+  type NodeId,
+  type NodeSpec,
+  type Topology,
+} from '../../../workers/core/model/topology.ts';
+import { appearanceOf, kindsIn, plainNode } from '../../base/protocols/appearance.ts';
+import { newLink } from './new-elements.ts';
+
+/** `joins` is undefined for a node that cannot be copied. */
+type Membership = { readonly kind: NodeKind; readonly joins: Joining | undefined; readonly isInCluster: boolean };
+
+/**
+ * The highest layer gives a node its kind, and any layer may refuse a copy or ask for a restart.
+ * @param scenario with the user's interventions, here and below
+ */
+export function membershipOf(node: NodeId, { processes, interventions }: Scenario): Membership {
+  const id = originalOf(node, interventions);
+  const layers = processes.flatMap((spec) => {
+    const kind = kindsIn({ topology: { nodes: [{ id, label: id }], links: [] }, processes: [spec] }).get(id);
+    const { nodes = {}, members } = appearanceOf(spec.protocol) ?? {};
+    const glyph = Object.keys(nodes).find((key) => nodes[key] === kind) ?? '';
+    const { kinds, cluster } = members?.(spec.config) ?? {};
+    return kind
+      ? [{ kind, joins: kinds?.[glyph], isInCluster: cluster === glyph, refuses: kinds && !kinds[glyph] }]
+      : [];
+  });
+  const top: Membership = layers.at(-1) ?? { kind: plainNode, joins: 'by-itself', isInCluster: false };
+  if (layers.some(({ refuses }) => refuses)) return { ...top, joins: undefined };
+  // The checks of several clusters know their nodes from the start.
+  const restarts = layers.some(({ joins }) => joins === 'restart') || processes.some(({ cluster }) => cluster);
+  return top.joins && restarts ? { ...top, joins: 'restart' } : top;
+}
+
+/** The node that "Add a server" copies: the selected one if it serves, or else one of the protocol's first kind. */
+export function findServer(scenario: Scenario, nodes: readonly NodeSpec[], selected?: NodeId): NodeSpec | undefined {
+  const top = scenario.processes.findLast(({ protocol }) => appearanceOf(protocol)?.nodes);
+  const appearance = top && appearanceOf(top.protocol);
+  const kinds = Object.keys(appearance?.members?.(top!.config).kinds ?? {}).map((glyph) => appearance!.nodes![glyph]);
+  const servers = nodes.flatMap((node) => {
+    const { kind, joins } = membershipOf(node.id, scenario);
+    return joins && kinds.includes(kind) && !kind.offersWork
+      ? { node, rank: node.id === selected ? -1 : kinds.indexOf(kind) }
+      : [];
+  });
+  const first = Math.min(...servers.map(({ rank }) => rank));
+  const best = servers.filter(({ rank }) => rank === first);
+  // The first and the last often have a special part, such as the primary or the slow server.
+  return best[best.length >> 1]?.node;
+}
+
+/** The next name in a series: `S4` after `S3`, `D` after `C`, `Lab2` after `Lab`. */
+function nextName(name: string, taken: ReadonlySet<string>): string {
+  let next = name;
+  while (taken.has(next)) {
+    next = /^[a-y]$/i.test(next)
+      ? String.fromCodePoint(next.codePointAt(0)! + 1)
+      : next.replace(/\d{0,9}$/, (number) => String(Number(number || 1) + 1));
+  }
+  return next;
+}
+
+/** A copy is linked as its original is. In a cluster whose members are linked directly, it is linked to that too. */
+function linksOfCopy(copy: NodeId, like: NodeId, scenario: Scenario, { nodes, links }: Topology): LinkSpec[] {
+  const { kind, isInCluster } = membershipOf(like, scenario);
+  const isPeer = (id: NodeId): boolean => id !== like && membershipOf(id, scenario).kind === kind;
+  const own = links.filter(({ ends }) => ends.includes(like) && ends[0] !== ends[1]);
+  const toPeer = own.find((link) => isPeer(otherEnd(link, like)));
+  const taken = new Set(links.map(({ id }) => id));
+  const linked = (from: NodeId, to: NodeId, model?: LinkSpec): LinkSpec => {
+    const link = newLink((id) => taken.has(id), from, to);
+    taken.add(link.id);
+    return { ...link, ...model, id: link.id, ends: link.ends };
+  };
+  const copied = own.map((link) =>
+    link.ends[0] === like ? linked(copy, link.ends[1], link) : linked(link.ends[0], copy, link),
+  );
+  const meetsOriginal = isInCluster && (toPeer !== undefined || !nodes.some(({ id }) => isPeer(id)));
+  return meetsOriginal ? [...copied, linked(like, copy, toPeer ?? own[0])] : copied;
+}
+
+/** Names and links the copies. A name is never used twice in a run, since protocols remember their former members. */
+export function completeChanges(
+  wished: readonly NetworkChange[],
+  before: Scenario,
+  network: Topology,
+): NetworkChange[] {
+  const changes: NetworkChange[] = [];
+  for (const change of wished) {
+    const soFar = { id: '', at: { time: 0, done: 0, order: 0 }, do: { kind: 'redraw', changes } } as const;
+    const scenario = { ...before, interventions: [...before.interventions, soFar] };
+    if (change.kind !== 'add-node' || change.like === undefined) {
+      changes.push(change);
+      continue;
+    }
+    const known = withAdded(
+      scenario.topology,
+      scenario.interventions.flatMap((each) => changesIn(each.do)),
+    ).nodes;
+    const { id, label, name: _name, position: _position, drawn: _drawn, ...rest } = change.node;
+    const node = {
+      ...rest,
+      id: nextName(id, new Set(known.map((each) => each.id))),
+      label: nextName(label, new Set(known.map((each) => each.label))),
+    };
+    const links = linksOfCopy(node.id, change.like, scenario, withAdded(network, changes));
+    changes.push({ ...change, node }, ...links.map((link) => ({ kind: 'add-link', link }) as const));
+  }
+  return changes;
+}

@@ -1,0 +1,72 @@
+import { useMemo, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { NodeSpec } from '../../workers/core/model/topology.ts';
+import { useText } from '../base/i18n/text.ts';
+import { Icon } from '../base/ui/icons.tsx';
+import { copyOf } from '../run/actions/actions.ts';
+import { withInstance } from '../run/actions/instances.ts';
+import { findServer } from '../run/actions/members.ts';
+import { scenarioOfBranch } from '../run/state/branch-scenario.ts';
+import type { Session } from '../run/state/types.ts';
+import { editingOf } from './editor/system/editing.ts';
+import { hasParts } from './useIsSheet.ts';
+import { kindOf } from './editor/system/document.ts';
+
+type Props = { readonly session: Session };
+
+/** Adds one more of the nodes that do the run's work. */
+export function AddServerButton({ session }: Props): ReactNode {
+  const isSystem = useStore(session.store, hasParts);
+  return isSystem ? <ForSystem session={session} /> : <ForNetwork session={session} />;
+}
+
+function serverOf({ store, player }: Session): NodeSpec | undefined {
+  const state = store.getState();
+  const scenario = scenarioOfBranch(state, state.branch);
+  return findServer(
+    scenario,
+    player.frame()?.nodes.map(({ spec }) => spec) ?? scenario.topology.nodes,
+    state.asksOnly ? undefined : state.selection?.id,
+  );
+}
+
+function ForNetwork({ session }: Props): ReactNode {
+  const scenario = useStore(session.store, ({ info }) => info.scenario);
+  const isOffered = useMemo(() => findServer(scenario, scenario.topology.nodes), [scenario]);
+  return isOffered ? <CopyButton session={session} find={() => serverOf(session)} /> : null;
+}
+
+/** An instance of the selected part, or else of the first service. */
+function ForSystem({ session }: Props): ReactNode {
+  const { form, selected } = useStore(editingOf(session).store);
+  const selection = useStore(session.store, (state) => state.selection);
+  if (!form) return null;
+  const instance =
+    form.instances.find(({ id, part }) => (selection ? id === selection.id : selected.includes(part))) ??
+    form.instances.find(({ part }) => kindOf(form.document, part, form.kinds)?.autoscaling) ??
+    form.instances.at(-1);
+  if (!instance || !withInstance(form, instance.part, 1)) return null;
+  return <CopyButton session={session} find={() => ({ id: instance.part, label: instance.part })} />;
+}
+
+/** @param find asked on use, since the nodes change with the playhead */
+function CopyButton({ session, find }: Props & { readonly find: () => NodeSpec | undefined }): ReactNode {
+  const text = useText();
+  const add = (): void => {
+    const original = find();
+    if (original) void session.act(copyOf([original]));
+  };
+  return (
+    <button
+      type="button"
+      className="btn addserver"
+      onPointerEnter={({ currentTarget }) =>
+        currentTarget.setAttribute('title', text('members.add.like', { name: find()?.label ?? null }))
+      }
+      onClick={add}
+    >
+      <Icon name="plus" />
+      {text('members.add')}
+    </button>
+  );
+}

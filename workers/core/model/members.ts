@@ -1,0 +1,70 @@
+/** What a protocol declares about nodes that join and leave, and the settings that follow from it. */
+import { sortedEntries, type Json, type JsonObject } from '../util/json.ts';
+import type { AddressedIntervention, Intervention } from './intervention.ts';
+import type { Drawing } from './placement.ts';
+import type { NodeId, NodeSpec, Topology } from './topology.ts';
+
+/** A node joins `by-itself` as a router does, `live` once the others are told, or only by a `restart` of the run. */
+export type Joining = 'by-itself' | 'live' | 'restart';
+
+export type Members = {
+  /** The kinds of node that can be copied, by `View.glyph`. "Add a server" takes the first that the run has. */
+  readonly kinds: { readonly [glyph: string]: Joining };
+  /** The kind whose nodes all talk to each other. */
+  readonly cluster?: string;
+  /**
+   * The settings that list nodes. Each names the settings with a value for each of those nodes, and what a node beyond
+   * their end gets (null: the last value).
+   */
+  readonly lists?: { readonly [nodes: string]: JsonObject };
+};
+
+/** The nodes that were told to join and to leave during the run, in that order. */
+export type Roster = { readonly joined: readonly NodeId[]; readonly dismissed: readonly NodeId[] };
+
+export const emptyRoster: Roster = { joined: [], dismissed: [] };
+
+const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+
+/** The settings that change when a member gets a copy, or without `copy`, when it is struck from the lists. */
+export function relisted(config: JsonObject, members: Members | undefined, member: NodeId, copy?: NodeId): JsonObject {
+  const set: { [name: string]: Json } = {};
+  for (const [name, perNode] of sortedEntries(members?.lists)) {
+    const nodes = listIn(config[name]);
+    const place = nodes.indexOf(member);
+    if (place < 0 || nodes.includes(copy ?? null)) continue;
+    set[name] = copy === undefined ? nodes.toSpliced(place, 1) : [...nodes, copy];
+    for (const [setting, usual] of sortedEntries(perNode)) {
+      const given = listIn(config[setting]);
+      if (place >= given.length) continue;
+      const values = nodes.map((_node, at) => given[at] ?? usual ?? given.at(-1)!);
+      set[setting] = copy === undefined ? values.toSpliced(place, 1) : [...values, given[place]!];
+    }
+  }
+  return set;
+}
+
+export function changesIn(action: Intervention): readonly Intervention[] {
+  return action.kind === 'redraw' ? action.changes : [action];
+}
+
+/** The members that an edit copies or dismisses. */
+export function memberChangesIn(action: Intervention | Drawing): { member: NodeId; copy?: NodeSpec }[] {
+  if (action.kind === 'redraw') return action.changes.flatMap(memberChangesIn);
+  if (action.kind === 'add-node' && action.like !== undefined) return [{ member: action.like, copy: action.node }];
+  return action.kind === 'remove-node' && action.leaves ? [{ member: action.node }] : [];
+}
+
+/** The node from which these interventions have copied a node, directly or not; otherwise the node itself. */
+export function originalOf(node: NodeId, interventions: readonly AddressedIntervention[]): NodeId {
+  const changes = interventions.flatMap((each) => memberChangesIn(each.do));
+  return changes.reduceRight((id, { member, copy }) => (copy?.id === id ? member : id), node);
+}
+
+/** A network with the nodes and links that these changes add. */
+export function withAdded({ nodes, links }: Topology, changes: readonly Intervention[]): Topology {
+  return {
+    nodes: [...nodes, ...changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []))],
+    links: [...links, ...changes.flatMap((change) => (change.kind === 'add-link' ? change.link : []))],
+  };
+}
