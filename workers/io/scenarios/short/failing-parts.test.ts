@@ -170,6 +170,12 @@ describe('restarts and updates', () => {
       10_000, 20_000,
     ]));
 
+  test('a control plane that has hung takes out no healthy instance', () => {
+    const api = 'api: { is: service, count: 2, deregisterAfter: 2s, killAfter: 3s, restartBackOff: 10s }';
+    const { seconds } = run('scale: 0.1, calls: api', api, '{ at: 1.5s, pause: api-control, for: 5s }', 10);
+    expect(seconds('service.deregister')).toEqual([]);
+  });
+
   test('Docker resets its back-off after ten seconds of running', () =>
     expect(waits('restartBackOff: 100ms, restartedBy: docker', 'crash', [1, 5, 20])).toEqual([100, 200, 100]));
 

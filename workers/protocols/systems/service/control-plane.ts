@@ -2,7 +2,7 @@
  * The control plane of a part: it probes the instances each second, tells the callers which of them to call, and starts
  * and removes, restarts and replaces instances. It is a node of its own, so it can crash or be cut off.
  */
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import {
   countFirst,
@@ -43,7 +43,7 @@ export function startControl(self: Process, disk: Disk | undefined): Control {
     };
   });
   self.setTimer('probe', 0, true);
-  return { replicas, rollout, decidedAt: now, absent: rollout.order.slice(replicas.ready), watched };
+  return { replicas, rollout, decidedAt: now, probedAt: now, absent: rollout.order.slice(replicas.ready), watched };
 }
 
 /** Whether an instance should run. A running consumer always takes messages, so one on standby is stopped. */
@@ -98,9 +98,17 @@ function tellCallers(self: Process, before: Control, after: Control): Control {
   return { ...after, absent };
 }
 
-export function probeInstances(self: Process, before: Control): Control {
+/** A control plane that hangs sends no probes, so that time is no silence of its instances. */
+function discountOwnPause(control: Control, now: Nanoseconds): Control {
+  const pause = Math.max(0, now - control.probedAt - PROBE_INTERVAL);
+  const watched = control.watched.map((each) => ({ ...each, heardAt: Math.min(now, each.heardAt + pause) }));
+  return { ...control, probedAt: now, watched };
+}
+
+export function probeInstances(self: Process, last: Control): Control {
   const { instances, autoscaling } = self.config;
   const now = self.monotonic;
+  const before = discountOwnPause(last, now);
   const isDue = autoscaling !== null && now - before.decidedAt >= autoscaling.period;
   const scaled = isDue ? scale(self, before, autoscaling) : before;
   const started = { ...scaled, replicas: finishStartups(scaled.replicas, now) };

@@ -182,6 +182,7 @@ export type Control = {
   readonly replicas: Replicas;
   readonly rollout: Rollout;
   readonly decidedAt: Nanoseconds;
+  readonly probedAt: Nanoseconds;
   /** The absent instances, as last sent to the callers. */
   readonly absent: readonly NodeId[];
   readonly watched: readonly Watched[];
