@@ -97,7 +97,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const outageShare = sumOutages(outages, period.from, period.to) / (period.to - period.from);
   const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
   const isLasting = (recovery ?? Infinity) > period.to - period.from;
-  const cause = causes.find(harms[0] ?? findings.find((finding) => costOf(finding) > 0), isLasting ? until : null);
+  const cause = causes.find([...harms, ...findings.filter((finding) => costOf(finding) > 0)], isLasting ? until : null);
   return {
     ...trial.failure,
     cause,

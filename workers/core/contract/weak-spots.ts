@@ -82,7 +82,7 @@ export type Cause = {
   readonly label: InEachLanguage;
   /** The parts from those who suffer to where their requests wait or fail. */
   readonly path: readonly string[];
-  /** The part that gets more requests than it serves, and how many times more. */
+  /** The part at which requests queue, and how many times more it gets than it serves. */
   readonly overload: { readonly part: string; readonly factor: number } | null;
 };
 

@@ -41,7 +41,7 @@ function judge(a: Spot | null, b: Spot | null, { baseline }: WeakSpots): Change[
   const measures: ((spot: Spot) => number)[] = [
     ({ violation }) => Number(violation !== null),
     ({ loss }) => Number(loss !== null),
-    (spot) => harmOf(spot, baseline),
+    harmOf,
     ({ addedDelayMs }) => (a.failedShare + b.failedShare > 0 ? 0 : addedDelayMs / 1000),
   ];
   const measure = measures.find((of) => isWorse(of(a), of(b)) || isWorse(of(b), of(a)));

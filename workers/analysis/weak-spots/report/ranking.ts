@@ -5,7 +5,7 @@ import type { Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 export type Severity = 0 | 1 | 2 | 3;
 
 /** The order of the findings: a broken check, work that is lost for good, an outage that lasts, and then the rest. */
-function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot): number {
+export function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot): number {
   if (violation !== null) return 3;
   if (loss !== null || findings.some(({ kind, size }) => kind === 'lost' && size > 0)) return 2;
   return recoversAfterMs === null ? 1 : 0;

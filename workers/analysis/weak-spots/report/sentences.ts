@@ -116,11 +116,15 @@ export class Sentences {
   }
 
   /** The figure that labels a node or a link; empty if there is none. */
-  figure({ failedShare, addedDelayMs }: Spot): string {
+  figure({ failedShare, addedDelayMs, findings }: Spot): string {
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `+${formatTime(addedDelayMs)}`;
-    return failedShare > 0 ? this.#text('spots.figure', { share: formatShare(failedShare) }) : '';
+    const isLate =
+      findings.some((each) => each.with.late > 0) && findings.every((each) => each.with.failed <= each.without.failed);
+    return failedShare > 0
+      ? this.#text(isLate ? 'spots.figure.late' : 'spots.figure', { share: formatShare(failedShare) })
+      : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */

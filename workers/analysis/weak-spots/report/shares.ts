@@ -1,6 +1,6 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
-import type { Baseline, Spot } from '../../../core/contract/weak-spots.ts';
+import type { Spot } from '../../../core/contract/weak-spots.ts';
 import { badShareOf, countBad, isSameGroup, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
 /** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
@@ -30,11 +30,15 @@ export function lostShareOf({ findings }: Spot): number {
   return Math.max(0, ...findings.map(({ kind, size }) => (kind === 'lost' ? size : 0)));
 }
 
-/** One figure to compare designs by. Lost work counts twice, and so does an outage that lasts as long again after the repair. */
-export function harmOf(spot: Spot, { forMs }: Baseline): number {
-  const { failedShare, recoversAfterMs } = spot;
-  const afterwards = recoversAfterMs === null ? 2 : failedShare * Math.min(1, recoversAfterMs / forMs);
-  return failedShare + lostShareOf(spot) + afterwards;
+/** Lost work and an outage that lasts each weigh this many times as much as all work failing during the failure. */
+const GRAVE = 2;
+/** An outage that goes on for this long after the repair is as bad as one that lasts. */
+const LASTING_MS = 30_000;
+
+/** One figure to compare designs by. */
+export function harmOf(spot: Spot): number {
+  const afterwards = Math.min(1, (spot.recoversAfterMs ?? Infinity) / LASTING_MS);
+  return spot.failedShare + GRAVE * (lostShareOf(spot) + afterwards);
 }
 
 /** Two shares of the work that differ by less count as equal. */

@@ -24,6 +24,7 @@ export const texts = {
   'spots.left.minutes': 'about {minutes} min left',
   'spots.long': 'These {runs} runs may take many minutes. "netsplit weak-spots --shard" divides them among machines.',
   'spots.figure': '{share} fail',
+  'spots.figure.late': '{share} late',
   'spots.effect.time': 'writes stall for {time}',
   'spots.effect.delay': '{work} take {now} on average instead of {before}',
   'spots.effect.p99': 'p99 rises by {time}',

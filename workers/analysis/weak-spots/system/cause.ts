@@ -12,13 +12,14 @@ import { partName, type Place } from '../../../protocols/systems/service/load/lo
 import { listParts } from '../../../protocols/systems/service/load/parts.ts';
 import type { Period } from '../../runs/recorder.ts';
 import { observe, rateOfCalls, type Observation, type Stretch } from './observation.ts';
-import { describeAftermath, describePlace, findOverload, type Scene } from './reason.ts';
+import { describeAftermath, describePlace, findOverload, isQueue, type Scene } from './reason.ts';
 import { inEachLanguage, joinClauses } from './words.ts';
 
 const originOf = ({ via, node }: Place) => via[0] ?? node;
 
-/** A request in the network is held up only by a cut, and errors that a part always makes are not the failure's. */
-function isTelling({ failure }: Scene, { reason, caller, time, failed }: Charge): boolean {
+/** A request in the network is held up only by a cut. Any part has some errors and slow answers of its own. */
+function isTelling({ failure }: Scene, { part, reason, caller, time, failed }: Charge): boolean {
+  if (reason === 'slow' && !failure.parts.includes(part)) return false;
   const needs = caller !== null ? 'cut' : reason === 'erring' ? 'errors' : failure.fault;
   return reason !== 'usual' && time + failed > 0 && failure.fault === needs;
 }
@@ -77,6 +78,13 @@ function pathTo(place: Place, { worldView, stretch, finding: { group } }: Scene)
   return [...new Set([...consumer, ...nodes.slice(0, -1).map((node) => partName(worldView, node)), place.part])];
 }
 
+/** Callers that wait hold back their next requests, so a part can be the limit although it serves all that it gets. */
+function findLimit(place: Place, scene: Scene): Cause['overload'] {
+  const overload = findOverload(place, scene);
+  if (overload) return { part: overload.part, factor: overload.gets / overload.serves };
+  return isQueue(place) ? { part: place.part, factor: 1 } : null;
+}
+
 export class CauseFinder {
   readonly #kernel: Kernel;
   readonly #failure: Failure;
@@ -96,23 +104,33 @@ export class CauseFinder {
     this.#atRepair = observe(this.#kernel, this.#repair);
   }
 
-  /** @param lastsUntil the kernel's time, if the harm has long outlasted the repair */
-  find(finding: Finding | undefined, lastsUntil: Nanoseconds | null): Cause | null {
-    if (!finding || !this.#atStart || !this.#atRepair) return null;
-    const during = this.#scene(finding, { first: this.#atStart, last: this.#atRepair });
-    const place = findPlace(during);
-    const clauses = place ? describePlace(place, during) : [];
-    if (!place || clauses.length === 0) return null;
+  /**
+   * @param harms the weightiest first. That one is explained, and the harm to the clients if it has another reason
+   * @param lastsUntil the kernel's time, if the harm has long outlasted the repair
+   */
+  find(harms: readonly Finding[], lastsUntil: Nanoseconds | null): Cause | null {
+    const main = this.#explain(harms[0]);
+    if (!main) return null;
+    const { scene, place, clauses } = main;
+    const ofClients = this.#explain(harms.find(({ group, kind }) => group.kind === 'headline' && kind !== 'slower'));
+    const others = ofClients && ofClients.clauses[0]!.key !== clauses[0]!.key ? ofClients.clauses : [];
     const after =
-      lastsUntil && this.#scene(finding, { first: this.#atRepair, last: observe(this.#kernel, lastsUntil)! });
+      lastsUntil && this.#scene(scene.finding, { first: this.#atRepair!, last: observe(this.#kernel, lastsUntil)! });
     const later = after ? findPlace(after) : undefined;
-    const overload = findOverload(place, during) ?? (after && later ? findOverload(later, after) : null);
     return {
-      text: joinClauses([clauses, after && later ? describeAftermath(later, after) : []]),
+      text: joinClauses([clauses, others, after && later ? describeAftermath(later, after) : []]),
       label: inEachLanguage((text) => text(`label.${clauses[0]!.label ?? 'waits'}`)),
-      path: pathTo(place, during),
-      overload: overload && { part: overload.part, factor: overload.gets / overload.serves },
+      path: pathTo(place, scene),
+      overload: findLimit(place, scene) ?? (after && later ? findLimit(later, after) : null),
     };
+  }
+
+  #explain(finding: Finding | undefined) {
+    if (!finding || !this.#atStart || !this.#atRepair) return null;
+    const scene = this.#scene(finding, { first: this.#atStart, last: this.#atRepair });
+    const place = findPlace(scene);
+    const clauses = place ? describePlace(place, scene) : [];
+    return place && clauses.length > 0 ? { scene, place, clauses } : null;
   }
 
   #scene(finding: Finding, stretch: Stretch): Scene {

@@ -43,6 +43,7 @@ const withApi = (api: string, others = '', users = '') => `parts:
   api: { is: service, distribution: constant, ${api} }
   ${others}`;
 
+const CONSUMER = 'job: { is: service, consumes: bus, calls: db }';
 const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
 describe('the reason', () => {
@@ -71,6 +72,24 @@ describe('the reason', () => {
       'db',
       'job drops a message',
       withApi('publishes: bus', 'bus: mqtt\n  job: { is: service, consumes: bus, calls: db }\n  db: database'),
+    ],
+    [
+      'pause',
+      'db',
+      'the broker drops messages that are waiting',
+      withApi('publishes: bus', `bus: { is: rabbitmq, prefetch: 4, message-ttl: 2s }\n  ${CONSUMER}\n  db: database`),
+    ],
+    [
+      'pause',
+      'bus',
+      'api answers only when bus has taken its message',
+      withApi('publishes: bus, waitForPublish: true', `bus: rabbitmq\n  ${CONSUMER}\n  db: database`),
+    ],
+    [
+      'pause',
+      'pay',
+      'api holds its connections while it waits',
+      withApi('pool: 3, steps: [{ call: db, hold: true }, pay, db]', 'db: database\n  pay: service'),
     ],
   ])('for a %s of %s says “%s”', (fault, target, reason, file) => {
     expect(search(file, fault).spot(target).reason?.replace(/\s/g, ' ')).toContain(reason);
@@ -111,6 +130,25 @@ describe('a fix', () => {
         .map(({ text }) => text)
         .join(),
     ).toContain('Timeout');
+  });
+
+  test('enlarges a database whose overload a consumer’s prefetch hides', () => {
+    const db = 'db: { is: database, connections: 1, work: 20ms, distribution: constant }';
+    const file = withApi('publishes: bus', `bus: { is: rabbitmq, prefetch: 10 }\n  ${CONSUMER}\n  ${db}`);
+    expect(search(file, 'burst').fix('users').fixes[0]).toMatchObject({ set: ['db.connections=2'], failedShare: 0 });
+  });
+
+  test('for a hang that leaves a retry storm behind mends both', () => {
+    const file = `parts:
+  users: { is: clients, rate: 60/s, calls: lb, timeout: 3s }
+  lb: { is: balancer, count: 2, calls: api }
+  api: { is: service, count: 3, work: 3ms, calls: store, timeout: 500ms, retries: 3 }
+  store: { is: service, count: 2, workers: 2, work: 45ms, distribution: constant }`;
+    const [best] = search(file, 'pause').fix('api-1').fixes;
+    expect(best!.set).toEqual(
+      expect.arrayContaining([expect.stringMatching(/^store\./), expect.stringMatching(/timeout/)]),
+    );
+    expect(best!.failedShare).toBeLessThan(0.05);
   });
 
   test('is not found for writes during a long failover', () => {
@@ -165,11 +203,12 @@ until: 20s`;
 
   test('more instances are a fix, although an instance that was on standby can now fail', () => {
     const { fixes } = search(system, 'slow', 'pause').fix('api-1');
-    expect(fixes.map(({ text }) => text)).toContain('At least 5 instances of api');
+    expect(fixes.map(({ text }) => text)).toContain('At least 4 instances of api');
   });
 
-  test('a change that saves most messages does not make it worse by the time that they take', () => {
-    const { rejected } = search(system, 'crash').fix('db');
-    expect(rejected.find(({ text }) => text.startsWith('6 retries'))?.verdict).toBe('no-help');
+  test('a change that saves most messages counts as help, although they are late', () => {
+    const { fixes, rejected } = search(system, 'crash').fix('db');
+    expect(fixes[0]!.lostShares[1]).toBe(0);
+    expect(rejected.filter(({ lostShares: [, lost], verdict }) => lost < 0.1 && verdict !== 'harms')).toEqual([]);
   });
 });

@@ -11,6 +11,7 @@ import { InputError } from '../../../io/text/input-error.ts';
 import { findEffect } from '../../runs/effect/effect.ts';
 import type { Runnable } from '../../runs/run.ts';
 import { planWeakSpots } from '../plan.ts';
+import { gravityOf } from '../report/ranking.ts';
 import { isSameFailure, rowOf } from '../report/rows.ts';
 import { Sentences } from '../report/sentences.ts';
 import { failedShareOf, harmOf, isWorse, lostShareOf, TOLERANCE } from '../report/shares.ts';
@@ -21,6 +22,8 @@ import { inEachLanguage, joinClauses } from './words.ts';
 
 /** A change helps if it leaves at most this share of the harm. */
 const HELPS = 0.7;
+/** A change that leaves at most this share needs no larger one. */
+const SUFFICES = 0.1;
 /** Checking a fix takes several times as long as trying it. */
 const FIXES_MAX = 2;
 
@@ -44,14 +47,12 @@ class Search {
       const { id } = trial.failure;
       return this.#spots.get(id) ?? this.#spots.set(id, tryFailure(this.subject, terms, trial)).get(id)!;
     });
-    return spots.sort(
-      (a, b) => Number(b.tested) - Number(a.tested) || harmOf(b, terms.baseline) - harmOf(a, terms.baseline),
-    )[0];
+    return spots.sort((a, b) => Number(b.tested) - Number(a.tested) || harmOf(b) - harmOf(a))[0];
   }
 
   harm(failure: Failure): number {
     const spot = this.try(failure);
-    return spot ? harmOf(spot, this.plan.terms.baseline) : Infinity;
+    return spot ? harmOf(spot) : Infinity;
   }
 
   /** The worst harm at any instance, because an instance on standby in one design may serve in another. */
@@ -65,6 +66,13 @@ function listSettings(remedies: readonly Remedy[]): (readonly [name: string, val
   return remedies.flatMap(({ set }) => Object.entries(set).map(([name, value]) => [name, String(value)] as const));
 }
 
+const listNames = (remedies: readonly Remedy[]): string[] => remedies.flatMap(({ set }) => Object.keys(set));
+
+/** Whether a change sets all that a smaller one sets, to whatever values. */
+function includes(larger: readonly Remedy[], smaller: readonly Remedy[]): boolean {
+  return listNames(smaller).every((name) => listNames(larger).includes(name));
+}
+
 function withRemedies({ scenario, registry }: Runnable, remedies: readonly Remedy[], seed: number): Scenario {
   const settings = listSettings(remedies);
   const declared = declaring(
@@ -76,9 +84,10 @@ function withRemedies({ scenario, registry }: Runnable, remedies: readonly Remed
   return applySettings(scenario, { seed, set }, registry);
 }
 
-function makesWorse({ failedShare, recoversAfterMs }: Spot, fix: Fix): boolean {
-  const lastsLonger = (fix.recoversAfterMs ?? Infinity) > 2 * (recoversAfterMs ?? Infinity) + 1000;
-  return isWorse(failedShare, fix.failedShare) || isWorse(...fix.lostShares) || lastsLonger;
+/** More failures are no price for a quicker recovery, only for saving lost work or ending an outage that lasts. */
+function makesWorse(before: Spot, after: Spot): boolean {
+  const failsMore = isWorse(before.failedShare, after.failedShare) && gravityOf(after) >= gravityOf(before);
+  return failsMore || isWorse(harmOf(before), harmOf(after));
 }
 
 /** Replication costs a few milliseconds, which is no harm beside the time after which work is late. */
@@ -116,6 +125,24 @@ function describeEdit(before: Scenario, after: Scenario) {
   });
   const diff = hunks.flatMap(({ oldStart, lines }) => [`@@ line ${oldStart}`, ...lines]);
   return { design, diff };
+}
+
+type Tried = {
+  readonly remedies: readonly Remedy[];
+  readonly after: Spot;
+  readonly harm: number;
+  readonly changed: Scenario;
+};
+
+/** A change may only move the trouble, as when retries overload the instances that are left. */
+function listFollowUps(design: Design, { cause }: Spot, tried: readonly Tried[]): Remedy[][] {
+  const hasMoved = ({ after: { cause: now } }: Tried): boolean =>
+    now !== null && (now.overload?.part !== cause?.overload?.part || now.path.at(-1) !== cause?.path.at(-1));
+  const [best] = tried.filter(hasMoved).sort((a, b) => a.after.failedShare - b.after.failedShare || a.harm - b.harm);
+  if (!best) return [];
+  return listRemedies(design, best.after)
+    .filter((next) => next.length <= 2)
+    .map((next) => [...best.remedies.filter((remedy) => !includes(next, [remedy])), ...next]);
 }
 
 class FixFinder {
@@ -159,32 +186,53 @@ class FixFinder {
     return { en: say('en'), zh: say('zh') };
   }
 
-  /** Tries the remedies against the failure alone, the best first. A combination has to do clearly better than a smaller one. */
-  #rank(candidates: readonly (readonly Remedy[])[], spot: Spot, before: number) {
-    const tried = candidates.flatMap((remedies) => {
+  /** Tries changes against the failure alone, but none that includes one that suffices. */
+  #tryEach(candidates: readonly (readonly Remedy[])[], spot: Spot, suffices: (tried: Tried) => boolean): Tried[] {
+    const tried: Tried[] = [];
+    for (const remedies of candidates) {
+      if (tried.some((each) => includes(remedies, each.remedies) && suffices(each))) continue;
       const search = this.search(remedies, spot.seed);
       const after = search?.try(spot);
-      if (!search || !after?.tested) return [];
-      const harm = search.harm(spot);
-      const cost = harm + remedies.length * TOLERANCE * before;
-      return { remedies, harm, cost, fix: describeFix(remedies, spot, after), changed: search.subject.scenario };
-    });
-    return tried.sort((a, b) => a.cost - b.cost);
+      if (search && after?.tested)
+        tried.push({ remedies, after, harm: search.harm(spot), changed: search.subject.scenario });
+    }
+    return tried;
+  }
+
+  /** The best first. A combination has to do clearly better than a smaller one. */
+  #rank(design: Design, spot: Spot, before: number): Tried[] {
+    const suffices = ({ remedies, harm, after }: Tried): boolean =>
+      harm <= SUFFICES * before &&
+      after.failedShare <= SUFFICES * spot.failedShare &&
+      !this.#findObjection(remedies, spot);
+    const first = this.#tryEach(listRemedies(design, spot), spot, suffices);
+    const second = first.some(suffices) ? [] : this.#tryEach(listFollowUps(design, spot, first), spot, suffices);
+    const costOf = ({ remedies, harm }: Tried): number => harm + remedies.length * TOLERANCE * spot.failedShare;
+    const distinct = new Map(
+      [...first, ...second].map((each) => [listSettings(each.remedies).map(String).sort().join(), each]),
+    );
+    return [...distinct.values()].sort((a, b) => costOf(a) - costOf(b));
   }
 
   find(design: Design, spot: Spot): Fixes {
     const before = this.search([], spot.seed)!.harm(spot);
     const fixes: Fixes['fixes'][number][] = [];
     const rejected: Fixes['rejected'][number][] = [];
-    for (const { remedies, harm, fix, changed } of this.#rank(listRemedies(design, spot), spot, before)) {
-      const extendsBetter = fixes.some(({ set }) => set.every((setting) => fix.set.includes(setting)));
-      if (harm > HELPS * before) {
-        const verdict = harm >= before && makesWorse(spot, fix) ? 'worse' : 'no-help';
+    const offered: (readonly Remedy[])[] = [];
+    for (const { remedies, after, harm, changed } of this.#rank(design, spot, before)) {
+      const fix = describeFix(remedies, spot, after);
+      if (harm > HELPS * before || makesWorse(spot, after)) {
+        const verdict = makesWorse(spot, after) ? 'worse' : 'no-help';
         rejected.unshift({ ...fix, note: joinClauses([]), verdict });
-      } else if (fixes.length < FIXES_MAX && !extendsBetter) {
-        const objection = this.#findObjection(remedies, spot);
-        if (objection) rejected.unshift({ ...fix, note: objection, verdict: 'harms' });
-        else fixes.push({ ...fix, ...describeEdit(this.#subject.scenario, changed) });
+        continue;
+      }
+      if (fixes.length === FIXES_MAX || offered.some((better) => includes(remedies, better))) continue;
+      const objection = this.#findObjection(remedies, spot);
+      if (objection) {
+        rejected.unshift({ ...fix, note: objection, verdict: 'harms' });
+      } else {
+        offered.push(remedies);
+        fixes.push({ ...fix, ...describeEdit(this.#subject.scenario, changed) });
       }
     }
     return { fixes, rejected };

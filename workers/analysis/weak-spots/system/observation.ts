@@ -63,8 +63,8 @@ export function rateOfCalls(
   );
 }
 
-export function rateServed(stretch: Stretch, instances: readonly NodeId[]): number {
+export function rateOfJobs(stretch: Stretch, count: 'done' | 'failed', instances: readonly NodeId[]): number {
   return perSecond(stretch, ({ nodes }) =>
-    instances.reduce((sum, node) => sum + (tableGet(nodes, node)?.done ?? 0), 0),
+    instances.reduce((sum, node) => sum + (tableGet(nodes, node)?.[count] ?? 0), 0),
   );
 }

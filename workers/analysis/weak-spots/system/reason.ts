@@ -12,7 +12,7 @@ import { hasWorkers, type Part } from '../../../protocols/systems/service/load/p
 import { service } from '../../../protocols/systems/service/protocol.ts';
 import { isNotable } from '../../runs/effect/effect.ts';
 import { formatShare, formatTime } from '../../runs/effect/words.ts';
-import { rateOfCalls, rateServed, type Stretch } from './observation.ts';
+import { rateOfCalls, rateOfJobs, type Stretch } from './observation.ts';
 import type { Clause } from './words.ts';
 
 /** `usual` is the time before the failure. */
@@ -54,14 +54,18 @@ function findCall({ via, part, node }: Place, { worldView }: Scene) {
 
 type Call = NonNullable<ReturnType<typeof findCall>>;
 
+export const isQueue = ({ caller, reason }: Place): boolean =>
+  caller === null && ['slow', 'waiting', 'refusing'].includes(reason);
+
 /** A slow instance is judged alone, and the others of its part together. Null unless they serve clearly less than they get. */
-export function findOverload({ part, node, reason, caller }: Place, { failure, stretch, usual, parts }: Scene) {
+export function findOverload(place: Place, { failure, stretch, usual, parts }: Scene) {
+  const { part, node } = place;
   const found = parts.find(({ name }) => name === part);
-  if (!found || !hasWorkers(found) || caller !== null || !['slow', 'waiting', 'refusing'].includes(reason)) return null;
+  if (!found || !hasWorkers(found) || !isQueue(place) || place.reason === 'slow') return null;
   const isAlone = node === failure.target;
   const nodes = isAlone ? [node] : found.nodes.filter((each) => each !== failure.target);
   const rate = (during: Stretch) => rateOfCalls(during, 'calls', ({ to }) => nodes.includes(to));
-  const [gets, serves] = [rate(stretch), rateServed(stretch, nodes)];
+  const [gets, serves] = [rate(stretch), rateOfJobs(stretch, 'done', nodes)];
   if (serves === 0 || gets < serves || !isNotable(gets, serves)) return null;
   const who = isAlone || nodes.length === found.nodes.length ? 'all' : nodes.length === 1 ? 'other' : 'others';
   const slots = { part: isAlone ? node : part, gets: rounded(gets), serves: rounded(serves) };
@@ -89,10 +93,11 @@ function describeQueue(place: Place, scene: Scene): Clause[] {
     ({ name, config }) => name === failure.parts.at(-1) && name !== part && config.caches.length > 0,
   );
   const queueing = reason === 'slow' ? 'slow' : reason === 'refusing' ? 'refusing' : 'queue';
+  const serves = rounded(rateOfJobs(scene.stretch, 'done', parts.find(({ name }) => name === part)?.nodes ?? [node]));
   const clauses: (Clause | false | null | undefined)[] = [
     overload
       ? { key: `reason.overload.${overload.who}`, slots: overload.slots, label: 'overload' }
-      : { key: `reason.${queueing}`, slots: { part, node }, label: queueing },
+      : { key: `reason.${queueing}`, slots: { part, node, serves }, label: queueing },
     overload &&
       cache &&
       overload.gets > 2 * overload.usually && {
@@ -176,7 +181,7 @@ function describeTakenOut({ failure, stretch, parts }: Scene): Clause[] {
 }
 
 function describeEnd(place: Place, scene: Scene): Clause[] {
-  const { part, node, reason, caller, via } = place;
+  const { part, node, reason, via } = place;
   if (reason === 'pool') return [{ key: 'reason.blocked.pool', slots: { part }, label: 'pool' }];
   if (via.length === 0 && scene.finding.group.unit === 'messages') return describeMessages(place, scene);
   if (!configOf(service, scene.worldView, node)) {
@@ -187,8 +192,16 @@ function describeEnd(place: Place, scene: Scene): Clause[] {
   if (reason === 'refusing' && place.blocked?.what === 'servers') {
     return describeCall({ ...place, reason: 'down' }, scene);
   }
-  const isQueue = caller === null && ['slow', 'waiting', 'refusing'].includes(reason);
-  return isQueue ? describeQueue(place, scene) : describeCall(place, scene);
+  return isQueue(place) ? describeQueue(place, scene) : describeCall(place, scene);
+}
+
+function describeBlocked({ blocked, part: callee }: Place, { worldView }: Scene): Clause[] {
+  if (!blocked) return [];
+  const { calls = [] } = configOf(service, worldView, blocked.node) ?? {};
+  const isHeld = blocked.what === 'pool' && calls.some(({ hold, part }) => hold && part !== callee);
+  return [
+    { key: `reason.blocked.${isHeld ? 'held' : blocked.what}`, slots: { part: partName(worldView, blocked.node) } },
+  ];
 }
 
 export function describePlace(place: Place, scene: Scene): Clause[] {
@@ -196,14 +209,13 @@ export function describePlace(place: Place, scene: Scene): Clause[] {
     finding: { kind, group },
     worldView,
   } = scene;
-  const { blocked, via, node, reason } = place;
+  const { via, node, reason } = place;
   const origin = { part: partName(worldView, via[0] ?? node) };
-  const isSkipped = kind === 'lost' && group.unit === 'messages' && (via.length > 0 || reason === 'erring');
-  const spread: Clause[] = isSkipped
-    ? [{ key: 'reason.skips', slots: origin }]
-    : blocked
-      ? [{ key: `reason.blocked.${blocked.what}`, slots: { part: partName(worldView, blocked.node) } }]
-      : [];
+  const isLost = kind === 'lost' && group.unit === 'messages' && (via.length > 0 || reason === 'erring');
+  const givesUp = rateOfJobs(scene.stretch, 'failed', [via[0] ?? node]) > 0;
+  const spread: Clause[] = isLost
+    ? [{ key: givesUp ? 'reason.skips' : 'reason.expires', slots: origin }]
+    : describeBlocked(place, scene);
   return [...describeTakenOut(scene), ...describeEnd(place, scene), ...spread].slice(0, 3);
 }
 

@@ -40,12 +40,17 @@ export type Design = {
 const TIMEOUT_MARGIN = 3;
 /** A part that is sized for an overload is then this busy. */
 const UTILISATION = 0.8;
+/** Retries overstate an overload, and callers that wait hide one, so these multiples of the size are tried too. */
+const GROWTH = [2, 4];
 const BREAKER_FAILURES = 5;
 /** Retries that go on for over a second, which outlasts a quick failover. */
 const PATIENT = { retries: 6, backOff: '50ms' };
 const MESSAGE_RETRIES = 30;
 /** This also gives a part a control plane, which deploys it by a rolling update. */
 const READINESS = { deregisterAfter: '2s' };
+/** Kafka's health checks. 6 s is the shortest session that a broker allows a consumer by default. */
+const BROKER_SESSION = { 'broker.session.timeout.ms': 2000, 'broker.heartbeat.interval.ms': 500 };
+const CONSUMER_SESSION = { 'session.timeout.ms': 6000, 'heartbeat.interval.ms': 2000 };
 
 /** The next of 10, 20, 30, 50, 100 ms and so on. */
 function roundUp(time: Nanoseconds, unit = 10 * MILLISECOND): Nanoseconds {
@@ -153,7 +158,7 @@ function breaker({ parts }: Design, callee: Part): Remedy | null {
 }
 
 /** @param factor how many times the present instances are needed; at least one is added */
-function instances({ healthy }: Design, part: Part, factor = 1): Remedy | null {
+function instances({ parts, healthy }: Design, part: Part, factor = 1): Remedy | null {
   const { is, name, settings } = part;
   if (isBroker(part)) {
     const set = { brokers: 3, ...(is === 'rabbitmq' && { default_queue_type: 'quorum' }) };
@@ -168,9 +173,14 @@ function instances({ healthy }: Design, part: Part, factor = 1): Remedy | null {
   }
   const count = Math.max(present + (is === 'raft' ? 2 : 1), Math.ceil(factor * present));
   const set = max ? { 'count.min': count, ...(count > Number(max) && { 'count.max': count }) } : { count };
+  const narrow = endsOf(parts, part, 'consumes').filter((broker) => numberOf(broker, 'partitions') < count);
   return {
     title: { key: max ? 'fix.minimum' : 'fix.instances', slots: { part: name, count } },
-    set: Object.fromEntries(within(name, set)),
+    note: narrow.length > 0 ? { key: 'note.partitions' } : undefined,
+    set: Object.fromEntries([
+      ...within(name, set),
+      ...narrow.flatMap((each) => within(each.name, { partitions: count })),
+    ]),
   };
 }
 
@@ -181,7 +191,16 @@ function boundedQueue({ parts, healthy }: Design, part: Part): Remedy | null {
   return isUnbounded ? atEach([part], 'fix.queue', { queueLimit }, { key: 'note.refused' }) : null;
 }
 
+function shorterSession(brokers: readonly Part[], key: Clause['key'], set: { readonly [name: string]: number }) {
+  const patient = brokers.filter((each) => Object.entries(set).every(([name, time]) => numberOf(each, name) > time));
+  return atEach(patient, key, set, { key: 'note.session' });
+}
+
 function healthCheck({ parts }: Design, part: Part): Remedy | null {
+  if (isBroker(part)) return shorterSession([part], 'fix.broker-session', BROKER_SESSION);
+  if (callersOf(parts, part).length === 0) {
+    return shorterSession(endsOf(parts, part, 'consumes'), 'fix.consumer-session', CONSUMER_SESSION);
+  }
   const balancers = callersOf(parts, part).filter(({ is }) => is === 'balancer');
   if (balancers.length > 0) {
     const blind = balancers.filter(
@@ -189,8 +208,7 @@ function healthCheck({ parts }: Design, part: Part): Remedy | null {
     );
     return atEach(blind, 'fix.health-check', { healthInterval: '1s', healthCheck: 'http', unhealthyAfter: 2 });
   }
-  const isUnwatched = settingOf(part, 'deregisterAfter') === 0 && callersOf(parts, part).length > 0;
-  return isUnwatched ? atEach([part], 'fix.readiness', READINESS) : null;
+  return settingOf(part, 'deregisterAfter') === 0 ? atEach([part], 'fix.readiness', READINESS) : null;
 }
 
 type Combination = readonly (Remedy | null)[];
@@ -206,10 +224,28 @@ function listAt(design: Design, part: Part, isSilent: boolean): Combination[] {
     breaker(design, part),
   ];
   const more = instances(design, part);
-  const checks = instancesOf(part).length > 1 ? healthCheck(design, part) : null;
+  const checks = healthCheck(design, part);
   const resends = atEach(settingOf(part, 'republish') === false ? [part] : [], 'fix.republish', { republish: 'true' });
-  const singles = [waits, retries, more, checks, resends].map((remedy) => [remedy]);
-  return [...singles, [waits, retries], [waits, breaks], [more, waits, retries, resends]];
+  const singles = [waits, retries, more, resends].map((remedy) => [remedy]);
+  const isAlone = instancesOf(part).length === 1;
+  return [
+    ...singles,
+    [isAlone ? more : null, checks],
+    [waits, retries],
+    [waits, breaks],
+    [more, waits, retries, resends],
+  ];
+}
+
+function enlarged(design: Design, part: Part, factor: number): Remedy | null {
+  if (part.is !== 'database') return instances(design, part, factor);
+  const connections = Math.ceil(numberOf(part, 'connections') * factor);
+  return atEach([part], 'fix.connections', { connections }, { key: 'note.larger' });
+}
+
+function largerPool(part: Part): Remedy | null {
+  const pool = numberOf(part, 'pool') * Math.max(...GROWTH);
+  return pool > 0 ? atEach([part], 'fix.pool', { pool }) : null;
 }
 
 function listForOverload(design: Design, part: Part, factor: number, path: readonly Part[]): Combination[] {
@@ -218,12 +254,11 @@ function listForOverload(design: Design, part: Part, factor: number, path: reado
       numberOf(each, 'retryBudget') === 0 &&
       (numberOf(each, 'retries') > 0 || listCalls(each).some(({ options }) => options['retries'])),
   );
-  const [queue, sized] = [boundedQueue(design, part), instances(design, part, factor / UTILISATION)];
+  const queue = boundedQueue(design, part);
   const budget = atEach(retrying, 'fix.budget', { retryBudget: '10%' });
-  const connections = Math.ceil((numberOf(part, 'connections') * factor) / UTILISATION);
-  const larger =
-    part.is === 'database' ? atEach([part], 'fix.connections', { connections }, { key: 'note.larger' }) : sized;
-  return [[queue], [larger], [budget], [queue, budget], [larger, retry(design, part)]];
+  const factors = [factor / UTILISATION, ...GROWTH].sort((a, b) => a - b);
+  const sizes = factors.map((each) => [enlarged(design, part, each)]);
+  return [[queue], ...sizes, [budget], [queue, budget]];
 }
 
 /** Each entry is one change to try, the smallest first. */
@@ -247,6 +282,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ]),
     ...redundant.map((part) => [isSilent ? timeout(design, part) : null, retry(design, part)]),
     ...named([cause?.overload?.part]).flatMap((part) => listForOverload(design, part, cause!.overload!.factor, path)),
+    ...path.map((part) => [largerPool(part)]),
     [retried],
     [atEach(unmanaged, 'fix.rolling', READINESS)],
     [

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { formatShare } from '../../../analysis/runs/effect/words.ts';
 import { rankSpots } from '../../../analysis/weak-spots/report/ranking.ts';
-import { listRows, type Row } from '../../../analysis/weak-spots/report/rows.ts';
+import { isFixable, listRows, type Row } from '../../../analysis/weak-spots/report/rows.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import { findingKinds, groupKinds } from '../../../core/contract/effect.ts';
 import type { Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
@@ -144,13 +144,18 @@ export function mergeWeakSpots(files: readonly string[]): WeakSpotsResult {
   };
 }
 
+const USELESS_SHOWN = 4;
+
 function describeFixes(spot: Spot, sentences: Sentences, { item, code }: Layout): string[] {
   const { fixes = [], rejected = [] } = spot;
   const told = (fix: Fix): string => `${fix.text}: ${sentences.gain(spot, fix)}. ${fix.note.en}`.trim();
   const withVerdict = (meant: string) => rejected.filter(({ verdict }) => verdict === meant);
-  const useless = fixes.length === 0 ? withVerdict('no-help').map(({ text }) => text) : [];
+  const smallest = withVerdict('no-help').sort((a, b) => a.set.length - b.set.length);
+  const useless = fixes.length === 0 ? smallest.slice(0, USELESS_SHOWN).map(({ text }) => text) : [];
+  const isUntried = spot.fixes && isFixable(spot) && fixes.length + rejected.length === 0;
   return [
     ...fixes.flatMap((fix) => [item(`Fix: ${told(fix)}`, 1), code(fix.diff, 'diff', 2)]),
+    ...(isUntried ? [item('No fix was tried.', 1)] : []),
     ...(useless.length > 0 ? [item(`None of these helps: ${useless.join('; ')}.`, 1)] : []),
     ...withVerdict('harms')
       .slice(-1)

@@ -191,6 +191,7 @@ export async function weakSpots(
   if (!loaded && shards.length < shardCount) {
     terminal.fail(`netsplit: Only ${shards.length} of ${shardCount} shares were merged.`);
   }
+  if (interrupted && options.fixes) terminal.fail('netsplit: interrupted: fixes may be missing');
   if (isBroken(result)) return 1;
   return interrupted ? interruptedStatus(context.signal) : 0;
 }
