@@ -185,6 +185,7 @@ export class RunWatch {
     const { name, metric = name, since, first, last, slot, role, number, node, route } = figure;
     const seen = this.#sightings.get(figure);
     if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
+    if (since === 'state') return this.report(until).headline.state;
     if (since) return this.#workSince(until)[since];
     if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
     const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
