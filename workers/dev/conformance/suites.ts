@@ -2,6 +2,7 @@ import { haproxySuite } from './balancing/haproxy.ts';
 import { nginxSuite } from './balancing/nginx.ts';
 import { consulSuite } from './consul/suite.ts';
 import { etcdSuite } from './etcd/suite.ts';
+import { orders } from './faults/orders.ts';
 import { shop } from './faults/shop.ts';
 import { faultsSuite } from './faults/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
@@ -35,6 +36,7 @@ export const suites: readonly Suite[] = [
   consulSuite,
   tsharkSuite,
   faultsSuite(shop),
+  faultsSuite(orders),
   predictionSuite,
   shopSuite,
 ];

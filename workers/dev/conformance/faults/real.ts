@@ -124,9 +124,12 @@ export function runReal(system: System, given: Case, slot: number): Promise<Resu
     await sleep(failure + FAILURE_MS - Date.now());
     await setFailure(hosts, given, false);
     const requests = await output;
+    // The last messages are still being handled.
+    await sleep(load.lateAfterMs);
+    const messages = system.readMessages?.(lab.folder);
     // The lab would remove the files synchronously, and so delay the failures of concurrent cases.
     for (const node of hosts.nodes) hosts.kill(node);
     await run('rm', ['-rf', lab.folder]);
-    return measure([requests], failure, load);
+    return measure(messages ? [requests, messages] : [requests], failure, load);
   });
 }

@@ -1,9 +1,8 @@
 /** nginx before three gunicorn instances, which use Redis, PostgreSQL and an optional service. */
 import { debianVersionOf, installDebianPackage } from '../programs.ts';
-import { FOLDER, type Program, type System } from './system.ts';
+import { FOLDER, postgresql, type Program, type System } from './system.ts';
 
 const APIS = ['api-1', 'api-2', 'api-3'];
-const POSTGRESQL = 'setpriv --reuid=postgres --regid=postgres --clear-groups $(pg_config --bindir)';
 
 const nginxConfig = (hasTimeouts: boolean): string => `
   daemon off; pid nginx.pid; error_log stderr crit; events {}
@@ -40,11 +39,7 @@ export const shop: System = {
     const hasTimeouts = model === 'shop-timeouts';
     const timeouts = hasTimeouts ? 'cache_timeout=0.3, pool_timeout=0.5' : '';
     return {
-      db: {
-        setUp: `${POSTGRESQL}/initdb --no-sync --auth=trust data && echo 'host all all all trust' > data/pg_hba.conf`,
-        command: `${POSTGRESQL}/postgres -D data -F -h db -k '' --log_min_messages=panic --dynamic_shared_memory_type=sysv`,
-        port: 5432,
-      },
+      db: postgresql,
       redis: { command: `redis-server --save '' --protected-mode no`, port: 6379 },
       ads: gunicorn(8, 'ads'),
       ...Object.fromEntries(APIS.map((node) => [node, gunicorn(4, `api("${node}", ${timeouts})`)])),

@@ -14,6 +14,14 @@ export type Program = {
   readonly port?: number;
 };
 
+const POSTGRESQL = 'setpriv --reuid=postgres --regid=postgres --clear-groups $(pg_config --bindir)';
+
+export const postgresql: Program = {
+  setUp: `${POSTGRESQL}/initdb --no-sync --auth=trust data && echo 'host all all all trust' > data/pg_hba.conf`,
+  command: `${POSTGRESQL}/postgres -D data -F -h db -k '' --log_min_messages=panic --dynamic_shared_memory_type=sysv`,
+  port: 5432,
+};
+
 /** A request or a message. The times are those of `Date.now`. */
 export type Unit = { readonly from: number; readonly to: number; readonly isDone: boolean };
 
@@ -29,6 +37,8 @@ export type System = {
   install(): string;
   /** By the model's nodes, in the order in which they start. */
   programs(model: string): { readonly [node: string]: Program };
+  /** What became of the messages for a consumer, from the files that the programs have written. */
+  readMessages?(folder: string): readonly Unit[];
 };
 
 /** `nodes` has the node that fails, or both ends of the link that is cut. */

@@ -21,10 +21,7 @@ export const mqttSuite: Suite<Case, Seen> = {
   name: 'mqtt',
   compares:
     'after each step, exactly: who got which message with which QoS and flags, in the order of each publisher and QoS; ' +
-    'confirmations, resumed sessions and closed connections. MQTT 3.1.1 and 5, shared subscriptions, retained messages, ' +
-    'wills, expiry, queue limits, pipelines, persistence; clients and the broker are killed and stopped. ' +
-    'Run with `mosquittoQuirks`, which turns on [the departures of mosquitto from the standard](families.md#brokers). ' +
-    'Not compared: keep-alive, and steps that overlap in time',
+    'confirmations, resumed sessions and closed connections. See [below](#brokers)',
   departures: {},
   parallel: 8,
   async prepare() {

@@ -7,12 +7,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../core/util/json.ts';
+import { installCondaPackages } from '../programs.ts';
+
+export const RABBITMQ_VERSION = '4.2.5';
+export const installRabbitmq = (): string => installCondaPackages(`rabbitmq-server=${RABBITMQ_VERSION}`);
 
 const HOST = '127.0.0.1';
 const START_POLL_MS = 200;
 const ON_LOOPBACK = '-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}';
 /** Keeps Erlang from spinning on idle cores. */
-const NO_SPINNING = '+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none';
+export const NO_SPINNING = '+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none';
 
 type Ports = { readonly amqp: number; readonly http: number; readonly epmd: number; readonly cluster: number };
 

@@ -1,13 +1,9 @@
-import { installCondaPackages } from '../programs.ts';
 import type { Suite } from '../suite.ts';
 import { generate, type Case, type Transcript } from './cases.ts';
 import { playOn } from './real.ts';
-import { Server } from './server.ts';
+import { installRabbitmq, RABBITMQ_VERSION, Server } from './server.ts';
 import { simulate } from './simulate.ts';
 import { comparable, lacksOnlyRedelivered } from './transcript.ts';
-
-const VERSION = '4.2.5';
-const install = (): string => installCondaPackages(`rabbitmq-server=${VERSION}`);
 
 /** A start takes many seconds, so the cases of one slot share a server. */
 const servers: Server[] = [];
@@ -16,18 +12,15 @@ export const rabbitmqSuite: Suite<Case, Transcript> = {
   name: 'rabbitmq',
   compares:
     'after each of 30 to 65 steps, exactly: deliveries with their order, `redelivered` and headers, confirms, returns, ' +
-    'errors, and the length of each queue. One node with classic and quorum queues, policies and vhosts; ' +
-    'consumers and the broker are killed. Two copies of a message that reach a queue on different paths may swap, ' +
-    'and after a graceful restart RabbitMQ may omit `redelivered`. ' +
-    'Clusters and the memory alarm are not compared',
+    'errors, and the length of each queue. See [below](#brokers)',
   departures: {},
   parallel: 3,
   async prepare() {
-    install();
-    return `RabbitMQ ${VERSION}`;
+    installRabbitmq();
+    return `RabbitMQ ${RABBITMQ_VERSION}`;
   },
   generate,
-  runReal: async (given, slot) => playOn((servers[slot] ??= await Server.start(install())), given),
+  runReal: async (given, slot) => playOn((servers[slot] ??= await Server.start(installRabbitmq())), given),
   simulate,
   differences({ steps }, real, simulated) {
     const stoppedAt = steps.findIndex(([, { kind }]) => kind === 'stop');
