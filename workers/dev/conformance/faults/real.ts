@@ -2,6 +2,7 @@
 import { execFile, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, rm, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -43,7 +44,8 @@ class Hosts {
 
   async startAll(): Promise<void> {
     const names = this.nodes.map((node, at) => `${addressOf(at)} ${node}\n`);
-    await writeFile(join(this.lab.folder, 'hosts'), ['127.0.0.1 localhost\n', ...names]);
+    // RabbitMQ looks up the machine's name, and would wait for a name server.
+    await writeFile(join(this.lab.folder, 'hosts'), [`127.0.0.1 localhost ${hostname()}\n`, ...names]);
     // Some programs refuse to run as root.
     await chmod(this.lab.folder, 0o1777);
     await joinByRouter(this.lab);
