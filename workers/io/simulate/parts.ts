@@ -1,4 +1,5 @@
 /** A system of parts that makes the recorded calls: a part for each host. */
+import { BALANCER } from './fit/instances.ts';
 import { balancerBefore, TraceModel } from './fit/model.ts';
 import { findSampling, fitArrivals } from './fit/arrivals.ts';
 import { describeCallers } from './fit/callers.ts';
@@ -55,7 +56,7 @@ function balancerOf({ callees }: Host, nameOf: (host: NodeId) => string): JsonOb
   const counts = callees.map((calls) => calls.length);
   const weights = counts.map((count) => Math.max(1, Math.round((20 * count) / Math.max(...counts))));
   const policy = Math.min(...weights) >= 19 ? { policy: 'round-robin' } : { policy: 'smooth-wrr', weights };
-  return { is: 'balancer', ...policy, calls: callees.map(([call]) => nameOf(call!.to)) };
+  return { ...BALANCER, ...policy, calls: callees.map(([call]) => nameOf(call!.to)) };
 }
 
 class System {

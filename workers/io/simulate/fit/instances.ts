@@ -9,6 +9,9 @@ const REQUESTS_MIN = 15;
 /** The share of choices that must follow a policy. Simultaneous requests may be recorded out of order. */
 const FOLLOWED = 0.85;
 
+/** HTTP checks, the default, would take busy instances out, and no recording has shown that. */
+export const BALANCER = { is: 'balancer', healthCheck: 'tcp' };
+
 const listInstances = (visits: readonly Visit[]): readonly number[] => distinct(visits.map(({ instance }) => instance));
 
 const areEnough = (visits: readonly Visit[]): boolean => visits.length >= REQUESTS_MIN * listInstances(visits).length;
@@ -57,7 +60,7 @@ export function inferBalancer(visits: readonly Visit[]): JsonObject | null {
   const other = isLeastConnections(requests) ? 'least-connections' : 'random';
   const policy = isRoundRobin(requests, count) ? 'round-robin' : other;
   return {
-    is: 'balancer',
+    ...BALANCER,
     policy,
     retries: 1,
     retryOn: ['refused', 'reset'],

@@ -457,6 +457,11 @@ test('queries without a parent span are made beside the requests, which do not w
   expect(listMissed(model)).toEqual([]);
 });
 
+test('an assumed balancer has no HTTP checks, which would take busy instances out', () => {
+  const requests = each(40, (at, number) => ({ ...pay(at, 10), resource: { 'service.instance.id': number % 2 } }));
+  expect(partsOf(otlp(requests))['pay-lb']).toMatchObject({ policy: 'round-robin', healthCheck: 'tcp' });
+});
+
 test('the gap around a first call counts once', () => {
   const model = modelOf([buy(0, [{ name: 'POST', kind: 'client', at: 1, took: 20, below: [pay(8, 5)] }])]);
   expect(listEndpoints(model).map((endpoint) => endpoint.simulated.p50 / 1e6)).toEqual([22, 20]);
