@@ -32,8 +32,8 @@ A protocol or a setting that is not named here has not been compared in this way
 
 ## How well it agrees
 
-The table counts the cases that differ too. Of the recorded cases, \`workers/dev/conformance/fixtures/\` holds what the real system did, and \`npm run test:full\` replays them without any server.
-Of the others, only the counts are known, from the day on which they ran. The tables of times and errors further down cover the recorded cases.
+The table counts the cases that differ too. The recorded cases are in \`workers/dev/conformance/fixtures/\`, and \`npm run test:full\` replays them without any server.
+Of the others, only the counts are known, and later changes are not checked against them. The tables of times and errors further down cover the recorded cases.
 
 | Suite | System | Cases | Agree | Recorded |
 | --- | --- | --- | --- | --- |
@@ -55,8 +55,6 @@ ${results.flatMap(differencesOf).join('\n')}
 | --- | --- |
 ${results.map(comparedOf).join('\n')}
 
-In \`rabbitmq\`, the error for a declaration that differs from the existing queue in several arguments may name any of them. All consumers but one leave before the broker is killed, because the order in which it closes channels varies.
-
 ## Compare it yourself
 
 \`\`\`sh
@@ -66,9 +64,7 @@ npm run conformance -- faults --seed 0          # the recorded failures again
 \`\`\`
 
 This needs Linux and root: it installs missing systems from Debian, or from conda-forge with \`micromamba\`, and starts and stops them on Unix sockets, on loopback or in network
-namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above.
-
-Use an idle machine, because Linux's CUBIC and etcd's elections react to the delays that other load causes. On a busy one, run \`etcd\` with a raised priority (\`nice -n -10\`).
+namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above. Use an idle machine, because Linux's CUBIC and etcd's elections react to the delays that other load causes. On a busy one, run \`etcd\` with a raised priority (\`nice -n -10\`).
 
 ## etcd
 
@@ -111,21 +107,32 @@ killed, lose power, hang, answer 500 or are slow, and return; a quarter of the r
 
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
 
+## Brokers
+
+- **\`mqtt\`** has MQTT 3.1.1 and 5, shared subscriptions, retained messages, wills, expiry, queue limits, pipelines and persistence; clients and the broker are killed and stopped.
+  Netsplit runs with [\`mosquittoQuirks\`](families.md#brokers). Set aside: keep-alive, and steps that overlap in time.
+- **\`rabbitmq\`** has one node with classic and quorum queues, policies and vhosts; consumers are killed, and the broker when one consumer is left. Set aside: clusters, the memory alarm,
+  the order of two copies that reach a queue on different paths, \`redelivered\` after a graceful restart, and which of several differing arguments an error names.
+
 ## Single failures
 
 A case is one row of [\`weak-spots\`](weak-spots.md), played for 5 s on real programs with the model's own arrival times and keys. Each node has a network namespace, and each user's request its own connection.
 A crash is SIGKILL and a new start, a pause is SIGSTOP, slow work sleeps ten times as long, and for a cut a router drops the packets. Real recovery ends with the first good answer after the last bad request.
-The models are in \`workers/dev/conformance/faults/\`. Each real figure is one run, and rows beyond the tolerance are bold.
+The models are in \`workers/dev/conformance/faults/\`. Each real figure is one run.
 
-In the shop, nginx stands before three gunicorn instances, which ask Redis, after a miss PostgreSQL, and then an optional service. Redis is not slowed.
-Netsplit's rules were corrected with measurements of this shop at hand, so another system may agree less well.
+In \`faults-shop\`, nginx stands before three gunicorn instances, which ask Redis, after a miss PostgreSQL, and then an optional service. Redis is not slowed. Netsplit's rules are tuned to this shop, so it is no independent test.
 
 ${summaryOf(results, 'faults-shop')}
 
-Two differences are repeatable (three runs of three):
-
 - **A paused nginx with timeouts.** On waking, it times out a request whose answer has arrived, and takes that server out. The backlog then times out the other two, for the 10 s of \`fail_timeout\`.
 - **A cut before the database.** The real pool was not full, and its new connections opened right after the repair. In Netsplit a pool's queries share one TCP connection, and all wait for its next retransmission.
+
+In \`faults-orders\`, HAProxy checks two or three Node instances, which publish to one RabbitMQ with amqplib, with or without confirms. One or two consumers query PostgreSQL, and their messages are judged too.
+Neither the models nor the rules are tuned to its measurements. Its load is light, and it has no cluster of brokers.
+
+${summaryOf(results, 'faults-orders')}
+
+A restart takes no time in these models. RabbitMQ needs about 4 s, and the consumer 0.2 s, which makes more of its backlog late.
 
 ## Predictions from a trace
 
@@ -138,7 +145,7 @@ The real system and the model get the same Poisson arrivals at the other loads. 
 
 ${summaryOf(results, 'prediction')}
 
-Changes to the fitting are checked against these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
+The fitting is tuned to these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
 times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
 The largest miss comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
 
@@ -147,18 +154,17 @@ A model from a trace cannot know what the recorded load does not show:
 - **Contention for the processor.** Work takes as long at every load. The suite's services sleep, so it does not test this; a service that computes slows down earlier than its model.
 - **Locks** and hot rows, which make requests wait for each other only when many run at once.
 - **Garbage collection**, and caches that miss more often, when more requests are in memory.
-- **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The model has none of them until you give them,
-  and says what each pool would need.
+- **Limits that were never reached**: pools, queues, rate limits, timeouts and retries. The model has none of them until you give them, and says what each pool would need.
 
 ### A shop with auto-instrumentation
 
-Nobody instruments these systems by hand. k6 asks a shop of three services and PostgreSQL, OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
+k6 asks a shop of three services and PostgreSQL, OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
 and the model is fitted to Jaeger's download of at most 500 traces. \`orders\` gives way: it keeps a connection while another service charges a card.
 The model's load is that of its sentence on what gives way. Figures beyond the tolerance are bold.
 
 ${summaryOf(results, 'prediction-shop')}
 
-Each real figure is one run of 80 s on a busy machine, so the delays vary widely: both Flask shops had a lower p99 at 85% than at 70%. The fitting was developed with these downloads at hand.
+Each real figure is one run of 80 s on a busy machine, so its delays are rough. The fitting is tuned to these downloads.
 At a low load, SQLAlchemy's spans do not show that a connection is kept during a call. The model keeps it to the end of the request, and warns that this is a guess.
 
 The Python shops need \`opentelemetry-instrument\` and its \`python3\` on the \`PATH\`, with \`gunicorn\`, \`flask\`, \`requests\`, \`psycopg2\`, \`sqlalchemy<2.1\`, \`opentelemetry-distro\`,
@@ -166,17 +172,17 @@ The Python shops need \`opentelemetry-instrument\` and its \`python3\` on the \`
 
 ### Other traces
 
-These were tried once, and only HotROD's are in a fixture. Only for the first three is the real limit known.
+Only HotROD's are replayed by tests, and only the first three have a known limit.
 
 | Traces | Result |
 | --- | --- |
 | A larger shop in Node, with Redis and two pools; it saturates at 16.3 requests a second | The right pool. 16.3 from 1,509 traces at a low load and the sizes of the pools; 14.5 (−11%) from 280 traces at a high load alone, with a p99 of its busiest query more than twice the recorded one |
-| A lending library of four gunicorn services, built after the fitting, in two deployments that saturate at 13.2 and 12.5 requests a second | The right pool and the right threads, and p99 at 75% within 18%. Saturation is 13% to 21% too high: the mix of requests and the speed of the machine differed between the runs. From traces of the saturated runs it is 2% too high |
-| Jaeger's HotROD 1.31. It saturates at 3.30 at the lock of its database, and with \`-M\` or \`-D 100ms\` at 5.82 and 5.78 at its pool for \`route\` | The right limit each time: 3.34, 5.78 and 5.83 from traces at about 30%, and 3.37, 6.02 and 5.91 at about 70%. The entry point's p50 is within 6% and its p99 within 20%. Five of the six models warn of an inner endpoint that is off by up to 35%: exactly every fifth call to Redis fails, and requests take turns at the pool. The fitting was developed with these traces at hand |
+| A lending library of four gunicorn services, to which the fitting is not tuned, in two deployments that saturate at 13.2 and 12.5 requests a second | The right pool and the right threads, and p99 at 75% within 18%. Saturation is 13% to 21% too high: the mix of requests and the speed of the machine differed between the runs. From traces of the saturated runs it is 2% too high |
+| Jaeger's HotROD 1.31. It saturates at 3.30 at the lock of its database, and with \`-M\` or \`-D 100ms\` at 5.82 and 5.78 at its pool for \`route\` | The right limit each time: 3.34, 5.78 and 5.83 from traces at about 30%, and 3.37, 6.02 and 5.91 at about 70%. The entry point's p50 is within 6% and its p99 within 20%. Five of the six models warn of an inner endpoint that is off by up to 35%: exactly every fifth call to Redis fails, and requests take turns at the pool. The fitting is tuned to these traces |
 | DeathStarBench's hotel reservation, 1,000 files of the TraceWeaver project | All 6 endpoints match. No limit shows |
-| DeathStarBench's media service, from the same project | The entry point matches. 10 of 12 endpoints miss, those that were looked at by about 1 ms in 2 to 4 ms; the model warns |
-| The OpenTelemetry demo: an excerpt with 17 requests, from the tests of otlp2parquet | 5 of 15 endpoints miss, with a warning. Too short: the partition of Kafka that it names as the limit means nothing |
-| Ten files of Zipkin's \`zipkin-lens/testdata\`, of one to five requests | All open and give a model. Six match. Four, Yelp's and SmartThings' among them, are too slow at half of their endpoints or more, and warn |
+| DeathStarBench's media service, from the same project | The entry point matches. 10 of 12 endpoints miss, some by about 1 ms in 2 to 4 ms; the model warns |
+| The OpenTelemetry demo: an excerpt with 17 requests, from the tests of otlp2parquet | 5 of 15 endpoints miss, with a warning. It is too short to show a true limit |
+| Ten files of Zipkin's \`zipkin-lens/testdata\`, of one to five requests | Six models match. Four are too slow at half of their endpoints or more, and warn |
 
 ## Kafka
 

@@ -11,11 +11,13 @@ const RECOVERY_MS = 1500;
 const nameOf = ({ fault, nodes }: Case): string => `${fault} ${nodes.join('–')}`;
 const percentOf = ({ failedShare }: Result): string => `${Math.round(100 * failedShare)}%`;
 const recoveryOf = ({ recoversAfterMs: ms }: Result): string => (ms === null ? 'none' : `${(ms / 1000).toFixed(1)} s`);
+const isShareClose = (a: Result, b: Result): boolean => 100 * Math.abs(a.failedShare - b.failedShare) <= POINTS;
+const isHarmful = ({ failedShare }: Result): boolean => 100 * failedShare > POINTS;
 
 function agrees(real: Result, simulated: Result): boolean {
   const [a, b] = [real.recoversAfterMs, simulated.recoversAfterMs];
   const recoversAlike = a === null || b === null ? a === b : Math.abs(a - b) <= RECOVERY_MS;
-  return recoversAlike && 100 * Math.abs(real.failedShare - simulated.failedShare) <= POINTS;
+  return recoversAlike && isShareClose(real, simulated);
 }
 
 function differences(given: Case, real: Result, simulated: Result): readonly string[] {
@@ -24,18 +26,22 @@ function differences(given: Case, real: Result, simulated: Result): readonly str
 }
 
 function summarize(cases: readonly Compared<Case, Result>[]): string {
-  const harmful = cases.filter(
-    ({ real, simulated }) => real.failedShare + simulated.failedShare > 0 || !agrees(real, simulated),
-  );
-  const rows = harmful.map(({ given, real, simulated }) => [
+  const misses = cases.filter(({ real, simulated }) => !agrees(real, simulated));
+  const rows = misses.map(({ given, real, simulated }) => [
     `\`${given.model}\``,
-    agrees(real, simulated) ? nameOf(given) : `**${nameOf(given)}**`,
+    nameOf(given),
     ...[real, simulated].map(percentOf),
     ...[real, simulated].map(recoveryOf),
   ]);
   const head = ['Model', 'Failure', 'Failed or late: real', 'Netsplit', 'Recovery: real', 'Netsplit'];
   const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
-  return `${table}\n\nIn the other ${cases.length - harmful.length} cases nothing fails or is late, on either side.`;
+  const close = cases.filter(({ real, simulated }) => isShareClose(real, simulated));
+  const harmful = cases.filter(({ real }) => isHarmful(real));
+  const found = harmful.filter(({ simulated }) => isHarmful(simulated));
+  const counts =
+    `The share is within ${POINTS} points in ${close.length} of ${cases.length} cases. ` +
+    `Of the ${harmful.length} failures that really cost over ${POINTS}% of the work, Netsplit finds ${found.length}.`;
+  return misses.length > 0 ? `${counts} These cases differ in share or recovery:\n\n${table}` : counts;
 }
 
 export function faultsSuite(system: System): Suite<Case, Result> {
