@@ -216,7 +216,7 @@ export function describePlace(place: Place, scene: Scene): Clause[] {
   const spread: Clause[] = isLost
     ? [{ key: givesUp ? 'reason.skips' : 'reason.expires', slots: origin }]
     : describeBlocked(place, scene);
-  return [...describeTakenOut(scene), ...describeEnd(place, scene), ...spread].slice(0, 3);
+  return [...describeEnd(place, scene).toSpliced(1, 0, ...describeTakenOut(scene)), ...spread].slice(0, 3);
 }
 
 /** An overload that goes on after the repair. */

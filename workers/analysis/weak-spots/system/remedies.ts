@@ -41,7 +41,7 @@ const TIMEOUT_MARGIN = 3;
 /** A part that is sized for an overload is then this busy. */
 const UTILISATION = 0.8;
 /** Retries overstate an overload, and callers that wait hide one, so these multiples of the size are tried too. */
-const GROWTH = [2, 4];
+const GROWTH = [2, 4, 10];
 const BREAKER_FAILURES = 5;
 /** Retries that go on for over a second, which outlasts a quick failover. */
 const PATIENT = { retries: 6, backOff: '50ms' };
@@ -243,8 +243,8 @@ function enlarged(design: Design, part: Part, factor: number): Remedy | null {
   return atEach([part], 'fix.connections', { connections }, { key: 'note.larger' });
 }
 
-function largerPool(part: Part): Remedy | null {
-  const pool = numberOf(part, 'pool') * Math.max(...GROWTH);
+function largerPool(part: Part, factor: number): Remedy | null {
+  const pool = numberOf(part, 'pool') * factor;
   return pool > 0 ? atEach([part], 'fix.pool', { pool }) : null;
 }
 
@@ -282,7 +282,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ]),
     ...redundant.map((part) => [isSilent ? timeout(design, part) : null, retry(design, part)]),
     ...named([cause?.overload?.part]).flatMap((part) => listForOverload(design, part, cause!.overload!.factor, path)),
-    ...path.map((part) => [largerPool(part)]),
+    ...path.flatMap((part) => GROWTH.map((factor) => [largerPool(part, factor)])),
     [retried],
     [atEach(unmanaged, 'fix.rolling', READINESS)],
     [
