@@ -158,6 +158,15 @@ describe('a fix', () => {
   });
 });
 
+test('reads fail during a long failover, unless any server may answer them', () => {
+  const [primary, any] = ['primary', 'any'].map((readFrom) => {
+    const file = withApi('calls: db', `db: { is: database, count: 2, failover: 30s, readFrom: ${readFrom} }`);
+    return search(file, 'crash').spot('db-1').failedShare;
+  });
+  expect(primary).toBeGreaterThan(0.95);
+  expect(any).toBeLessThan(0.05);
+});
+
 describe('`accept`', () => {
   const accepted = (list: string) =>
     search(`${SHOP}accept: ${list}`, 'crash', 'cut').trials.flatMap(({ failure }) =>

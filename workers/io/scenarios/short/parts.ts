@@ -66,8 +66,7 @@ export function readPart(
     readSettings(reader, kind.settings, given, path, null, others),
     ...Object.values(structured),
   );
-  if (reader.isLegacy && is === 'balancer' && retriesElsewhere(settings)) settings.retryAt = 'any';
-  if (reader.isLegacy && is === 'rabbitmq') settings.republish = true;
+  if (reader.isLegacy) Object.assign(settings, legacySettings(is, settings));
   checkBounds(reader, kind.settings, settings, path);
   const readEnd: ReadEnd = (item, at) => {
     const end = reader.name(item, at);
@@ -103,6 +102,14 @@ export function readPart(
 
 /** Beyond this many instances that are still terminating, an update waits for their nodes. */
 const TERMINATING_MAX = 10;
+
+/** The settings by which a part behaves as it did in release 1.0.0. */
+function legacySettings(is: Part['is'], settings: Part['settings']): Part['settings'] {
+  if (is === 'balancer' && retriesElsewhere(settings)) return { retryAt: 'any' };
+  if (is === 'database' && Number(settings['count']) > 1 && settings['readFrom'] !== 'replicas')
+    return { readFrom: 'any' };
+  return is === 'rabbitmq' ? { republish: true } : {};
+}
 
 /** A new instance does not wait for an old one to exit, so it needs another node. `weights` fix the number of nodes. */
 function countSpare(reader: Reader, parts: readonly Part[], part: Part): number {

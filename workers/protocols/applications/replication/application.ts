@@ -4,7 +4,11 @@ import { SERVICE, type StoreOperation, type StoreResult } from '../../shared/lay
 import { write } from './primary.ts';
 import type { Process, ServerState } from './state.ts';
 
-export function delegate(self: Process, state: ServerState, { ref }: StoreOperation): ServerState {
+export function delegate(self: Process, state: ServerState, { kind, ref }: StoreOperation): ServerState {
+  if (kind === 'read' && state.role === 'primary') {
+    self.tell(SERVICE, { kind: 'result', ref, ok: true, primary: null } satisfies StoreResult);
+    return state;
+  }
   const expecting = { ...state, delegated: [...state.delegated, { ref, at: self.monotonic }] };
   return state.role === 'primary' ? write(self, expecting, self.id, ref) : failDelegated(self, expecting);
 }

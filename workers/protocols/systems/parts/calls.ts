@@ -56,7 +56,8 @@ function routeTo(parts: readonly Part[], caller: Part, part: Part): JsonObject {
   if (settingOf(part, 'perConnection')) return { ...target, route: 'random', perConnection: true };
   if (part.is !== 'database') return { ...target, route: part.is === 'raft' ? 'kv' : 'random' };
   const [shards, pool] = [numberOf(part, 'shards'), numberOf(caller, 'pool')];
-  return { ...target, route: settingOf(part, 'readFrom')!, ...(shards > 1 && { shards }), ...(pool > 0 && { pool }) };
+  const route = settingOf(part, 'readFrom') === 'replicas' ? 'replicas' : 'primary';
+  return { ...target, route, ...(shards > 1 && { shards }), ...(pool > 0 && { pool }) };
 }
 
 /** Collects the entries of `calls`. Steps and other entries refer to an entry by its index. */

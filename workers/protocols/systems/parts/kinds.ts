@@ -256,7 +256,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
       /** A request's key chooses the shard, and each shard has `count` servers. */
       shards: count(1, 64),
       replication: replicationSettings.mode,
-      readFrom: { type: 'text', choices: ['primary', 'replicas'], default: 'primary' },
+      readFrom: { type: 'text', choices: ['primary', 'replicas', 'any'], default: 'primary' },
       /** A monitor on a separate node promotes a replica when the primary has been silent for this long; 0: never. */
       failover: { type: 'duration', default: FAILOVER_DEFAULT, least: 30 * MILLISECOND, maximum: DAY, orBoolean: true },
     },

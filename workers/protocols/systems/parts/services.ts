@@ -131,6 +131,7 @@ function instanceConfig(parts: readonly Part[], part: Part): JsonObject {
         workers,
         ...(workers < connections && { maxConnections: connections }),
         ...(isReplicated(part) && { replication: 'replication' }),
+        ...(isReplicated(part) && settingOf(part, 'readFrom') === 'primary' && { readsAtPrimary: true }),
       };
     }
     default:

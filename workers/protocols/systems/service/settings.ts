@@ -239,6 +239,8 @@ export const serviceSettings = {
   publishesDeadLetters: { type: 'boolean', default: false, fixed: true, isAdded: true },
   /** The protocol on a database's node that replicates its writes; empty: none. */
   replication: { type: 'text', default: '', fixed: true },
+  /** Whether a replica refuses reads too, as a standby does. */
+  readsAtPrimary: { type: 'boolean', default: false, fixed: true, isAdded: true },
 
   /** For a part's control plane: the instances that it watches, and the callers that it keeps informed of them. */
   instances: addedNodes,

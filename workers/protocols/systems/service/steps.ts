@@ -26,9 +26,11 @@ export function finishWork(self: Process, instance: Instance, id: number): void 
     (ofStep > 0 && happens(self, ofStep, `error ${job.step}`, id));
   if (hasFailed) return answer(self, instance, job, 'error');
   if (instance.role === 'cache') return askCache(self, instance, job);
-  if (config.replication === '' || !job.scope.write || !isFirst) return takeSteps(self, instance, job, job.step + 1);
+  const { write, key } = job.scope;
+  const needsPrimary = config.replication !== '' && (write || config.readsAtPrimary);
+  if (!needsPrimary || !isFirst) return takeSteps(self, instance, job, job.step + 1);
   instance.calling = numberMapSet(instance.calling, id, { job, next: 1, open: 1 });
-  self.tell(config.replication, { kind: 'write', ref: id, key: job.scope.key } satisfies StoreOperation);
+  self.tell(config.replication, { kind: write ? 'write' : 'read', ref: id, key } satisfies StoreOperation);
 }
 
 /** Runs a job's steps from `first` until it has to wait; after the last step the job is done. */
