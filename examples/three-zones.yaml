@@ -2,7 +2,7 @@
 title: A shop in three zones
 parts:
   users: { is: clients, rate: 60/s, writes: 10%, timeout: 1500ms, retries: 2, calls: lb }
-  lb: { is: balancer, count: 3, region: [a, b, c], calls: shop, timeout: 1s, retries: 1 }
+  lb: { is: balancer, count: 3, region: [a, b, c], calls: shop, timeout: 1s, retries: 2 }
   shop:
     is: service
     count: 3
@@ -11,7 +11,7 @@ parts:
     backOff: 200ms
     steps:
       - work: 10ms
-      - { call: redis, timeout: 20ms, otherwise: { call: db, timeout: 200ms, retries: 3 } }
+      - { call: redis, timeout: 20ms, otherwise: { call: db, timeout: 200ms, retries: 6 } }
   redis: { is: cache, count: 3, region: [a, b, c], ttl: 60s }
   # The retries outlast the failover. With the 30 s of many real products, they do not.
   db: { is: database, count: 3, region: [a, b, c], connections: 50, work: 5ms, failover: 1s }
