@@ -6,6 +6,7 @@ import {
   cutByScissors,
   drawer,
   goTo,
+  keySteps,
   node,
   openGallery,
   openScenario,
@@ -13,7 +14,8 @@ import {
   untilOpened,
   visit,
 } from '../support/person.ts';
-import { expect, test } from '../support/test.ts';
+import { expect, test, withoutMotion } from '../support/test.ts';
+import { encodeGif, takeSlide, type Slide } from './slides.ts';
 
 /** The language is changed in the stored preferences. */
 const preferences = {
@@ -95,10 +97,32 @@ async function partition(page: Page, ...side: readonly string[]): Promise<void> 
   await settle(page);
 }
 
-test('README: a Raft leader is cut off', async ({ page }) => {
-  await openAlone(page, 'raft-wrong-side', '2.6 s');
-  await partition(page, 'S1', 'S2');
-  await animation(page, 'raft', ['2.45 s', '3.45 s', '10']);
+test.describe(() => {
+  test.use({ ...withoutMotion, viewport: { width: 1280, height: 800 } });
+
+  test('README: the key steps after a Raft leader is cut off', async ({ page }) => {
+    await openScenario(page, 'raft-wrong-side');
+    await page.locator('button.suggestion').dispatchEvent('click');
+    await expect(page.locator('button.suggestion[aria-disabled=true]')).toBeHidden({ timeout: 0 });
+    await keySteps(page).locator('li > button').nth(1).click();
+    // Without the pseudocode, the whole list has room.
+    await page
+      .getByRole('region', { name: 'Pseudocode' })
+      .getByRole('button', { name: /Close|Hide/ })
+      .click();
+    await page.mouse.move(0, 0);
+    await inEachLanguage(page, async (suffix) => {
+      await settle(page);
+      const steps = await page.locator('.keylist li > button').all();
+      const slides: Slide[] = [];
+      for (const step of steps) {
+        await step.dispatchEvent('click');
+        await settle(page);
+        slides.push(await takeSlide(page, step === steps.at(-1) ? 5 : 2.5));
+      }
+      await writeFile(`docs/pictures/key-steps${suffix}.gif`, await encodeGif(page, slides));
+    });
+  });
 });
 
 test('README: load balancing', async ({ page }) => {

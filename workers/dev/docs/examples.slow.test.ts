@@ -16,11 +16,18 @@ test.each(scenarios)('a scenario in $file runs', async ({ text }) => {
   expect({ status, error }).toEqual({ status: 0, error: '' });
 });
 
-test('the first example of docs/metrics.md prints what stands below it', async () => {
+test.each(['docs/metrics.md', 'docs/systems.md'])('the first example of %s prints what follows it', async (page) => {
   const [scenario, printed] = ['yaml', 'text'].map(
-    (language) => blocksOf(language).find(({ file }) => file === 'docs/metrics.md')!.text,
+    (language) => blocksOf(language).find(({ file }) => file === page)!.text,
   );
   expect((await say(['run', temporaryFile('outage.yaml', scenario!)])).out).toContain(printed);
+});
+
+test('a retry leaves as many failures as docs/systems.md says', async () => {
+  const { text } = scenarios.find(({ file }) => file === 'docs/systems.md')!;
+  const { out } = await say(['run', temporaryFile('shop.yaml', text), '--set', 'lb.retries=1', '--json']);
+  const page = readFileSync(path.join(root, 'docs/systems.md'), 'utf8');
+  expect(page).toContain(`only ${JSON.parse(out).headline.failed} fail`);
 });
 
 test('every link between documents leads to a file, and to a heading that the file has', () => {

@@ -32,8 +32,9 @@ function settingsTable(kind: string, settings: Settings, texts: Texts): string {
   return rows.length === 0 ? 'It has no settings.\n' : tableOf(['setting', 'default', 'is', 'may be'], rows);
 }
 
-/** What a broker's clients do when it fails, and where the real ones differ. */
-const clientNotes: Texts = {
+/** What the table of a kind cannot say. */
+const notes: Texts = {
+  balancer: 'With `retries`, but neither `like` nor `retryAt`, `retryAt` is `other` and `redispatch` is 1.',
   kafka:
     'Unlike in the Java client, opening a connection may take `request.timeout.ms`, not 10 s at first. A producer’s buffer has no limit, and sending never blocks for `max.block.ms`.',
   rabbitmq:
@@ -45,7 +46,7 @@ export function partsPage(texts: Texts): string {
   const kinds = kindNames.map((kind) => {
     const { settings, arrows, hasSteps } = partKinds[kind];
     const keys = [...Object.keys(arrows), ...(hasSteps ? ['endpoints', 'steps'] : []), 'region'];
-    const note = clientNotes[kind] ? `${clientNotes[kind]}\n\n` : '';
+    const note = notes[kind] ? `${notes[kind]}\n\n` : '';
     return `## ${kind}\n\n${note}Further keys: ${keys.map(code).join(', ')}.\n\n${settingsTable(kind, settings, texts)}`;
   });
   return [

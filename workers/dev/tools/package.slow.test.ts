@@ -157,7 +157,7 @@ test('every link of its documents leads to a file that it has', () => {
 });
 
 test('packing leaves the README of the checkout as it was', () => {
-  expect(readFileSync(path.join(checkout, 'README.md'), 'utf8')).toContain('](docs/pictures/raft.gif)');
+  expect(readFileSync(path.join(checkout, 'README.md'), 'utf8')).toContain('](docs/pictures/key-steps.gif)');
 });
 
 describe('the commands in the documents run as they are written, with fewer seeds', () => {

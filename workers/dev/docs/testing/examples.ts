@@ -33,15 +33,6 @@ export function documentedCommands(): readonly string[] {
   return [...new Set(commands.filter((line) => !/^netsplit (serve|bench)|\.wasm/.test(line)).map(shortened))];
 }
 
-/** A broadcast that tells no other node. */
-const FORGETFUL_NODE = `const messages = [];
-require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
-  const { src, dest, body: { type, msg_id, message } } = JSON.parse(line);
-  if (type === 'broadcast') messages.push(message);
-  const body = { type: type + '_ok', in_reply_to: msg_id, ...(type === 'read' && { messages }) };
-  console.log(JSON.stringify({ src: dest, dest: src, body }));
-});`;
-
 const SMALL_SYSTEM = `parts:
   users: { is: clients, rate: 20/s, calls: api }
   api: { is: service }`;
@@ -54,13 +45,14 @@ export async function writeReadersFiles(folder: string): Promise<void> {
   write('my-system.yaml', first('yaml', 'docs/guide.md'));
   for (const name of ['before.yaml', 'after.yaml']) write(name, SMALL_SYSTEM);
   write('election.js', first('js', 'docs/algorithms.md'));
+  write('shop.yaml', first('yaml', 'docs/systems.md'));
   write('morning.csv', first('csv', 'docs/request-logs.md'));
   write('roads.csv', first('csv', 'docs/networks.md'));
   write('compose.yaml', first('yaml', 'docs/configurations.md'));
   write('history.jsonl', first('jsonl', 'docs/histories.md'));
   write('messages.txt', '> c000\n< d000\n');
   write('my-network.graphml', first('xml', 'docs/networks.md').replace('Bern', 'A').replace('Basel', 'B'));
-  write('node.js', FORGETFUL_NODE);
+  copy('node.js', 'examples/broadcast.js');
   copy('trace.json', 'workers/io/fixtures/models/trace-two-routes.json');
   copy('large.pcap', 'workers/io/fixtures/recorded/kafka-4.pcap');
   copy('orders.pcapng', 'workers/io/fixtures/recorded/running-broker.pcap');
