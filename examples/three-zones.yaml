@@ -2,7 +2,7 @@
 title: A shop in three zones
 parts:
   users: { is: clients, rate: 60/s, writes: 10%, timeout: 1500ms, retries: 2, calls: lb }
-  lb: { is: balancer, count: 3, region: [a, b, c], calls: shop, timeout: 1s, retries: 2 }
+  lb: { is: balancer, count: 3, region: [a, b, c], calls: shop, timeout: 1s, retries: 1, retryBudget: 100% }
   shop:
     is: service
     count: 3
