@@ -1,9 +1,11 @@
 /** The rates and latencies of a recording beside those of its simulation. */
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { isNote } from '../../core/model/note.ts';
 import { withSourceSettings } from '../scenarios/short/source.ts';
 import { ipOf } from '../../core/model/address.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
+import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { captureOf } from '../packets/capture.ts';
@@ -38,6 +40,16 @@ function captureOfStart(model: Scenario, registry: Registry): Scenario | null {
   }
 }
 
+/** The calls as their callers time them. Over TCP they would pay for handshakes, which a trace's model does not have. */
+function timeCalls(scenario: Scenario, registry: Registry) {
+  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions: [], folds: 'none' });
+  const returns = [];
+  for (let event; kernel.world.event < EVENTS && (event = kernel.step(scenario.horizon));) {
+    returns.push(...event.effects.flatMap((effect) => (isNote(effect, ['service.return']) ? effect.args : [])));
+  }
+  return returns;
+}
+
 /** The calls of the simulation, with the names of its parts or nodes. */
 function simulatedCalls({ traced, nodeOf }: Setting, scenario: Scenario, registry: Registry): readonly Call[] {
   const capture = captureOfStart(scenario, registry);
@@ -52,11 +64,16 @@ function simulatedCalls({ traced, nodeOf }: Setting, scenario: Scenario, registr
     return typeof part === 'string' ? (behind.get(part) ?? part) : node;
   };
   const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), partOf(id)]));
-  return trafficIn(capture).calls.map((call) => ({
-    ...call,
-    from: ids.get(call.from) ?? '',
-    to: ids.get(call.to) ?? '',
+  const timed = (traced ? timeCalls(scenario, registry) : []).map(({ node, part, took }) => ({
+    from: partOf(node),
+    to: behind.get(part) ?? part,
+    latency: took * MILLISECOND,
   }));
+  return trafficIn(capture).calls.map((call) => {
+    const [from, to] = [ids.get(call.from) ?? '', ids.get(call.to) ?? ''];
+    const latency = mean(timed.flatMap((each) => (each.from === from && each.to === to ? each.latency : [])));
+    return { ...call, from, to, ...(latency !== null && { latency }) };
+  });
 }
 
 /** The load's duration, from the calls by hosts without callers. Rates count over this time, not over a burst. */
