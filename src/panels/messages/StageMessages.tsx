@@ -25,7 +25,7 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
   const text = useText();
   const all = (useMeasures(session, 'messages')?.messages ?? [])
     .filter(({ origin, holder }) => origin === (view.id ?? origin) && (view.nodes?.includes(holder) ?? true))
-    .map(withoutSoleKey);
+    .map(withoutNeedlessLabels);
   const zoom = Math.max(1, Math.min(room.width / ROOMY.width, room.height / ROOMY.height));
   const [width, height] = [room.width / zoom, room.height / zoom];
   const isAtStep = useStore(session.store, ({ litStep }) => Boolean(litStep));
@@ -70,10 +70,11 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
   );
 }
 
-/** A key that all messages share tells nothing. */
-function withoutSoleKey(row: MessageRow): MessageRow {
-  if (row.role !== 'sends' || new Set(row.ranges.flatMap(({ cell }) => cell.label || [])).size > 1) return row;
-  return { ...row, ranges: row.ranges.map((range) => ({ ...range, cell: { ...range.cell, label: '' } })) };
+/** A key that all messages share tells nothing, nor does a handler that the row is named after. */
+function withoutNeedlessLabels(row: MessageRow): MessageRow {
+  const labels = [...new Set(row.ranges.flatMap(({ cell }) => [cell.label || [], cell.againBy ?? []].flat()))];
+  if (row.role === 'sends' ? labels.length > 1 : labels.some((label) => label !== row.holder)) return row;
+  return { ...row, ranges: row.ranges.map((range) => ({ ...range, cell: { ...range.cell, label: '', againBy: '' } })) };
 }
 
 /** The sender's message that the event at the playhead is about. */

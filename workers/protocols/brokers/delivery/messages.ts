@@ -18,10 +18,8 @@ function rowOf({ origin, group = '' }: { readonly origin: string; readonly group
   return { origin, topic: '', holder: group || origin, role: group === '' ? 'sends' : 'handles' };
 }
 
-const memberIn = ({ node, group }: Notes['broker.handle' | 'broker.deliver']): string => (node === group ? '' : node);
-
 function recordHandling(rows: MessageRows, args: Notes['broker.handle'], before: Ledger): void {
-  const [row, label, { number }] = [rowOf(args), memberIn(args), args];
+  const [row, { node: label, number }] = [rowOf(args), args];
   if (rows.get(row, number)?.state === 'done' || isHandled(before, args)) {
     return rows.set(row, number, ({ again = 0 }) => ({ again: again + 1, againBy: label }));
   }
@@ -43,7 +41,7 @@ function recordNote(rows: MessageRows, { key, args }: Note, before: Ledger): voi
       return rows.set(rowOf({ origin: args.node }), args.number, { remark: 'again' });
     case 'broker.deliver':
       return rows.set(rowOf(args), args.number, ({ state }) =>
-        state === 'done' ? {} : { partition: args.partition ?? '', label: memberIn(args) },
+        state === 'done' ? {} : { partition: args.partition ?? '', label: args.node },
       );
     case 'broker.handle':
       return recordHandling(rows, args, before);
