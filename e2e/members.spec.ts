@@ -126,3 +126,18 @@ test('a router meets the neighbours of the selected one', async ({ page }) => {
   await pressFor(page, 'DNVR', 'Add a server');
   await expect(answerCard(page)).toContainText('DNVR2 ends with routes to 11 nodes.');
 });
+
+test('a drawn Raft cluster takes a server before it runs, and another while it runs', async ({ page }) => {
+  await visit(page, '#/sheet-members');
+  await press(page, 'Start from a shape');
+  await press(page, 'Full mesh');
+  await button(page, /Dijkstra/)
+    .first()
+    .click();
+  await button(page, /^Raft/).click();
+  await settle(page);
+  await press(page, 'Add a server');
+  await goTo(page, '1s');
+  await press(page, 'Add a server');
+  await expect(answerCard(page)).toContainText(/the voters end as .*n7, n8 instead of .*n7\./);
+});

@@ -12,7 +12,7 @@ import { shortFormOf } from '../../../workers/io/scenarios/short/describe.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { withInstance } from './instances.ts';
-import { completeChanges, membershipOf } from './members.ts';
+import { completeChanges, findServer, membershipOf } from './members.ts';
 
 const EVENTS_MAX = 20_000;
 
@@ -39,11 +39,13 @@ function run(scenario: Scenario, until = 2 * scenario.horizon) {
 
 const isSystem = ({ source }: Scenario): boolean => source?.document['parts'] !== undefined;
 
-/** The last node of each kind that can be copied. */
+/** The node that the button copies, and the last of each other kind that can be copied. */
 function listOffers(scenario: Scenario) {
   const all = scenario.topology.nodes.map((node) => ({ node, ...membershipOf(node.id, scenario) }));
-  const last = all.filter((each) => each.joins && each === all.findLast(({ kind }) => kind === each.kind));
-  return last.map((each) => ({
+  const server = findServer(scenario, scenario.topology.nodes);
+  const ranked = [...all, ...all.filter(({ node }) => node === server)];
+  const chosen = all.filter((each) => each.joins && each === ranked.findLast(({ kind }) => kind === each.kind));
+  return chosen.map((each) => ({
     ...each,
     id: scenario.id,
     scenario,
@@ -67,9 +69,9 @@ describe.each(testedScenarios.filter((each) => !isSystem(each)).flatMap(listOffe
   test('a copy starts as the same kind, and hears from the others', () => {
     const changes = completeChanges([{ kind: 'add-node', node, like: node.id }], scenario, scenario.topology);
     const deeds = runWith(changes).deedsOf(changes.flatMap(memberChangesIn)[0]!.copy!.id);
-    // Clients talk only to the leader of a store.
+    // Clients talk only to the leader of a store, and probes have one destination.
     expect(
-      usual!.deedsOf(node.id).filter((deed) => !deeds.includes(deed) && !/^(kv|consul) receives/.test(deed)),
+      usual!.deedsOf(node.id).filter((deed) => !deeds.includes(deed) && !/^(kv|consul|probe) receives/.test(deed)),
     ).toEqual([]);
   });
 
