@@ -51,7 +51,9 @@ test('dragging a router moves it on the sheet and leaves the run as it is', asyn
   await expect(button(page, 'Undo')).toBeDisabled();
 });
 
-test('the wheel zooms about the pointer, and after Fit a drag pans from the fitted picture', async ({ page }) => {
+test('the wheel zooms about the pointer, and after Fit Space and a drag pan from the fitted picture', async ({
+  page,
+}) => {
   await openScenario(page, ABILENE, QUIET);
   const [denver, kansas] = [node(page, 'DNVR'), node(page, 'KSCY')];
   const [first, second] = [await placeOfNode(denver), await placeOfNode(kansas)];
@@ -63,7 +65,10 @@ test('the wheel zooms about the pointer, and after Fit a drag pans from the fitt
   await button(page, 'Fit').click();
   await expect.poll(async () => (await placeOfNode(kansas)).x).toBeCloseTo(second.x, -1);
   const empty = { x: first.x + 40, y: first.y - 130 };
+  await page.keyboard.down('Space');
   await drag(page, empty, { x: empty.x + 50, y: empty.y });
+  await page.keyboard.up('Space');
+  await expect(button(page, 'Play')).toBeVisible();
   await expect.poll(async () => (await placeOfNode(kansas)).x).toBeCloseTo(second.x + 50, -1);
   expect((await placeOfNode(denver)).x).toBeCloseTo(first.x + 50, -1);
 });

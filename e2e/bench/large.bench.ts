@@ -53,7 +53,14 @@ async function actionsOn(page: Page): Promise<readonly Action[]> {
     ['it is cut', async () => page.keyboard.press('x')],
     ['it is healed', async () => page.keyboard.press('h')],
     ['zoomed in', async () => wheel(-240)],
-    ['moved', async () => drag(page, { x: 20, y: 700 }, { x: 200, y: 600 })],
+    [
+      'moved',
+      async () => {
+        await page.keyboard.down('Space');
+        await drag(page, { x: 20, y: 700 }, { x: 200, y: 600 });
+        await page.keyboard.up('Space');
+      },
+    ],
     ['zoomed out', async () => wheel(240)],
     ['fitted', async () => page.keyboard.press('0')],
     ['another theme', async () => page.mouse.click(x + 4, y + 4)],

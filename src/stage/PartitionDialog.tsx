@@ -25,7 +25,7 @@ export function PartitionDialog({ session, close, preview, scene }: Props): Reac
   const frame = session.player.frame();
   const selection = session.store.getState().selection;
   const [side, setSide] = useState<ReadonlySet<NodeId>>(
-    () => new Set(selection?.kind === 'node' ? [selection.id] : []),
+    () => new Set(selection?.kind === 'node' ? (selection.group ?? [selection.id]) : []),
   );
   if (!frame) return null;
   const links = linksBetween(frame, side);

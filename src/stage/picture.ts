@@ -257,6 +257,7 @@ export class StagePicture {
       epoch,
       this.splits,
       selection?.kind === 'packet',
+      selection?.group,
       culprits,
       preview,
       lanes,

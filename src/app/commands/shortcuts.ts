@@ -1,6 +1,6 @@
 /** The page's keyboard shortcuts. The stage handles its own keys. */
 import { commands, type CommandActions } from './commands.ts';
-import { isText, keepsKeys, leavesSpace } from '../../base/ui/keys.ts';
+import { isText, keepsKeys, leavesSpace, writtenAs } from '../../base/ui/keys.ts';
 
 type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'metaKey' | 'ctrlKey' | 'altKey' | 'target'>;
 
@@ -10,14 +10,6 @@ export type KeyOptions = {
   /** The focused element got the focus by pointer, not by keyboard. */
   readonly clicked: boolean;
 };
-
-const written: { readonly [key: string]: string } = { ' ': 'Space', ArrowRight: '→', ArrowLeft: '←' };
-
-/** A key press in the notation of the command list. Symbols already include their Shift. */
-function writtenAs({ key, shiftKey, metaKey, ctrlKey }: Press): string {
-  const shift = shiftKey && (key.startsWith('Arrow') || /^\p{L}$/u.test(key)) ? '⇧' : '';
-  return `${shift}${metaKey || ctrlKey ? '⌘' : ''}${written[key] ?? (key.length === 1 ? key.toUpperCase() : key)}`;
-}
 
 /** The action for a key press, or null if the key is no shortcut here. */
 export function shortcutOf(

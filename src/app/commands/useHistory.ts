@@ -25,7 +25,10 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
   const way = (kind: 'undo' | 'redo', of: Session, touched: number | null): Way => {
     const move = nextMove(session.store.getState(), kind);
     if (move) {
-      const action = text('action.move', { node: move.node }, sessionNames(session));
+      const action =
+        move.node === null || move.at.size > 1
+          ? text('action.rearrange')
+          : text('action.move', { node: move.node }, sessionNames(session));
       return { name: text(`app.${kind}.action`, { action }), possible: true };
     }
     const info = touched === null ? undefined : findBranch(of.store.getState().branches, touched);

@@ -28,6 +28,13 @@ const drawingKeys = [
   ['stage.menu.join', 'L'],
   ['shortcuts.draw.write', 'F2'],
   ['shortcuts.draw.menu', '⇧F10'],
+  ['shortcuts.draw.extend', '⇧Enter'],
+  ['selection.do.all', '⌘A'],
+  ['selection.do.duplicate', '⌘D'],
+  ['selection.do.copy', '⌘C'],
+  ['selection.do.paste', '⌘V'],
+  ['selection.do.cut-off', '⇧X'],
+  ['shortcuts.draw.pan', 'Space'],
 ] as const;
 
 /** The sheet that lists all keyboard shortcuts. */

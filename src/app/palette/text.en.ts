@@ -43,6 +43,8 @@ export const texts = {
   'shortcuts.draw': 'Drawing',
   'shortcuts.draw.node': 'New node, with the add tool',
   'shortcuts.draw.write': 'Edit name or cost',
+  'shortcuts.draw.extend': 'Add to the selection (or Shift-click)',
+  'shortcuts.draw.pan': 'Hold and drag to pan',
   'shortcuts.draw.menu': 'Menu of a node or link',
   'shortcuts.stage.nodes': 'Next node, previous',
   'shortcuts.stage.around': 'Its links and messages',

@@ -26,6 +26,25 @@ export function printed(keys: string): string {
   return keyName(keys.replaceAll(/[⌘⇧]/g, ''), ...modifiers);
 }
 
+const written: { readonly [key: string]: string } = {
+  ' ': 'Space',
+  ArrowRight: '→',
+  ArrowLeft: '←',
+  Delete: '⌫',
+  Backspace: '⌫',
+};
+
+/** A key press in the notation of the command list. Symbols already include their Shift. */
+export function writtenAs({
+  key,
+  shiftKey,
+  metaKey,
+  ctrlKey,
+}: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'metaKey' | 'ctrlKey'>): string {
+  const shift = shiftKey && (key.startsWith('Arrow') || /^\p{L}$/u.test(key)) ? '⇧' : '';
+  return `${shift}${metaKey || ctrlKey ? '⌘' : ''}${written[key] ?? (key.length === 1 ? key.toUpperCase() : key)}`;
+}
+
 /** Text inputs, which handle keys and undo themselves. */
 const TEXT = 'input:not([type=range], [type=checkbox]), textarea, [contenteditable], .codeeditor';
 

@@ -13,6 +13,9 @@ import { NodeInspector } from './NodeInspector.tsx';
 import './inspector.css';
 import { useShowsParts } from '../../stage/useIsSheet.ts';
 import { isSheet } from '../../stage/editor/sheet.ts';
+import { SelectionButtons } from '../../stage/gestures/SelectionButtons.tsx';
+import { networkBoard } from '../../stage/input/network-board.ts';
+import { InspectorHeader } from '../shared/InspectorHeader.tsx';
 
 // A scenario may open with a node selected, never with a link or a packet.
 const LinkInspector = lazyComponent(
@@ -96,8 +99,9 @@ function SelectionBody({ session }: { readonly session: Session }): ReactNode {
   const gone = selection !== null && frame !== null && !exists(selection, frame);
   // Deselect a node or link that this branch lacks. A packet that has arrived stays selected.
   useEffect(() => {
-    if (gone) session.select(null);
-  }, [session, gone]);
+    // The rendered frame lags behind the player's, which has a new copy already.
+    if (gone && !exists(selection, session.player.frame() ?? frame)) session.select(null);
+  }, [session, gone, selection, frame]);
   if (!selection || !frame || gone) return null;
   return (
     <NamesContext value={sessionNames(session)}>
@@ -121,7 +125,23 @@ function exists(selection: Selection, frame: Frame): boolean {
 
 type BodyProps = { readonly session: Session; readonly selection: Selection; readonly frame: Frame };
 
+const LABELS_MAX = 12;
+
+function GroupInspector({ session }: Pick<BodyProps, 'session'>): ReactNode {
+  const text = useText();
+  const board = networkBoard(session);
+  const labels = board.nodesOf(board.selected()).map(({ spec }) => spec.label);
+  const title = text('selection.count', { count: labels.length });
+  const subtitle = labels.slice(0, LABELS_MAX).join(', ') + (labels.length > LABELS_MAX ? ', …' : '');
+  return (
+    <InspectorHeader session={session} picture={null} title={title} subtitle={subtitle}>
+      <SelectionButtons board={board} />
+    </InspectorHeader>
+  );
+}
+
 function Body({ session, selection, frame }: BodyProps): ReactNode {
+  if (selection.group) return <GroupInspector session={session} />;
   switch (selection.kind) {
     case 'node': {
       const node = frame.nodes.find(({ spec }) => spec.id === selection.id);

@@ -109,9 +109,9 @@ export function actionsOnPacket({
   ];
 }
 
-/** The actions that the selection offers; none if the selected element no longer exists. */
+/** The actions that the selection offers; none for several nodes, or if the selected element no longer exists. */
 export function actionsOn(target: Selection | null, frame: Frame | null): readonly OfferedAction[] {
-  if (!target || !frame) return [];
+  if (!target || target.group || !frame) return [];
   const { kind, id } = target;
   if (kind === 'packet') return frame.flights.filter(({ packet }) => packet === id).flatMap(actionsOnPacket);
   if (kind === 'link') return frame.links.filter(({ spec }) => spec.id === id).flatMap((link) => actionsOnLink(link));

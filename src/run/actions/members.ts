@@ -1,6 +1,12 @@
 /** Turns the wish for a copy of a node, or for its removal, into the changes that its protocols declare. */
 import type { NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { changesIn, originalOf, withAdded, type Joining } from '../../../workers/core/model/members.ts';
+import {
+  changesIn,
+  memberChangesIn,
+  originalOf,
+  withAdded,
+  type Joining,
+} from '../../../workers/core/model/members.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import {
@@ -112,5 +118,19 @@ export function completeChanges(
     const links = linksOfCopy(node.id, change.like, scenario, withAdded(network, changes));
     changes.push({ ...change, node }, ...links.map((link) => ({ kind: 'add-link', link }) as const));
   }
-  return changes;
+  return withoutCrossLinks(changes, before);
+}
+
+/** Routers that are copied together are linked to each other's copies, and not to the originals as well. */
+function withoutCrossLinks(changes: readonly NetworkChange[], scenario: Scenario): NetworkChange[] {
+  const [originals, copies] = [new Map<NodeId, NodeKind>(), new Map<NodeId, NodeKind>()];
+  for (const { member, copy } of changes.flatMap(memberChangesIn)) {
+    const { kind, joins, isInCluster } = membershipOf(member, scenario);
+    if (!copy || joins !== 'by-itself' || isInCluster) continue;
+    originals.set(member, kind);
+    copies.set(copy.id, kind);
+  }
+  const crosses = (link: LinkSpec): boolean =>
+    link.ends.some((end) => copies.has(end) && copies.get(end) === originals.get(otherEnd(link, end)));
+  return changes.filter((change) => change.kind !== 'add-link' || !crosses(change.link));
 }

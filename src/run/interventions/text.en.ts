@@ -65,6 +65,7 @@ export const texts = {
   'action.heal_other': 'Restore {count} links',
   'action.set-link': '{set} on {link}',
   'action.set-link-one-way': '{set} on {link}, from {from} only',
+  'action.rearrange': 'Rearrange',
   'action.move': 'Move {node}',
   'action.crash': 'Crash {node}',
   'action.crash-lost': 'Crash {node}, its disk lost',

@@ -57,6 +57,7 @@ export const texts = {
   'action.heal_other': '恢复 {count} 条链路',
   'action.set-link': '{link} 设为 {set}',
   'action.set-link-one-way': '{link} 从 {from} 发出的方向设为 {set}',
+  'action.rearrange': '调整位置',
   'action.move': '移动 {node}',
   'action.crash': '让 {node} 崩溃',
   'action.crash-lost': '让 {node} 崩溃，磁盘丢失',

@@ -314,10 +314,19 @@ export class Pair implements PairDelegate {
     if (edit.kind !== 'remove') {
       const action = this.counterpartAction(run, edit.do);
       if (!action) return null;
-      if (edit.kind === 'add') return { kind: 'add', at: edit.at, do: action };
+      if (edit.kind === 'add') {
+        return { kind: 'add', at: edit.at, do: action, ...(edit.continues && this.continuationIn(this.other(run))) };
+      }
     }
     const id = this.counterpartId(run, edit.id);
     return id === null ? null : { ...edit, id };
+  }
+
+  /** The rest of an action follows its first part, whose address differs between the runs. */
+  private continuationIn({ store }: OpenSession) {
+    const last = findBranch(store.getState().branches, store.getState().branch)?.edit;
+    const hasFirstPart = last?.kind === 'add' && this.lastDone().length > 1;
+    return hasFirstPart && ({ at: { ...last.at, order: last.at.order + 1 }, continues: true } as const);
   }
 
   /**

@@ -11,10 +11,10 @@ type Point = { readonly x: number; readonly y: number };
 type Change<Node, Place> = { readonly node: Node; readonly at: Place; readonly other: Place };
 
 /**
- * A drag of a node, or without a node a change of the parts' positions. `other` is what undo restores, or what redo
- * restores if the move `isUndone`.
+ * A drag of a node and those selected with it, or without a node a change of the parts' positions. `other` is what
+ * undo restores, or what redo restores if the move `isUndone`.
  */
-export type Move = (Change<NodeId, Point> | Change<null, SessionState['partPositions']>) & {
+export type Move = (Change<NodeId, ReadonlyMap<NodeId, Point>> | Change<null, SessionState['partPositions']>) & {
   readonly branch: BranchId;
   readonly isUndone: boolean;
 };
@@ -26,13 +26,6 @@ export function nextMove(
 ): Move | undefined {
   const move = way === 'undo' ? moves.findLast(({ isUndone }) => !isUndone) : moves.find(({ isUndone }) => isUndone);
   return [branch, previewedFailure?.left.branch ?? branch].includes(move?.branch ?? -1) ? move : undefined;
-}
-
-export function recordMove({ store }: Session, node: NodeId, from: Point, to: Point): void {
-  if (from.x === to.x && from.y === to.y) return;
-  const { moves = [], branch } = store.getState();
-  const done = moves.filter(({ isUndone }) => !isUndone);
-  store.setState({ moves: [...done, { node, branch, at: to, other: from, isUndone: false }] });
 }
 
 const turn = <Own extends Move>(move: Own): Own => ({

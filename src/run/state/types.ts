@@ -12,7 +12,7 @@ import type {
   EventChunk,
   ChunkSlot,
   RunInfo,
-  Selection,
+  Selection as SavedSelection,
   ViewState,
   Simulator,
   TapeIndex,
@@ -80,7 +80,8 @@ export type Frame = {
   readonly panels: readonly { readonly node: NodeId; readonly process: string; readonly panels: readonly Panel[] }[];
 };
 
-export type { Selection } from '../../../workers/service/contract.ts';
+/** `group` lists all selected nodes, if there are several. It is not saved. */
+export type Selection = SavedSelection & { readonly group?: readonly NodeId[] };
 
 /**
  * A cutting line that the user is dragging across the network: the links crossed so far, and the nodes on each side

@@ -24,7 +24,7 @@ export function viewStateOf({ store, player }: Session): ViewState {
     selection === null ? opening.select === undefined : selection.kind === 'node' && selection.id === opening.select;
   return {
     ...(time === (player.frame()?.current?.time ?? 0) ? {} : { time }),
-    ...(asOpened ? {} : { selection }),
+    ...(asOpened ? {} : { selection: selection && { kind: selection.kind, id: selection.id } }),
     ...(isAuto ? {} : { speed }),
     ...(Object.keys(positions).length === 0 ? {} : { positions }),
     ...(partPositions && { partPositions }),

@@ -119,7 +119,7 @@ async function redraw(session: Session, after: Topology): Promise<boolean> {
   const changes = changesBetween(frame ? topologyOfFrame(frame) : { nodes: [], links: [] }, after);
   if (changes.length === 0) return false;
   const sheet = sheetOf(session);
-  for (const { id, drawn } of after.nodes) if (drawn) sheet.put(id, drawn);
+  for (const { id, drawn } of after.nodes) if (drawn) sheet.put([id, drawn]);
   await session.act({ kind: 'redraw', changes });
   return true;
 }
@@ -185,7 +185,7 @@ function List({ session, fit }: Props): ReactNode {
     const changes = changesBetween(before, after);
     if (changes.length === 0) return;
     const { places, anew } = await placesFor(before, after, sheetOf(session).positions);
-    for (const [node, place] of places) sheetOf(session).put(node, place);
+    sheetOf(session).put(...places);
     await session.act({ kind: 'redraw', changes });
     if (anew) fit();
   };

@@ -1,44 +1,38 @@
 /** Chooses the gesture for a press, by the current tool and the pressed target. */
-import { recordMove } from '../../run/state/moves.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
-import type { Gesture, StageContext } from './context.ts';
+import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
+import { clickItem, extendsSelection, groupOf } from '../gestures/board.ts';
+import { isFinger, type Gesture } from '../gestures/press.ts';
+import { dragSelectionBox } from '../gestures/selection-box.ts';
+import { beginMove } from './move-nodes.ts';
 
-export function beginGesture(
-  context: StageContext,
-  thing: Hit,
-  at: Point,
-  { shift, finger }: { readonly shift: boolean; readonly finger: boolean },
-): Gesture {
-  const tool = context.tool();
-  if (tool === 'scissors' || (shift && !thing)) {
+export function beginGesture(context: StageContext, thing: Hit, at: Point, press: PointerEvent): Gesture {
+  const [tool, finger] = [context.tool(), isFinger(press)];
+  if (tool === 'scissors' || (press.shiftKey && !thing)) {
     return coming(
       importWithRetry(() => import('./tools.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)),
     );
   }
-  if (thing?.kind === 'rim' || (tool === 'add' && thing?.kind === 'node')) {
+  if ((thing?.kind === 'rim' && !extendsSelection(press)) || (tool === 'add' && thing?.kind === 'node')) {
     const { id } = thing;
     return coming(importWithRetry(() => import('./tools.ts')).then(({ drawWire }) => drawWire(context, id)));
   }
-  const node = thing?.kind === 'node' ? context.scene().node(thing.id) : undefined;
-  if (node) return dragNode(context, node, at);
+  const node = thing?.kind === 'node' || thing?.kind === 'rim' ? context.scene().node(thing.id) : undefined;
+  if (node) return dragNode(context, node, at, press);
   if (thing?.kind === 'packet') {
     // Pause at once, without waiting for the gesture's module.
     context.session.player.pause();
     const { id } = thing;
     return coming(importWithRetry(() => import('./tools.ts')).then(({ grabPacket }) => grabPacket(context, id)));
   }
-  return {
-    move: () => {},
-    end: (end, moved) => {
-      if (moved) return;
-      if (!thing && tool === 'add') context.addNode(end);
-      else context.session.select(selectionOf(thing));
-    },
-    cancel: () => {},
-  };
+  return dragSelectionBox(context.board, press, {
+    root: context.root,
+    centres: () => context.scene().nodes.map(({ spec, box }) => [spec.id, box]),
+    click: (end) => (!thing && tool === 'add' ? context.addNode(end) : context.session.select(selectionOf(thing))),
+  });
 }
 
 /** Wraps a lazily loaded gesture: input that arrives before the module is replayed in order. */
@@ -51,26 +45,21 @@ function coming(gesture: Promise<Gesture>): Gesture {
   };
 }
 
-function dragNode(context: StageContext, node: NodeMark, at: Point): Gesture {
-  const {
-    home,
-    spec: { id },
-  } = node;
-  const grip = { x: node.box.x - at.x, y: node.box.y - at.y };
+function dragNode(context: StageContext, { spec: { id }, links }: NodeMark, at: Point, press: PointerEvent): Gesture {
+  const { board, session } = context;
+  const moving = beginMove(context, id);
   return {
-    move: (to) => context.carryNode(node, context.camera.unproject({ x: to.x + grip.x, y: to.y + grip.y })),
+    move: (to) => context.carryNodes(moving.shift({ x: to.x - at.x, y: to.y - at.y })),
     end(to, moved) {
-      if (!moved) return context.session.select({ kind: 'node', id });
+      if (!moved) return clickItem(board, id, press);
+      const isAlone = groupOf(board, id).length === 1;
+      if (isAlone && board.selected().length > 1) board.select([id]);
       // While drawing, a node dropped on another node means a link: the user just missed the rim.
-      const target = context.session.store.getState().info.scenario.runs ? nodeAt(context, to, id) : undefined;
-      context.moveNode(node, target ? home : node.home);
-      recordMove(context.session, id, home, node.home);
-      if (target && !node.links.some(({ spec }) => spec.ends.includes(target.spec.id))) {
-        context.addLink(id, target.spec.id);
-      }
+      const target = isAlone && session.store.getState().info.scenario.runs ? nodeAt(context, to, id) : undefined;
+      if (!target) return moving.drop();
+      moving.cancel();
+      if (!links.some(({ spec }) => spec.ends.includes(target.spec.id))) context.addLink(id, target.spec.id);
     },
-    cancel() {
-      if (node.home !== home) context.moveNode(node, home);
-    },
+    cancel: () => moving.cancel(),
   };
 }

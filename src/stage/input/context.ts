@@ -8,6 +8,7 @@ import type { Appearance } from '../scene/appearance.ts';
 import type { Overlay } from '../paint/overlay.ts';
 import type { PacketLayer } from '../paint/packets.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
+import type { Board } from '../gestures/board.ts';
 
 /** The stage's interface for gestures and keys. */
 export type StageContext = {
@@ -15,6 +16,7 @@ export type StageContext = {
   readonly root: HTMLElement;
   /** Aborted when the stage unmounts. A listener that outlived it would keep the whole run in memory. */
   readonly closed: AbortSignal;
+  readonly board: Board;
   readonly camera: Camera;
   readonly appearance: Appearance;
   readonly packets: PacketLayer;
@@ -24,10 +26,10 @@ export type StageContext = {
   readonly tool: () => Tool;
   /** Applies an intervention. The cuts of the links in `opening` are animated. */
   readonly act: (intervention: Intervention, opening?: readonly LinkId[]) => void;
-  /** Draws a dragged node at a layout position, above the others. */
-  readonly carryNode: (node: NodeMark, home: Point) => void;
-  /** Drops a node at a position of the layout, and stores the position in the session. */
-  readonly moveNode: (node: NodeMark, home: Point) => void;
+  /** Draws dragged nodes at positions of the layout. */
+  readonly carryNodes: (homes: ReadonlyMap<NodeId, Point>) => void;
+  /** Drops nodes at positions of the layout, and stores the positions in the session. */
+  readonly moveNodes: (homes: ReadonlyMap<NodeId, Point>) => void;
   /** Restores the links that one action has cut, by the key of their group. */
   readonly heal: (group: string) => void;
   /** Adds a node at a place of the stage (px). */
@@ -43,15 +45,9 @@ export type StageContext = {
   readonly focusOn: (target: Selection) => void;
   readonly focus: () => Selection | null;
   readonly fit: () => void;
+  /** Fits the network if some of it is out of view. */
+  readonly reveal: () => void;
   readonly fitTo: (nodes: readonly NodeMark[]) => void;
   /** Opens a target's context menu at a position on the stage (px). */
   readonly openMenu: (target: Selection | null, at: Point) => void;
-};
-
-/** A gesture that has begun. */
-export type Gesture = {
-  move(at: Point): void;
-  /** @param moved whether the pointer moved too far for a click */
-  end(at: Point, moved: boolean): void;
-  cancel(): void;
 };

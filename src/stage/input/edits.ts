@@ -27,7 +27,7 @@ export function editsOf(
       const { session, camera, scene } = stage();
       // Reserve the position at once: a fast user adds the next node before the scene has this one.
       const node = newNode((id) => scene().node(id) !== undefined || sheet.positions.has(id));
-      sheet.put(node.id, camera.unproject(at));
+      sheet.put([node.id, camera.unproject(at)]);
       camera.hold();
       write({ kind: 'node', id: node.id }, { at, value: node.label, there: session.act({ kind: 'add-node', node }) });
     },

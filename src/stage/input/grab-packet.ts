@@ -1,8 +1,9 @@
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { translate } from '../../base/i18n/text.ts';
-import type { Gesture, StageContext } from './context.ts';
+import type { StageContext } from './context.ts';
 import { nearestOn, type Point } from '../layout/geometry.ts';
+import type { Gesture } from '../gestures/press.ts';
 
 /** A message released farther than this from its link is dropped (px). */
 const REACH = 28;

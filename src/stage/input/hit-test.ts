@@ -20,24 +20,6 @@ export type Hit =
   | { readonly kind: 'packet'; readonly id: PacketId }
   | null;
 
-/** Whether the pressed element is a control above the drawing. */
-export function isControl(target: EventTarget | null): boolean {
-  return (
-    target instanceof Element &&
-    target.closest('input, .cutpill, .hoveraction, .chips, .tools, .mapkey, .opener, [popover], dialog') !== null
-  );
-}
-
-export function isFinger(event: Event): boolean {
-  return event instanceof PointerEvent && event.pointerType === 'touch';
-}
-
-/** A pointer's position on the stage (px). */
-export function placeOf({ root }: StageContext, event: MouseEvent): Point {
-  const frame = root.getBoundingClientRect();
-  return { x: event.clientX - frame.left, y: event.clientY - frame.top };
-}
-
 /** The part of the drawing at a point, found with the help of the event's target. */
 export function hitTest(context: StageContext, target: EventTarget | null, at: Point, coarse: boolean): Hit {
   const element = target instanceof Element ? target : null;

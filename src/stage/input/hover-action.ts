@@ -8,6 +8,7 @@ import { SCISSORS } from '../paint/overlay.ts';
 import { cutPosition } from '../scene/cuts.ts';
 import { endsOf } from '../scene/link-appearance.ts';
 import type { StageContext } from './context.ts';
+import { groupOf } from '../gestures/board.ts';
 import './hover-action.css';
 
 /** Hover delay before the button appears (ms). */
@@ -38,7 +39,8 @@ function offerOnLink(context: StageContext, id: string, pointer: Point): Offer |
 
 function offerOnNode(context: StageContext, id: string): Offer | null {
   const [mark, node] = [context.scene().node(id), context.appearance.nodeAt(id)];
-  if (!mark || !node) return null;
+  // On one of several selected nodes, the button would seem to act on all.
+  if (!mark || !node || groupOf(context.board, id).length > 1) return null;
   const { x, y, halfHeight } = mark.box;
   return { action: actionsOnNode(node)[0]!, name: mark.spec.label, place: { x, y: y - halfHeight - ABOVE } };
 }

@@ -1,11 +1,15 @@
 import type { Selection, Tool } from '../../run/state/types.ts';
-import { actionByKey, actionsOn } from '../../run/actions/actions.ts';
+import { actionByKey, actionsOn, actionsOnNode } from '../../run/actions/actions.ts';
 import { keepsKeys } from '../../base/ui/keys.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
 import { createKeyboardMover, type KeyboardMover } from './move-by-keys.ts';
 import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import { walkerOf } from './focus-keys.ts';
+import { actTogether } from '../../run/state/act-together.ts';
+import { clickItem } from '../gestures/board.ts';
+import { listenToCommands } from '../gestures/commands.ts';
+import { listKeyTargets } from './network-board.ts';
 
 const ZOOM_STEP = 1.4;
 
@@ -22,6 +26,8 @@ export function mountKeyboard(context: StageContext): () => void {
   const { signal } = listening;
   const carrier = createKeyboardMover(context);
   const walk = walkerOf(context, signal);
+  const rename = (id: string): void => context.write({ kind: 'node', id });
+  listenToCommands(context.board, { root, rename, targets: () => listKeyTargets(context) }, signal);
 
   root.addEventListener(
     'keydown',
@@ -66,9 +72,11 @@ function offered(take: (event: KeyboardEvent) => boolean): (event: KeyboardEvent
 }
 
 /** Enter goes one level in, and Esc one level out. */
-function enterOrLeave(context: StageContext, { key }: KeyboardEvent, focus: Selection, signal: AbortSignal): boolean {
+function enterOrLeave(context: StageContext, event: KeyboardEvent, focus: Selection, signal: AbortSignal): boolean {
+  const { key, shiftKey } = event;
+  if (key === 'Enter' && shiftKey && focus.kind === 'node') clickItem(context.board, focus.id, event);
   // Space plays anywhere on the stage. With single-key shortcuts off, it acts as Enter.
-  if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus, signal);
+  else if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus, signal);
   else if (key !== 'Escape') return false;
   else if (!stepOut(context)) context.over.exit.focus();
   return true;
@@ -157,10 +165,17 @@ function zoomTo(context: StageContext): void {
 
 /** Keys that change the run. They apply to the focused mark, or else to the selection. */
 function intervene(context: StageContext, event: KeyboardEvent): boolean {
-  const action = actionByKey(
-    actionsOn(context.focus() ?? context.session.store.getState().selection, context.frame()),
-    event,
-  );
-  if (action) context.act(action.intervention, action.cuts);
+  const { session, board } = context;
+  const nodes = board.nodesOf(listKeyTargets(context));
+  // Removing and copying nodes are commands of the board.
+  const offers =
+    nodes.length > 0
+      ? nodes.map((node) => actionsOnNode(node).filter(({ intervention }) => intervention.kind !== 'redraw'))
+      : [actionsOn(context.focus() ?? session.store.getState().selection, context.frame())];
+  const actions = offers.flatMap((offer) => actionByKey(offer, event) ?? []);
+  const [action] = actions;
+  const alike = actions.filter(({ id }) => id === action?.id).map(({ intervention }) => intervention);
+  if (alike.length > 1) void actTogether(session, alike);
+  else if (action) context.act(action.intervention, action.cuts);
   return action !== undefined;
 }

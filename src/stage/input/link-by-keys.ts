@@ -1,7 +1,8 @@
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { StageContext } from './context.ts';
-import { isControl, hitTest } from './hit-test.ts';
+import { isControl } from '../gestures/press.ts';
+import { hitTest } from './hit-test.ts';
 import { readingOrder } from './focus-order.ts';
 
 /** Draws a link without a drag: from this node to the next one that is clicked, or is focused on Enter. */

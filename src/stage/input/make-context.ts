@@ -1,6 +1,6 @@
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import type { LinkId } from '../../../workers/core/model/topology.ts';
+import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Arrangement } from '../arrangement.ts';
 import type { Camera } from '../paint/camera.ts';
@@ -12,7 +12,7 @@ import type { Point } from '../layout/geometry.ts';
 import type { StageMenu } from './menu.ts';
 import type { StagePicture } from '../picture.ts';
 import type { Sheet } from '../scene/positions.ts';
-import type { NodeMark } from '../scene/scene.ts';
+import { networkBoard, stages } from './network-board.ts';
 
 export type ContextParts = {
   readonly session: Session;
@@ -48,8 +48,11 @@ export function contextOf({
     void session.act(intervention);
   }
 
-  function showAt(node: NodeMark, home: Point): void {
-    arrangement.move(node, home);
+  function showAt(homes: ReadonlyMap<NodeId, Point>): void {
+    for (const [id, home] of homes) {
+      const node = arrangement.scene.node(id);
+      if (node) arrangement.move(node, home);
+    }
     // During playback, the next animation frame redraws anyway.
     if (!store.getState().playing) redraw();
   }
@@ -60,6 +63,7 @@ export function contextOf({
     closed,
     camera,
     act,
+    board: networkBoard(session),
     ...editsOf(sheet, () => context),
     appearance: picture.appearance,
     packets: picture.packets,
@@ -67,14 +71,15 @@ export function contextOf({
     scene: () => arrangement.scene,
     frame: () => player.frame(),
     tool: () => store.getState().tool,
-    carryNode(node, home) {
-      picture.raise(node, arrangement.scene);
-      showAt(node, home);
+    carryNodes(homes) {
+      const [first = ''] = homes.keys();
+      picture.raise(arrangement.scene.node(first) ?? null, arrangement.scene);
+      showAt(homes);
     },
-    moveNode(node, home) {
+    moveNodes(homes) {
       picture.raise(null, arrangement.scene);
-      showAt(node, home);
-      sheet.put(node.spec.id, home);
+      showAt(homes);
+      sheet.put(...homes);
     },
     heal(key) {
       const split = picture.splits.list.find(({ group }) => group.key === key);
@@ -88,6 +93,7 @@ export function contextOf({
     focusOn: (target) => focus.give(target),
     focus: () => focus.target,
     fit: () => arrangement.fit(),
+    reveal: () => arrangement.showsAll || arrangement.fit(),
     fitTo: (nodes) => arrangement.fitTo(nodes),
     openMenu(target, at) {
       // A menu opened by a key has no useful pointer position, so it opens at its target.
@@ -101,13 +107,12 @@ export function contextOf({
       });
     },
   };
-  // Undo and redo of a drag move the node.
+  stages.set(session, context);
+  // The end of a drag, its undo and its redo move the nodes.
   const stopMoves = store.subscribe(({ moves }, before) => {
     if (moves === before.moves) return;
     const turned = moves?.find((move) => !before.moves?.includes(move));
-    if (!turned || turned.node === null) return;
-    const node = arrangement.scene.node(turned.node);
-    if (node) context.moveNode(node, turned.at);
+    if (turned && turned.node !== null) context.moveNodes(turned.at);
   });
   closed.addEventListener('abort', stopMoves);
   return context;

@@ -9,6 +9,9 @@ import type { StageContext } from './context.ts';
 import { cutPosition } from '../scene/cuts.ts';
 import { nearestOn, pointAt, type Point } from '../layout/geometry.ts';
 import { endsOf } from '../scene/link-appearance.ts';
+import { groupOf } from '../gestures/board.ts';
+import { listBackgroundCommands, listEdits, listFaults } from '../gestures/commands.ts';
+import { printed } from '../../base/ui/keys.ts';
 
 /** A context menu. Each item lists the links that it would cut, for the preview. */
 export type StageMenu = {
@@ -22,10 +25,15 @@ type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
 /** A target's context menu, opened at a position on the stage (px). */
 export function menuOf(context: StageContext, target: Selection | null, at: Point): StageMenu | null {
   const { fixed } = context.session.store.getState().info;
-  const verbs = verbsOf(context, target, at).filter(({ isIntervention }) => !(fixed && isIntervention));
+  const group = target?.kind === 'node' ? groupOf(context.board, target.id) : [];
+  const offered: readonly Verb[] =
+    group.length > 1
+      ? [...listFaults(context.board, group), ...listEdits(context.board, group)]
+      : verbsOf(context, target, at);
+  const verbs = offered.filter(({ isIntervention }) => !(fixed && isIntervention));
   if (verbs.length === 0) return null;
   return {
-    title: titleOf(context, target),
+    title: group.length > 1 ? translate('selection.count', { count: group.length }) : titleOf(context, target),
     items: verbs,
     previews: new Map(verbs.flatMap(({ id, cuts }) => (cuts ? [[id, cuts]] : []))),
   };
@@ -48,6 +56,7 @@ function verbsOf(context: StageContext, target: Selection | null, at: Point): re
           isIntervention: true,
           onSelect: () => context.addNode(at),
         },
+        ...listBackgroundCommands(context.board),
         {
           id: 'fit',
           name: translate('stage.menu.fit'),
@@ -118,7 +127,7 @@ function verbOf(context: StageContext, { id, icon, shortcut, intervention, cuts 
     id,
     name: translate(`act.${id}`),
     icon,
-    ...(shortcut !== undefined && { shortcut }),
+    ...(shortcut !== undefined && { shortcut: printed(shortcut) }),
     isIntervention: true,
     ...(cuts && { cuts }),
     onSelect: () => context.act(intervention, cuts),
@@ -136,9 +145,13 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
       onSelect: () => context.act(action),
     }),
   );
+  const actions = at ? actionsOnNode(at, context.frame()) : [];
+  const hasCopies = actions.some(({ id }) => id === 'copy-node');
   return [
     ...offers,
-    ...(at ? actionsOnNode(at, context.frame()) : []).map((action) => verbOf(context, action)),
+    ...actions.filter(({ intervention }) => intervention.kind !== 'redraw').map((action) => verbOf(context, action)),
+    ...listFaults(context.board, [node]).filter(({ id }) => id === 'cut-off' || id === 'reconnect'),
+    ...listEdits(context.board, [node]).filter(({ id }) => hasCopies || id === 'remove'),
     writing(context, { kind: 'node', id: node }),
     joining(context, node),
     inspect(context, { kind: 'node', id: node }),

@@ -1,9 +1,9 @@
-import { recordMove } from '../../run/state/moves.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
+import { beginMove, type Moving } from './move-nodes.ts';
 
 /** How far an arrow key nudges a node that is carried (px). */
 const NUDGE = 8;
@@ -27,15 +27,15 @@ export type KeyboardMover = {
 };
 
 export function createKeyboardMover(context: StageContext): KeyboardMover {
-  let carried: { readonly id: NodeId; readonly home: Point } | null = null;
+  let carried: { readonly id: NodeId; readonly moving: Moving; by: Point } | null = null;
   const explain = ({ box }: NodeMark): void =>
     context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
 
   function putDown(back: boolean): void {
-    const node = carried && context.scene().node(carried.id);
-    if (node && carried && back) context.moveNode(node, carried.home);
-    if (node && carried) recordMove(context.session, carried.id, carried.home, node.home);
+    const moving = carried?.moving;
     carried = null;
+    if (back) moving?.cancel();
+    else moving?.drop();
     context.over.tip(null);
   }
 
@@ -44,20 +44,18 @@ export function createKeyboardMover(context: StageContext): KeyboardMover {
     pickUp(id) {
       const node = context.scene().node(id);
       if (!node) return false;
-      carried = { id, home: node.home };
+      carried = { id, moving: beginMove(context, id), by: { x: 0, y: 0 } };
       explain(node);
       return true;
     },
     press({ key, shiftKey }) {
       const node = carried && context.scene().node(carried.id);
-      if (!node) return false;
+      if (!carried || !node) return false;
       const arrow = arrows.get(key);
       if (arrow) {
         const far = shiftKey ? NUDGE_FAR : NUDGE;
-        context.moveNode(
-          node,
-          context.camera.unproject({ x: node.box.x + arrow.x * far, y: node.box.y + arrow.y * far }),
-        );
+        carried.by = { x: carried.by.x + arrow.x * far, y: carried.by.y + arrow.y * far };
+        context.moveNodes(carried.moving.shift(carried.by));
         explain(node);
       } else if (key === 'Enter' || key === 'Escape') putDown(key === 'Escape');
       else return false;

@@ -4,75 +4,30 @@ import type { Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { pointAt, type Point } from '../layout/geometry.ts';
 import { renaming } from '../editor/rename.ts';
-import './name-field.css';
+import { openInlineField } from '../gestures/inline-field.ts';
 
 /** The field's position and initial value. `there` resolves once its node or link is on the sheet. */
 export type FieldTarget = { readonly at: Point; readonly value: string; readonly there: Promise<void> };
 
-/** A longer name would not fit anywhere. */
-const NAME_LENGTH_MAX = 60;
-
-/** The longest delay of the mouse events that browsers emulate after a tap (ms). */
-const AFTER_TAP = 400;
-
-/** Opens the field over its target. Enter or a click elsewhere commits the text, and Esc cancels. */
-export function openField(
-  context: StageContext,
-  target: Selection,
-  coming: FieldTarget | null = writtenAt(context, target),
-): void {
-  if (!coming) return;
-  const { at, value, there } = coming;
-  const field = document.createElement('input');
-  field.className = `sheetfield ${target.kind}`;
-  field.value = value;
-  field.maxLength = NAME_LENGTH_MAX;
-  field.inputMode = target.kind === 'node' ? 'text' : 'decimal';
-  field.autocomplete = 'off';
-  field.setAttribute('aria-label', translate(target.kind === 'node' ? 'stage.name' : 'stage.cost'));
-  field.style.transform = `translate(${at.x.toFixed(1)}px, ${at.y.toFixed(1)}px) translate(-50%, -50%)`;
-  let open = true;
-  const close = (): void => {
-    if (!open) return;
-    open = false;
-    const focused = document.activeElement === field;
-    field.remove();
-    // Return the keyboard focus to the edited node or link.
-    if (focused) void there.then(() => focusWhenDrawn(context, target));
-  };
-  const take = (): void => {
-    const typed = field.value.trim();
-    if (!open) return;
-    if (typed !== value && !isWritten(target, typed)) {
-      field.setAttribute('aria-invalid', 'true');
-      return;
-    }
-    close();
-    if (typed !== value) void there.then(() => write(context, target, typed));
-  };
-  field.addEventListener('keydown', (event) => {
-    event.stopPropagation();
-    if (event.isComposing) return;
-    if (event.key === 'Enter') take();
-    if (event.key === 'Escape') close();
-  });
-  field.addEventListener('input', () => field.removeAttribute('aria-invalid'));
-  field.addEventListener('blur', () => {
-    take();
-    close();
-  });
-  // Browsers emulate a mouse press after a tap, which would take the focus from the field.
-  const opened = performance.now();
-  context.root.addEventListener(
-    'mousedown',
-    (event) => {
-      if (event.target !== field && performance.now() - opened < AFTER_TAP) event.preventDefault();
+/** @param coming a node or link that has just been drawn */
+export function openField(context: StageContext, target: Selection, coming?: FieldTarget): void {
+  const shown = coming ?? writtenAt(context, target);
+  if (!shown) return;
+  const isNode = target.kind === 'node';
+  const field = openInlineField(context.root, {
+    ...shown,
+    label: translate(isNode ? 'stage.name' : 'stage.cost'),
+    commit(typed) {
+      if (!isWritten(target, typed)) return translate(isNode ? 'stage.name.empty' : 'stage.cost.number');
+      return void shown.there.then(() => write(context, target, typed));
     },
-    { capture: true, once: true, signal: context.closed },
-  );
-  context.root.append(field);
-  field.focus({ preventScroll: true });
-  field.select();
+    returnFocus: () => void shown.there.then(() => focusWhenDrawn(context, target)),
+  });
+  field.classList.add(target.kind);
+  field.inputMode = isNode ? 'text' : 'decimal';
+  // Until a name is typed, a drag is meant for the new node under the field.
+  if (coming && isNode) field.style.pointerEvents = 'none';
+  field.addEventListener('input', () => field.style.removeProperty('pointer-events'));
 }
 
 /** A name or a cost can be typed before its node or link is drawn. By then the next field may have the focus. */

@@ -49,6 +49,19 @@ export const texts = {
   'stage.key.tree.idle': 'idle link on a shortest path from {root}',
   'stage.key.tree': 'shortest paths from {root}',
   'stage.key.fresh': 'has an update that others lack',
+  'stage.name.empty': 'Type a name.',
+  'stage.cost.number': 'A cost is a number, 0 or more.',
+  'selection.count': '{count} selected',
+  'selection.gone': 'The copied nodes are not in the network at this moment, so they cannot be pasted.',
+  'selection.do.crash': 'Crash',
+  'selection.do.restart': 'Restart',
+  'selection.do.cut-off': 'Cut off from the rest',
+  'selection.do.reconnect': 'Reconnect',
+  'selection.do.duplicate': 'Duplicate',
+  'selection.do.copy': 'Copy',
+  'selection.do.paste': 'Paste',
+  'selection.do.remove': 'Remove',
+  'selection.do.all': 'Select all',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

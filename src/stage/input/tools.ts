@@ -2,12 +2,13 @@
 import type { Stroke } from '../../run/state/types.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
-import type { Gesture, StageContext } from './context.ts';
+import type { StageContext } from './context.ts';
 import { cutPosition, strokeAction } from '../scene/cuts.ts';
 import { crossing, nearestOn, rimPoint, type Point } from '../layout/geometry.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 import { sidesOfStroke } from '../scene/stroke.ts';
 import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
+import type { Gesture } from '../gestures/press.ts';
 
 export { grabPacket } from './grab-packet.ts';
 

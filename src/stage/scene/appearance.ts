@@ -183,7 +183,8 @@ export class Appearance {
     id: string,
   ): { readonly selected: boolean; readonly focused: boolean; readonly lit: boolean } {
     const { selection, focus, hover } = this.attention;
-    return { selected: isOf(selection, kind, id), focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
+    const selected = selection?.kind === kind && (selection.group ?? [selection.id]).includes(id);
+    return { selected, focused: isOf(focus, kind, id), lit: isOf(hover, kind, id) };
   }
 
   /** The ids of the selected, hovered and focused items. */

@@ -22,8 +22,8 @@ export type Sheet = {
    * pointer move.
    */
   carry(node: NodeId, place: Point): void;
-  /** Moves a node to a position that the user has chosen. */
-  put(node: NodeId, place: Point): void;
+  /** Moves nodes to positions that the user has chosen. */
+  put(...places: readonly (readonly [NodeId, Point])[]): void;
 };
 
 const sheets = new WeakMap<Session, Sheet>();
@@ -48,10 +48,10 @@ export function sheetOf(session: Session): Sheet {
       positions.set(node, place);
       sheet.moved = true;
     },
-    put(node, place) {
-      sheet.carry(node, place);
+    put(...places) {
+      for (const [node, place] of places) sheet.carry(node, place);
       // Lanes and regions are laid out for a stage's size, so moving one node pins all of them.
-      const placed = sheet.lanes || sheet.fillsStage ? [...positions] : [[node, place] as const];
+      const placed = sheet.lanes || sheet.fillsStage ? [...positions] : places;
       store.setState((state) => ({
         positions: {
           ...state.positions,

@@ -8,10 +8,10 @@ import { translateOr, useText } from '../../../base/i18n/text.ts';
 import { Icon } from '../../../base/ui/icons.tsx';
 import type { Frame } from '../../../run/state/types.ts';
 import { classes } from '../../scene/classes.ts';
-import { arrowsOf, partOfEnd, topicOfEnd } from './document.ts';
+import { arrowsOf, disconnected, partOfEnd, topicOfEnd } from './document.ts';
 import type { Editing } from './editing.ts';
 import { cutOrRestore, isCut, listLinks } from './faults.ts';
-import { onKeys } from './gestures.tsx';
+import { arrowKey, onKeys } from './gestures.tsx';
 import { isOnPath } from './marks.ts';
 
 type Props = {
@@ -26,8 +26,8 @@ function useArrows({ editing, form, frame, routes, flows }: Props) {
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
   return routes.map((route) => {
-    const { from, to, kind, start, end } = route;
-    const key = `${start.id} ${kind} ${end.id}`;
+    const { from, to, kind } = route;
+    const key = arrowKey(route);
     const isOwn = (call: Pick<Route, 'from' | 'to'>): boolean => call.from === from && call.to === to;
     const [links, flow] = [listLinks(form, frame, route), flows.find(isOwn)];
     const states = {
@@ -77,6 +77,7 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   const { key, from, to, kind, line, head, label, links, states, mark } = arrow;
   const select = (): void => editing.select([], key);
   const toggle = (): void => void cutOrRestore(editing.session, links);
+  const remove = (): void => editing.change((before) => disconnected(before, arrow));
   const name = text('system.arrow', { from, to, kind: translateOr(`system.arrow.${kind}`, kind) });
   return (
     <div className={classes(`arrow ${kind}`, states)} data-from={from} data-to={to} data-severity={mark?.severity}>
@@ -91,8 +92,15 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
           tabIndex={0}
           aria-label={name}
           aria-pressed={states.selected}
+          data-arrow={key}
           onClick={select}
-          onKeyDown={onKeys({ Enter: select, ' ': select, [states.severed ? 'h' : 'x']: toggle })}
+          onKeyDown={onKeys({
+            Enter: select,
+            ' ': select,
+            Delete: remove,
+            Backspace: remove,
+            [states.severed ? 'h' : 'x']: toggle,
+          })}
         />
       </svg>
       <div className="arrowlabel" style={{ left: label.x, top: label.y }}>

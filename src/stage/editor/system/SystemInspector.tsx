@@ -21,7 +21,6 @@ import {
   partsOf,
   regionsOf,
   regionsOfPart,
-  renamed,
   withLinkValue,
   without,
   withSetting,
@@ -37,6 +36,8 @@ import { CountFields, LogField, RateFields, WorkFields } from './StructuredField
 import { SECOND } from '../../../../workers/core/model/time.ts';
 import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
+import { SelectionButtons } from '../../gestures/SelectionButtons.tsx';
+import { findNameProblem, partsBoard, renamePart } from './parts-board.ts';
 
 const REPLACED_BY_STEPS = ['work', 'parallel', 'callShares'];
 
@@ -55,6 +56,11 @@ export function SystemInspector({ session }: { readonly session: Session }): Rea
   return (
     <div className="inspectorbody systemfields">
       {names.length > 0 ? <Header editing={editing} form={form} names={names} /> : null}
+      {names.length > 1 ? (
+        <div className="sec">
+          <SelectionButtons board={partsBoard(editing)} />
+        </div>
+      ) : null}
       {form.problems.length > 0 ? (
         <ul className="sec fieldproblem" role="alert">
           {form.problems.map(({ key, args, from }) => (
@@ -86,15 +92,10 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
   const [name = ''] = names;
   const kind = kindOf(document, name, kinds)?.name ?? 'region';
   const read = (typed: string): ParseResult<string> => {
-    const value = typed.trim();
-    if (!/^[\p{L}\p{N}][\p{L}\p{N}_.-]{0,59}$/u.test(value)) return { problem: text('system.name.letters') };
-    return isTaken(document, value) ? { problem: text('system.name.taken', { name: value }) } : { value };
+    const problem = findNameProblem(document, typed.trim());
+    return problem ? { problem } : { value: typed.trim() };
   };
-  const rename = (to: string): void =>
-    editing.change((before) => {
-      editing.store.setState(({ selected }) => ({ selected: selected.map((each) => (each === name ? to : each)) }));
-      return renamed(before, name, to, kinds);
-    });
+  const rename = (to: string): void => renamePart(editing, name, to);
   return (
     <div className="sec ihead">
       {names.length === 1 ? <PartIcon icon={kindOf(document, name, kinds)?.icon} /> : null}
@@ -102,7 +103,7 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
         {names.length === 1 ? (
           <TypedField key={name} name={text('system.setting.name')} shown={name} read={read} change={rename} />
         ) : (
-          <h2>{text('system.selected', { count: names.length })}</h2>
+          <h2>{text('selection.count', { count: names.length })}</h2>
         )}
         <p>{names.length === 1 ? kindName(kind) : names.join(', ')}</p>
       </div>

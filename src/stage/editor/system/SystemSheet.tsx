@@ -16,7 +16,7 @@ import { useFrame } from '../../../run/state/useFrame.ts';
 import { classes } from '../../scene/classes.ts';
 import { Arrows } from './Arrows.tsx';
 import { editingOf, type Editing } from './editing.ts';
-import { handlePart, handleSheet, type Sheet } from './gestures.tsx';
+import { handlePart, handleSheet, useGestures, type Sheet } from './gestures.tsx';
 import { makeRoom } from './marks.ts';
 import { Palette } from './Palette.tsx';
 import { PartCard, PartDetails } from './PartCard.tsx';
@@ -76,7 +76,8 @@ function Drawing({ editing, form }: Props): ReactNode {
   const { selected, pointed, marks } = useStore(editing.store);
   const { cards, routes, bounds } = useDiagram({ editing, form });
   const camera = useCamera(element, bounds, cards.length);
-  const sheet = { editing, camera, cards };
+  const sheet = { editing, camera, cards, routes };
+  const menu = useGestures(element, sheet);
   const shown = { editing, form, frame: useFrame(editing.session), measures: useMeasures(editing.session) };
   const lit = routes.flatMap(({ from, to }) => (from === pointed || to === pointed ? [from, to] : []));
   const sole = cards.find(({ part }) => selected.length === 1 && part === selected[0]);
@@ -127,6 +128,7 @@ function Drawing({ editing, form }: Props): ReactNode {
           </footer>
         </>
       )}
+      {menu}
     </section>
   );
 }

@@ -5,7 +5,9 @@ import {
   connected,
   withValue,
   inRegions,
+  nameCopies,
   renamed,
+  withCopies,
   without,
   withoutStaleAccepted,
   withRegion,
@@ -120,4 +122,24 @@ test('accepted risks follow a new name, and go with their part or arrow', () => 
   expect(acceptedIn(renamed(before, 'api', 'shop', kinds))).toEqual(['shop', 'web-shop', 'web-api-2', 'us']);
   expect(acceptedIn(without(before, ['api', 'us'], kinds))).toEqual(['web-api-2']);
   expect(acceptedIn(withValue(before, ['parts', 'web', 'calls'], 'api'))).toEqual(['api', 'web-api', 'us']);
+});
+
+test('copies call each other, and keep their other arrows, topics and regions', () => {
+  expect(withCopies(shop, shop, nameCopies(shop, ['web', 'api']), kinds)).toMatchObject({
+    parts: { ...shop.parts, web2: { calls: ['api2', 'api-2'], region: 'eu' }, api2: { publishes: 'log/api' } },
+  });
+});
+
+test('a part that is pasted after its removal has its name again, and no arrow to what is gone', () => {
+  const rest = without(shop, ['web', 'api'], kinds);
+  expect(withCopies(rest, shop, nameCopies(rest, ['web']), kinds)).toMatchObject({
+    parts: { web: { calls: 'api-2' } },
+  });
+});
+
+test('the copy of a region holds the copies of its parts', () => {
+  expect(withCopies(shop, shop, nameCopies(shop, ['us', 'log']), kinds)).toMatchObject({
+    parts: { log2: { region: 'us2' } },
+    regions: { us: ['log'], us2: [] },
+  });
 });

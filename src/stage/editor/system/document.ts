@@ -1,4 +1,5 @@
 /** Edits of a system in the short form. Each is a function from a document to another. */
+import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart } from '../../../../workers/service/contract.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
@@ -331,4 +332,49 @@ export function renamed(document: JsonObject, from: string, to: string, kinds: K
     ];
   });
   return Object.fromEntries(entries);
+}
+
+/** A free name for the copy of each part or region: `api2` for `api`, and then `api3` for either. */
+export function nameCopies(document: JsonObject, names: readonly string[]): ReadonlyMap<string, string> {
+  const copies = new Map<string, string>();
+  for (const name of new Set(names)) {
+    const stem = name.replace(/-?\d+$/, '');
+    const isUsed = (each: string) => isTaken(document, each) || [stem, ...copies.values()].includes(each);
+    copies.set(name, isTaken(document, name) || [...copies.values()].includes(name) ? freeName(stem, isUsed) : name);
+  }
+  return copies;
+}
+
+/**
+ * Adds copies of parts and regions of `source`. A copy's arrows lead to the other copies, or else where the original's
+ * do. The copy of a backend joins the balancer.
+ */
+export function withCopies(
+  document: JsonObject,
+  source: JsonObject,
+  copies: ReadonlyMap<string, string>,
+  kinds: Kinds,
+): JsonObject {
+  const follow = (end: string): readonly string[] => {
+    const [name, copy] = [partOfEnd(end), copies.get(partOfEnd(end))];
+    if (copy !== undefined) return [copy + end.slice(name.length)];
+    return ownerOf(document, name) ? [end] : [];
+  };
+  return [...copies].reduce((before, [name, copy]) => {
+    const part = partsOf(source).get(name);
+    if (!part) return withRegion(before, copy);
+    const linked = Object.keys(kindOf(source, name, kinds)?.arrows ?? {}).reduce(
+      (changed, kind) => withEnds(changed, { part: copy, kind }, (ends) => ends.flatMap(follow)),
+      withValue(before, ['parts', copy], part),
+    );
+    const [regions, balancer] = [regionsOfPart(source, name), findBalancer(source, name, kinds)];
+    const copiedRegions = regions.filter((region) => copies.has(region));
+    const placed = inRegions(linked, copy, (copiedRegions.length > 0 ? copiedRegions : regions).flatMap(follow));
+    return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, kinds);
+  }, document);
+}
+
+export function disconnected(document: JsonObject, { from, to, kind }: Call): JsonObject {
+  const [part, other] = kind === 'consumes' ? [to, from] : [from, to];
+  return withEnds(document, { part, kind }, (ends) => ends.filter((end) => partOfEnd(end) !== other));
 }

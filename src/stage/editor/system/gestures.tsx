@@ -1,27 +1,53 @@
 /** What the pointer and the keys do in a system's diagram. */
-import type { ComponentProps, KeyboardEvent, PointerEvent } from 'react';
-import { GRID, isNear, snap, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
+import {
+  useEffect,
+  useEffectEvent,
+  useState,
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+} from 'react';
+import { enclose, GRID, isNear, snap, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { listFrames, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import { preferences } from '../../../base/preferences/preferences.ts';
-import { isWithin } from '../../../base/ui/keys.ts';
-import { arrowBetween, connected, inRegions, partsOf, regionsOfPart, without } from './document.ts';
+import type { Route } from '../../../../workers/analysis/diagram/routes.ts';
+import { translate } from '../../../base/i18n/text.ts';
+import { keepsKeys } from '../../../base/ui/keys.ts';
+import { Menu } from '../../../base/ui/Menu.tsx';
+import type { MenuProps } from '../../../base/ui/MenuList.tsx';
+import { clickItem, groupOf } from '../../gestures/board.ts';
+import { listenToCommands } from '../../gestures/commands.ts';
+import { openInlineField } from '../../gestures/inline-field.ts';
+import { isControl, listenToPresses, placeOf, type Gesture, type Surface } from '../../gestures/press.ts';
+import { dragSelectionBox } from '../../gestures/selection-box.ts';
+import { project, unproject } from '../../layout/transform.ts';
+import { arrowBetween, connected, inRegions, regionsOfPart } from './document.ts';
 import type { Editing } from './editing.ts';
-import { crashOrRestart, listNodes } from './faults.ts';
+import { arrowMenu, backgroundMenu, partMenu } from './menus.ts';
+import { findNameProblem, listCards, nameAt, partsBoard, renamePart } from './parts-board.ts';
 import { add, DRAGGED_KIND } from './Palette.tsx';
 import { moveParts } from './positions.ts';
 import { ZOOM_STEP, type Camera } from './useCamera.tsx';
 
-export type Sheet = { readonly editing: Editing; readonly camera: Camera; readonly cards: readonly Card[] };
+export type Sheet = {
+  readonly editing: Editing;
+  readonly camera: Camera;
+  readonly cards: readonly Card[];
+  readonly routes: readonly Route[];
+};
 
-/** A press that moves less is a click (px). */
-const DRAG_MIN = 5;
+export const arrowKey = ({ start, kind, end }: Route): string => `${start.id} ${kind} ${end.id}`;
+
 const KEY_STEP = 2 * GRID;
 
-/** Handles the keys that have an action. `⌘` stands for Ctrl too. */
+/** Handles the keys that have an action. */
 export function onKeys(actions: { readonly [key: string]: () => void }): (event: KeyboardEvent) => void {
   return (event) => {
-    const key = `${event.ctrlKey || event.metaKey ? '⌘' : ''}${event.key}`;
-    if (!actions[key] || event.altKey || (key.length === 1 && !preferences.getState().singleKeys)) return;
+    const { key, ctrlKey, metaKey, altKey } = event;
+    if (!actions[key] || ctrlKey || metaKey || altKey || (key.length === 1 && !preferences.getState().singleKeys)) {
+      return;
+    }
     actions[key]();
     event.preventDefault();
     event.stopPropagation();
@@ -45,66 +71,127 @@ function dropCard({ editing, cards }: Sheet, card: Card, at: Point, by: Point): 
   } else moveParts(editing, [card.id], by);
 }
 
-function beginDrag(sheet: Sheet, press: PointerEvent, ids: readonly string[], card?: Card): void {
-  const { editing, camera } = sheet;
-  const [from, listening] = [camera.locate(press), new AbortController()];
-  const options = { signal: listening.signal, capture: true };
-  const end = (): void => {
-    listening.abort();
-    editing.store.setState({ drag: null });
+/** A part that is in several regions has a card in each, and each moves alone. */
+function listMoved(editing: Editing, name: string, card: Card | undefined): string[] {
+  const group = groupOf(partsBoard(editing), name);
+  return (card && group.length === 1 ? [card] : listCards(editing, group)).map(({ id }) => id);
+}
+
+function dragPart(sheet: Sheet, name: string, from: Point, press: PointerEvent): Gesture {
+  const [{ editing, camera, cards }, board] = [sheet, partsBoard(sheet.editing)];
+  const card = cards.find((each) => each.part === name && isNear(each, enclose([unproject(camera, from)]), GRID));
+  const ids = listMoved(editing, name, card);
+  const offsetTo = ({ x, y }: Point) => ({ x: snap((x - from.x) / camera.k), y: snap((y - from.y) / camera.k) });
+  const cancel = (): void => editing.store.setState({ drag: null });
+  return {
+    move(to) {
+      const [by, { drag }] = [offsetTo(to), editing.store.getState()];
+      if (by.x === drag?.by.x && by.y === drag.by.y) return;
+      camera.hold();
+      editing.store.setState({ drag: { ids, by } });
+    },
+    end(to, moved) {
+      cancel();
+      if (!moved) return clickItem(board, name, press);
+      board.select(groupOf(board, name));
+      if (card && ids.length === 1) dropCard(sheet, card, unproject(camera, to), offsetTo(to));
+      else moveParts(editing, ids, offsetTo(to));
+    },
+    cancel,
   };
-  const move = (event: MouseEvent): void => {
-    const [{ x, y }, { drag }] = [camera.locate(event), editing.store.getState()];
-    const by = { x: snap(x - from.x), y: snap(y - from.y) };
-    if (drag ? by.x === drag.by.x && by.y === drag.by.y : camera.k * Math.hypot(x - from.x, y - from.y) < DRAG_MIN) {
-      return;
-    }
-    camera.hold();
-    editing.store.setState({ drag: { ids, by } });
+}
+
+function openNameField(root: HTMLElement, editing: Editing, name: string): void {
+  const buttons = [document.activeElement, ...root.querySelectorAll('[data-item]')];
+  const { x, y, width, height } = buttons.find((each) => nameAt(each) === name)!.getBoundingClientRect();
+  const field = openInlineField(root, {
+    at: placeOf(root, { clientX: x + width / 2, clientY: y + height / 2 }),
+    label: translate('stage.menu.rename'),
+    value: name,
+    commit(to) {
+      const problem = findNameProblem(editing.store.getState().form!.document, to);
+      if (!problem) renamePart(editing, name, to);
+      return problem;
+    },
+    returnFocus: () => root.focus(),
+  });
+  Object.assign(field.style, { minWidth: `${width}px`, minHeight: `${height}px` });
+}
+
+type OpenMenu = Omit<MenuProps, 'close'>;
+/** A part or a region by its name, an arrow, or the background. */
+type Hit = string | Route | null;
+
+function surfaceOf(root: HTMLElement, sheet: () => Sheet, show: (menu: OpenMenu) => void): Surface<Hit> {
+  const { editing } = sheet();
+  const board = partsBoard(editing);
+  const centreOf = ({ x, y, width, height }: Card) => project(sheet().camera, { x: x + width / 2, y: y + height / 2 });
+  const centres = () => sheet().cards.map((card) => [card.part || card.region!, centreOf(card)] as const);
+  function menuOf(hit: Hit, point: Point) {
+    if (typeof hit === 'string') return partMenu(board, hit, () => openNameField(root, editing, hit));
+    return hit ? arrowMenu(editing, hit) : backgroundMenu(editing, { on: findAt(sheet().cards, point).region, point });
+  }
+  function openMenu(hit: Hit, at: Point): void {
+    const { left, top } = root.getBoundingClientRect();
+    if (typeof hit === 'string') board.select(groupOf(board, hit));
+    show({ ...menuOf(hit, unproject(sheet().camera, at)), at: { x: left + at.x, y: top + at.y } });
+  }
+  return {
+    root,
+    hitTest({ target }) {
+      const key = target instanceof SVGElement ? target.dataset['arrow'] : undefined;
+      return nameAt(target) ?? sheet().routes.find((route) => arrowKey(route) === key) ?? null;
+    },
+    begin: (hit, at, press) =>
+      typeof hit === 'string'
+        ? dragPart(sheet(), hit, at, press)
+        : dragSelectionBox(board, press, { root, centres, click: () => editing.select([], hit && arrowKey(hit)) }),
+    doubleClick: (hit, at) => (typeof hit === 'string' ? openNameField(root, editing, hit) : openMenu(hit, at)),
+    openMenu,
   };
-  const drop = (event: MouseEvent): void => {
-    const { drag } = editing.store.getState();
-    end();
-    if (drag && card) dropCard(sheet, card, camera.locate(event), drag.by);
-    else if (drag) moveParts(editing, ids, drag.by);
-  };
-  addEventListener('pointermove', move, options);
-  addEventListener('pointerup', drop, options);
-  addEventListener('pointercancel', end, options);
-  addEventListener('keydown', ({ key }) => key === 'Escape' && end(), options);
+}
+
+/** @returns the context menu, while it is open */
+export function useGestures(element: RefObject<HTMLElement | null>, sheet: Sheet): ReactNode {
+  const [menu, show] = useState<OpenMenu | null>(null);
+  const current = useEffectEvent(() => sheet);
+  const { editing } = sheet;
+  useEffect(() => {
+    const [root, board, listening] = [element.current!, partsBoard(editing), new AbortController()];
+    const targets = (): readonly string[] => {
+      const focused = nameAt(document.activeElement);
+      return focused === undefined ? board.selected() : groupOf(board, focused);
+    };
+    const surface = surfaceOf(root, () => current(), show);
+    listenToPresses(surface, listening.signal);
+    listenToCommands(board, { root, targets, rename: (name) => openNameField(root, editing, name) }, listening.signal);
+    const deselect = (event: globalThis.KeyboardEvent): void => {
+      if (event.key === 'Escape' && !event.defaultPrevented && !keepsKeys(event.target)) editing.select([]);
+    };
+    document.addEventListener('keydown', deselect, { signal: listening.signal });
+    return () => listening.abort();
+  }, [element, editing]);
+  return menu ? <Menu {...menu} close={() => show(null)} /> : null;
 }
 
 /** The handlers of a part's card, or without `card` of a region's name. */
-export function handlePart(sheet: Sheet, name: string, card?: Card): ComponentProps<'button'> {
-  const { editing, camera, cards } = sheet;
-  const [{ selected, form }, { session }] = [editing.store.getState(), editing];
-  const own = card ? [card] : cards.filter(({ region }) => region === name);
-  const ids = own.map(({ id }) => id);
+export function handlePart(
+  { editing, camera }: Sheet,
+  name: string,
+  card?: Card,
+): ComponentProps<'button'> & { 'data-item': string } {
   const nudge = (x: number, y: number) => () => {
     camera.hold();
-    moveParts(editing, ids, { x: x * KEY_STEP, y: y * KEY_STEP });
-  };
-  const remove = (): void => {
-    document.activeElement?.closest('section')?.focus();
-    editing.change((before, { kinds }) => without(before, selected.includes(name) ? selected : [name], kinds));
+    moveParts(editing, listMoved(editing, name, card), { x: x * KEY_STEP, y: y * KEY_STEP });
   };
   return {
-    'aria-pressed': selected.includes(name),
-    onPointerDown: (event) => event.button === 0 && beginDrag(sheet, event, ids, card),
+    'data-item': name,
+    'aria-pressed': editing.store.getState().selected.includes(name),
     onPointerEnter: () => editing.store.setState({ pointed: card?.part ?? null }),
     onPointerLeave: () => editing.store.setState({ pointed: null }),
-    onClick(event) {
-      const others = event.shiftKey || event.ctrlKey || event.metaKey ? selected.filter((each) => each !== name) : [];
-      editing.select(others.length > 0 && selected.includes(name) ? others : [...others, name]);
-    },
+    // Keys and assistive technology click without a pointer.
+    onClick: (event) => event.detail === 0 && clickItem(partsBoard(editing), name, event),
     onKeyDown: onKeys({
-      Delete: remove,
-      Backspace: remove,
-      k: () =>
-        void crashOrRestart(
-          session,
-          own.flatMap((each) => listNodes(form!, session.player.frame(), each)),
-        ),
       ArrowLeft: nudge(-1, 0),
       ArrowRight: nudge(1, 0),
       ArrowUp: nudge(0, -1),
@@ -115,13 +202,17 @@ export function handlePart(sheet: Sheet, name: string, card?: Card): ComponentPr
 
 export function handleSheet({ editing, camera, cards }: Sheet): ComponentProps<'section'> {
   return {
-    onClick: ({ target }) => isWithin(target, 'button, [role=button]') || editing.select([]),
     onFocus({ target, currentTarget }) {
-      if (!isNear(target.getBoundingClientRect(), currentTarget.getBoundingClientRect(), 0)) camera.fit();
+      if (!isControl(target) && !isNear(target.getBoundingClientRect(), currentTarget.getBoundingClientRect(), 0)) {
+        camera.fit();
+      }
     },
     onDragOver: (event) => event.dataTransfer.types.includes(DRAGGED_KIND) && event.preventDefault(),
     onDrop(event) {
-      const [kind, point] = [event.dataTransfer.getData(DRAGGED_KIND), camera.locate(event)];
+      const [kind, point] = [
+        event.dataTransfer.getData(DRAGGED_KIND),
+        unproject(camera, placeOf(event.currentTarget, event)),
+      ];
       if (!kind) return;
       event.preventDefault();
       event.stopPropagation();
@@ -129,8 +220,6 @@ export function handleSheet({ editing, camera, cards }: Sheet): ComponentProps<'
       add(editing, kind, part ? { on: part } : { on: region, point });
     },
     onKeyDown: onKeys({
-      Escape: () => editing.select([]),
-      '⌘a': () => editing.select([...partsOf(editing.store.getState().form!.document).keys()]),
       0: camera.fit,
       z: () => camera.zoomBy(ZOOM_STEP),
       Z: () => camera.zoomBy(1 / ZOOM_STEP),

@@ -77,7 +77,6 @@ export const texts = {
   'system.topic': '{arrow}: topic or queue {number}',
   'system.add-to': 'Add to {list}',
   'system.remove': 'Remove {name}',
-  'system.selected': '{count} selected',
   'system.name.letters': 'A name has letters, digits, dots, dashes and underscores, and at most 60 of them.',
   'system.name.taken': 'The name {name} is taken.',
   'system.settings': 'Settings',

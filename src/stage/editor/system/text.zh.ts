@@ -76,7 +76,6 @@ export const texts = {
   'system.topic': '{arrow}：第 {number} 个主题或队列',
   'system.add-to': '添加到{list}',
   'system.remove': '移除 {name}',
-  'system.selected': '已选中 {count} 个',
   'system.name.letters': '名称只能包含文字、数字、点、连字符和下划线，最多 60 个字符。',
   'system.name.taken': '名称 {name} 已被占用。',
   'system.settings': '设置',

@@ -5,15 +5,14 @@ import type { Box, Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { isWithin } from '../../../base/ui/keys.ts';
 import { useMeasured } from '../../../base/ui/useMeasured.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
-import type { Transform } from '../../layout/transform.ts';
+import { identity, unproject, type Transform } from '../../layout/transform.ts';
+import { isMousePan } from '../../gestures/press.ts';
 
 export type Camera = Transform & {
   readonly fit: () => void;
   /** Stops fitting, so that the picture stays still under a dragged card. */
   readonly hold: () => void;
   readonly zoomBy: (factor: number) => void;
-  /** The pointer's place in the diagram. */
-  readonly locate: (event: Pick<MouseEvent, 'clientX' | 'clientY'>) => Point;
 };
 
 export const ZOOM_STEP = 1.4;
@@ -34,28 +33,30 @@ export function useCamera(sheet: RefObject<HTMLElement | null>, bounds: Box, con
     return { k, x: width / 2 - k * point.x, y: height / 2 - k * point.y };
   };
   const middle = { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height / 2 };
-  const { k, x, y } = chosen?.key === key ? chosen.transform : centre(middle, Math.min(SCALE.fitted, fitting));
+  // An empty diagram has no bounds.
+  const fitted = content === 0 ? identity : centre(middle, Math.min(SCALE.fitted, fitting));
+  const { k, x, y } = chosen?.key === key ? chosen.transform : fitted;
   useEffect(() => {
     const behaviour = zoom<HTMLElement, unknown>()
       .scaleExtent([SCALE.min, SCALE.max])
-      .filter((event: Event) => event.type === 'wheel' || !isWithin(event.target, 'button, [role=button]'))
+      .filter(
+        (event: Event) =>
+          event.type === 'wheel' ||
+          (event instanceof MouseEvent ? isMousePan(sheet.current!, event) : !isWithin(event.target, 'button, input')),
+      )
       .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => choose({ transform, key }));
     const target = select(sheet.current!).call(behaviour).on('dblclick.zoom', null);
     return () => void target.on('.zoom', null);
   }, [sheet, key]);
   // D3 keeps a transform of its own, from which each gesture starts.
   useEffect(() => void select(sheet.current).property('__zoom', new ZoomTransform(k, x, y)), [sheet, k, x, y]);
-  const invert = (left: number, top: number): Point => ({ x: (left - x) / k, y: (top - y) / k });
   return {
     k,
     x,
     y,
     fit: () => choose(null),
     hold: () => choose({ transform: { k, x, y }, key }),
-    zoomBy: (factor) => choose({ transform: centre(invert(width / 2, height / 2), k * factor), key }),
-    locate({ clientX, clientY }) {
-      const { left, top } = sheet.current!.getBoundingClientRect();
-      return invert(clientX - left, clientY - top);
-    },
+    zoomBy: (factor) =>
+      choose({ transform: centre(unproject({ k, x, y }, { x: width / 2, y: height / 2 }), k * factor), key }),
   };
 }

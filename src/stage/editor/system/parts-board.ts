@@ -1,0 +1,67 @@
+/** The parts of a system as items to select, copy, rename and remove. */
+import { GRID } from '../../../../workers/analysis/diagram/boxes.ts';
+import { cardId, type Card } from '../../../../workers/analysis/diagram/layout.ts';
+import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import { translate } from '../../../base/i18n/text.ts';
+import { findCopyOffset, type Board } from '../../gestures/board.ts';
+import { isTaken, nameCopies, partsOf, renamed, withCopies, without } from './document.ts';
+import type { Editing } from './editing.ts';
+import { listNodes } from './faults.ts';
+
+/** The cards of these parts, and those in these regions. */
+export function listCards({ store }: Editing, names: readonly string[]): Card[] {
+  return store.getState().cards.filter(({ part, region }) => names.some((name) => name === part || name === region));
+}
+
+export function partsBoard(editing: Editing): Board {
+  const { session, store } = editing;
+  const form = () => store.getState().form!;
+  return {
+    session,
+    all: () => [...partsOf(form().document).keys()],
+    selected: () => store.getState().selected.filter((name) => isTaken(form().document, name)),
+    select: (names) => select(editing, names),
+    nodesOf: (names) => listCards(editing, names).flatMap((card) => listNodes(form(), session.player.frame(), card)),
+    copy: (names) => copy(editing, form().document, names),
+    remove: (names) => editing.change((before, { kinds }) => without(before, names, kinds)),
+    placeCuts: (links) => links.map((link) => ({ link })),
+  };
+}
+
+/** The part or region whose button this element is in. */
+export function nameAt(target: EventTarget | null): string | undefined {
+  return target instanceof Element ? target.closest<HTMLElement>('.partsheet [data-item]')?.dataset['item'] : undefined;
+}
+
+/** Keys go to the focus, so it moves to a selected part, or to the sheet while none is drawn. */
+function select(editing: Editing, names: readonly string[]): void {
+  editing.select(names);
+  const buttons = [document.activeElement, ...document.querySelectorAll('.partsheet [data-item]')];
+  const next = buttons.find((each) => names.includes(nameAt(each) ?? '')) ?? document.querySelector('.partsheet');
+  if (next instanceof HTMLElement) next.focus({ preventScroll: true });
+}
+
+function copy(editing: Editing, source: JsonObject, names: readonly string[]): () => void {
+  const cards = listCards(editing, names);
+  return () =>
+    editing.change((before, { kinds }) => {
+      const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
+      const idOf = ({ part, region }: Card) => cardId(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
+      const by = findCopyOffset(cards, editing.store.getState().cards, { x: 0, y: GRID });
+      editing.pinCards(Object.fromEntries(cards.map((card) => [idOf(card), [card.x + by.x, card.y + by.y]])));
+      select(editing, [...copies.values()]);
+      return withCopies(before, source, copies, kinds);
+    });
+}
+
+export function findNameProblem(document: JsonObject, name: string): string | undefined {
+  if (!/^[\p{L}\p{N}][\p{L}\p{N}_.-]{0,59}$/u.test(name)) return translate('system.name.letters');
+  return isTaken(document, name) ? translate('system.name.taken', { name }) : undefined;
+}
+
+export function renamePart(editing: Editing, from: string, to: string): void {
+  editing.change((before, { kinds }) => {
+    editing.store.setState(({ selected }) => ({ selected: selected.map((each) => (each === from ? to : each)) }));
+    return renamed(before, from, to, kinds);
+  });
+}

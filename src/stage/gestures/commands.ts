@@ -1,0 +1,112 @@
+/** What can be done to a selection. Keys, menus and inspectors read these lists. */
+import { translate } from '../../base/i18n/text.ts';
+import type { IdsUnder } from '../../base/i18n/keys.ts';
+import { preferences } from '../../base/preferences/preferences.ts';
+import type { IconName } from '../../base/ui/icons.tsx';
+import { keepsKeys, printed, writtenAs } from '../../base/ui/keys.ts';
+import type { MenuItem } from '../../base/ui/Menu.tsx';
+import { actTogether } from '../../run/state/act-together.ts';
+import type { Session } from '../../run/state/types.ts';
+import { linksBetween } from '../scene/cuts.ts';
+import type { Board } from './board.ts';
+
+type Command = MenuItem & { readonly icon: IconName };
+
+/** The system's clipboard gets only `text`, which tells whether something else has been copied since. */
+const clipboards = new WeakMap<Session, { readonly text: string; readonly paste: () => void }>();
+
+function command(id: IdsUnder<'selection.do.'>, icon: IconName, keys: string, onSelect: () => unknown): Command {
+  const isIntervention = id !== 'all' && id !== 'copy';
+  return { id, name: translate(`selection.do.${id}`), icon, shortcut: printed(keys), isIntervention, onSelect };
+}
+
+export function listFaults({ session, nodesOf, placeCuts }: Board, ids: readonly string[]): Command[] {
+  const [nodes, frame] = [nodesOf(ids), session.player.frame()];
+  if (!frame || session.store.getState().info.fixed) return [];
+  const side = new Set(nodes.map(({ spec }) => spec.id));
+  const crashes = nodes.filter(({ up }) => up).map(({ spec }) => ({ kind: 'crash', node: spec.id }) as const);
+  const restarts = nodes.filter(({ up }) => !up).map(({ spec }) => ({ kind: 'restart', node: spec.id }) as const);
+  const links = frame.links.flatMap(({ spec: { id, ends } }) => (side.has(ends[0]) === side.has(ends[1]) ? [] : id));
+  const intact = linksBetween(frame, side);
+  const isolation =
+    intact.length > 0
+      ? command('cut-off', 'scissors', '⇧X', () => session.act({ kind: 'partition', cuts: placeCuts(intact, side) }))
+      : command('reconnect', 'heal', '⇧X', () => session.act({ kind: 'heal', links }));
+  const crash = command('crash', 'crash', restarts.length > 0 ? '' : 'K', () => actTogether(session, crashes));
+  return [
+    ...(crashes.length > 0 ? [crash] : []),
+    ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => actTogether(session, restarts))] : []),
+    ...(links.length > 0 ? [isolation] : []),
+  ];
+}
+
+export function listEdits(board: Board, ids: readonly string[]): Command[] {
+  if (ids.length === 0 || board.session.store.getState().info.fixed) return [];
+  const copyByMenu = (): void => {
+    const text = copy(board, ids);
+    // Where the browser refuses, Paste in the menu still works.
+    navigator.clipboard?.writeText(text).catch(() => {});
+  };
+  return [
+    { ...command('duplicate', 'plus', '⌘D', () => board.copy(ids)()), separated: true },
+    command('copy', 'duplicate', '⌘C', copyByMenu),
+    command('remove', 'bin', '⌫', () => board.remove(ids)),
+  ];
+}
+
+export function listBackgroundCommands({ session, select, all }: Board): Command[] {
+  const paste = clipboards.get(session)?.paste;
+  return [
+    ...(paste ? [command('paste', 'duplicate', '⌘V', paste)] : []),
+    command('all', 'select', '⌘A', () => select(all())),
+  ];
+}
+
+function copy(board: Board, ids: readonly string[]): string {
+  const text = ids.join(', ');
+  clipboards.set(board.session, { text, paste: board.copy(ids) });
+  return text;
+}
+
+type KeyOptions = {
+  readonly root: HTMLElement;
+  /** The items that a key means. */
+  readonly targets: () => readonly string[];
+  readonly rename: (id: string) => void;
+};
+
+export function listenToCommands(board: Board, { root, targets, rename }: KeyOptions, signal: AbortSignal): void {
+  // The parts hide the network, and of two runs one has the focus.
+  const isInFront = () =>
+    getComputedStyle(root).visibility === 'visible' && !root.matches('.two [data-focused=false] *');
+  function listen<Type extends 'keydown' | 'copy' | 'paste'>(
+    type: Type,
+    findAction: (event: DocumentEventMap[Type]) => (() => void) | undefined,
+  ): void {
+    const listener = (event: DocumentEventMap[Type]): void => {
+      const action = event.defaultPrevented || keepsKeys(event.target) ? undefined : findAction(event);
+      if (!action || !isInFront()) return;
+      event.preventDefault();
+      event.stopPropagation();
+      action();
+    };
+    document.addEventListener(type, listener, { signal });
+  }
+  listen('keydown', (event) => {
+    const [keys, ids] = [writtenAs(event), targets()];
+    const isOff = /^⇧?[A-Z]$/.test(keys) && !preferences.getState().singleKeys;
+    // The browser turns ⌘C and ⌘V into the events below.
+    if (isOff || event.altKey || keys === '⌘C' || keys === '⌘V') return undefined;
+    if (keys === 'F2' && ids.length === 1) return () => rename(ids[0]!);
+    const commands = [...listFaults(board, ids), ...listEdits(board, ids), ...listBackgroundCommands(board)];
+    return commands.find(({ shortcut }) => shortcut === printed(keys === '⇧C' ? '⌘D' : keys))?.onSelect;
+  });
+  listen('copy', ({ clipboardData }) => {
+    if (getSelection()?.toString() || listEdits(board, targets()).length === 0) return undefined;
+    return () => clipboardData?.setData('text/plain', copy(board, targets()));
+  });
+  listen('paste', ({ clipboardData }) => {
+    const { text, paste } = clipboards.get(board.session) ?? {};
+    return text === clipboardData?.getData('text/plain') ? paste : undefined;
+  });
+}

@@ -1,0 +1,89 @@
+/** The nodes of a network as items to select, copy and remove. */
+import { memberChangesIn } from '../../../workers/core/model/members.ts';
+import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
+import { copyOf, removalOf } from '../../run/actions/actions.ts';
+import { membershipOf } from '../../run/actions/members.ts';
+import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import type { NodeAt, Session } from '../../run/state/types.ts';
+import { findCopyOffset, groupOf, type Board } from '../gestures/board.ts';
+import { dividingCuts } from '../scene/divide.ts';
+import type { NodeMark } from '../scene/scene.ts';
+import type { StageContext } from './context.ts';
+
+/** The current stage of each run. An edit of the source replaces a stage, and what was copied outlives that. */
+export const stages = new WeakMap<Session, StageContext>();
+
+export function networkBoard(session: Session): Board {
+  const nodesOf = (ids: readonly NodeId[]): NodeAt[] => {
+    const wanted = new Set(ids);
+    return session.player.frame()?.nodes.filter(({ spec }) => wanted.has(spec.id)) ?? [];
+  };
+  const specsOf = (ids: readonly NodeId[]): NodeSpec[] => nodesOf(ids).map(({ spec }) => spec);
+  return {
+    session,
+    nodesOf,
+    all: () => session.player.frame()?.nodes.map(({ spec }) => spec.id) ?? [],
+    selected() {
+      const { selection } = session.store.getState();
+      return selection?.kind === 'node' ? specsOf(selection.group ?? [selection.id]).map(({ id }) => id) : [];
+    },
+    select(group) {
+      const [[id], focus, { activeElement }] = [group, stages.get(session)?.focus(), document];
+      session.select(id === undefined ? null : { kind: 'node', id, ...(group.length > 1 && { group }) });
+      // Keys prefer the focus to the selection, so Delete would remove an original instead of its copy.
+      if (focus && !group.includes(focus.id)) (activeElement as SVGElement).blur();
+    },
+    copy: (ids) => () => void duplicate(stages.get(session)!, specsOf(ids)),
+    remove: (ids) => void session.act(removalOf(specsOf(ids))),
+    placeCuts: (links, side) => dividingCuts(links, side, stages.get(session)!.scene()),
+  };
+}
+
+/** The nodes that a key means. None while a link or a packet has the focus. */
+export function listKeyTargets({ board, focus }: StageContext): readonly NodeId[] {
+  const focused = focus();
+  if (!focused) return board.selected();
+  return focused.kind === 'node' ? groupOf(board, focused.id) : [];
+}
+
+async function duplicate(stage: StageContext, originals: readonly NodeSpec[]): Promise<void> {
+  const { session, board } = stage;
+  if (originals.length === 0) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
+  const [before, { branch }] = [new Set(board.all()), session.store.getState()];
+  await session.act(copyOf(originals));
+  if (session.store.getState().branch === branch) return;
+  placeCopies(stage);
+  const stop = session.player.onFrame(selectCopies);
+  function selectCopies(): void {
+    if (session.player.chunk()?.branch === branch) return;
+    stop();
+    const copies = board.all().filter((id) => !before.has(id));
+    board.select(copies.slice(-originals.length));
+    stage.reveal();
+  }
+  selectCopies();
+}
+
+/** Slanted, so that the links of a copy do not run through its original (px). */
+const COPY_STEP = { x: 10, y: 6 };
+
+function outlineOf({ box: { x, y, halfWidth, halfHeight } }: NodeMark) {
+  return { x: x - halfWidth, y: y - halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
+}
+
+/** Puts the last action's copies beside their originals. Lanes and clusters have places of their own for a member. */
+function placeCopies({ session, scene, camera, moveNodes }: StageContext): void {
+  const state = session.store.getState();
+  const [edit, scenario] = [findBranch(state.branches, state.branch)?.edit, scenarioOfBranch(state, state.branch)];
+  if (!edit || edit.kind === 'remove' || scene().lanes) return;
+  const pairs = memberChangesIn(edit.do).flatMap(({ member, copy }) => {
+    const original = scene().node(member);
+    return original && copy && !membershipOf(member, scenario).isInCluster ? { original, id: copy.id } : [];
+  });
+  if (pairs.length === 0) return;
+  const originals = pairs.map(({ original }) => outlineOf(original));
+  const by = findCopyOffset(originals, scene().nodes.map(outlineOf), COPY_STEP);
+  const beside = ({ box }: NodeMark) => camera.unproject({ x: box.x + by.x, y: box.y + by.y });
+  moveNodes(new Map(pairs.map(({ id, original }) => [id, beside(original)])));
+}
