@@ -128,7 +128,7 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
     await goTo(page, '7 s');
     await expect(strip).toContainText(/State\s*Healthy/, WORK);
   };
-  await openDesign(page, design.replace(/ {2}spare.*/s, ''));
+  await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'maxSurge: 1, readyAfter: 1s'));
   await button(page, 'Find weak spots').click();
   await showFailure();
   await button(page, /^Undo/).click();
@@ -148,5 +148,5 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
   await button(page, /^api is deployed/).click();
   await expect(strip).toContainText('While api is deployed', WORK);
   await button(page, 'Watch this run').click();
-  await expect(button(page, /Shut down api/)).toBeAttached(WORK);
+  await expect(button(page, /Deploy a new version/)).toBeAttached(WORK);
 });

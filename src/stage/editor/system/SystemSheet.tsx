@@ -75,7 +75,10 @@ function Drawing({ editing, form }: Props): ReactNode {
   const element = useRef<HTMLElement>(null);
   const { selected, pointed, marks } = useStore(editing.store);
   const { cards, routes, bounds } = useDiagram({ editing, form });
-  const camera = useCamera(element, bounds, cards.length);
+  const involved = cards.filter(({ part }) => marks?.path.includes(part) || marks?.failed.includes(part));
+  // A phone has room only for the path of an open failure.
+  const fitted = useMedia(PHONE) && involved.length > 1 ? enclose(involved) : bounds;
+  const camera = useCamera(element, fitted, `${cards.length} ${involved.map(({ id }) => id).join()}`);
   const sheet = { editing, camera, cards, routes };
   const menu = useGestures(element, sheet);
   const shown = { editing, form, frame: useFrame(editing.session), measures: useMeasures(editing.session) };
@@ -84,7 +87,7 @@ function Drawing({ editing, form }: Props): ReactNode {
   const states = {
     detailed: camera.k >= DETAILED,
     pointing: lit.length > 0,
-    failure: marks !== null && marks.failed.length + marks.path.length > 0,
+    failure: involved.length > 0,
   };
   const style = {
     transform: `translate(${camera.x}px, ${camera.y}px) scale(${camera.k})`,

@@ -46,7 +46,7 @@ export function makeRoom(cards: readonly Card[], { path, failed }: Marks, form: 
       return enlarge(all, id, Math.max(0, 140 - width), 40 + 20 * wrapName(part).length);
     }
     return part === path[0] || failed.includes(part)
-      ? enlarge(all, id, Math.max(0, 110 - width), 20 * wrapName(part).length)
+      ? enlarge(all, id, Math.max(0, 120 - width), 20 * wrapName(part).length)
       : all;
   }, cards);
   const [end, start] = [-1, -2].map((at) => enlarged.find(({ part }) => part === path.at(at)));

@@ -17,17 +17,19 @@ export type Camera = Transform & {
 
 export const ZOOM_STEP = 1.4;
 const SCALE = { min: 0.1, fitted: 1.8, max: 4 };
-/** The tools take the upper and the lower margin (px). */
-const MARGIN = { x: 14, y: 52 };
+const MARGIN = 14;
 
 const heightOf = (box: HTMLElement): number => box.offsetHeight;
+/** The tools take the padding above and below. */
+const paddingOf = (box: HTMLElement): number => Number.parseFloat(getComputedStyle(box).paddingTop);
 
 /** Pan and zoom. The diagram is fitted until the user moves it, and again when `content` or the sheet's width changes. */
-export function useCamera(sheet: RefObject<HTMLElement | null>, bounds: Box, content: number): Camera {
+export function useCamera(sheet: RefObject<HTMLElement | null>, bounds: Box, content: string): Camera {
   const [width, height] = [useWidth(sheet), useMeasured(sheet, heightOf, 400)];
+  const padding = useMeasured(sheet, paddingOf, 0);
   const [chosen, choose] = useState<{ readonly transform: Transform; readonly key: string } | null>(null);
   const key = `${width} ${content}`;
-  const fitting = Math.min((width - 2 * MARGIN.x) / bounds.width, (height - 2 * MARGIN.y) / bounds.height);
+  const fitting = Math.min((width - 2 * MARGIN) / bounds.width, (height - 2 * padding) / bounds.height);
   const centre = (point: Point, scale: number): Transform => {
     const k = Math.max(SCALE.min, Math.min(SCALE.max, scale));
     return { k, x: width / 2 - k * point.x, y: height / 2 - k * point.y };

@@ -89,22 +89,27 @@ function callsInPeriod({ first, last, query: { worldView } }: Period): readonly 
   return [...byParts.values()];
 }
 
-function countPending(worldView: WorldView, from: string, to: string): number {
-  const nodes = worldView.nodes.filter((node) => partName(worldView, node) === from);
-  return workingInstances(worldView, nodes)
-    .flatMap(({ calls }) => numberMapValues(calls))
-    .filter(({ target }) => configOf(service, worldView, nodes[0]!)?.calls[target]?.part === to).length;
+/** The calls without an answer, by the names of the parts at both ends. */
+function countPending(worldView: WorldView): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { name, nodes, config } of listParts(worldView)) {
+    const keys = config.calls.map(({ part }) => joinNames([name, part]));
+    const pending = workingInstances(worldView, nodes).flatMap(({ calls }) => numberMapValues(calls));
+    for (const { target } of pending) counts.set(keys[target]!, (counts.get(keys[target]!) ?? 0) + 1);
+  }
+  return counts;
 }
 
 export function measureFlows(period: Period): readonly PartFlow[] {
   const seconds = Math.max(1, period.last.time - period.first.time) / SECOND;
+  const pending = countPending(period.query.worldView);
   return callsInPeriod(period).map(({ from, to, calls, retries, failed }) => ({
     from,
     to,
     rate: calls / seconds,
     retries: retries / seconds,
     failed: failed / seconds,
-    pending: countPending(period.query.worldView, from, to),
+    pending: pending.get(joinNames([from, to])) ?? 0,
   }));
 }
 
