@@ -128,7 +128,7 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
     await goTo(page, '7 s');
     await expect(strip).toContainText(/State\s*Healthy/, WORK);
   };
-  await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'maxSurge: 1, readyAfter: 1s'));
+  await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'deregisterAfter: 5s'));
   await button(page, 'Find weak spots').click();
   await showFailure();
   await button(page, /^Undo/).click();

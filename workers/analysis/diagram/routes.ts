@@ -128,7 +128,9 @@ class Router {
         const cell = (state >> 2) + this.#steps[direction]!;
         const port = goals.get(4 * cell + direction);
         const ground = port === undefined ? (this.#cellCosts[cell] ?? Infinity) : port + (turn && COST.shortEnd);
-        const cost = costs[state]! + ground + (turn && COST.bend) + this.#costOfStep(cell, direction, bundle);
+        // Of equal routes, the one that forks first has the longest stretch of its own, for its label.
+        const bend = turn && COST.bend + costs[state]! / 1000;
+        const cost = costs[state]! + ground + bend + this.#costOfStep(cell, direction, bundle);
         reach(4 * cell + direction, cost, state);
       }
     }

@@ -161,10 +161,12 @@ export function drawDiagram(
     );
     return markup`<g class="${tint}${path.includes(name) && ' lit'}">${drawBox(box)}${texts}</g>`;
   });
-  const layers = (['light', 'line', 'figure'] as const).map((layer) => links.map((link) => link[layer]));
+  const [lights, courses, figures] = (['light', 'line', 'figure'] as const).map((layer) =>
+    links.map((link) => link[layer]),
+  );
   const width = Math.max(WIDTH, bounds.width);
   const view = [middleOf(bounds).x - width / 2, bounds.y - 8, width, bounds.height + 16].join(' ');
-  return markup`<svg class="diagram" viewBox="${view}">${[regions, layers, drawn]}</svg>`;
+  return markup`<svg class="diagram" viewBox="${view}">${[regions, lights!, courses!, drawn, figures!]}</svg>`;
 }
 
 function drawBox({ x, y, width, height }: Box): Markup {
