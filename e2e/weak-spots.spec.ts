@@ -148,5 +148,5 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
   await button(page, /^api is deployed/).click();
   await expect(strip).toContainText('While api is deployed', WORK);
   await button(page, 'Watch this run').click();
-  await expect(button(page, /Deploy a new version/)).toBeAttached(WORK);
+  await expect(button(page, 'Undo: Deploy a new version')).toBeAttached(WORK);
 });
