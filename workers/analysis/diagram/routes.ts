@@ -7,8 +7,13 @@ import { GRID, isNear, type Box, type Point } from './boxes.ts';
 import { joinCards, type Call, type Card } from './layout.ts';
 
 type Arrow = ReturnType<typeof joinCards>[number];
-/** `points` are the ends and corners. `label` is the place for a text, on the arrow's own stretch. */
-export type Route = Arrow & { readonly points: readonly Point[]; readonly label: Point; readonly isCrossed: boolean };
+/** `points` are the ends and corners. A text has most room at `middle`, and `label` is on the arrow's own stretch. */
+export type Route = Arrow & {
+  readonly points: readonly Point[];
+  readonly label: Point;
+  readonly middle: Point;
+  readonly isCrossed: boolean;
+};
 
 /** In px of detour. Nothing is forbidden, so that there is a route even while a card is dragged over another. */
 const COST = { bend: 30, crossing: 50, besideCard: 5, besideArrow: 2, shortEnd: 90, sharing: 3000, card: 100_000 };
@@ -162,6 +167,7 @@ export function routeArrows(cards: readonly Card[], calls: readonly Call[], down
     ...arrows[index]!,
     points: way.filter((_point, at) => way[at - 1]?.x !== way[at + 1]?.x && way[at - 1]?.y !== way[at + 1]?.y),
     label: placeLabel(way, (point) => callersAt(point).length === 1, cards),
+    middle: placeLabel(way, () => true, cards),
     isCrossed: way.some((point) => new Set(callersAt(point)).size > 1),
   }));
 }

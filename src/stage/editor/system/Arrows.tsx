@@ -14,6 +14,9 @@ import { cutOrRestore, isCut, listLinks } from './faults.ts';
 import { arrowKey, onKeys } from './gestures.tsx';
 import { isOnPath } from './marks.ts';
 
+/** Width of the busiest arrow's band (px). Other bands are in proportion to their rates. */
+const BAND_MAX = 9;
+
 type Props = {
   readonly editing: Editing;
   readonly form: ShortForm;
@@ -25,6 +28,7 @@ type Props = {
 function useArrows({ editing, form, frame, routes, flows }: Props) {
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
+  const highest = Math.max(1, ...flows.map(({ rate }) => rate));
   return routes.map((route) => {
     const { from, to, kind } = route;
     const key = arrowKey(route);
@@ -45,7 +49,9 @@ function useArrows({ editing, form, frame, routes, flows }: Props) {
       route,
       links.map(({ spec }) => spec.id),
     );
-    return { ...route, ...drawRoute(route), key, links, flow, states, topics, mark };
+    const label = mark?.figure ? route.middle : route.label;
+    const band = (BAND_MAX * (flow?.rate ?? 0)) / highest;
+    return { ...route, ...drawRoute(route), label, band, key, links, flow, states, topics, mark };
   });
 }
 
@@ -82,6 +88,7 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   return (
     <div className={classes(`arrow ${kind}`, states)} data-from={from} data-to={to} data-severity={mark?.severity}>
       <svg>
+        {mark ? null : <path className="flow detail" d={line} strokeWidth={arrow.band} />}
         <path className="stroke" d={line} />
         <path className="tip" d={head} />
         <path
