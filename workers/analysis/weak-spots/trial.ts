@@ -16,7 +16,7 @@ import type { Runnable } from '../runs/run.ts';
 import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
 import { CauseFinder } from './system/cause.ts';
-import { withSpareNodes } from './system/faults.ts';
+import { isUpdating, withSpareNodes } from './system/faults.ts';
 
 /** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
 const CALM = 2 * SECOND;
@@ -41,19 +41,27 @@ function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: N
 }
 
 /** @param kernel paused one deadline after the repair */
-function awaitRecovery(kernel: Kernel, { from, to: repair }: Period, { deadline }: TrialTerms) {
+function awaitRecovery(
+  kernel: Kernel,
+  { from, to: repair }: Period,
+  { deadline }: TrialTerms,
+  { updated, isReached }: FailureTrial,
+) {
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.
   const patience = Math.min(PATIENCE_MAX, PATIENCE + kernel.settling);
-  let backlogMax = 0;
+  let [backlogMax, disturbedUntil] = [0, repair];
   for (let until = repair + Math.ceil(deadline / SECOND) * SECOND; ; until += SECOND) {
     const report = runUntil(kernel, until);
     const outages = outagesSince(report, from);
     const wellSince = recoveredAt(kernel, report, repair);
-    if (until >= Math.max(repair + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
+    // A later step of a rolling update may do the harm that its first step did not.
+    if (updated && isReached && until + CALM < repair + PATIENCE_MAX && isUpdating(kernel.worldView, updated))
+      disturbedUntil = until;
+    if (until >= Math.max(disturbedUntil + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));
     backlogMax = Math.max(backlogMax, backlog);
-    const isWorthWaiting = backlog < 0.75 * backlogMax || kernel.world.event < eventsMax;
+    const isWorthWaiting = wellSince <= until || backlog < 0.75 * backlogMax || kernel.world.event < eventsMax;
     if (until >= repair + (isWorthWaiting ? PATIENCE_MAX : patience)) return { until, outages, recovery: null };
   }
 }
@@ -90,7 +98,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const kernel = forkSettled(trial.updated ? withSpareNodes(subject, trial.updated) : subject, trial, period.from);
   const causes = new CauseFinder(kernel, trial.failure, period);
   const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline, () => causes.noteRepair());
-  const { until, outages, recovery } = awaitRecovery(kernel, period, terms);
+  const { until, outages, recovery } = awaitRecovery(kernel, period, terms, trial);
   const findings = unit === 'time' ? [] : findEffect(terms.work, recorder.read(until)).findings;
   const harms = findings.filter(({ size }) => size > 0);
   const isFelt = harms.some(({ group }) => group.kind !== 'background');

@@ -132,10 +132,11 @@ export class Sentences {
     const recovery = ({ recoversAfterMs: ms }: Fix | Spot) =>
       ms === null ? this.#text('spots.gain.never') : formatTime(ms);
     const [earlier = 0, later = 0] = [before, after].map(({ recoversAfterMs }) => recoversAfterMs ?? Infinity);
+    const change = `${formatShare(before.failedShare)} → ${formatShare(after.failedShare)}`;
+    const hasLoss = Math.max(...after.lostShares) > 0;
     return [
-      `${formatShare(before.failedShare)} → ${formatShare(after.failedShare)}`,
-      Math.max(...after.lostShares) > 0 &&
-        this.#text('spots.gain.lost', { change: after.lostShares.map(formatShare).join(' → ') }),
+      hasLoss ? this.#text('spots.gain.bad', { change }) : change,
+      hasLoss && this.#text('spots.gain.lost', { change: after.lostShares.map(formatShare).join(' → ') }),
       Math.abs(earlier - later) > 2 * AT_ONCE_MS &&
         this.#text('spots.gain.recovery', { change: `${recovery(before)} → ${recovery(after)}` }),
     ]

@@ -16,6 +16,7 @@ export const texts = {
   'spots.accepted': '{count} accepted',
   'spots.verdict.accepted': 'Only accepted failures were found to do harm.',
   'spots.gain.never': 'never',
+  'spots.gain.bad': '{change} lost or late',
   'spots.gain.lost': 'lost: {change}',
   'spots.gain.recovery': 'recovery: {change}',
   'spots.effect.failed': '{share} of {unit} fail or are late',

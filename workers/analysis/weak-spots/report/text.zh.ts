@@ -15,6 +15,7 @@ export const texts = {
   'spots.accepted': '{count} 项已接受',
   'spots.verdict.accepted': '只有已接受的故障会造成影响。',
   'spots.gain.never': '无法恢复',
+  'spots.gain.bad': '丢失或过慢：{change}',
   'spots.gain.lost': '丢失：{change}',
   'spots.gain.recovery': '恢复用时：{change}',
   'spots.effect.failed': '{share} 的{unit}失败或逾期',

@@ -11,14 +11,18 @@ import { firstSnapshot } from '../../../protocols/systems/service/load/counters.
 import { partName, type Place } from '../../../protocols/systems/service/load/locate.ts';
 import { listParts } from '../../../protocols/systems/service/load/parts.ts';
 import type { Period } from '../../runs/recorder.ts';
-import { observe, rateOfCalls, type Observation, type Stretch } from './observation.ts';
+import { observe, rateOfCalls, rateOfJobs, type Observation, type Stretch } from './observation.ts';
 import { describeAftermath, describePlace, findOverload, isQueue, type Scene } from './reason.ts';
 import { inEachLanguage, joinClauses } from './words.ts';
 
 const originOf = ({ via, node }: Place) => via[0] ?? node;
 
 /** A request in the network is held up only by a cut. Any part has some errors and slow answers of its own. */
-function isTelling({ failure }: Scene, { part, reason, caller, time, failed }: Charge): boolean {
+function isTelling({ failure, stretch }: Scene, charge: Charge): boolean {
+  const { part, node, reason, caller, time, failed } = charge;
+  // Where every request fails, a shorter queue would save none.
+  const failsAll = rateOfJobs(stretch, 'done', [node]) === 0 && rateOfJobs(stretch, 'failed', [node]) > 0;
+  if (reason === 'waiting' && failsAll) return false;
   if (reason === 'slow' && !failure.parts.includes(part)) return false;
   const needs = caller !== null ? 'cut' : reason === 'erring' ? 'errors' : failure.fault;
   return reason !== 'usual' && time + failed > 0 && failure.fault === needs;

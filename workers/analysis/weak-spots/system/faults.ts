@@ -6,7 +6,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { expandShort } from '../../../io/scenarios/short/expand.ts';
-import { configOf } from '../../../protocols/shared/folds/access.ts';
+import { configOf, stateOf } from '../../../protocols/shared/folds/access.ts';
 import { hasWorkers, listParts, type Part } from '../../../protocols/systems/service/load/parts.ts';
 import { service } from '../../../protocols/systems/service/protocol.ts';
 import type { Runnable } from '../../runs/run.ts';
@@ -84,6 +84,14 @@ export function listPartFailures(worldView: WorldView, faults: readonly SingleFa
       return actions ? { failure, ...actions } : [];
     }),
   );
+}
+
+/** Whether a part's rolling update has old instances left, or new ones that are starting. */
+export function isUpdating(worldView: WorldView, part: string): boolean {
+  const { config } = listParts(worldView).find(({ name }) => name === part)!;
+  const state = stateOf(service, worldView, config.controlPlane);
+  const control = state?.role === 'balancer' ? null : state?.control;
+  return control ? control.rollout.outdated.length + control.replicas.starting.length > 0 : false;
 }
 
 /** The system with the spare nodes that a rolling update of a part needs. */

@@ -151,9 +151,32 @@ describe('a fix', () => {
     expect(best!.failedShare).toBeLessThan(0.05);
   });
 
-  test('is not found for writes during a long failover', () => {
+  test('for a long failover is a quick one', () => {
     const file = withApi('calls: db', 'db: { is: database, count: 2, failover: 30s }', 'writes: 100%, timeout: 1s');
-    const { fixes, rejected } = search(file, 'crash').fix('db-1');
+    expect(search(file, 'crash').fix('db-1').fixes[0]!.set).toContain('db.failover=900ms');
+  });
+
+  test('for the loss of a part’s only region is a second region', () => {
+    const file = `${withApi('calls: pay, retries: 1', 'pay: service')}\nregions: { eu: [users, lb, api], us: [pay] }`;
+    const { spot, fix } = search(file, 'crash');
+    expect(spot('us').reason).toContain('pay runs only in us');
+    expect(fix('us').fixes[0]).toMatchObject({ set: ['pay.count=2', 'pay.region=us,eu'], failedShare: 0 });
+  });
+
+  test('is not offered if a later step of the rolling update collapses', () => {
+    const file = `parts:
+  users: { is: clients, rate: 40/s, calls: lb, timeout: 1s, retries: 1 }
+  lb: { is: balancer, calls: api }
+  api: { is: service, count: 4, workers: 2, work: 120ms, distribution: constant,
+    deregisterAfter: 3s, readyAfter: 8s, warmUp: 5s, maxSurge: 0, maxUnavailable: 2 }`;
+    const fifth = search(file, 'deploy')
+      .fix('api')
+      .rejected.find(({ text }) => text === '5 instances of api');
+    expect(fifth).toMatchObject({ failedShare: 0, recoversAfterMs: null });
+  });
+
+  test('is not found for a primary that answers with errors', () => {
+    const { fixes, rejected } = search(SHOP, 'errors').fix('db');
     expect([fixes, rejected.length > 0]).toEqual([[], true]);
   });
 });

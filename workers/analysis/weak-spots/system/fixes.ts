@@ -109,7 +109,7 @@ function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Fi
   return {
     text: title.en,
     title,
-    note: joinClauses(remedies.map(({ note }) => (note ? [note] : []))),
+    note: joinClauses([...new Map(remedies.map(({ note }) => [JSON.stringify(note), note ? [note] : []])).values()]),
     set: listSettings(remedies).map((setting) => setting.join('=')),
     failedShare: after.failedShare,
     recoversAfterMs: after.recoversAfterMs,
@@ -251,8 +251,9 @@ export function findFixes(subject: Runnable, method: WeakSpotMethod, spots: read
   if (!first) return spots.map(() => ({ fixes: [], rejected: [] }));
   const healthy = measureHealthyRun(first.subject, first.plan);
   const written = objectIn(scenario.source!.document['parts']);
+  const regions = first.plan.trials.flatMap(({ failure }) => (failure.kind === 'region' ? failure.target : []));
   return spots.map((spot) => {
     const lateAfter = Math.round(spot.findings[0]?.lateAfterMs ?? Infinity) * MILLISECOND;
-    return finder.find({ parts, written, healthy, lateAfter }, spot);
+    return finder.find({ parts, written, healthy, regions, lateAfter }, spot);
   });
 }

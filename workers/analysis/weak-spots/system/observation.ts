@@ -22,6 +22,7 @@ export type Observation = Snapshot & {
   readonly backlogs: ReadonlyMap<string, readonly Place[]>;
   /** The instances that get no requests because their health checks or probes fail. */
   readonly takenOut: readonly NodeId[];
+  readonly down: readonly NodeId[];
 };
 
 export type Stretch = { readonly first: Snapshot; readonly last: Observation };
@@ -43,6 +44,7 @@ export function observe({ folds, world }: Kernel, time: Nanoseconds): Observatio
   return {
     ...takeSnapshot(fold.value as Counters, worldView, time),
     backlogs: new Map(consumers.map((part) => [part.name, locateBacklog(part, locator)])),
+    down: worldView.nodes.filter((node) => !worldView.isUp(node)),
     takenOut: [...new Set(worldView.nodes.flatMap((node) => listTakenOut(worldView, node)))],
   };
 }

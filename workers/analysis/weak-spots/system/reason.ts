@@ -129,6 +129,9 @@ function describeGap(
 ): Clause[] {
   const callee = scene.parts.find(({ name }) => name === place.part);
   if (!callee || !isNeeded) return [];
+  if (scene.failure.kind === 'region' && callee.nodes.every((node) => scene.stretch.last.down.includes(node))) {
+    return [{ key: 'reason.one-region', slots: { ...slots, region: scene.failure.name } }];
+  }
   const isRefused = ['down', 'erring'].includes(place.reason);
   const hasEnded = isRefused || timeout < scene.finding.lateAfterMs * MILLISECOND;
   const isCalled = (node: NodeId): boolean => rateOfCalls(scene.usual, 'calls', ({ to }) => to === node) > 0;
@@ -167,7 +170,9 @@ function describeMessages({ node, part, reason }: Place, { failure, finding, par
   if (reason === 'erring') return [{ key: 'reason.messages.errors', slots, label: 'erring' }];
   if (failure.kind === 'link') return isLost ? [] : [{ key: 'reason.messages.link', slots }];
   if (reason !== 'down' && reason !== 'paused') {
-    return isConsumer && !isLost ? [{ key: 'reason.messages.backlog', slots, label: 'queue' }] : [];
+    return isConsumer
+      ? [{ key: 'reason.messages.backlog', slots: { node: node === failure.target ? node : part }, label: 'queue' }]
+      : [];
   }
   return [isLost ? { key: 'reason.messages.lost', slots, label: 'lost' } : { key: 'reason.messages.wait', slots }];
 }
@@ -211,7 +216,8 @@ export function describePlace(place: Place, scene: Scene): Clause[] {
   } = scene;
   const { via, node, reason } = place;
   const origin = { part: partName(worldView, via[0] ?? node) };
-  const isLost = kind === 'lost' && group.unit === 'messages' && (via.length > 0 || reason === 'erring');
+  const isLost =
+    kind === 'lost' && group.unit === 'messages' && (via.length > 0 || ['erring', 'waiting'].includes(reason));
   const givesUp = rateOfJobs(scene.stretch, 'failed', [via[0] ?? node]) > 0;
   const spread: Clause[] = isLost
     ? [{ key: givesUp ? 'reason.skips' : 'reason.expires', slots: origin }]

@@ -4,6 +4,7 @@ import { objectIn } from '../../../core/model/recorded.ts';
 import { MILLISECOND, writeDuration, type Nanoseconds } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { isBroker } from '../../../protocols/systems/parts/brokers.ts';
+import { FAILOVER_DEFAULT } from '../../../protocols/systems/parts/kinds.ts';
 import { listCalls } from '../../../protocols/systems/parts/calls.ts';
 import {
   callersOf,
@@ -33,6 +34,8 @@ export type Design = {
   readonly parts: readonly Part[];
   readonly written: JsonObject;
   readonly healthy: HealthyRun;
+  /** The regions in which instances other than clients run. */
+  readonly regions: readonly string[];
   readonly lateAfter: Nanoseconds;
 };
 
@@ -167,6 +170,9 @@ function instances({ parts, healthy }: Design, part: Part, factor = 1): Remedy |
   if (is === 'clients' || is === 'router') return null;
   const { max } = objectIn(settings['autoscaling']);
   const present = max ? healthy.instancesOf(name) : numberOf(part, 'count');
+  if (is === 'database' && present > 1 && (numberOf(part, 'failover') || Infinity) > FAILOVER_DEFAULT) {
+    return atEach([part], 'fix.failover', { failover: writeDuration(FAILOVER_DEFAULT) }, { key: 'note.quick' });
+  }
   if (is === 'database') {
     const time = formatTime(numberOf(part, 'failover') / MILLISECOND);
     return atEach([part], 'fix.replica', { count: present + 1 }, { key: 'note.failover', slots: { time } });
@@ -240,7 +246,8 @@ function listAt(design: Design, part: Part, isSilent: boolean): Combination[] {
 function enlarged(design: Design, part: Part, factor: number): Remedy | null {
   if (part.is !== 'database') return instances(design, part, factor);
   const connections = Math.ceil(numberOf(part, 'connections') * factor);
-  return atEach([part], 'fix.connections', { connections }, { key: 'note.larger' });
+  const workers = Math.ceil(numberOf(part, 'workers') * factor);
+  return atEach([part], 'fix.connections', { connections, ...(workers > 0 && { workers }) }, { key: 'note.larger' });
 }
 
 function largerPool(part: Part, factor: number): Remedy | null {
@@ -261,6 +268,27 @@ function listForOverload(design: Design, part: Part, factor: number, path: reado
   return [[queue], ...sizes, [budget], [queue, budget]];
 }
 
+/** Puts every second instance of a part into another region than the lost one. */
+function listForRegion(design: Design, part: Part, lost: string): Combination[] {
+  const other = design.regions.findLast((region) => region !== lost);
+  if (other === undefined || isBroker(part)) return [];
+  const spread = {
+    title: { key: 'fix.regions', slots: { part: part.name, other } },
+    set: { [`${part.name}.region`]: `${lost},${other}` },
+  } as const;
+  const more = instancesOf(part).length === 1 ? instances(design, part) : null;
+  return [
+    [more, spread],
+    [more, spread, retry(design, part)],
+  ];
+}
+
+function gentlerUpdate(part: Part): Remedy | null {
+  if (controlPlaneOf(part) === null) return atEach([part], 'fix.rolling', READINESS);
+  const takesOut = numberOf(part, 'maxUnavailable') > 0 || numberOf(part, 'maxSurge') === 0;
+  return takesOut ? atEach([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 }) : null;
+}
+
 /** Each entry is one change to try, the smallest first. */
 export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const { parts: owners, cause, fault } = spot;
@@ -274,7 +302,6 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     (part) => part.consumes?.length && numberOf(part, 'messageRetries') < MESSAGE_RETRIES,
   );
   const retried = atEach(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, { key: 'note.waits' });
-  const unmanaged = fault === 'deploy' ? named(owners).filter((part) => controlPlaneOf(part) === null) : [];
   const combinations = [
     ...named([owners.at(-1), cause?.path.at(-1)]).flatMap((part) => [
       ...listAt(design, part, isSilent),
@@ -284,7 +311,10 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ...named([cause?.overload?.part]).flatMap((part) => listForOverload(design, part, cause!.overload!.factor, path)),
     ...path.flatMap((part) => GROWTH.map((factor) => [largerPool(part, factor)])),
     [retried],
-    [atEach(unmanaged, 'fix.rolling', READINESS)],
+    ...named(fault === 'deploy' ? owners : []).map((part) => [gentlerUpdate(part)]),
+    ...named(spot.kind === 'region' ? [cause?.path.at(-1)] : []).flatMap((part) =>
+      listForRegion(design, part, spot.target),
+    ),
     [
       atEach(
         design.parts.filter((part) => settingOf(part, 'probe')),

@@ -142,6 +142,30 @@ function partTargets(document: JsonObject): [string, Target][] {
   return clients.length > 0 ? [['scale', scale], ...own] : own;
 }
 
+/** A part's own `region` replaces its entries among `regions`. */
+function regionTargets(document: JsonObject): [string, Target][] {
+  const place = (before: JsonObject, name: string, region: Json): JsonObject => {
+    const written = objectOf(before['parts'])[name];
+    const part = { ...(typeof written === 'string' ? { is: written } : objectOf(written)), region };
+    return Object.entries(objectOf(before['regions']))
+      .filter(([, members]) => [members].flat().includes(name))
+      .reduce(
+        (changed, [each, members]) =>
+          withValue(
+            changed,
+            ['regions', each],
+            [members].flat().filter((one) => one !== name),
+          ),
+        withValue(before, ['parts', name], part),
+      );
+  };
+  const shape = { type: 'text', list: true, default: [] } as const;
+  return Object.keys(objectOf(document['parts'])).map((name) => [
+    `${name}.region`,
+    { shape, key: 'region', present: null, set: (before, value) => place(before, name, value) },
+  ]);
+}
+
 /** The counts among `nodes` and `regions`. */
 function countTargets({ topology, processes }: Scenario, document: JsonObject): [string, Target][] {
   const servers = processes.find(({ config }) => config['servedBy'])?.config['servers'];
@@ -192,6 +216,7 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
     ...ofLinks(['between'], linkValues),
     ...countTargets(scenario, document),
     ...partTargets(document),
+    ...regionTargets(document),
     ...clientTargets(scenario, document, registry),
     ...targetsAt(
       '',
@@ -334,8 +359,11 @@ export function undeclaredParameters(scenario: Scenario, registry: Registry): re
   if (!document) return [];
   const targets = targetsOf(scenario, document, registry);
   const prefixes = entriesOfRun(document['run']).map(([name]) => `${name}.`);
-  const isOffered = ([name, { shape }]: readonly [string, Target]): boolean =>
-    rangeOfSetting({ shape }, 'shape') !== undefined && !prefixes.some((prefix) => targets.has(prefix + name));
+  // On the page, regions are chosen in the diagram.
+  const isOffered = ([name, { shape, key }]: readonly [string, Target]): boolean =>
+    key !== 'region' &&
+    rangeOfSetting({ shape }, 'shape') !== undefined &&
+    !prefixes.some((prefix) => targets.has(prefix + name));
   const names = [...targets].filter(isOffered).map(([name]) => name);
   return declaring(scenario, names, registry).parameters.slice(scenario.parameters.length);
 }

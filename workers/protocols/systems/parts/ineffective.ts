@@ -101,7 +101,7 @@ function commonRules(parts: readonly Part[], part: Part): readonly Rule[] {
     [['rate', 'arrivals', 'trace'], 'users: 0', isOpenLoop],
     [['killAfter', 'restartedBy'], 'restartBackOff', isRestarted],
     [['probe'], 'deregisterAfter', controlPlaneOf(part) !== null || callersOf(parts, part).some(checksByHttp)],
-    [['readyAfter'], 'restartBackOff', isRestarted || 'isUpdated' in part || 'autoscaling' in part.settings],
+    [['readyAfter'], 'restartBackOff', controlPlaneOf(part) !== null],
     [['coldFactor'], 'warmUp', numberOf(part, 'warmUp') > 0],
     [['shape'], 'distribution: log-normal | pareto', hasShape],
     [['waitForPublish'], 'publishes', (part.publishes ?? []).length > 0],
