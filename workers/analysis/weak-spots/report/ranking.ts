@@ -48,13 +48,13 @@ export function rankSpots(spots: readonly Spot[]): Spot[] {
   return [...worst.values()].sort(compareSpots);
 }
 
-/** The spot that a summary names: the first, but in a near tie a node instead of one of its links. */
+/** The spot that a summary names: the first, but in a near tie no cut link and no errors, which have fewer fixes. */
 export function findWorst(ranked: readonly Spot[]): Spot | undefined {
   const { harmful } = sortOut(ranked);
   const [first] = harmful;
   const isAsBad = (spot: Spot): boolean =>
     gravityOf(spot) === gravityOf(first!) && spot.failedShare > 0.9 * first!.failedShare;
-  return harmful.find((spot) => spot.kind !== 'link' && isAsBad(spot)) ?? first;
+  return harmful.find((spot) => spot.fault !== 'cut' && spot.fault !== 'errors' && isAsBad(spot)) ?? first;
 }
 
 /** The most severe failure of any of these nodes or links, or of their equivalents. */
