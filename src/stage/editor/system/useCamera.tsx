@@ -36,7 +36,7 @@ export function useCamera(sheet: RefObject<HTMLElement | null>, bounds: Box, con
   };
   const middle = { x: bounds.x + bounds.width / 2, y: bounds.y + bounds.height / 2 };
   // An empty diagram has no bounds.
-  const fitted = content === 0 ? identity : centre(middle, Math.min(SCALE.fitted, fitting));
+  const fitted = Number.isFinite(middle.x) ? centre(middle, Math.min(SCALE.fitted, fitting)) : identity;
   const { k, x, y } = chosen?.key === key ? chosen.transform : fitted;
   useEffect(() => {
     const behaviour = zoom<HTMLElement, unknown>()
