@@ -6,7 +6,7 @@ import type { Detours } from '../core/contract/types.ts';
 import { seedKey } from '../core/kernel/draws.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
 import { linksOfFlow } from '../core/kernel/network.ts';
-import type { Steps, Tape } from '../core/tape/tape.ts';
+import type { Pausable, Tape } from '../core/tape/tape.ts';
 import { copyWorld, findNode, type World } from '../core/kernel/world.ts';
 import type { DataStream } from '../core/model/presentation/chart.ts';
 import type { Intervention } from '../core/model/intervention.ts';
@@ -20,7 +20,7 @@ const PAUSE_EVENTS = 16;
 const PART_MIN = 0.005;
 
 /** The world at quiescence after this action alone. */
-function* restOf({ setup }: Tape, world: World, action: Intervention | null): Steps<World | null> {
+function* restOf({ setup }: Tape, world: World, action: Intervention | null): Pausable<World | null> {
   const done = setup.interventions.slice(0, world.intervention);
   const interventions = action
     ? [...done, { id: 'detours', at: { time: world.time, done: world.done, order: done.length }, do: action }]
@@ -50,7 +50,7 @@ function carried(
   return { links, stranded };
 }
 
-export function* detoursOf(tape: Tape, event: number, link: LinkId): Steps<Detours | null> {
+export function* detoursOf(tape: Tape, event: number, link: LinkId): Pausable<Detours | null> {
   const kernel = yield* tape.kernelAt(event + 1);
   if (!kernel) return null;
   const { world, folds, worldView } = kernel;

@@ -9,7 +9,7 @@ import {
 import type { Linearization } from '../core/linearizability/register-search.ts';
 import type { ClientOperation, OperationHistory, OperationOrder } from '../core/contract/types.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
-import type { Steps } from '../core/tape/tape.ts';
+import type { Pausable } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import type { Json } from '../core/util/json.ts';
@@ -38,7 +38,7 @@ export class OperationsReader {
   }
 
   /** @param end The first event that is not read. */
-  *read(end: number): Steps<OperationHistory> {
+  *read(end: number): Pausable<OperationHistory> {
     while (this.#hasClients && this.#kernel.world.event < end) {
       const event = this.#kernel.step();
       if (!event) break;

@@ -13,7 +13,7 @@ import {
   type StepTables,
 } from '../core/model/presentation/steps.ts';
 import type { NodeId } from '../core/model/topology.ts';
-import type { Steps } from '../core/tape/tape.ts';
+import type { Pausable } from '../core/tape/tape.ts';
 
 /** Events between two yields. */
 const PAUSE_EVENTS = 64;
@@ -74,7 +74,7 @@ export class StepsReader {
 }
 
 /** Computes a run again, and reads its tables after the event `last`. */
-export function* stepTablesAt(setup: Setup, last: number): Steps<StepTables> {
+export function* stepTablesAt(setup: Setup, last: number): Pausable<StepTables> {
   const recorder = stepRecorderOf(setup);
   if (!recorder) return { tables: [], isCut: false };
   const reader = new StepsReader(recorder);

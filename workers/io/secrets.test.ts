@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { say, temporaryFile } from '../cli/testing/terminal.ts';
 import { catalog } from '../protocols/registry.ts';
-import type { Answer, RunInfo } from '../service/contract.ts';
+import type { Result, RunInfo } from '../service/contract.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { readLink } from './recordings/share.ts';
 import { readTrace } from './scenarios/trace.ts';
@@ -120,9 +120,9 @@ const holdsSecret = (text: string): boolean =>
 
 const simulator = createSimulator(catalog);
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
 }
 
 async function leaksOf({ run }: RunInfo): Promise<{ readonly link: boolean; readonly file: boolean }> {

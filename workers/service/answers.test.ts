@@ -4,10 +4,10 @@ import { PreparedAnswer } from '../analysis/answer/prepared.ts';
 import type { Intervention } from '../core/model/intervention.ts';
 import { MILLISECOND } from '../core/model/time.ts';
 import { catalog } from '../protocols/registry.ts';
-import type { Answer, BranchId } from './contract.ts';
+import type { Result, BranchId } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
-function valueOf<Value>(answer: Answer<Value>): Value {
+function valueOf<Value>(answer: Result<Value>): Value {
   if (!answer.ok) throw new Error(answer.problem.key);
   return answer.value;
 }

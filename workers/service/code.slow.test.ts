@@ -5,15 +5,15 @@ import type { Intervention } from '../core/model/intervention.ts';
 import { ring } from '../io/code/testing/ring.ts';
 import { createCatalog } from '../protocols/catalog.ts';
 import { familyLoaders } from '../protocols/families.ts';
-import { CONTRACT_VERSION, type Answer, type BranchEdit, type Simulator } from './contract.ts';
+import { CONTRACT_VERSION, type Result, type BranchEdit, type Simulator } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
 const catalog = createCatalog(familyLoaders);
 const small = ring.replace("name: 'ring-election',", "name: 'small', scenario: { nodes: 3 },");
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
 }
 
 const added = (action: Intervention): BranchEdit => ({ kind: 'add', at: { time: 1e7, done: 0, order: 0 }, do: action });

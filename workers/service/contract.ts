@@ -16,7 +16,7 @@ import type { Progress, Task } from '../core/contract/progress.ts';
 import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
 import type { BranchAnswer, Compared } from '../core/contract/answer.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
-import type { Answer, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
+import type { Result, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from '../core/contract/search.ts';
 import type {
   Detours,
@@ -81,7 +81,7 @@ export type Blocked = { readonly blockedBy: RunningCode | null; readonly isStopp
 export interface Simulator {
   /** The handshake. Answers at once with the worker's `CONTRACT_VERSION`. */
   hello(version: number, mayRun?: MayRun): Promise<{ readonly version: number }>;
-  open(request: OpenRequest): Promise<Answer<RunInfo>>;
+  open(request: OpenRequest): Promise<Result<RunInfo>>;
   /** The protocols, each with a way to assign its roles to nodes, that the user can run on a hand-drawn network. */
   offers(): Promise<readonly Offer[]>;
   /** A branch's scenario in the short form, with the positions of its parts if these are given. */
@@ -89,15 +89,15 @@ export interface Simulator {
   /**
    * Parses and expands the text of a short-form scenario. On failure, the problem lists each error with its position.
    */
-  readShort(text: string): Promise<Answer<Scenario>>;
+  readShort(text: string): Promise<Result<Scenario>>;
   /** Expands a parsed short-form scenario into a full scenario. */
-  expand(document: JsonObject): Promise<Answer<Scenario>>;
+  expand(document: JsonObject): Promise<Result<Scenario>>;
   /** The Maelstrom challenges for which the user can write a node, each with starter code. */
   nodeChallenges(): Promise<readonly NodeChallenge[]>;
   /** Decodes a text file in any supported encoding. */
-  readText(bytes: Uint8Array): Promise<Answer<string>>;
-  summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Answer<FileSummary>>;
-  openFile(request: OpenFileRequest): Promise<Answer<RunInfo>>;
+  readText(bytes: Uint8Array): Promise<Result<string>>;
+  summarize(name: string, bytes: OpenFileRequest['bytes']): Promise<Result<FileSummary>>;
+  openFile(request: OpenFileRequest): Promise<Result<RunInfo>>;
   /**
    * Reads a chunk (a block of consecutive events). With a `port`, the chunk's large arrays are sent through the port in
    * parts, followed by null, and are empty in the result: one large message would block the page.
@@ -121,7 +121,7 @@ export interface Simulator {
    * - Reading a capture file fails.
    */
   stop(task: Task): Promise<void>;
-  branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Answer<BranchInfo>>;
+  branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Result<BranchInfo>>;
   index(run: RunId, branch: BranchId): Promise<TapeIndex>;
   /** Makes the worker simulate a branch in the background up to `time`. Resolves at once. */
   computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void>;
@@ -151,7 +151,7 @@ export interface Simulator {
    * How a branch differs from another run, found by simulating both to their end.
    * @returns null if there is nothing to compare with, or a newer request for the same run cancelled this one
    */
-  answer(run: RunId, branch: BranchId, compared: Compared): Promise<Answer<BranchAnswer | null>>;
+  answer(run: RunId, branch: BranchId, compared: Compared): Promise<Result<BranchAnswer | null>>;
   /**
    * The key steps of a branch: from its last action on, or else from the time at which the scenario opens.
    * @param beside run B of a pair, whose run A is `run`
@@ -189,14 +189,14 @@ export interface Simulator {
     filter: string,
     first: number,
     fields?: readonly string[],
-  ): Promise<Answer<PacketList>>;
+  ): Promise<Result<PacketList>>;
   /**
    * The bytes and layers of a packet, with the changes and damage up to `event` (default: all).
    * @returns null if the packet has not been on a link
    */
   packet(run: RunId, branch: BranchId, packet: PacketId, event?: number): Promise<PacketDetail | null>;
   /** For a run that replays a capture: an editable scenario with the same hosts, delays, sizes and rates. */
-  simulate(run: RunId, manifests?: { readonly name: string; readonly bytes: Uint8Array }): Promise<Answer<Scenario>>;
+  simulate(run: RunId, manifests?: { readonly name: string; readonly bytes: Uint8Array }): Promise<Result<Scenario>>;
   /**
    * Exports the packets of the events computed so far as a file.
    * @returns null if the export was stopped
@@ -224,32 +224,32 @@ export interface Simulator {
    */
   share(run: RunId, branch: BranchId, playhead: number, extras?: RecordingExtras): Promise<string | null>;
   /** Opens a share link. */
-  openLink(link: string): Promise<Answer<RunInfo>>;
+  openLink(link: string): Promise<Result<RunInfo>>;
   /** Serialises a scenario or a recording, and checks that the file can be opened again. */
-  save(document: Json): Promise<Answer<Uint8Array<ArrayBuffer>>>;
+  save(document: Json): Promise<Result<Uint8Array<ArrayBuffer>>>;
   /**
    * Opens a recording that the page has autosaved. The recording is validated like a file, but without the limits on
    * length.
    */
-  openRecording(recording: Json): Promise<Answer<RunInfo>>;
+  openRecording(recording: Json): Promise<Result<RunInfo>>;
   /** Validates an autosaved recording and migrates it to the current version, without running it. */
-  readRecording(recording: Json): Promise<Answer<Recording>>;
+  readRecording(recording: Json): Promise<Result<Recording>>;
   /**
    * Searches for violations: runs the scenario with random faults, once for each seed. Blocks the worker, so the caller
    * uses a separate worker.
    */
-  hunt(request: HuntRequest, seeds: readonly number[]): Promise<Answer<readonly HuntOutcome[]>>;
+  hunt(request: HuntRequest, seeds: readonly number[]): Promise<Result<readonly HuntOutcome[]>>;
   /**
    * Records the failure of a seed.
    * @param small whether to shrink the failure first, which takes some hundred runs
    * @returns null if the seed does not fail
    */
-  counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Answer<Counterexample | null>>;
+  counterexample(request: HuntRequest, seed: number, small: boolean): Promise<Result<Counterexample | null>>;
   /**
    * Runs the model checker until it has found `states` states. Blocks the worker. A null `request` continues the
    * previous search.
    */
-  explore(request: ExploreRequest | null, states: number): Promise<Answer<Explored>>;
+  explore(request: ExploreRequest | null, states: number): Promise<Result<Explored>>;
   /**
    * The shortest path to the first violation that `explore` found, as a replayable run; null if there is no violation,
    * or the simulator cannot reproduce the path.
@@ -257,18 +257,18 @@ export interface Simulator {
   exploredWay(): Promise<Counterexample | null>;
   /** The settings that a sweep can vary in a scenario which has been opened. */
   variables(request: OpenRequest): Promise<readonly Variable[]>;
-  planSweep(request: SweepRequest): Promise<Answer<SweepPlan>>;
+  planSweep(request: SweepRequest): Promise<Result<SweepPlan>>;
   /** Measures one run of a sweep. Blocks the worker, so the caller uses separate workers. */
-  sweepRun(request: OpenRequest, method: SweepMethod): Promise<Answer<Measurement>>;
+  sweepRun(request: OpenRequest, method: SweepMethod): Promise<Result<Measurement>>;
   /** Lets a scenario settle, and lists its single failures. Blocks the worker, as does trying one. */
-  planWeakSpots(request: OpenRequest): Promise<Answer<WeakSpotPlan>>;
-  tryFailure(request: OpenRequest, terms: TrialTerms, trial: FailureTrial): Promise<Answer<Spot>>;
+  planWeakSpots(request: OpenRequest): Promise<Result<WeakSpotPlan>>;
+  tryFailure(request: OpenRequest, terms: TrialTerms, trial: FailureTrial): Promise<Result<Spot>>;
   /** Tries remedies against a weak spot of a system. Blocks the worker for some seconds. */
-  findFixes(request: OpenRequest, spot: Spot): Promise<Answer<Fixes>>;
+  findFixes(request: OpenRequest, spot: Spot): Promise<Result<Fixes>>;
   /** @returns the report as HTML */
-  writeReport(request: OpenRequest, report: ReportRequest): Promise<Answer<string>>;
+  writeReport(request: OpenRequest, report: ReportRequest): Promise<Result<string>>;
   /** Finds where each step of a lesson happens, by simulating a branch's scenario in a separate run. */
-  planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Answer<readonly PlannedStep[]>>;
+  planLesson(run: RunId, branch: BranchId, lesson: Lesson): Promise<Result<readonly PlannedStep[]>>;
   /**
    * Translates an action that the scenario suggests to the user into the interventions to apply in `branch`, with the
    * playhead at `now`.
@@ -278,7 +278,7 @@ export interface Simulator {
     branch: BranchId,
     suggestion: Suggestion,
     now: Nanoseconds,
-  ): Promise<Answer<PlannedSuggestion>>;
+  ): Promise<Result<PlannedSuggestion>>;
   /** Judges whether a learner's attempt solves a lesson's task on the scenario of a branch. */
   judgeTask(run: RunId, branch: BranchId, task: LessonTask, start: TaskStart, attempt: Attempt): Promise<Verdict>;
   /** Grades a learner's responses to a lesson, step by step, as `netsplit grade` does. */
@@ -287,6 +287,6 @@ export interface Simulator {
     branch: BranchId,
     lesson: Lesson,
     responses: readonly Response[],
-  ): Promise<Answer<readonly StepMark[]>>;
+  ): Promise<Result<readonly StepMark[]>>;
   close(run: RunId): Promise<void>;
 }

@@ -4,10 +4,10 @@ import type { Intervention } from '../core/model/intervention.ts';
 import { SECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { catalog } from '../protocols/registry.ts';
-import { keptBy, recordedBranches, type Answer, type BranchEdit } from './contract.ts';
+import { keptBy, recordedBranches, type Result, type BranchEdit } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
-function valueOf<Value>(answer: Answer<Value>): Value {
+function valueOf<Value>(answer: Result<Value>): Value {
   if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
   return answer.value;
 }

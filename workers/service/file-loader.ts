@@ -1,7 +1,7 @@
 /** Reads the files that the page hands over. Captures and traces are read in slices, with progress, and can be stopped. */
 import type { PickedFile } from '../core/model/attachment.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import type { Steps } from '../core/tape/tape.ts';
+import type { Pausable } from '../core/tape/tape.ts';
 import {
   withAttachment,
   withAttachments,
@@ -104,7 +104,7 @@ export class FileLoader {
    */
   async #perform<Result>(reading: Reading<Result>): Promise<Result> {
     let fraction = 0;
-    function* steps(): Steps<{ readonly result: Result }> {
+    function* steps(): Pausable<{ readonly result: Result }> {
       for (let next = reading.next(); ; next = reading.next()) {
         if (next.done === true) return { result: next.value };
         fraction = next.value;

@@ -1,10 +1,10 @@
 /** Compares a reopened run with its recording. */
-import type { Steps } from '../core/tape/tape.ts';
+import type { Pausable } from '../core/tape/tape.ts';
 import { networkFindings, violationFindings, type Finding } from '../io/recordings/replay-report.ts';
 import type { Run } from './run.ts';
 
 /** Reports whether the recording's violations still happen. Computes the recorded branch to its end. */
-export function* runFindings(run: Run, isSameTape: boolean): Steps<Finding[]> {
+export function* runFindings(run: Run, isSameTape: boolean): Pausable<Finding[]> {
   const { recorded } = run;
   const branch = recorded && run.branch(recorded.branch);
   if (!branch) return [];

@@ -1,6 +1,6 @@
 import { recordedBranches } from '../core/contract/recorded-branches.ts';
 import { behavioursOf } from '../core/kernel/protocols.ts';
-import type { Steps } from '../core/tape/tape.ts';
+import type { Pausable } from '../core/tape/tape.ts';
 import type { BranchId, Recording } from './contract.ts';
 import type { Branch, Run } from './run.ts';
 import { progressInEvents, untracked, type Track } from './tasks.ts';
@@ -19,7 +19,7 @@ export function* recordRun(
   playhead: number,
   track: Track = untracked,
   undone?: readonly BranchId[],
-): Steps<Recording> {
+): Pausable<Recording> {
   const infos = run.branches.map((branch) => branch.info);
   const recorded = recordedBranches(run.scenario, infos, info.branch, undone);
   const events = Math.max(playhead + 1, Math.min(tape.events, EVENTS_DIGESTED));

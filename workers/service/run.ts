@@ -5,7 +5,7 @@ import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols } from '../io/recordings/changed-protocols.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../core/tape/keyframes.ts';
-import { interventionsAfterEdit, Tape, type Steps } from '../core/tape/tape.ts';
+import { interventionsAfterEdit, Tape, type Pausable } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/protocols.ts';
 import { headlineSubject } from '../core/kernel/accounts.ts';
@@ -138,7 +138,7 @@ export class Run {
    * Creates a branch, and computes it up to the first event that may differ from its parent's.
    * @throws InputError if an edited message is not valid in its protocol
    */
-  *fork(parent: Branch, edit: Exclude<BranchEdit, { kind: 'draw' }>, track = untracked): Steps<BranchInfo> {
+  *fork(parent: Branch, edit: Exclude<BranchEdit, { kind: 'draw' }>, track = untracked): Pausable<BranchInfo> {
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
     const tape = parent.tape.fork(interventions);
@@ -210,7 +210,7 @@ export class Run {
   }
 
   /** Computes a branch's events up to the time `branch.wanted`, but at most `EVENTS_AHEAD_MAX` of them. */
-  *ahead(branch: Branch): Steps<null> {
+  *ahead(branch: Branch): Pausable<null> {
     for (let count = 1; branch.tape.events < EVENTS_AHEAD_MAX; count++) {
       if (!branch.tape.advance(branch.wanted)) return null;
       if (count % 16 === 0) yield;

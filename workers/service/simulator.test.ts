@@ -1,6 +1,6 @@
 // The service that the page talks to, as it runs in Node.
 import { describe, expect, test } from 'vitest';
-import { CONTRACT_VERSION, type Answer, type RunInfo, type Simulator } from './contract.ts';
+import { CONTRACT_VERSION, type Result, type RunInfo, type Simulator } from './contract.ts';
 import type { Json } from '../core/util/json.ts';
 import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import { createSimulator } from './simulator.ts';
@@ -12,9 +12,9 @@ import { catalogOf } from '../dev/testing/catalog.ts';
 const scenario = chatterScenario(lineOf(['a', 'b', 'c']), {}, { id: 'message-chatter', horizon: 200 * MILLISECOND });
 const at = { time: 10 * MILLISECOND, done: 0, order: 0 };
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(answer.problem.key);
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(result.problem.key);
+  return result.value;
 }
 
 async function opened(): Promise<{ simulator: Simulator; run: RunInfo['run'] }> {
@@ -50,8 +50,8 @@ describe('opening', () => {
   test('what is wrong comes back as a problem to read, not as an exception', async () => {
     const simulator = createSimulator(catalogOf(chatterRegistry));
     for (const request of [{ scenario: 'nothing' }, { scenario: { version: 1 } }, { scenario: [] }]) {
-      const answer = await simulator.open(request);
-      expect(answer).toMatchObject({ ok: false, problem: { key: expect.any(String), args: expect.any(Object) } });
+      const result = await simulator.open(request);
+      expect(result).toMatchObject({ ok: false, problem: { key: expect.any(String), args: expect.any(Object) } });
     }
   });
 

@@ -1,6 +1,6 @@
 // Work that a person waits for says how far it has come, and can be stopped.
 import { expect, test } from 'vitest';
-import type { Answer, Progress, Simulator, Task } from './contract.ts';
+import type { Result, Progress, Simulator, Task } from './contract.ts';
 import { SECOND } from '../core/model/time.ts';
 import { createSimulator } from './simulator.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
@@ -8,9 +8,9 @@ import { catalogOf } from '../dev/testing/catalog.ts';
 
 const scenario = { ...ringScenario(5), horizon: 2 * SECOND };
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(answer.problem.key);
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(result.problem.key);
+  return result.value;
 }
 
 async function opened(): Promise<{ simulator: Simulator; run: string }> {

@@ -1,13 +1,13 @@
 /** Tracks the progress of the tasks that a user waits for, and stops them. */
 import type { Progress, Task } from './contract.ts';
-import type { Steps, Tape } from '../core/tape/tape.ts';
+import type { Pausable, Tape } from '../core/tape/tape.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 
 /**
  * Wraps a generator so that its progress is reported while it runs.
  * @returns the generator's result; null if it was stopped
  */
-export type Track = <Result>(work: Steps<Result>, progress: () => Progress) => Steps<Result | null>;
+export type Track = <Result>(work: Pausable<Result>, progress: () => Progress) => Pausable<Result | null>;
 
 /** Runs work without reporting its progress. */
 export const untracked: Track = (work) => work;
@@ -36,16 +36,16 @@ export class Tasks {
   }
 
   /** Wraps a generator so that it reports its progress, but cannot be ended by `stop`. */
-  reported<Result>(task: Task, work: Steps<Result>, progress: () => Progress): Steps<Result | null> {
+  reported<Result>(task: Task, work: Pausable<Result>, progress: () => Progress): Pausable<Result | null> {
     return this.#track(task, work, progress, () => false);
   }
 
   *#track<Result>(
     task: Task,
-    work: Steps<Result>,
+    work: Pausable<Result>,
     progress: () => Progress,
     isStopped: () => boolean,
-  ): Steps<Result | null> {
+  ): Pausable<Result | null> {
     try {
       for (;;) {
         const next = work.next();

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type {
-  Answer,
+  Result,
   BranchId,
   Measures,
   Opening,
@@ -54,7 +54,7 @@ const taken = new Map<string, Poster | null>();
 /** Opens a temporary run, and takes its picture after one event. */
 async function pictureOf(
   simulator: Simulator,
-  opened: Answer<RunInfo>,
+  opened: Result<RunInfo>,
   where: (run: RunInfo) => Promise<Moment>,
 ): Promise<Poster | null> {
   if (!opened.ok) return null;

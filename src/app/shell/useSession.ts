@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Answer, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
+import type { Result, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
@@ -46,10 +46,10 @@ export function useSession(
       await client.restart();
       if (left) return;
       const start = readStartOptions();
-      const answer = await createSession(client, source, { loadProtocolsOf: loadProtocolsOfRun, paused: start.paused });
-      if (answer.ok) await loadProtocolsOfRun(answer.value.store.getState().info);
-      if (!answer.ok) return setOpened({ kind: 'refused', problem: answer.problem });
-      const session = answer.value;
+      const result = await createSession(client, source, { loadProtocolsOf: loadProtocolsOfRun, paused: start.paused });
+      if (result.ok) await loadProtocolsOfRun(result.value.store.getState().info);
+      if (!result.ok) return setOpened({ kind: 'refused', problem: result.problem });
+      const session = result.value;
       if (left) return session.close();
       current.current = session;
       session.store.setState({ calm: isFirstRoute() && !embedding });
@@ -75,7 +75,7 @@ export function useSession(
   }, [client, source, stop]);
   useStartOptions(opened);
   const stand = useCallback(
-    async (open: (session: OpenSession, module: typeof Beside) => Promise<Answer<Pair>>): Promise<void> => {
+    async (open: (session: OpenSession, module: typeof Beside) => Promise<Result<Pair>>): Promise<void> => {
       if (opened.kind !== 'open' || opened.pair || comparing.current) return;
       comparing.current = true;
       opened.session.store.setState({ calm: false });
@@ -143,22 +143,22 @@ function secondOf(recorded: Recorded, source: Source): Source | null {
 /** Opens a second run beside a session, loading the code on demand. The session reports any problem. */
 async function beside(
   session: OpenSession,
-  open: (module: typeof Beside) => Promise<Answer<Pair>>,
+  open: (module: typeof Beside) => Promise<Result<Pair>>,
 ): Promise<Pair | null> {
   const module = await importWithRetry(() => import('../../panels/compare/second-run.ts'));
   try {
-    const answer = await open(module);
-    if (answer.ok) {
+    const result = await open(module);
+    if (result.ok) {
       // Copy the user's node positions, so that a drawing looks the same in both runs.
       const { info, positions } = session.store.getState();
       if (info.scenario.runs) {
-        answer.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
+        result.value.runs[1].store.setState((own) => ({ positions: { ...positions, ...own.positions } }));
       }
       // The second run may use other protocols than the first.
-      await Promise.all(answer.value.runs.map(({ store }) => loadProtocolsOfRun(store.getState().info)));
-      return answer.value;
+      await Promise.all(result.value.runs.map(({ store }) => loadProtocolsOfRun(store.getState().info)));
+      return result.value;
     }
-    session.store.setState({ problem: answer.problem });
+    session.store.setState({ problem: result.problem });
   } catch (error) {
     // A crash of the worker has been reported already.
     if (session.store.getState().stoppedAt === null) throw error;

@@ -101,9 +101,9 @@ function Form({ session, scenario, variables, experiment }: FormProps): ReactNod
   const isRunning = experiment?.isRunning === true;
   const [expected, setExpected] = useState((scenario.expect ?? usualExpectations).join(', '));
   const start = async (): Promise<void> => {
-    const answer = await session.simulator.planSweep({ scenario, ...asked });
-    refuse(answer.ok ? null : answer.problem);
-    if (answer.ok) startExperiment({ ...session.store.getState().info, scenario }, asked, answer.value);
+    const result = await session.simulator.planSweep({ scenario, ...asked });
+    refuse(result.ok ? null : result.problem);
+    if (result.ok) startExperiment({ ...session.store.getState().info, scenario }, asked, result.value);
   };
   const varied = variables.find(({ parameter }) => parameter.name === asked.vary[0]?.name)?.parameter;
   const limited = typeof varied?.default === 'number' ? varied : undefined;
@@ -111,13 +111,13 @@ function Form({ session, scenario, variables, experiment }: FormProps): ReactNod
     if (!limited) return;
     const expect = expected.split(/[,，]/).map((each) => each.trim());
     const vary = [{ name: limited.name, values: labelValue(limited, Number(limited.default)) }];
-    const answer = await session.simulator.planSweep({ scenario, ...asked, vary, expect });
-    refuse(answer.ok ? null : answer.problem);
-    if (answer.ok) {
+    const result = await session.simulator.planSweep({ scenario, ...asked, vary, expect });
+    refuse(result.ok ? null : result.problem);
+    if (result.ok) {
       startLimitSearch(
         { ...session.store.getState().info, scenario: { ...scenario, expect } },
         asked,
-        answer.value,
+        result.value,
         limited,
       );
     }

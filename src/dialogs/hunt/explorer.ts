@@ -52,9 +52,9 @@ export async function explore({ simulator, request, most, now, tell }: Exploring
   let wanted = Math.min(PIECE_FIRST, most);
   for (let asked: ExploreRequest | null = request; ; asked = null) {
     const before = now();
-    const answer = await simulator.explore(asked, wanted);
-    if (!answer.ok) return become({ phase: 'over', problem: answer.problem });
-    const explored = answer.value;
+    const result = await simulator.explore(asked, wanted);
+    if (!result.ok) return become({ phase: 'over', problem: result.problem });
+    const explored = result.value;
     const fresh = explored.states - (state.explored?.states ?? 0);
     become({ explored, statesPerSecond: now() > start ? (1000 * explored.states) / (now() - start) : 0 });
     if (explored.violations.length > 0) break;

@@ -1,5 +1,5 @@
 /** A hunt on the pool of workers: tries seeds until one fails, then shrinks the failure. */
-import type { Answer, Counterexample, HuntOutcome, HuntRequest, Problem } from '../../../workers/service/contract.ts';
+import type { Result, Counterexample, HuntOutcome, HuntRequest, Problem } from '../../../workers/service/contract.ts';
 import type { WorkerPool } from '../../run/worker/pool.ts';
 
 export type Failure = Extract<HuntOutcome, { readonly result: 'violation' }>;
@@ -60,7 +60,7 @@ export async function hunt({ pool, request, first, count, now, tell }: Hunting):
   let piece = 1;
   for (let next = first; next < first + count && !state.failure;) {
     const before = now();
-    const batches: Promise<Answer<readonly HuntOutcome[]>>[] = [];
+    const batches: Promise<Result<readonly HuntOutcome[]>>[] = [];
     // Most bugs show within a few seeds, sooner than another worker would have started.
     const workers = before - start < ALONE_MILLISECONDS ? 1 : pool.size;
     while (batches.length < workers && next < first + count) {

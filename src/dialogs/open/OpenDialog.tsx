@@ -132,13 +132,13 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
       return { kind: 'refused', problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
     }
     const bytes = isReadInPieces ? { id: randomId(), blob: file } : new Uint8Array(await file.arrayBuffer());
-    const answer = await simulator.summarize(file.name, bytes);
-    if (answer.ok && answer.value.kind === 'graph') {
-      await loadProtocols(answer.value.protocols.map(({ name }) => name));
+    const result = await simulator.summarize(file.name, bytes);
+    if (result.ok && result.value.kind === 'graph') {
+      await loadProtocols(result.value.protocols.map(({ name }) => name));
     }
-    return answer.ok
-      ? { kind: 'read', bytes, summary: answer.value, problem: null, opening: false }
-      : { kind: 'refused', problem: answer.problem };
+    return result.ok
+      ? { kind: 'read', bytes, summary: result.value, problem: null, opening: false }
+      : { kind: 'refused', problem: result.problem };
   } catch {
     return { kind: 'refused', problem: { key: 'open.unreadable', args: {} } };
   }
@@ -147,9 +147,9 @@ async function read(file: File, simulator: Pick<Simulator, 'summarize'>): Promis
 /** Opens the file as a trial and closes it again, so that a bad file does not replace the current run. */
 async function tryToOpen(request: OpenFileRequest, simulator: Props['simulator']): Promise<Problem | null> {
   try {
-    const answer = await simulator.openFile(request);
-    if (!answer.ok) return answer.problem;
-    await simulator.close(answer.value.run);
+    const result = await simulator.openFile(request);
+    if (!result.ok) return result.problem;
+    await simulator.close(result.value.run);
     return null;
   } catch {
     return { key: 'open.failed', args: {} };

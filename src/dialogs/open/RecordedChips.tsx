@@ -16,11 +16,11 @@ export function RecordedChips({ session }: { readonly session: Session }): React
     setBusy(true);
     const deployment = manifests && { name: manifests.name, bytes: new Uint8Array(await manifests.arrayBuffer()) };
     // A crash of the worker is reported elsewhere.
-    const answer = await simulator.simulate(store.getState().info.run, deployment).catch(() => null);
+    const result = await simulator.simulate(store.getState().info.run, deployment).catch(() => null);
     setBusy(false);
-    if (answer?.ok) {
-      await open({ name: `${answer.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(answer.value)) });
-    } else if (answer) store.setState({ problem: answer.problem });
+    if (result?.ok) {
+      await open({ name: `${result.value.id}.json`, bytes: new TextEncoder().encode(JSON.stringify(result.value)) });
+    } else if (result) store.setState({ problem: result.problem });
   };
   const { isCapture } = session.store.getState().info;
   const said = (

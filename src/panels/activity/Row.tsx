@@ -46,7 +46,7 @@ export function Row({
           ) : null}
         </g>
       ))}
-      {line ? <Steps line={line} x={x} end={end} top={pitch + 4} bottom={pitch + sizes.line - 3} /> : null}
+      {line ? <StepLine line={line} x={x} end={end} top={pitch + 4} bottom={pitch + sizes.line - 3} /> : null}
       {ladder ? <Ladder bands={ladder} x={x} top={heightOf(row, sizes) - sizes.ladder} height={sizes.ladder} /> : null}
       {lost.map(({ at, text }) => (
         <path
@@ -90,7 +90,7 @@ function Span({
 }
 
 /** The queue's length over time, up to its capacity. */
-function Steps({
+function StepLine({
   line: { points, room },
   x,
   end,

@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Answer, BranchAnswer } from '../../../workers/service/contract.ts';
+import type { Result, BranchAnswer } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -122,7 +122,7 @@ function AnswerInRun({ session, hasButtons }: { readonly session: Session; reado
   );
 }
 
-type SentenceProps = { readonly answer: Answer<BranchAnswer | null> | undefined };
+type SentenceProps = { readonly answer: Result<BranchAnswer | null> | undefined };
 
 function Paragraph({ session, answer }: SentenceProps & { readonly session: Session }): ReactNode {
   const names = useMemo(() => ({ ...sessionNames(session), node: sessionNames(session).long }), [session]);

@@ -1,18 +1,18 @@
 import { use, useCallback, useEffect, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import type { Answer, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
+import type { Result, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 
 /** `answer` is undefined while the runs are computed, and its value is null where nothing has been changed. */
 export type Asked = {
   readonly session: Session;
-  readonly answer: Answer<BranchAnswer | null> | undefined;
+  readonly answer: Result<BranchAnswer | null> | undefined;
   /** Whether the answer compares the two side-by-side runs. */
   readonly isOfPair: boolean;
   /** The side-by-side runs in which the user's own action gets an answer each, in place of `answer`. */
@@ -53,7 +53,7 @@ export function useActionAnswer(session: Session): Asked['answer'] {
   const run = useStore(session.store, ({ info }) => info.run);
   const branch = useStore(session.store, (now) => now.branch);
   const ask = useCallback(() => session.simulator.answer(run, branch, { kind: 'without' }), [session, run, branch]);
-  return useAnswer(session, ask);
+  return useAsync(session, ask);
 }
 
 /**
@@ -76,12 +76,12 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   const acted = useActedIn();
   const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
   const waits = isOwnAction || (first !== second && isWaiting(first.store.getState(), second.store.getState()));
-  const ask = useCallback(async (): Promise<Answer<BranchAnswer | null>> => {
+  const ask = useCallback(async (): Promise<Result<BranchAnswer | null>> => {
     const without: Compared = { kind: 'without', ...(before && { before }) };
     const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
     return waits ? NOTHING : session.simulator.answer(run, branch, compared);
   }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, waits]);
-  const answer = useAnswer(session, ask);
+  const answer = useAsync(session, ask);
   const isUnchanged = waits || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };

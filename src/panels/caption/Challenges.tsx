@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Challenge } from '../../../workers/core/model/presentation/appearance.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import { findBranch } from '../../run/state/branches.ts';
@@ -57,7 +57,7 @@ function useDoneAt(session: Session, challenge: Challenge): number {
     const deadline = Math.max(horizon, (interventions.at(-1)?.at.time ?? 0) + Math.ceil(horizon / 2));
     return simulator.judgeTask(info.run, branch, { ...challenge, deadline }, fromBeginning, { interventions });
   }, [simulator, store, branch, challenge]);
-  return useAnswer(session, judge)?.done?.event ?? Infinity;
+  return useAsync(session, judge)?.done?.event ?? Infinity;
 }
 
 function ChallengeItem({

@@ -1,5 +1,5 @@
 /** Opens the second of two side-by-side runs. */
-import { recordedBranches, type Answer, type BranchId } from '../../../workers/service/contract.ts';
+import { recordedBranches, type Result, type BranchId } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
@@ -8,17 +8,17 @@ import type { Source } from '../../run/state/source.ts';
 import { appliesToOneRun } from '../../run/settings/compared.ts';
 
 /** Opens a second run beside a session, with other parameter values or other protocols on the same network. */
-export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Answer<Pair>> {
+export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Result<Pair>> {
   return createPair(session, { set, ...(runs && { runs }) }, { appliesToOneRun });
 }
 
 /** Opens the second run that was recorded with a session's run. */
-export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Answer<Pair>> {
+export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Result<Pair>> {
   return createPairFrom(session, source, { appliesToOneRun });
 }
 
 /** Opens another branch of the same run beside it, at the same time. */
-export async function openBranchAsSecondRun(session: OpenSession, branch: BranchId): Promise<Answer<Pair>> {
+export async function openBranchAsSecondRun(session: OpenSession, branch: BranchId): Promise<Result<Pair>> {
   const { simulator, player, store } = session;
   const { run } = store.getState().info;
   const { time } = player.playhead;

@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { SessionState } from '../../run/state/types.ts';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 
 const NONE = { steps: [], answerAt: null };
 
@@ -27,7 +27,7 @@ export function useKeySteps(actedAt: Nanoseconds | null): SessionState['keySteps
       waits ? NONE : a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }),
     [a, run, branch, runB, branchB, waits],
   );
-  const found = useAnswer(a, ask);
+  const found = useAsync(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),
     [a, b],

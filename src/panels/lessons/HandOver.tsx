@@ -2,7 +2,7 @@ import { useCallback, type ReactNode } from 'react';
 import type { BranchId, Problem, RecordingExtras } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import { linkWith } from '../../run/saving/link.ts';
 import { saveWith } from '../../run/saving/save.ts';
 import type { LessonState } from '../../run/state/lesson.ts';
@@ -28,7 +28,7 @@ export function HandOver({ session, home, lesson }: Props): ReactNode {
     () => linkWith(session, -1, resultOf(lesson, home)).catch(() => FAILED),
     [session, lesson, home],
   );
-  const address = useAnswer(session, makeLink);
+  const address = useAsync(session, makeLink);
   const hasNoLink = typeof address === 'object';
   return (
     <>

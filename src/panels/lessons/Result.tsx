@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Response } from '../../../workers/core/model/presentation/lesson.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Dialog } from '../../base/ui/Dialog.tsx';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import type { Session } from '../../run/state/types.ts';
 import { lessonController, updateProgress, type LoadedLesson } from './controller.ts';
 import { HandOver } from './HandOver.tsx';
@@ -19,7 +19,7 @@ export function Score({ session, loaded, responses }: Props & { readonly respons
     () => session.simulator.markLesson(session.store.getState().info.run, loaded.home, loaded.lesson, responses),
     [session, loaded, responses],
   );
-  const answer = useAnswer(session, mark);
+  const answer = useAsync(session, mark);
   const marks = answer?.ok ? answer.value : [];
   if (marks.length === 0) return null;
   const points = marks.filter(({ outcome }) => outcome === 'passed').length;

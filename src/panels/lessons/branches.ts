@@ -1,5 +1,5 @@
 /** The branches that a lesson needs: its own scenario, the run of each step, and the learner's attempts. */
-import type { Answer, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
+import type { Result, BranchEdit, BranchId, BranchInfo, TaskStart } from '../../../workers/service/contract.ts';
 import type { AddressedIntervention } from '../../../workers/core/model/intervention.ts';
 import type { Attempt, LessonProgress } from '../../../workers/core/model/presentation/lesson.ts';
 import { algorithmCode, type Scenario, type Source } from '../../../workers/core/model/scenario.ts';
@@ -56,7 +56,7 @@ function rerunWith(source: Source): BranchEdit {
 }
 
 /** Applies the edits as a chain of branches, without switching to them. */
-async function edited(session: Session, from: BranchInfo, edits: readonly BranchEdit[]): Promise<Answer<BranchInfo>> {
+async function edited(session: Session, from: BranchInfo, edits: readonly BranchEdit[]): Promise<Result<BranchInfo>> {
   const { simulator, store } = session;
   const [edit, ...rest] = edits;
   if (!edit) return { ok: true, value: from };
@@ -69,7 +69,7 @@ async function edited(session: Session, from: BranchInfo, edits: readonly Branch
 }
 
 /** The branch with the lesson's own scenario. After a reload only the learner's draft may be left of it. */
-export function findHome(session: Session, { mode, source }: LessonProgress): Promise<Answer<BranchInfo>> {
+export function findHome(session: Session, { mode, source }: LessonProgress): Promise<Result<BranchInfo>> {
   const { branches, branch } = session.store.getState();
   const base = baseOf(branches, mode ? branch : 0);
   const hasSource = ({ facts }: BranchInfo): boolean => !source || isSameJson(facts?.scenario.source, source);
@@ -78,7 +78,7 @@ export function findHome(session: Session, { mode, source }: LessonProgress): Pr
 }
 
 /** The lesson's scenario with the settings or the code of an attempt. */
-function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Promise<Answer<BranchInfo>> {
+function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Promise<Result<BranchInfo>> {
   const { branches } = session.store.getState();
   const original = findBranch(branches, home)!;
   if (code !== undefined) {
@@ -93,7 +93,7 @@ function draftWith(session: Session, home: BranchId, { set, code }: Attempt): Pr
 }
 
 /** The branch of the lesson's scenario with exactly these interventions and changes, created if it is missing. */
-export async function branchWith(session: Session, home: BranchId, run: Attempt): Promise<Answer<BranchInfo>> {
+export async function branchWith(session: Session, home: BranchId, run: Attempt): Promise<Result<BranchInfo>> {
   const { interventions } = run;
   const all = (): readonly BranchInfo[] => session.store.getState().branches;
   const draft = await draftWith(session, home, run);

@@ -1,6 +1,6 @@
 /** Moves a run through the steps of its lesson, and has the worker judge the learner's attempts. */
 import { createStore } from 'zustand/vanilla';
-import type { Answer, BranchId, Place, PlannedStep, Problem, Verdict } from '../../../workers/service/contract.ts';
+import type { Result, BranchId, Place, PlannedStep, Problem, Verdict } from '../../../workers/service/contract.ts';
 import type {
   Attempt,
   CourseLesson,
@@ -50,9 +50,9 @@ class Refusal extends Error {
   }
 }
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Refusal(answer.problem);
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Refusal(result.problem);
+  return result.value;
 }
 
 async function contentOf({ content }: LessonState, scenario: string): Promise<Pick<LoadedLesson, 'lesson' | 'next'>> {

@@ -45,10 +45,10 @@ export async function saveTable(
   const fields = fieldsOf(columns);
   const lines: (readonly CsvCell[])[] = [columns.flatMap((column) => (isOwn(column) ? heads[column] : [column]))];
   for (let first = 0, all = 1; first < all;) {
-    const answer = await simulator.packets(info.run, branch, filter, first, fields);
+    const result = await simulator.packets(info.run, branch, filter, first, fields);
     if (signal.aborted) return;
-    if (!answer.ok || answer.value.rows.length === 0) break;
-    const { rows, events, addresses } = answer.value;
+    if (!result.ok || result.value.rows.length === 0) break;
+    const { rows, events, addresses } = result.value;
     const ips = new Map(addresses.map(({ node, ip }) => [node, ip]));
     const endOf = (node: NodeId): readonly string[] => [names.node(node), ips.get(node) ?? ''];
     lines.push(

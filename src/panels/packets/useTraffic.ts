@@ -24,13 +24,13 @@ export function useTraffic(session: Session, typed: string, first: number, colum
   const [told, setTold] = useState<Told>({ list: null, problem: null });
   const ask = useCallback(
     async (run: RunId, branch: BranchId) => {
-      const answer = await simulator.packets(run, branch, filter, first, fields === '' ? [] : fields.split(' '));
+      const result = await simulator.packets(run, branch, filter, first, fields === '' ? [] : fields.split(' '));
       return () => {
-        if (!answer.ok) return setTold((before) => ({ ...before, problem: answer.problem }));
-        setTold({ list: answer.value, problem: null });
+        if (!result.ok) return setTold((before) => ({ ...before, problem: result.problem }));
+        setTold({ list: result.value, problem: null });
         const { filter: now } = store.getState();
         if (now?.text === filter) {
-          store.setState({ filter: { text: filter, packets: answer.value.packets && new Set(answer.value.packets) } });
+          store.setState({ filter: { text: filter, packets: result.value.packets && new Set(result.value.packets) } });
         }
       };
     },

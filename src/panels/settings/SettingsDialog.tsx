@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Answer, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
+import type { Result, OpenRequest, Simulator } from '../../../workers/service/contract.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { namingControl } from '../../run/settings/catalogue.ts';
 import { capital } from '../../base/i18n/format.ts';
@@ -70,9 +70,9 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     open(request);
   };
   const read = async (file: File): Promise<string | null> => {
-    const answer = await textOf(file, session.simulator);
-    refuse(answer.ok ? null : refusedBy(answer.problem));
-    return answer.ok ? answer.value : null;
+    const result = await textOf(file, session.simulator);
+    refuse(result.ok ? null : refusedBy(result.problem));
+    return result.ok ? result.value : null;
   };
   const differs = ({ parameter }: DescribedParameter): boolean => !isSame(parameter, typed, own);
   const groups = all.map((group) => ({
@@ -197,7 +197,7 @@ function show(form: HTMLElement | null, id: string | null): void {
 }
 
 /** Reads a file as text. A file that is too large is refused unread. */
-async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promise<Answer<string>> {
+async function textOf(file: File, simulator: Pick<Simulator, 'readText'>): Promise<Result<string>> {
   if (file.size > limits.bytes) {
     return { ok: false, problem: { key: 'file.too-large', args: { bytes: file.size, maximum: limits.bytes } } };
   }
@@ -209,8 +209,8 @@ async function tryToOpen(
   request: OpenRequest,
   simulator: Pick<Simulator, 'open' | 'close'>,
 ): Promise<FormError | null> {
-  const answer = await simulator.open(request);
-  if (!answer.ok) return refusedBy(answer.problem);
-  await simulator.close(answer.value.run);
+  const result = await simulator.open(request);
+  if (!result.ok) return refusedBy(result.problem);
+  await simulator.close(result.value.run);
   return null;
 }

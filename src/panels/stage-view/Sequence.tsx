@@ -7,7 +7,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { FittedText } from '../shared/FittedText.tsx';
@@ -52,7 +52,7 @@ function useToldSteps(session: Session): readonly KeyStep[] | undefined {
     const { info, branch } = session.store.getState();
     return store === session.store ? null : session.simulator.keySteps(info.run, branch);
   }, [session, store]);
-  const ofOriginal = useAnswer(session, ask)?.steps;
+  const ofOriginal = useAsync(session, ask)?.steps;
   return steps && (ofOriginal ?? steps.filter(({ run }) => (run ?? letter) === letter));
 }
 

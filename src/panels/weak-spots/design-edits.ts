@@ -19,9 +19,9 @@ async function changeKey(session: Session, key: string, change: (document: JsonO
 }
 
 export async function applyFix(session: Session, design: string): Promise<void> {
-  const answer = await session.simulator.readShort(design);
-  if (answer.ok) await replaceSource(session, answer.value.source!);
-  else designCheckOf(session).setState({ problem: answer.problem });
+  const result = await session.simulator.readShort(design);
+  if (result.ok) await replaceSource(session, result.value.source!);
+  else designCheckOf(session).setState({ problem: result.problem });
 }
 
 /** Only a design with this event has the spare nodes for the update. */

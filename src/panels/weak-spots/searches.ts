@@ -12,7 +12,7 @@ import type { Language } from '../../../workers/analysis/weak-spots/report/sente
 import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import type { Answer, Fixes, Spot, WeakSpotPlan } from '../../../workers/service/contract.ts';
+import type { Result, Fixes, Spot, WeakSpotPlan } from '../../../workers/service/contract.ts';
 import { download } from '../../base/ui/download.ts';
 import { pageAddress } from '../../run/saving/link.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
@@ -24,7 +24,7 @@ import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.
 type Workers = {
   readonly pool: WorkerPool;
   /** The value of a worker's answer. A refusal ends the task, and is shown. */
-  readonly take: <Value>(answer: Answer<Value>) => Value;
+  readonly take: <Value>(result: Result<Value>) => Value;
 };
 
 /** Runs a task after cancelling the previous one. @returns whether the task ran to its end */
@@ -45,10 +45,10 @@ async function runTask(
     pool.close();
   };
   const task = { name, stop: () => end() };
-  const take: Workers['take'] = (answer) => {
-    if (!answer.ok) end(answer.problem);
-    if (!answer.ok || !isRunning()) throw new Error('The task is over');
-    return answer.value;
+  const take: Workers['take'] = (result) => {
+    if (!result.ok) end(result.problem);
+    if (!result.ok || !isRunning()) throw new Error('The task is over');
+    return result.value;
   };
   check.setState({ task, problem: undefined });
   try {
@@ -116,7 +116,7 @@ export function findFixes(session: Session, spot: Spot, onFailure: () => void): 
   const [pool, scenario] = [startWorkerPool(1), scenarioOf(session)];
   pool
     .run(async (simulator) => simulator.findFixes({ scenario }, spot))
-    .then((answer) => (answer.ok ? keepFixes(session, spot, answer.value) : onFailure()), onFailure);
+    .then((result) => (result.ok ? keepFixes(session, spot, result.value) : onFailure()), onFailure);
   return () => pool.close();
 }
 
@@ -161,10 +161,10 @@ export async function saveReport(session: Session, language: Language): Promise<
   const spots = weakSpots!.spots.map((spot) => ({ ...spot, ...fixes?.[spot.id] }));
   const page = pageAddress('#').replace(/[?#].*/, '');
   const options = ['--faults', 'all', ...(isSystem(scenario) ? ['--fixes'] : [])];
-  const answer = await session.simulator.writeReport(
+  const result = await session.simulator.writeReport(
     { scenario: withPartPositions(scenario, session.store.getState().partPositions) },
     { language, weakSpots: { ...weakSpots!, spots }, capacity, page, options },
   );
-  if (answer.ok) download(new Blob([answer.value], { type: 'text/html' }), `${scenario.id}-report.html`);
-  else check.setState({ problem: answer.problem });
+  if (result.ok) download(new Blob([result.value], { type: 'text/html' }), `${scenario.id}-report.html`);
+  else check.setState({ problem: result.problem });
 }

@@ -36,11 +36,11 @@ export function Why({ session }: { readonly session: Session }): ReactNode {
       <div ref={body} className="inspectorbody why" tabIndex={-1} aria-busy={answer === null}>
         <InspectorHeader session={session} picture={null} title={text('why.title')} subtitle={text('why.times')} />
         {violation ? <Others session={session} violation={violation} /> : null}
-        <Steps session={session} steps={first} {...(violation && { violation })} />
+        <CauseList session={session} steps={first} {...(violation && { violation })} />
         {answer && first !== answer.happened && hasCause(answer.happened) ? (
           <>
             <h3>{text('why.moment')}</h3>
-            <Steps session={session} steps={answer.happened} />
+            <CauseList session={session} steps={answer.happened} />
           </>
         ) : null}
         {answer?.course ? <LatencyBreakdown course={answer.course} /> : null}
@@ -78,14 +78,14 @@ function Others({ session, violation }: { readonly session: Session; readonly vi
   );
 }
 
-type StepsProps = {
+type CauseListProps = {
   readonly session: Session;
   readonly steps: readonly Reason[];
   /** The loss that the first step describes, if any. */
   readonly violation?: Violation;
 };
 
-function Steps({ session, steps, violation }: StepsProps): ReactNode {
+function CauseList({ session, steps, violation }: CauseListProps): ReactNode {
   const now = useFrame(session)?.playhead.event;
   const cause = steps.at(-1)?.event.time ?? 0;
   const language = useLanguage();

@@ -12,7 +12,7 @@ import { sessionNames } from '../../run/state/session-names.ts';
 import { visibleMessageOf, appearanceOf } from '../../base/protocols/appearance.ts';
 import type { WhyQuestion, Session } from '../../run/state/types.ts';
 import type { Language } from '../../base/preferences/preferences.ts';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 
 export function layerName(protocol: string, language: Language): string {
   return appearanceOf(protocol)?.title?.[language] ?? protocolName(protocol);
@@ -42,7 +42,7 @@ export function useWhy(session: Session, asked: WhyQuestion | null): Answer | nu
     answer.catch(() => answers.delete(asked));
     return answer;
   }, [simulator, run, branch, asked]);
-  return useAnswer(session, ask) ?? null;
+  return useAsync(session, ask) ?? null;
 }
 
 /** Whether the chain ends at an intervention or a loss, rather than at a periodic timer. */

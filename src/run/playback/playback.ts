@@ -8,7 +8,7 @@ import { placeWith, currentStop, type Stop } from './shared-clock.ts';
 import { stepDuration, tweenAt } from './motion.ts';
 import { advancePlayback, type Pacer, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
-import { Steps } from './steps.ts';
+import { Stepper } from './stepper.ts';
 import { ActionQueue } from './action-queue.ts';
 import type { Playhead } from '../state/types.ts';
 
@@ -59,7 +59,7 @@ export class Playback {
   private runs: readonly Screen[];
   /** The pending seek, which completes when all its chunks have arrived. */
   private target: Destination | null = null;
-  private readonly steps = new Steps({
+  private readonly steps = new Stepper({
     runs: () => this.runs,
     target: () => this.target,
     stepTowards: (place, atOnce) => this.stepTowards(place, atOnce),

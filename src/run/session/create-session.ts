@@ -1,5 +1,5 @@
 /** Opens a run as a session. If a link or a stored run is unreadable, opens its scenario instead and reports why. */
-import type { Answer } from '../../../workers/service/contract.ts';
+import type { Result } from '../../../workers/service/contract.ts';
 import { awaitedCode } from '../code/awaited-code.ts';
 import { openRun, type Source } from '../state/source.ts';
 import type { SimulatorClient } from '../worker/client.ts';
@@ -9,7 +9,7 @@ export async function createSession(
   client: SimulatorClient,
   source: Source,
   options: SessionOptions = {},
-): Promise<Answer<OpenSession>> {
+): Promise<Result<OpenSession>> {
   const opened = await openRun(client.simulator, source);
   if (opened.ok) return { ok: true, value: new OpenSession(client, source, opened.value, options) };
   if (awaitedCode(opened.problem) !== undefined) return opened;

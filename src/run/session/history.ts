@@ -152,13 +152,13 @@ export class RunHistory {
 
   private async makeBranch(parent: BranchId, edit: BranchEdit): Promise<Stop | null> {
     const { simulator, loadProtocolsOf } = this.options;
-    const answer = await simulator.branch(this.state.info.run, parent, edit);
+    const result = await simulator.branch(this.state.info.run, parent, edit);
     if (this.closed) return null;
-    if (!answer.ok) {
-      this.store.setState({ problem: answer.problem });
+    if (!result.ok) {
+      this.store.setState({ problem: result.problem });
       return null;
     }
-    const info = answer.value;
+    const info = result.value;
     if (info.facts) await loadProtocolsOf?.(info.facts);
     this.turnTo(info.branch, {
       branches: [...this.state.branches, info],

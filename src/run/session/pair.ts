@@ -4,7 +4,7 @@
  * undone and redone as a single action.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Answer, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
+import type { Result, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { retarget } from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -36,7 +36,7 @@ export async function createPair(
   session: OpenSession,
   other: Pick<OpenRequest, 'set' | 'runs'>,
   options: PairOptions,
-): Promise<Answer<Pair>> {
+): Promise<Result<Pair>> {
   const { info, branches, branch } = session.store.getState();
   const { scenario } = info;
   const { beside: _, ...opening } = scenario.opening;
@@ -48,13 +48,13 @@ export async function createPair(
       ({ id, do: action }) => own.has(id) || !options.appliesToOneRun(action, scenario),
     ) ?? [];
   const request: OpenRequest = { scenario: { ...scenario, opening, interventions }, ...other };
-  const answer = await createSession(
+  const result = await createSession(
     session.client,
     { kind: 'scenario', request },
     { ...session.options, waits: true },
   );
-  if (!answer.ok) return answer;
-  const pair = new Pair(session, answer.value, options);
+  if (!result.ok) return result;
+  const pair = new Pair(session, result.value, options);
   await pair.begin();
   return { ok: true, value: pair };
 }
@@ -64,11 +64,11 @@ export async function createPairFrom(
   session: OpenSession,
   source: Source,
   options: PairOptions,
-): Promise<Answer<Pair>> {
+): Promise<Result<Pair>> {
   const { scenario } = session.store.getState().info;
-  const answer = await createSession(session.client, source, { ...session.options, waits: true });
-  if (!answer.ok) return answer;
-  const second = answer.value;
+  const result = await createSession(session.client, source, { ...session.options, waits: true });
+  if (!result.ok) return result;
+  const second = result.value;
   const { info, problem } = second.store.getState();
   // Unrelated runs cannot be compared. The page never writes such a link, but links are untrusted input.
   const isRelated =

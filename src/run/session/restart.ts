@@ -23,8 +23,8 @@ export async function reopenRun({ client, simulator, source, store, player }: Op
   const made = openedBranches(info);
   for (const { parent, edit, branch: number } of branches) {
     if (parent === null || edit === null || findBranch(made, number)) continue;
-    const answer = await simulator.branch(info.run, parent, edit);
-    if (answer.ok) made.push(answer.value);
+    const result = await simulator.branch(info.run, parent, edit);
+    if (result.ok) made.push(result.value);
   }
   player.screen.chunks.reopen(info.run);
   store.setState({

@@ -33,13 +33,13 @@ const open: Session[] = [];
 async function sessionAt(event: number): Promise<{ session: Session; workers: readonly FakeWorker[] }> {
   const { client, workers } = localClient();
   const clock = runningClock();
-  const answer = await createSession(
+  const result = await createSession(
     client,
     { kind: 'scenario', request: { scenario: scenario.id } },
     { clock, reducedMotion: () => false },
   );
-  if (!answer.ok) throw new Error(answer.problem.key);
-  const session = answer.value;
+  if (!result.ok) throw new Error(result.problem.key);
+  const session = result.value;
   open.push(session);
   session.player.pause();
   session.player.seekEvent(event);
@@ -86,25 +86,25 @@ test('a chunk is read for whoever draws more than the playhead needs, and the pl
 
 describe('a session', () => {
   test('opens at the scenario’s opening, playing at its speed', async () => {
-    const answer = await createSession(
+    const result = await createSession(
       localClient().client,
       { kind: 'scenario', request: { scenario: scenario.id } },
       { clock: new FakeClock(), reducedMotion: () => false },
     );
-    if (!answer.ok) throw new Error(answer.problem.key);
-    open.push(answer.value);
-    expect(answer.value.store.getState()).toMatchObject({ playing: true, speed: 1, branch: 0 });
-    await idle(answer.value);
-    expect(answer.value.player.playhead.time).toBe(0);
+    if (!result.ok) throw new Error(result.problem.key);
+    open.push(result.value);
+    expect(result.value.store.getState()).toMatchObject({ playing: true, speed: 1, branch: 0 });
+    await idle(result.value);
+    expect(result.value.player.playhead.time).toBe(0);
   });
 
   test('answers with what is wrong when there is no such scenario', async () => {
-    const answer = await createSession(
+    const result = await createSession(
       localClient().client,
       { kind: 'scenario', request: { scenario: 'nothing' } },
       { clock: new FakeClock() },
     );
-    expect(answer).toMatchObject({ ok: false, problem: { key: 'scenario.unknown' } });
+    expect(result).toMatchObject({ ok: false, problem: { key: 'scenario.unknown' } });
   });
 
   test('goes onto what was done, and shows it done', async () => {
@@ -122,13 +122,13 @@ describe('a session', () => {
   });
 
   test('does what is asked for before there is a picture, and one thing after the other', async () => {
-    const answer = await createSession(
+    const result = await createSession(
       localClient().client,
       { kind: 'scenario', request: { scenario: scenario.id } },
       { clock: runningClock(), reducedMotion: () => false },
     );
-    if (!answer.ok) throw new Error(answer.problem.key);
-    const session = answer.value;
+    if (!result.ok) throw new Error(result.problem.key);
+    const session = result.value;
     open.push(session);
     session.player.pause();
     const actions = [cut('l2'), cut('l4'), { kind: 'restore', link: 'l2' } as const];
@@ -250,11 +250,11 @@ describe('a shared run', () => {
   }
 
   async function sessionOf(link: string): Promise<Session> {
-    const answer = await opened(link);
-    if (!answer.ok) throw new Error(answer.problem.key);
-    open.push(answer.value);
-    await idle(answer.value);
-    return answer.value;
+    const result = await opened(link);
+    if (!result.ok) throw new Error(result.problem.key);
+    open.push(result.value);
+    await idle(result.value);
+    return result.value;
   }
 
   test('stands still where its maker stood, in the same branch, with the others around it', async () => {

@@ -1,5 +1,5 @@
 import type {
-  Answer,
+  Result,
   OpenFileRequest,
   OpenRequest,
   Recording,
@@ -68,7 +68,7 @@ export type Source =
       readonly instead?: Source;
     };
 
-export function openRun(simulator: Simulator, source: Source): Promise<Answer<RunInfo>> {
+export function openRun(simulator: Simulator, source: Source): Promise<Result<RunInfo>> {
   switch (source.kind) {
     case 'scenario':
       return simulator.open(source.request);

@@ -7,7 +7,7 @@ import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
 import {
   CONTRACT_VERSION,
   type Alive,
-  type Answer,
+  type Result,
   type Blocked,
   type MayRun,
   type BranchAnswer,
@@ -275,14 +275,14 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     return death ? Promise.reject(death) : send(question);
   };
   const askToOpen = async (
-    question: (remote: Remote<Simulator>) => Promise<Answer<RunInfo>>,
-  ): Promise<Answer<RunInfo>> => {
-    const answer = await askAny(question);
-    if (!answer.ok) return answer;
+    question: (remote: Remote<Simulator>) => Promise<Result<RunInfo>>,
+  ): Promise<Result<RunInfo>> => {
+    const result = await askAny(question);
+    if (!result.ok) return result;
     // A new worker reuses the run ids of the old one.
-    closed.delete(answer.value.run);
-    openedIn.set(answer.value.run, connection);
-    return answer;
+    closed.delete(result.value.run);
+    openedIn.set(result.value.run, connection);
+    return result;
   };
 
   return {
@@ -292,18 +292,18 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       offers: () => ask((remote) => remote.offers()),
       shortForm: (run, branch, positions) =>
         askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch, positions)),
-      readShort: (text) => askAny<Answer<Scenario>>((remote) => remote.readShort(text)),
+      readShort: (text) => askAny<Result<Scenario>>((remote) => remote.readShort(text)),
       nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
-      expand: (document) => askAny<Answer<Scenario>>((remote) => remote.expand(document)),
-      readText: (bytes) => ask<Answer<string>>((remote) => remote.readText(bytes)),
-      summarize: (name, bytes) => askAny<Answer<FileSummary>>((remote) => remote.summarize(name, bytes)),
+      expand: (document) => askAny<Result<Scenario>>((remote) => remote.expand(document)),
+      readText: (bytes) => ask<Result<string>>((remote) => remote.readText(bytes)),
+      summarize: (name, bytes) => askAny<Result<FileSummary>>((remote) => remote.summarize(name, bytes)),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),
       chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
       locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
       interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
       progress: (task) => poll((remote) => remote.progress(task)),
       stop: (task) => greeting.then(() => connection.stop(task)),
-      branch: (run, parent, edit) => askOf<Answer<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
+      branch: (run, parent, edit) => askOf<Result<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
       index: (run, branch) => askOf(run, (remote) => remote.index(run, branch), poll),
       computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
       inspect: (run, branch, event, node, process) =>
@@ -312,16 +312,16 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
       keySteps: (run, branch, beside) => askOf(run, (remote) => remote.keySteps(run, branch, beside), askInBackground),
       answer: (run, ...rest) =>
-        askOf<Answer<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest), askInBackground),
+        askOf<Result<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest), askInBackground),
       consequence: (run, ...place) => askOf(run, (remote) => remote.consequence(run, ...place)),
       why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
       trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
       operations: (run, branch) => askOf(run, (remote) => remote.operations(run, branch)),
       steps: (run, ...place) => askOf(run, (remote) => remote.steps(run, ...place)),
       packets: (run, branch, filter, first, fields) =>
-        askOf<Answer<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
+        askOf<Result<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
       packet: (run, branch, packet, event) => askOf(run, (remote) => remote.packet(run, branch, packet, event)),
-      simulate: (run) => askOf<Answer<Scenario>>(run, (remote) => remote.simulate(run)),
+      simulate: (run) => askOf<Result<Scenario>>(run, (remote) => remote.simulate(run)),
       capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
       digest: (run, branch, events) => askOf(run, (remote) => remote.digest(run, branch, events)),
       findings: (run, isSameTape) => askOf(run, (remote) => remote.findings(run, isSameTape)),
@@ -329,27 +329,27 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       share: (run, branch, playhead, extras) => askOf(run, (remote) => remote.share(run, branch, playhead, extras)),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
-      readRecording: (recording) => askAny<Answer<Recording>>((remote) => remote.readRecording(recording)),
-      save: (document) => ask<Answer<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
-      hunt: (request, seeds) => ask<Answer<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
+      readRecording: (recording) => askAny<Result<Recording>>((remote) => remote.readRecording(recording)),
+      save: (document) => ask<Result<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
+      hunt: (request, seeds) => ask<Result<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
       counterexample: (request, seed, small) =>
-        ask<Answer<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
-      explore: (request, states) => ask<Answer<Explored>>((remote) => remote.explore(request, states)),
+        ask<Result<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
+      explore: (request, states) => ask<Result<Explored>>((remote) => remote.explore(request, states)),
       exploredWay: () => ask((remote) => remote.exploredWay()),
       variables: (request) => ask((remote) => remote.variables(request)),
-      planSweep: (request) => ask<Answer<SweepPlan>>((remote) => remote.planSweep(request)),
-      sweepRun: (request, method) => ask<Answer<Measurement>>((remote) => remote.sweepRun(request, method)),
-      planWeakSpots: (request) => ask<Answer<WeakSpotPlan>>((remote) => remote.planWeakSpots(request)),
-      findFixes: (...args) => ask<Answer<Fixes>>((remote) => remote.findFixes(...args)),
-      tryFailure: (...args) => ask<Answer<Spot>>((remote) => remote.tryFailure(...args)),
-      writeReport: (...args) => ask<Answer<string>>((remote) => remote.writeReport(...args)),
+      planSweep: (request) => ask<Result<SweepPlan>>((remote) => remote.planSweep(request)),
+      sweepRun: (request, method) => ask<Result<Measurement>>((remote) => remote.sweepRun(request, method)),
+      planWeakSpots: (request) => ask<Result<WeakSpotPlan>>((remote) => remote.planWeakSpots(request)),
+      findFixes: (...args) => ask<Result<Fixes>>((remote) => remote.findFixes(...args)),
+      tryFailure: (...args) => ask<Result<Spot>>((remote) => remote.tryFailure(...args)),
+      writeReport: (...args) => ask<Result<string>>((remote) => remote.writeReport(...args)),
       planSuggestion: (run, ...rest) =>
-        askOf<Answer<PlannedSuggestion>>(run, (remote) => remote.planSuggestion(run, ...rest)),
+        askOf<Result<PlannedSuggestion>>(run, (remote) => remote.planSuggestion(run, ...rest)),
       planLesson: (run, ...rest) =>
-        askOf<Answer<readonly PlannedStep[]>>(run, (remote) => remote.planLesson(run, ...rest)),
+        askOf<Result<readonly PlannedStep[]>>(run, (remote) => remote.planLesson(run, ...rest)),
       judgeTask: (run, ...rest) => askOf<Verdict>(run, (remote) => remote.judgeTask(run, ...rest)),
       markLesson: (run, ...rest) =>
-        askOf<Answer<readonly StepMark[]>>(run, (remote) => remote.markLesson(run, ...rest)),
+        askOf<Result<readonly StepMark[]>>(run, (remote) => remote.markLesson(run, ...rest)),
       close(run) {
         closed.add(run);
         openedIn.delete(run);

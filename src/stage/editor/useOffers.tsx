@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { Offer } from '../../../workers/service/contract.ts';
-import { useAnswer } from '../../run/state/useAnswer.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
 import type { Session } from '../../run/state/types.ts';
 
 const NONE: readonly Offer[] = [];
@@ -9,5 +9,5 @@ const NONE: readonly Offer[] = [];
 export function useOffers(session: Session): readonly Offer[] {
   const { simulator } = session;
   const ask = useCallback(() => simulator.offers(), [simulator]);
-  return useAnswer(session, ask) ?? NONE;
+  return useAsync(session, ask) ?? NONE;
 }

@@ -110,7 +110,7 @@ function writing(context: StageContext, target: Selection): Verb {
 }
 
 /** The menu item that begins a link, as a drag from the node's rim does. */
-function joining(context: StageContext, node: string): Verb {
+function addLinkItem(context: StageContext, node: string): Verb {
   return {
     id: 'join',
     name: translate('stage.menu.join'),
@@ -153,7 +153,7 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
     ...listFaults(context.board, [node]).filter(({ id }) => id === 'cut-off' || id === 'reconnect'),
     ...listEdits(context.board, [node]).filter(({ id }) => hasCopies || id === 'remove'),
     writing(context, { kind: 'node', id: node }),
-    joining(context, node),
+    addLinkItem(context, node),
     inspect(context, { kind: 'node', id: node }),
   ];
 }

@@ -83,7 +83,7 @@ function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Bo
   }
   for (const { node, card } of watches) {
     const watcher = scene.node(node)?.box;
-    if (watcher) drawWatch(layer, watcher, card && (boxes.get(card)?.box ?? null), frame, pitch);
+    if (watcher) drawWatchMarker(layer, watcher, card && (boxes.get(card)?.box ?? null), frame, pitch);
   }
 }
 
@@ -103,7 +103,7 @@ function boxOf(card: Card, cards: readonly Card[], place: Box): Box {
 }
 
 /** @param card null if the whole queue is watched */
-function drawWatch(layer: Group, watcher: Box, card: Box | null, frame: Box, pitch: number): void {
+function drawWatchMarker(layer: Group, watcher: Box, card: Box | null, frame: Box, pitch: number): void {
   const eye = card
     ? { x: card.x + 0.7 * card.halfWidth * Math.sign(watcher.x - card.x), y: card.y + card.halfHeight + EYE }
     : { x: watcher.x + pitch / 4, y: frame.y + frame.halfHeight + EYE };

@@ -21,7 +21,7 @@ export function lanesOf(plan: LanePlan): Lanes {
       return sizes.detail;
     },
     sizeOf: (node) => frameOf(node, plan) ?? sizeOf(node, sizes),
-    curveOf: (link, nodes) => wayOf(link, nodes, plan),
+    curveOf: (link, nodes) => curveOf(link, nodes, plan),
   };
 }
 
@@ -64,7 +64,7 @@ function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
  * A link's lane, from left to right. Null if the link neither joins adjacent columns nor leads around frames, or if
  * there is no room for an S-curve.
  */
-function wayOf(link: LinkMark, nodes: readonly NodeMark[], { places, reach }: LanePlan): Curve | null {
+function curveOf(link: LinkMark, nodes: readonly NodeMark[], { places, reach }: LanePlan): Curve | null {
   const rank = ({ spec }: NodeMark): number => places.get(spec.id) ?? -1;
   const [a, b] = link.ends;
   const [left, right] = rank(a) < rank(b) ? [a, b] : [b, a];

@@ -193,7 +193,7 @@ export function planLanes(
   const boxHalfWidth = (hasFrames && ground.narrow ? BOX_BESIDE_FRAMES : boxWidthOf(ground, kinds, size)) / 2;
   const hasPlaces = !given && last.nodes.some((id) => rows.has(id));
   const right = size.width - (hasPlaces ? placesRoom[ground.narrow ? 'narrow' : 'wide'] : ground.right + boxHalfWidth);
-  /** The middle columns share the room from the second column's position to the start of the last lanes. */
+  /** The distance between two middle columns (px). They are spread from the second column to the last one's lanes. */
   const between = (right - boxHalfWidth - ground.reach - ground.second) / Math.max(1, columns.length - 2);
   const framed = hasFrames ? placeFrames(columns, size, ground.narrow, room, rows) : null;
   const xOf = (column: Column, place: number, aside: number): number => {

@@ -77,7 +77,7 @@ export function rowsOf(plan: RowPlan): Lanes {
       const frame = plan.frames.get(spec.id);
       return frame ? { ...frame, round: false, disc: 0, inside: true } : kind.end ? round : null;
     },
-    curveOf: (link) => wayOf(link, foot),
+    curveOf: (link) => curveOf(link, foot),
   };
 }
 
@@ -87,7 +87,7 @@ const BELOW = 16;
 const NEAREST = 12;
 
 /** A link's curve; null if a straight line will do. */
-function wayOf({ ends: [a, b] }: LinkMark, foot: readonly NodeId[]): Curve | null {
+function curveOf({ ends: [a, b] }: LinkMark, foot: readonly NodeId[]): Curve | null {
   const [first, second] = [foot.indexOf(a.spec.id), foot.indexOf(b.spec.id)];
   if (first >= 0 && second >= 0) {
     const [from, to] = [edgeOf(a, 1), edgeOf(b, 1)];

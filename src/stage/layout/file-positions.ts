@@ -5,7 +5,7 @@ import type { Point } from './geometry.ts';
 /**
  * The node positions from a network's file, fitted to the sheet; null if too few nodes have one, or all have the same.
  */
-export function drawingOf(nodes: readonly NodeSpec[]): Map<NodeId, Point> | null {
+export function positionsInFile(nodes: readonly NodeSpec[]): Map<NodeId, Point> | null {
   const points = nodes.flatMap(({ id, drawn }) => (drawn ? [{ id, ...drawn }] : []));
   if (points.length === 0 || points.length < nodes.length * PLACED_SHARE) return null;
   const [left, top] = [Math.min(...points.map(({ x }) => x)), Math.min(...points.map(({ y }) => y))];

@@ -10,7 +10,7 @@ import {
 } from 'd3-force';
 import type { GeographicPosition, LinkSpec, NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import { BOXED_MAX } from './detail.ts';
-import { drawingOf } from './file-positions.ts';
+import { positionsInFile } from './file-positions.ts';
 import { MAP_HEIGHT, MAP_WIDTH, mapFor, mappable } from './geographic.ts';
 import { crossSegments, type Point } from './geometry.ts';
 import { meshLayout } from './mesh.ts';
@@ -37,7 +37,7 @@ export function layOut(
   clients: ReadonlySet<NodeId> = new Set(),
 ): () => void {
   const places = mappable(nodes);
-  const placed = places ? onMap(nodes, places) : drawingOf(nodes);
+  const placed = places ? onMap(nodes, places) : positionsInFile(nodes);
   const mesh = placed ? null : meshLayout(nodes, links, clients);
   if (mesh) {
     done({ positions: mesh, places: null });

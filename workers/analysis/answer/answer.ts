@@ -3,7 +3,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { tellDifferences } from './differences.ts';
 import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
@@ -24,7 +24,7 @@ export function* answerChange(
   kernels: readonly [without: Kernel, changed: Kernel],
   from: Address,
   suggestion: Suggestion = {},
-): Steps<Answered> {
+): Pausable<Answered> {
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax);
   const { results, written, figures, tracks } = judgeWritten(suggestion, runs);

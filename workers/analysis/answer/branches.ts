@@ -4,7 +4,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { firstDifference, type Steps, type Tape } from '../../core/tape/tape.ts';
+import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError } from '../../io/text/input-error.ts';
@@ -72,13 +72,13 @@ export function findAnswerStart(original: Scenario, unchanged: Setup, changed: S
 }
 
 /** A kernel just before a moment, from the tape's nearest keyframe. */
-function* kernelBefore(tape: Tape, { time }: Address): Steps<Kernel> {
+function* kernelBefore(tape: Tape, { time }: Address): Pausable<Kernel> {
   const event = time === 0 ? -1 : yield* tape.locate(time - 1);
   return (yield* tape.kernelAt(event + 1))!;
 }
 
 /** Whether the packets that the user has dropped are of the kinds that the suggestion names. */
-export function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Address): Steps<boolean> {
+export function* dropsSuggested(tape: Tape, { do: actions = [] }: Suggestion, at: Address): Pausable<boolean> {
   const kinds = actions.flatMap((action) => (action.kind === 'drop-message' ? action.message : []));
   if (kinds.length === 0) return true;
   const kernel = yield* kernelBefore(tape, at);
@@ -95,7 +95,7 @@ export function* answerTapes(
   unchanged: Tape,
   changed: Tape,
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
-): Steps<Answered & { readonly isSuggested: boolean }> {
+): Pausable<Answered & { readonly isSuggested: boolean }> {
   const [a, b] = [unchanged.setup, changed.setup];
   const parting = isSameRun(a.scenario, b.scenario) ? firstDifference(a.interventions, b.interventions) : null;
   const from = asked?.from ?? parting?.address ?? BEGINNING;

@@ -1,6 +1,6 @@
 /** The answer to a scenario's question, computed while the user still reads the question. */
 import type { Setup } from '../../core/kernel/world.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import type { Runnable } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
@@ -13,11 +13,11 @@ const EVENTS_MAX = 100_000;
 const inputsOf = ({ scenario, interventions }: Setup) => [scenario, interventions.map((each) => [each.at, each.do])];
 
 export class PreparedAnswer {
-  #begun: { readonly setups: readonly Setup[]; readonly steps: Steps<Answered> } | null = null;
+  #begun: { readonly setups: readonly Setup[]; readonly steps: Pausable<Answered> } | null = null;
   #answer: Answered | null = null;
 
   /** Takes the action at the scenario's opening. For an action at a later time, this only warms up the code. */
-  *prepare(run: Runnable): Steps<void> {
+  *prepare(run: Runnable): Pausable<void> {
     const { kernels, from } = yield* startSuggested(run, 0);
     const steps = answerChange(kernels, from, run.scenario.suggestion);
     this.#begun = { setups: kernels.map(({ setup }) => setup), steps };
@@ -33,7 +33,7 @@ export class PreparedAnswer {
   }
 
   /** Goes on from where `prepare` has stopped. */
-  *finish(): Steps<Answered> {
+  *finish(): Pausable<Answered> {
     while (this.#advance()) yield;
     return this.#answer!;
   }

@@ -4,7 +4,7 @@ import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { beginsAgain, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
@@ -27,7 +27,7 @@ function checkKnown(names: readonly string[], known: readonly { readonly id: str
 }
 
 /** @throws InputError where the suggestion does not fit the scenario */
-export function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<SuggestedRun> {
+export function* suggestedRun(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Pausable<SuggestedRun> {
   const { registry } = run;
   const scenario = applySettings(run.scenario, suggestion, registry);
   const { without = [], do: actions = [], later = [], select } = suggestion;
@@ -63,7 +63,7 @@ export function addressAfter(interventions: readonly AddressedIntervention[], ti
 const STEPS_BEFORE = 3;
 
 /** A run that is played step by step would take minutes to reach a promised violation, and begins just before it. */
-function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Steps<Nanoseconds> {
+function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Pausable<Nanoseconds> {
   const isPromised = expect.some((each) => typeof each !== 'string' && each.kind === 'check' && each.violated);
   if (!isPromised || run.scenario.opening.speed !== 'even') return run.at.time;
   const kernel = kernelOf(run, run.interventions);
@@ -76,7 +76,7 @@ function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Steps<Nanos
 }
 
 /** @param now the time of the playhead @throws InputError where the suggestion does not fit the scenario */
-export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Steps<PlannedSuggestion> {
+export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Pausable<PlannedSuggestion> {
   const suggested = yield* suggestedRun(run, suggestion, now);
   const { at, added } = suggested;
   const { set = {}, bugs, seed, without = [] } = suggestion;
@@ -107,7 +107,7 @@ function kernelBeside({ scenario, registry }: Runnable, suggestion: Suggestion, 
  * @param now the time at which the button is pressed
  * @throws InputError where the scenario has no suggestion, or one that does not fit
  */
-export function* answerSuggestion(run: Runnable, now = 0): Steps<Answered> {
+export function* answerSuggestion(run: Runnable, now = 0): Pausable<Answered> {
   const { kernels, from } = yield* startSuggested(run, now);
   return yield* answerChange(kernels, from, run.scenario.suggestion);
 }
@@ -116,7 +116,7 @@ export function* answerSuggestion(run: Runnable, now = 0): Steps<Answered> {
 export function* startSuggested(
   { scenario, registry }: Runnable,
   now: Nanoseconds,
-): Steps<{ readonly kernels: readonly [Kernel, Kernel]; readonly from: Address }> {
+): Pausable<{ readonly kernels: readonly [Kernel, Kernel]; readonly from: Address }> {
   const { suggestion, opening } = scenario;
   if (!suggestion) throw new InputError('suggestion.none');
   const a = { scenario, registry };

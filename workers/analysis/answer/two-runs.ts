@@ -5,7 +5,7 @@ import type { WorkReport } from '../../core/model/headline.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Period } from '../runs/recorder.ts';
 import { outagesSince, recoveredAt } from '../runs/recovery.ts';
@@ -36,7 +36,7 @@ const countEvents = (first: RunWatch, second: RunWatch): number => first.kernel.
  * The run that is behind takes the next step, so that both can stop at any time.
  * @returns the time up to which both runs are computed
  */
-function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLast: number): Steps<Nanoseconds> {
+function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLast: number): Pausable<Nanoseconds> {
   let now = Infinity;
   for (let events = 1; ; events++) {
     const run = nextTimeOf(first) <= nextTimeOf(second) ? first : second;
@@ -48,7 +48,7 @@ function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLas
   }
 }
 
-function runTail(first: RunWatch, second: RunWatch, { from, to }: Period, eventsLast: number): Steps<Nanoseconds> {
+function runTail(first: RunWatch, second: RunWatch, { from, to }: Period, eventsLast: number): Pausable<Nanoseconds> {
   for (const run of [first, second]) run.beginTail(from);
   return advance(first, second, to, eventsLast);
 }
@@ -80,7 +80,7 @@ export function* runBoth(
   from: Address,
   wanted: Wanted,
   eventsMax: number,
-): Steps<TwoRuns> {
+): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
   const end = Math.max(...kernels.map(({ setup }) => endOf(setup, from.time)));
@@ -92,7 +92,7 @@ export function* runBoth(
 }
 
 /** Runs on beyond the scenario's end, second by second. @throws InputError where a run halts */
-function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanoseconds) => boolean): Steps<TwoRuns> {
+function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanoseconds) => boolean): Pausable<TwoRuns> {
   const { without, with: changed, from } = runs;
   const hasEventsLeft = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX;
   let { until } = runs;
@@ -103,12 +103,12 @@ function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanosecond
 }
 
 /** In a short run, work that hangs would not be late yet. */
-export function outlastDeadline(runs: TwoRuns): Steps<TwoRuns> {
+export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   return extend(runs, ({ headline }, elapsed) => headline.pending > 0 && elapsed < 2 * DEADLINE_MIN);
 }
 
 /** Waits for the protocol's own timeouts. @returns the longer runs if they end an outage, or else null */
-export function* outlastFailover(runs: TwoRuns): Steps<TwoRuns | null> {
+export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>

@@ -1,7 +1,7 @@
 /** Reads a tape and answers why something on it happened. */
 import type { Course, PacketInFlight, Reason, Why } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Missing } from '../../core/model/invariant.ts';
 import type { PacketId } from '../../core/model/packet.ts';
@@ -29,7 +29,7 @@ export class CausesReader {
     this.#kernel = new Kernel({ ...setup, folds: 'none' });
   }
 
-  *why(event: number, missing: Missing | null): Steps<Why> {
+  *why(event: number, missing: Missing | null): Pausable<Why> {
     const end = Math.min(this.#tape.events, event + 1 + (missing ? AHEAD : 0));
     while (this.#facts.events < end) {
       const next = this.#kernel.step();
@@ -48,7 +48,7 @@ export class CausesReader {
     };
   }
 
-  *#course(from: number, to: number, way: readonly number[]): Steps<Course | null> {
+  *#course(from: number, to: number, way: readonly number[]): Pausable<Course | null> {
     if (to - from > COURSE_MAX) return null;
     const kernel = yield* this.#tape.kernelAt(from);
     if (!kernel) return null;
@@ -65,7 +65,7 @@ export class CausesReader {
     );
   }
 
-  *#told(way: readonly number[]): Steps<readonly Reason[]> {
+  *#told(way: readonly number[]): Pausable<readonly Reason[]> {
     const reasons: Reason[] = [];
     const told = worthTelling(this.#facts, way);
     for (const [at, number] of told.entries()) {
@@ -76,12 +76,12 @@ export class CausesReader {
     return reasons;
   }
 
-  *#eventAt(number: number): Steps<TapeEvent | null> {
+  *#eventAt(number: number): Pausable<TapeEvent | null> {
     const kernel = yield* this.#tape.kernelAt(number);
     return kernel?.step() ?? null;
   }
 
-  *#reason(event: TapeEvent): Steps<Reason> {
+  *#reason(event: TapeEvent): Pausable<Reason> {
     if (event.input.kind !== 'drop' || event.cause === null) return { event };
     const sent = yield* this.#eventAt(event.cause);
     const packet = sent && packetOf(sent, event.input.packet);

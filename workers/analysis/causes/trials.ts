@@ -3,7 +3,7 @@ import type { Change, Trial } from '../../core/contract/types.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { copyWorld, type Setup } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Violation } from '../../core/model/invariant.ts';
@@ -30,7 +30,7 @@ export function* trialsOf(
   loss: Violation,
   cause: number | null,
   registry = tape.setup.registry,
-): Steps<readonly Trial[]> {
+): Pausable<readonly Trial[]> {
   const isTest = protocolsOf(tape.setup.scenario, tape.setup.registry).some((entry) => entry.isTest);
   const operation = isTest ? null : yield* operationOf(tape, loss);
   const trials: Trial[] = [];
@@ -104,7 +104,7 @@ function* tried(
   kernel: Kernel,
   loss: Violation,
   operation: Operation | null,
-): Steps<Trial> {
+): Pausable<Trial> {
   const { world } = kernel;
   const [losses, violations] = [world.losses.length, world.violations.length];
   const known = new Set(
@@ -135,7 +135,7 @@ function isNamed(args: NoteArgs, by: NoteArgs): boolean {
   return Object.entries(by).every(([slot, value]) => args[slot] === value);
 }
 
-function* operationOf(tape: Tape, { event, args, missing }: Violation): Steps<Operation | null> {
+function* operationOf(tape: Tape, { event, args, missing }: Violation): Pausable<Operation | null> {
   const began = missing && (yield* eventAt(tape, missing.from));
   const ended = yield* eventAt(tape, event);
   if (!began || !ended || ended.node === null || ended.process === null) return null;
@@ -148,7 +148,7 @@ function* operationOf(tape: Tape, { event, args, missing }: Violation): Steps<Op
   return note?.kind === 'note' ? { node: ended.node, process: ended.process, key: note.key, args: named } : null;
 }
 
-function* eventAt(tape: Tape, number: number): Steps<TapeEvent | null> {
+function* eventAt(tape: Tape, number: number): Pausable<TapeEvent | null> {
   const kernel = yield* tape.kernelAt(number);
   return kernel?.step() ?? null;
 }

@@ -5,7 +5,7 @@ import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/outages.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
 import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import { News } from './news.ts';
@@ -51,7 +51,7 @@ function nextFaultTime({ setup }: Kernel, fault: Place): Nanoseconds {
 }
 
 /** Runs until all has been quiet for a while, another fault comes, or the time or the events are used up. */
-function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Steps<readonly Reading[]> {
+function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Pausable<readonly Reading[]> {
   const { world, setup, folds } = kernel;
   const { horizon } = setup.scenario;
   const limit = Math.min(nextFaultTime(kernel, fault) - 1, Math.max(horizon, fault.time + horizon / 2));
@@ -92,7 +92,7 @@ function findResult(readings: readonly Reading[], fault: Place, changedAt: Nanos
  * @param event the number of the intervention's event; other faults of that instant count as part of it
  * @returns null if the tape ends earlier
  */
-export function* findConsequence(tape: Tape, event: number): Steps<Consequence | null> {
+export function* findConsequence(tape: Tape, event: number): Pausable<Consequence | null> {
   const kernel = yield* tape.kernelAt(event);
   const time = kernel?.nextTime ?? null;
   if (!kernel || time === null) return null;

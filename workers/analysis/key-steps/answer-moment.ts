@@ -5,7 +5,7 @@ import type { AnswerMoment } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { deadlineAfter } from '../runs/run.ts';
 
 /** A count is reached only at the end of the run. A duration, an outcome or the value of one note is no count. */
@@ -20,7 +20,7 @@ export function defaultMoment({ answer = '', figures = [] }: Suggestion, isPair:
 }
 
 /** The place in the first run at which the answer's figures are taken, or at which all runs have come to rest. */
-export function* findEnd(tapes: readonly Tape[], actedAt: Nanoseconds, latest = Infinity): Steps<KeyStep['last']> {
+export function* findEnd(tapes: readonly Tape[], actedAt: Nanoseconds, latest = Infinity): Pausable<KeyStep['last']> {
   const deadline = Math.min(latest, deadlineAfter(actedAt, tapes[0]!.setup.scenario));
   const events: number[] = [];
   for (const tape of tapes) events.push(yield* tape.locate(deadline));

@@ -5,7 +5,7 @@ import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 
@@ -106,7 +106,7 @@ function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
 }
 
 /** The number of the first event at or after a time. */
-export function* firstEventAt(tape: Tape, time: Nanoseconds): Steps<number> {
+export function* firstEventAt(tape: Tape, time: Nanoseconds): Pausable<number> {
   return time === 0 ? 0 : 1 + (yield* tape.locate(time - 1));
 }
 
@@ -123,7 +123,7 @@ export function* readHappenings(
   until: Nanoseconds,
   isEnough: (event: TapeEvent, found: readonly Happening[]) => boolean,
   findMore: (event: TapeEvent) => Happening[] = () => [],
-): Steps<Reading> {
+): Pausable<Reading> {
   const happenings: Happening[] = [];
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     const found = happeningsOf(event, kernel);

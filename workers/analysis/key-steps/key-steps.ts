@@ -5,7 +5,7 @@ import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-s
 import { changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
@@ -36,13 +36,16 @@ function areSuggested({ tapes, original }: StepsRequest, suggestion: Suggestion)
 }
 
 /** The same action at another moment has another story. */
-function* isOnTime({ at }: Suggestion, setup: Setup, actedAt: Nanoseconds): Steps<boolean> {
+function* isOnTime({ at }: Suggestion, setup: Setup, actedAt: Nanoseconds): Pausable<boolean> {
   if (typeof at !== 'object') return (at ?? actedAt) === actedAt;
   const earlier = setup.interventions.filter((each) => each.at.time < actedAt);
   return (yield* runToMoment(kernelOf(setup, earlier), at))?.at.time === actedAt;
 }
 
-function* namedFor(request: StepsRequest, actedAt: Nanoseconds | undefined): Steps<readonly NamedStep[] | undefined> {
+function* namedFor(
+  request: StepsRequest,
+  actedAt: Nanoseconds | undefined,
+): Pausable<readonly NamedStep[] | undefined> {
   const { tapes, original, wording } = request;
   const { suggestion = {} } = original;
   const { steps, stepsBefore } = { ...lookUp(wording.named ?? {}, original.id), ...suggestion };
@@ -86,11 +89,11 @@ function isAnsweredAtEnd(request: StepsRequest): boolean {
 }
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
-export function* findKeySteps(request: StepsRequest): Steps<KeySteps & { readonly missing?: NamedStep }> {
+export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
   const { tapes, wording } = request;
   const actedAt = findActionTime(request);
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
-  function* byRule(): Steps<KeySteps> {
+  function* byRule(): Pausable<KeySteps> {
     const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, wording);
     // The answer to a user's own action is about the end of the run.
     const isOwn = actedAt !== undefined && !areSuggested(request, request.original.suggestion ?? {});

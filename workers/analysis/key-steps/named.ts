@@ -4,7 +4,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { FactWatch } from '../runs/facts.ts';
@@ -69,7 +69,7 @@ export function* findNamed(
   named: readonly NamedStep[],
   from: Nanoseconds,
   { sentences = {}, labels = {} }: FamilySteps,
-): Steps<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
+): Pausable<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
   const start = yield* firstEventAt(tape, Math.min(from, named[0]?.time ?? from));
   // Only a fact can ask for metrics.
   const kernel = (yield* named.some(({ facts }) => facts) ? tape.kernelAt(start) : tape.replayFrom(start))!;

@@ -4,7 +4,7 @@ import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps, Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { deadlineAfter } from '../runs/run.ts';
 import {
@@ -31,7 +31,7 @@ const STEPS_FEW = 5;
 type Readings = [Reading, ...Reading[]];
 
 /** A story ends where a rule is broken. */
-function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
+function read(kernel: Kernel, until: Nanoseconds): Pausable<Reading> {
   const [start, broken] = [kernel.world.event, kernel.world.violations.length];
   return readHappenings(
     kernel,
@@ -42,7 +42,7 @@ function read(kernel: Kernel, until: Nanoseconds): Steps<Reading> {
 }
 
 /** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
-function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Steps<Readings> {
+function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Pausable<Readings> {
   const start = yield* firstEventAt(tape, from);
   // Stuck work is sought only after a user's action: it needs the metrics.
   const setup: Setup = { ...tape.setup, folds: isActed ? 'metrics' : 'invariants', isUnwatched: false };
@@ -95,7 +95,7 @@ export function* findByRule(
   from: Nanoseconds,
   isActed: boolean,
   { sentences = {}, labels = {} }: FamilySteps,
-): Steps<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
+): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: Readings[] = [];
   for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
   const candidates = readings.map(([run, ...without], at) => {

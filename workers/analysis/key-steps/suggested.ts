@@ -1,13 +1,13 @@
 /** Starts the runs of a scenario without a page: for the command line, and for tests. */
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { KeyframeStore } from '../../core/tape/keyframes.ts';
-import { Tape, type Steps } from '../../core/tape/tape.ts';
+import { Tape, type Pausable } from '../../core/tape/tape.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { suggestedRun } from '../answer/suggestion.ts';
 import { inOrder, type Runnable } from '../runs/run.ts';
 
 /** The scenario's run with a suggestion, or its runs A and B. @throws InputError where the suggestion does not fit */
-export function* startSuggested({ scenario: a, registry }: Runnable, suggestion: Suggestion): Steps<Tape[]> {
+export function* startSuggested({ scenario: a, registry }: Runnable, suggestion: Suggestion): Pausable<Tape[]> {
   const { beside } = a.opening;
   const scenarios = beside ? [a, applySettings(a, { set: beside }, registry)] : [a];
   const lead = yield* suggestedRun(

@@ -5,7 +5,7 @@ import { compareAddresses, type AddressedIntervention, type Intervention } from 
 import type { Attempt, Fact, Permission, Task } from '../../core/model/presentation/lesson.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { algorithmCode } from '../../core/model/scenario.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
@@ -18,7 +18,7 @@ import { deadlineAfter, kernelOf, placeOf, runTo, runUntil, type Runnable } from
 import { checkSettings, checkUnchangedSettings } from './settings.ts';
 
 /** Runs a long computation: in slices in the worker, at once on the command line. */
-export type Perform = <Result>(work: Steps<Result>) => Promise<Result>;
+export type Perform = <Result>(work: Pausable<Result>) => Promise<Result>;
 
 export type Judging = Runnable & { readonly catalog: Catalog; readonly perform: Perform };
 
@@ -69,7 +69,7 @@ const isAwaitedNote = (fact: Fact): boolean => fact.kind === 'notes' && !isTotal
  * @returns where the goal is reached; for one decided at the end, where its notes were written, or else the end
  * @throws InputError that says why the attempt does not count
  */
-function* reach(run: Runnable, task: Task, start: TaskStart, attempt: Attempt): Steps<Place> {
+function* reach(run: Runnable, task: Task, start: TaskStart, attempt: Attempt): Pausable<Place> {
   const { goal, allow, deadline = deadlineAfter(start.at.time, run.scenario) } = task;
   const kernel = kernelOf(run, [...start.interventions, ...attempt.interventions]);
   const { interventions } = kernel.setup;
@@ -101,7 +101,7 @@ function* reach(run: Runnable, task: Task, start: TaskStart, attempt: Attempt): 
  * Metrics are figures of the run up to its deadline.
  * @throws InputError where the goal is lost again
  */
-function* checkLasting(kernel: Kernel, watch: FactWatch, goal: readonly Fact[], attempt: Attempt): Steps<void> {
+function* checkLasting(kernel: Kernel, watch: FactWatch, goal: readonly Fact[], attempt: Attempt): Pausable<void> {
   const lasting = goal.filter(({ kind }) => kind !== 'metric');
   if (lasting.length === 0) return;
   const last = Math.max(0, ...attempt.interventions.map(({ at }) => at.time));

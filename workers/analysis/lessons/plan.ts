@@ -4,7 +4,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Lesson, LessonAction, LessonStep, Question, Task } from '../../core/model/presentation/lesson.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { checkIntervention, checkInterventions, namesOf } from '../../io/scenarios/scenario.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { InputError } from '../../io/text/input-error.ts';
@@ -32,7 +32,7 @@ class Rehearsal {
   }
 
   /** An invalid step stays at the end of the previous step, and does nothing. */
-  *find(step: LessonStep, path: string): Steps<Found> {
+  *find(step: LessonStep, path: string): Pausable<Found> {
     const { interventions } = this;
     const before = this.#here;
     try {
@@ -47,7 +47,7 @@ class Rehearsal {
     }
   }
 
-  *#play(step: LessonStep, path: string): Steps<Found> {
+  *#play(step: LessonStep, path: string): Pausable<Found> {
     const { when, question, task } = step;
     if (when && 'at' in when) yield* this.#returnBefore(when.at);
     const place = when ? this.#arrived(yield* runToMoment(this.#kernel, when)) : this.#here;
@@ -66,16 +66,16 @@ class Rehearsal {
     return (this.#here = found);
   }
 
-  *#returnTo(place: FoundMoment): Steps<void> {
+  *#returnTo(place: FoundMoment): Pausable<void> {
     this.#kernel = kernelOf(this.#run, this.interventions);
     this.#here = { ...place, ...(yield* runTo(this.#kernel, place.at)) };
   }
 
-  *#returnBefore(at: Address): Steps<void> {
+  *#returnBefore(at: Address): Pausable<void> {
     if (compareAddresses(at, this.#here.at) < 0) yield* this.#returnTo({ event: -1, at: BEGINNING, slots: {} });
   }
 
-  *#act(actions: readonly LessonAction[], path: string): Steps<void> {
+  *#act(actions: readonly LessonAction[], path: string): Pausable<void> {
     const { at } = this.#here;
     // Acting earlier would invalidate the steps that are already placed.
     if (compareAddresses(at, this.#latest) < 0) throw fileError('lesson.acts-early', { path });
@@ -91,7 +91,7 @@ class Rehearsal {
     yield* this.#returnTo(this.#here);
   }
 
-  *#answer({ choices, reveal }: Question): Steps<NonNullable<Found['answer']>> {
+  *#answer({ choices, reveal }: Question): Pausable<NonNullable<Found['answer']>> {
     if ('at' in reveal && compareAddresses(reveal.at, this.#here.at) < 0) throw fileError('lesson.reveal-early');
     const facts = choices.flatMap((choice) => choice.facts ?? []);
     const watch = new FactWatch(this.#kernel, facts);
@@ -116,7 +116,7 @@ function firstFrom(addresses: readonly Address[], at: Address, strictly = false)
 }
 
 /** @throws InputError where the lesson's interventions do not fit its scenario */
-export function* planLesson(run: Runnable, lesson: Lesson): Steps<readonly PlannedStep[]> {
+export function* planLesson(run: Runnable, lesson: Lesson): Pausable<readonly PlannedStep[]> {
   const { scenario, registry } = run;
   const given = lesson.interventions ?? scenario.interventions;
   checkInterventions(given, namesOf(scenario, given, registry), 'lesson.interventions');

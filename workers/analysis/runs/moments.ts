@@ -3,11 +3,11 @@ import type { FoundMoment } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { LessonMoment, SoughtMoment } from '../../core/model/presentation/lesson.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { FactWatch, notesOf } from './facts.ts';
 import { deadlineAfter, placeOf, runTo, runUntil } from './run.ts';
 
-function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Steps<FoundMoment | null> {
+function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Pausable<FoundMoment | null> {
   const { note, time = 0, facts = [], after = 0 } = moment;
   const own = new FactWatch(kernel, facts);
   let slots: FoundMoment['slots'] | undefined;
@@ -29,7 +29,7 @@ function* seek(kernel: Kernel, moment: SoughtMoment, watch?: FactWatch): Steps<F
  * @param watch sees the events on the way
  * @returns null where the moment does not come
  */
-export function* runToMoment(kernel: Kernel, moment: LessonMoment, watch?: FactWatch): Steps<FoundMoment | null> {
+export function* runToMoment(kernel: Kernel, moment: LessonMoment, watch?: FactWatch): Pausable<FoundMoment | null> {
   if (!('at' in moment)) return yield* seek(kernel, moment, watch);
   return { ...(yield* runTo(kernel, moment.at, watch)), slots: {} };
 }

@@ -6,7 +6,7 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import type { FactWatch } from './facts.ts';
 
@@ -39,7 +39,7 @@ export function deadlineAfter(time: Nanoseconds, { horizon }: Scenario): Nanosec
  * @returns whether `visit` has ended the run
  * @throws InputError where the run becomes too long
  */
-export function* runUntil(kernel: Kernel, until: Nanoseconds, visit: (event: TapeEvent) => boolean): Steps<boolean> {
+export function* runUntil(kernel: Kernel, until: Nanoseconds, visit: (event: TapeEvent) => boolean): Pausable<boolean> {
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
     if (visit(event)) return true;
     if (event.event >= EVENTS_MAX) throw fileError('lesson.too-long', { maximum: EVENTS_MAX });
@@ -65,7 +65,7 @@ function hasReached(kernel: Kernel, at: Address): boolean {
 }
 
 /** Runs all events that precede an intervention at this address. */
-export function* runTo(kernel: Kernel, at: Address, watch?: FactWatch): Steps<Place> {
+export function* runTo(kernel: Kernel, at: Address, watch?: FactWatch): Pausable<Place> {
   if (!hasReached(kernel, at)) {
     yield* runUntil(kernel, at.time, (event) => {
       watch?.see(event);

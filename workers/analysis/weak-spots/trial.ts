@@ -56,8 +56,9 @@ function awaitRecovery(
     const outages = outagesSince(report, from);
     const wellSince = recoveredAt(kernel, report, repair);
     // A later step of a rolling update may do the harm that its first step did not.
-    if (updated && isReached && until + CALM < repair + PATIENCE_MAX && isUpdating(kernel.worldView, updated))
+    if (updated && isReached && until + CALM < repair + PATIENCE_MAX && isUpdating(kernel.worldView, updated)) {
       disturbedUntil = until;
+    }
     if (until >= Math.max(disturbedUntil + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));
     backlogMax = Math.max(backlogMax, backlog);

@@ -7,14 +7,14 @@ import type { Attempt, Lesson, LessonStep, Permission, Response } from '../../co
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { catalog } from '../../protocols/registry.ts';
-import type { Answer, Recording } from '../../service/contract.ts';
+import type { Result, Recording } from '../../service/contract.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
 
 const simulator = createSimulator(catalog);
 const at = (time: number) => ({ time, done: 0, order: 0 });
 
-function valueOf<Value>(answer: Answer<Value>): Value {
+function valueOf<Value>(answer: Result<Value>): Value {
   if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
   return answer.value;
 }

@@ -30,8 +30,8 @@ export type PlacedProblem = Pick<Problem, 'key' | 'args'> & {
   readonly to: number;
 };
 
-/** A result, or the problem with the user's input. */
-export type Answer<Value> =
+/** A value, or the problem with the user's input. */
+export type Result<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 

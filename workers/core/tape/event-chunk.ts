@@ -13,7 +13,7 @@ import type { TapeEvent } from '../model/event.ts';
 import type { StepLayer } from '../model/presentation/layers.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Steps, Tape } from './tape.ts';
+import type { Pausable, Tape } from './tape.ts';
 import { processView } from '../kernel/views.ts';
 import { findNode, type World } from '../kernel/world.ts';
 
@@ -24,7 +24,7 @@ const PAUSE_EVENTS = 16;
  * Replays the requested range of events, and returns them as a chunk for the page.
  * @returns null if the run ends before the first requested event
  */
-export function* recordChunk(tape: Tape, request: ChunkRequest): Steps<EventChunk | null> {
+export function* recordChunk(tape: Tape, request: ChunkRequest): Pausable<EventChunk | null> {
   const kernel = yield* tape.replayFrom(request.first);
   if (!kernel) return null;
   const { watch } = request;

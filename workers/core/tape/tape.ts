@@ -17,7 +17,7 @@ import { TapeRates } from './rates.ts';
 import { copyWorld, type Setup, type World } from '../kernel/world.ts';
 
 /** Long work as a generator. Each `yield` is a point at which the caller may pause. */
-export type Steps<Result> = Generator<void, Result, void>;
+export type Pausable<Result> = Generator<void, Result, void>;
 
 /** The number of events between two yields of long work. */
 const PAUSE_EVENTS = 16;
@@ -180,7 +180,7 @@ export class Tape {
   }
 
   /** Seeks: returns a new simulation kernel whose next event is number `event`; null if the run ends earlier. */
-  *kernelAt(event: number): Steps<Kernel | null> {
+  *kernelAt(event: number): Pausable<Kernel | null> {
     if (!(yield* this.#reach(event))) return null;
     const from = this.events === event ? this.#head.world : this.#nearest(event).world;
     const kernel = new Kernel(this.setup, copyWorld(from));
@@ -198,7 +198,7 @@ export class Tape {
    * Like `kernelAt`, for a reader of events and states alone: the kernel computes no metrics and no charts. It keeps the
    * invariants, because a mistake in a user's invariant halts the run.
    */
-  *replayFrom(event: number): Steps<Kernel | null> {
+  *replayFrom(event: number): Pausable<Kernel | null> {
     const left = this.#replay;
     if (left?.world.event === event) {
       this.#replay = null;
@@ -214,7 +214,7 @@ export class Tape {
   }
 
   /** Computes the events before this one. @returns false if the run ends earlier */
-  *#reach(event: number): Steps<boolean> {
+  *#reach(event: number): Pausable<boolean> {
     while (this.events < event) {
       if (!this.advance()) return false;
       if (this.events % PAUSE_EVENTS === 0) yield;
@@ -249,7 +249,7 @@ export class Tape {
   }
 
   /** The last event at or before a time; −1 when there is none. */
-  *locate(time: Nanoseconds): Steps<number> {
+  *locate(time: Nanoseconds): Pausable<number> {
     while (this.nextTime !== null && this.nextTime <= time) {
       if (!this.advance(time)) break;
       if (this.events % PAUSE_EVENTS === 0) yield;
@@ -268,7 +268,7 @@ export class Tape {
   }
 
   /** The digest of the first `events` events. Blocks that are already known are not computed again. */
-  *digest(events: number): Steps<string> {
+  *digest(events: number): Pausable<string> {
     const wanted = Math.floor(events / BLOCK_EVENTS);
     const digest = new Digest(this.#blocks.slice(0, wanted));
     const kernel = yield* this.kernelAt(digest.events);
@@ -361,7 +361,7 @@ export class Tape {
   /**
    * The event number at which an intervention is applied, simulating as far as needed; null if that is not by `until`.
    */
-  *eventOf(id: string, until: Nanoseconds): Steps<number | null> {
+  *eventOf(id: string, until: Nanoseconds): Pausable<number | null> {
     for (;;) {
       const mark = this.#marks.find((candidate) => candidate.kind === 'intervention' && candidate.id === id);
       if (mark) return mark.event;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { attachedHeader, attachmentOf } from '../../core/model/attachment.ts';
 import { catalog } from '../../protocols/registry.ts';
-import type { Answer, RunInfo, Simulator } from '../../service/contract.ts';
+import type { Result, RunInfo, Simulator } from '../../service/contract.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { joined } from '../../wire/joined.ts';
 import { BLOCK_BYTES, BlockCache, type FileBytes } from '../file-bytes.ts';
@@ -11,9 +11,9 @@ import { readCapture } from './read.ts';
 import { udpCapture } from './testing/files.ts';
 import { ip, pcapOf, segments, text, udp } from './testing/packets.ts';
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(answer.problem.key);
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(result.problem.key);
+  return result.value;
 }
 
 const inBlocks = (file: Uint8Array): FileBytes => new BlockCache(file.length, (start, end) => file.slice(start, end));
@@ -34,7 +34,7 @@ describe('a capture with more packets than JSON holds', async () => {
   const json = valueOf(await simulator.save(recording));
   const saved = joined([new TextEncoder().encode(attachedHeader(json.length)), json, file]);
 
-  async function digestOf(open: (other: Simulator) => Promise<Answer<RunInfo>>): Promise<string | null> {
+  async function digestOf(open: (other: Simulator) => Promise<Result<RunInfo>>): Promise<string | null> {
     const other = createSimulator(catalog);
     const { run } = valueOf(await open(other));
     return other.digest(run, 0, recording.events).finally(() => other.close(run));

@@ -1,7 +1,7 @@
 /** The packets of a run as a file that network analysers open. */
 import type { CaptureForm } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -115,7 +115,7 @@ export function* captureOf(
   form: CaptureForm,
   written?: (events: number) => void,
   until = Infinity,
-): Steps<Uint8Array> {
+): Pausable<Uint8Array> {
   // No folds: the tape has already evaluated the checks.
   const kernel = new Kernel({ ...setup, folds: 'none' });
   kernel.detail = { views: false, states: true };

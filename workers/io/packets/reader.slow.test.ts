@@ -15,9 +15,9 @@ function opened(id: string): ReturnType<typeof open> {
 
 async function open(id: string) {
   const simulator = createSimulator(catalog);
-  const answer = await simulator.open({ scenario: id });
-  if (!answer.ok) throw new Error(answer.problem.key);
-  const { run } = answer.value;
+  const result = await simulator.open({ scenario: id });
+  if (!result.ok) throw new Error(result.problem.key);
+  const { run } = result.value;
   await simulator.digest(run, 0);
   return { simulator, run };
 }

@@ -2,12 +2,12 @@
 import { isHttp } from '../captures/exchanges.ts';
 import { headerOf } from '../captures/headers.ts';
 import { Streams } from '../captures/streams.ts';
-import type { Answer, PacketDetail, PacketList, PacketRow, Problem } from '../../core/contract/types.ts';
+import type { Result, PacketDetail, PacketList, PacketRow, Problem } from '../../core/contract/types.ts';
 import { InputError } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Filter } from '../../core/model/filter.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -70,7 +70,7 @@ export class TrafficReader {
     this.#framer = new Framer(setup.scenario, setup.registry, true);
   }
 
-  *#follow(end: number): Steps<void> {
+  *#follow(end: number): Pausable<void> {
     while (this.#kernel.world.event < end && this.#frames.length < PACKETS_MAX) {
       const event = this.#kernel.step();
       if (!event) break;
@@ -129,7 +129,7 @@ export class TrafficReader {
     for (const [name, kind] of kinds) this.#kinds.set(name, (this.#kinds.get(name) ?? new Set<string>()).add(kind));
   }
 
-  *#find(filter: Filter | null): Steps<readonly number[]> {
+  *#find(filter: Filter | null): Pausable<readonly number[]> {
     const text = filter?.text ?? '';
     if (this.#found.text !== text) this.#found = { text, places: [], looked: 0 };
     const found = this.#found;
@@ -147,7 +147,7 @@ export class TrafficReader {
    * @param first the first row that is wanted, among the filter's matches
    * @param fields names of the filter language, whose values the rows have
    */
-  *list(end: number, filter: Filter | null, first: number, fields: readonly string[]): Steps<Answer<PacketList>> {
+  *list(end: number, filter: Filter | null, first: number, fields: readonly string[]): Pausable<Result<PacketList>> {
     yield* this.#follow(end);
     const found = yield* this.#find(filter);
     const problem = filter && found.length === 0 ? this.#misspelled(filter.names) : null;
@@ -194,7 +194,7 @@ export class TrafficReader {
     }).problem;
   }
 
-  *detail(end: number, packet: PacketId, until: number): Steps<PacketDetail | null> {
+  *detail(end: number, packet: PacketId, until: number): Pausable<PacketDetail | null> {
     yield* this.#follow(end);
     const at = this.#frames.findIndex((frame) => frame.packet === packet && frame.message !== null);
     const frame = this.#frames[at];
@@ -215,7 +215,7 @@ export class TrafficReader {
     };
   }
 
-  *#unlisted(packet: PacketId): Steps<PacketDetail | null> {
+  *#unlisted(packet: PacketId): Pausable<PacketDetail | null> {
     const capture = attachmentOf(this.#kernel.setup.scenario);
     const found = capture instanceof IndexedCapture ? yield* unlistedPacket(capture, packet) : null;
     return found && { number: found.number, bytes: found.bytes, layers: spelledLayers(found), conversation: [] };

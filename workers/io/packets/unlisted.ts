@@ -1,6 +1,6 @@
 /** A packet of a large capture beyond the end of the list: it is decoded on demand, from its file. */
 import type { PacketId } from '../../core/model/packet.ts';
-import type { Steps } from '../../core/tape/tape.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import type { IndexedCapture } from '../../protocols/messaging/capture/contents.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
 import { headerOf, type Header } from '../captures/headers.ts';
@@ -26,7 +26,7 @@ function isNeeded(earlier: Header, later: Header): boolean {
 export type Unlisted = Pick<Frame, 'bytes' | 'payload' | 'captured'> & { readonly number: number };
 
 /** Reads the packet's connection from its beginning. @returns null where there is no such packet */
-export function* unlistedPacket(capture: IndexedCapture, id: PacketId): Steps<Unlisted | null> {
+export function* unlistedPacket(capture: IndexedCapture, id: PacketId): Pausable<Unlisted | null> {
   const { packets } = capture.contents;
   const place = placeOf(packets, id);
   const wanted = packets[place];

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
 import { captured, udpCapture } from '../captures/testing/files.ts';
-import type { Answer, RecordedBranch, Recording } from '../../core/contract/types.ts';
+import type { Result, RecordedBranch, Recording } from '../../core/contract/types.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
 import {
   BRANCHES_MAX,
@@ -67,9 +67,9 @@ function crashes(count: number, time = 1): RecordedBranch[] {
   }));
 }
 
-function valueOf<Value>(answer: Answer<Value>): Value {
-  if (!answer.ok) throw new Error(answer.problem.key);
-  return answer.value;
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(result.problem.key);
+  return result.value;
 }
 
 describe('what is saved opens again', () => {

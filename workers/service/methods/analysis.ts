@@ -3,7 +3,7 @@ import type { Simulator } from '../contract.ts';
 import { readFilter } from '../../io/scenarios/filter.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { Urgency } from '../jobs.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 const loadAnalyses = () => import('../analyses.ts');
 
@@ -53,7 +53,7 @@ export function analysisMethods(service: Service): Pick<Simulator, Method> {
     async packets(run, branch, text, first, fields = []) {
       const { tape } = runs.find(run, branch).branch;
       // This can fail for an invalid filter, or because a large capture's file has changed on disk since it was opened.
-      const list = await answerOrProblem(() => {
+      const list = await resultOf(() => {
         const filter = text.trim() === '' ? null : readFilter(text);
         return trafficFollower.ask(tape, (reader) =>
           jobs.finish(Urgency.answer, reader.list(tape.events, filter, first, fields)),
@@ -64,7 +64,7 @@ export function analysisMethods(service: Service): Pick<Simulator, Method> {
 
     async packet(run, branch, packet, event = Infinity) {
       const { tape } = runs.find(run, branch).branch;
-      const detail = await answerOrProblem(() =>
+      const detail = await resultOf(() =>
         trafficFollower.ask(tape, (reader) => jobs.run(Urgency.answer, reader.detail(tape.events, packet, event)).done),
       );
       return detail.ok ? detail.value : null;

@@ -10,7 +10,7 @@ import { compareAddresses } from '../../core/model/intervention.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
 import type { Branch, Run } from '../run.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 
 /** By the tape of the untouched run. */
@@ -108,7 +108,7 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
         : answerTapes(tape, branch.tape, asked);
       // An answer that could be prepared is short, and need not wait for the key steps.
       const urgency = prepared?.isDone ? Urgency.ahead : Urgency.background;
-      return answerOrProblem(async () => {
+      return resultOf(async () => {
         const answered = await jobs.newest(`${id}/answer`, urgency, steps);
         return answered && { isSuggested: true, ...answered, without };
       });

@@ -8,7 +8,7 @@ import { isOfRealProcesses, protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadFiles = () => import('../files.ts');
@@ -62,7 +62,7 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
 
     async readShort(text) {
       const { loadShort } = await import('../../io/scenarios/short/describe.ts');
-      return answerOrProblem(async () => (await loadShort(text, service.catalog)).scenario);
+      return resultOf(async () => (await loadShort(text, service.catalog)).scenario);
     },
 
     async nodeChallenges() {
@@ -71,7 +71,7 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
 
     async expand(document) {
       const { expandShort } = await import('../../io/scenarios/short/describe.ts');
-      return answerOrProblem(
+      return resultOf(
         async () => expandShort(document, await registryFor({ source: { document } }, service.catalog)).scenario,
       );
     },
@@ -79,7 +79,7 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
     async simulate(run, manifests) {
       const { scenario } = runs.find(run, 0).run;
       const { fitModel } = await loadFiles();
-      return answerOrProblem(async () => fitModel(scenario, manifests, service.catalog));
+      return resultOf(async () => fitModel(scenario, manifests, service.catalog));
     },
 
     async branch(run, parent, edit) {
@@ -92,7 +92,7 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
         return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
       }
       const { setup } = found.branch.tape;
-      const made = await answerOrProblem(async () => {
+      const made = await resultOf(async () => {
         const registry = await registryAfter(edit, setup);
         await checkEdit(edit, setup, registry);
         const resolved = await withKept(edit, found.run.lastFinished(found.branch).tape.setup, registry);

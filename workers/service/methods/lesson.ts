@@ -4,7 +4,7 @@ import { Urgency } from '../jobs.ts';
 import type { Judging } from '../../analysis/lessons/judge.ts';
 import { beginsAgain } from '../../core/model/presentation/suggestion.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 const loadLessons = () => import('../lessons.ts');
 
@@ -23,13 +23,13 @@ export function lessonMethods(service: Service): Pick<Simulator, Method> {
   return {
     async planLesson(run, branch, lesson) {
       const [judging, { planLesson }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
-      return answerOrProblem(() => judging.perform(planLesson(judging, lesson)));
+      return resultOf(() => judging.perform(planLesson(judging, lesson)));
     },
 
     async planSuggestion(run, branch, suggestion, now) {
       const { planSuggestion } = await import('../../analysis/answer/suggestion.ts');
       const subject = beginsAgain(suggestion) ? await judgingOf(run, branch) : runs.find(run, branch).branch.tape.setup;
-      return answerOrProblem(() => jobs.finish(Urgency.answer, planSuggestion(subject, suggestion, now)));
+      return resultOf(() => jobs.finish(Urgency.answer, planSuggestion(subject, suggestion, now)));
     },
 
     async judgeTask(run, branch, task, start, attempt) {
@@ -39,7 +39,7 @@ export function lessonMethods(service: Service): Pick<Simulator, Method> {
 
     async markLesson(run, branch, lesson, responses) {
       const [judging, { markResponses, planLesson }] = await Promise.all([judgingOf(run, branch), loadLessons()]);
-      return answerOrProblem(async () =>
+      return resultOf(async () =>
         markResponses(judging, lesson, await judging.perform(planLesson(judging, lesson)), responses),
       );
     },

@@ -5,7 +5,7 @@ import { attachmentOf } from '../../core/model/attachment.ts';
 import type { Track } from '../tasks.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 const loadFiles = () => import('../files.ts');
 const loadRecordings = () => import('../recordings.ts');
@@ -26,7 +26,7 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
 
   return {
     async open(request) {
-      return answerOrProblem(async () => {
+      return resultOf(async () => {
         const { scenario: requested, registry } = await requestedScenario(request, service.catalog);
         const scenario = attachmentOf(requested) ? await (await fileLoader()).attach(requested) : requested;
         return runs.start(scenario, registry, request.keyframeBudget);
@@ -36,7 +36,7 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
     async openFile(request) {
       // Create the stop tracker before the first `await`, so that a Stop that arrives during loading takes effect.
       const track = tasks.stoppable('run');
-      return answerOrProblem(async () => {
+      return resultOf(async () => {
         const opened = await (await fileLoader()).open(request, service.catalog);
         if ('netsplit' in opened) return reopen(opened, track);
         return runs.start(opened, await registryFor(opened, service.catalog));
@@ -46,7 +46,7 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
     async openLink(link) {
       const track = tasks.stoppable('run');
       const { readLink } = await loadRecordings();
-      return answerOrProblem(async () => reopen(await readLink(link, service.catalog), track));
+      return resultOf(async () => reopen(await readLink(link, service.catalog), track));
     },
 
     async openRecording(recording) {
@@ -54,23 +54,23 @@ export function openingMethods(service: Service): Pick<Simulator, Method> {
       const read = await this.readRecording(recording);
       if (!read.ok) return read;
       const { value } = read;
-      return answerOrProblem(async () =>
+      return resultOf(async () =>
         reopen(attachmentOf(value.scenario) ? await (await fileLoader()).attachAll(value) : value, track),
       );
     },
 
     async readRecording(recording) {
       const { loadRecording } = await loadRecordings();
-      return answerOrProblem(() => loadRecording(recording, service.catalog, false));
+      return resultOf(() => loadRecording(recording, service.catalog, false));
     },
 
     async summarize(name, bytes) {
-      return answerOrProblem(async () => (await fileLoader()).summarize({ name, bytes }, service.catalog));
+      return resultOf(async () => (await fileLoader()).summarize({ name, bytes }, service.catalog));
     },
 
     async readText(bytes) {
       const { decodeText, unpacked } = await loadFiles();
-      return answerOrProblem(() => decodeText(unpacked(bytes)));
+      return resultOf(() => decodeText(unpacked(bytes)));
     },
   };
 }

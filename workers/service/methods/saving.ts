@@ -2,7 +2,7 @@
 import type { Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 const loadFiles = () => import('../files.ts');
 const loadRecordings = () => import('../recordings.ts');
@@ -15,7 +15,7 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
 
   return {
     async save(document) {
-      return answerOrProblem(async () => (await loadFiles()).saved(document, service.catalog));
+      return resultOf(async () => (await loadFiles()).saved(document, service.catalog));
     },
 
     async capture(run, branch, form) {

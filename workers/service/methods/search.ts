@@ -4,7 +4,7 @@
  */
 import type { Simulator } from '../contract.ts';
 import type { Searches } from '../searches.ts';
-import { answerOrProblem, type Service } from './service.ts';
+import { resultOf, type Service } from './service.ts';
 
 type Method =
   | 'hunt'
@@ -31,15 +31,15 @@ export function searchMethods(service: Service): Pick<Simulator, Method> {
 
   return {
     async hunt(request, seeds) {
-      return answerOrProblem(async () => (await loadSearches()).hunt(request, seeds));
+      return resultOf(async () => (await loadSearches()).hunt(request, seeds));
     },
 
     async counterexample(request, seed, small) {
-      return answerOrProblem(async () => (await loadSearches()).counterexample(request, seed, small));
+      return resultOf(async () => (await loadSearches()).counterexample(request, seed, small));
     },
 
     async explore(request, states) {
-      return answerOrProblem(async () => (await loadSearches()).explore(request, states));
+      return resultOf(async () => (await loadSearches()).explore(request, states));
     },
 
     async exploredWay() {
@@ -51,29 +51,27 @@ export function searchMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async planSweep(request) {
-      return answerOrProblem(async () => (await import('../sweeps.ts')).planRequestedSweep(request, service.catalog));
+      return resultOf(async () => (await import('../sweeps.ts')).planRequestedSweep(request, service.catalog));
     },
 
     async sweepRun(request, method) {
-      return answerOrProblem(async () =>
-        (await import('../sweeps.ts')).measureSweepRun(request, method, service.catalog),
-      );
+      return resultOf(async () => (await import('../sweeps.ts')).measureSweepRun(request, method, service.catalog));
     },
 
     async planWeakSpots(request) {
-      return answerOrProblem(async () => (await loadWeakSpots()).planRequested(request, service.catalog));
+      return resultOf(async () => (await loadWeakSpots()).planRequested(request, service.catalog));
     },
 
     async tryFailure(...args) {
-      return answerOrProblem(async () => (await loadWeakSpots()).tryRequested(...args, service.catalog));
+      return resultOf(async () => (await loadWeakSpots()).tryRequested(...args, service.catalog));
     },
 
     async findFixes(...args) {
-      return answerOrProblem(async () => (await loadWeakSpots()).fixRequested(...args, service.catalog));
+      return resultOf(async () => (await loadWeakSpots()).fixRequested(...args, service.catalog));
     },
 
     async writeReport(...args) {
-      return answerOrProblem(async () => (await loadWeakSpots()).writeRequested(...args, service.catalog));
+      return resultOf(async () => (await loadWeakSpots()).writeRequested(...args, service.catalog));
     },
   };
 }

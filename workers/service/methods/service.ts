@@ -1,5 +1,5 @@
 /** The state that all of the simulator's methods share. */
-import type { Answer } from '../contract.ts';
+import type { Result } from '../contract.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import type { Follower } from '../tape-follower.ts';
 import type { Jobs } from '../jobs.ts';
@@ -24,7 +24,7 @@ export type Service = {
 };
 
 /** Calls `work`, and returns an `InputError` as a failed `Answer`. Any other error is a bug, and is rethrown. */
-export async function answerOrProblem<Value>(work: () => Value | Promise<Value>): Promise<Answer<Value>> {
+export async function resultOf<Value>(work: () => Value | Promise<Value>): Promise<Result<Value>> {
   try {
     return { ok: true, value: await work() };
   } catch (error) {

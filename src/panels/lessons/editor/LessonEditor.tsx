@@ -45,8 +45,8 @@ function usePlan({ simulator, store }: Session, lesson: Lesson): readonly Planne
     let left = false;
     plan()
       .then(
-        (answer) =>
-          left || (answer.ok ? setPlanned({ shape, plan: answer.value }) : store.setState({ problem: answer.problem })),
+        (result) =>
+          left || (result.ok ? setPlanned({ shape, plan: result.value }) : store.setState({ problem: result.problem })),
       )
       // A crash of the worker is reported elsewhere.
       .catch(() => {});

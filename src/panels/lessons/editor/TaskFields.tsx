@@ -9,7 +9,7 @@ import {
 import type { PlannedStep, Verdict } from '../../../../workers/service/contract.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
 import { IconButton } from '../../../base/ui/IconButton.tsx';
-import { useAnswer } from '../../../run/state/useAnswer.ts';
+import { useAsync } from '../../../run/state/useAsync.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { hasCode } from '../../../stage/useIsSheet.ts';
 import { actionName, problemText } from '../Words.tsx';
@@ -172,7 +172,7 @@ function Trial({
     const solution = { interventions: planned.solution ?? [], ...(task.solution && { set: task.solution }) };
     return { task, unaided: await judge({ interventions: [] }), solved: await judge(solution) };
   }, [session, task, planned]);
-  const verdicts = useAnswer(session, judgeBoth);
+  const verdicts = useAsync(session, judgeBoth);
   return (
     <output className="edittrial" data-warns={Boolean(verdicts?.unaided.done)}>
       {verdicts ? trialText(verdicts, (planned.solution?.length ?? 0) > 0, text) : null}

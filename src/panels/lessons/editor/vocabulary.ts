@@ -5,7 +5,7 @@ import type { Parameter, Scenario } from '../../../../workers/core/model/scenari
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { hasText, translateOr, useText, type Translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
-import { useAnswer } from '../../../run/state/useAnswer.ts';
+import { useAsync } from '../../../run/state/useAsync.ts';
 import { invariantText } from '../../../run/checks/violations.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
 import type { Session } from '../../../run/state/types.ts';
@@ -39,9 +39,9 @@ function useDeclared(session: Session): { metrics: readonly string[]; others: re
     () => simulator.measure(run, store.getState().branch, -1, 'ahead', []),
     [simulator, store, run],
   );
-  const measures = useAnswer(session, measure);
+  const measures = useAsync(session, measure);
   const listVariables = useCallback(() => simulator.variables({ scenario }), [simulator, scenario]);
-  const variables = useAnswer(session, listVariables) ?? [];
+  const variables = useAsync(session, listVariables) ?? [];
   return {
     metrics: [...new Set([...HEADLINE, ...Object.keys(measures?.metrics ?? {})])],
     others: variables.map(({ parameter }) => parameter),

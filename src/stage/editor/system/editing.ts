@@ -149,10 +149,10 @@ export class Editing {
     if (isStale()) return;
     agreeTo(code);
     const source = { ...this.#source, document: { ...this.#source?.document, code } };
-    const answer = await this.session.simulator.expand(source.document);
+    const result = await this.session.simulator.expand(source.document);
     if (isStale()) return;
-    this.store.setState({ problems: answer.ok ? [] : [atItsLine(answer.problem, code)] });
-    if (answer.ok && code !== this.#code) await this.#apply(source, { keepsTime: true, keepsText: true });
+    this.store.setState({ problems: result.ok ? [] : [atItsLine(result.problem, code)] });
+    if (result.ok && code !== this.#code) await this.#apply(source, { keepsTime: true, keepsText: true });
     if (!isStale() && code === this.#code) this.#keepDraft(null);
   }
 
@@ -166,18 +166,18 @@ export class Editing {
 
   async #read(text: string): Promise<void> {
     await this.#closePreview();
-    const answer = await this.session.simulator.readShort(text);
+    const result = await this.session.simulator.readShort(text);
     if (this.store.getState().typed !== text) return;
     const atStart = { line: 1, column: 1, from: 0, to: 0 };
-    this.store.setState({ problems: answer.ok ? [] : (answer.problem.placed ?? [{ ...answer.problem, ...atStart }]) });
-    if (!answer.ok || !answer.value.source) return;
-    const positions = readPartPositions(answer.value.source.document);
+    this.store.setState({ problems: result.ok ? [] : (result.problem.placed ?? [{ ...result.problem, ...atStart }]) });
+    if (!result.ok || !result.value.source) return;
+    const positions = readPartPositions(result.value.source.document);
     const written = readPartPositions({
-      ...answer.value.source.document,
+      ...result.value.source.document,
       positions: this.#source?.document['positions'] ?? {},
     });
     const isRunning =
-      text === this.store.getState().form?.text || (await this.#apply(answer.value.source, { keepsText: true }));
+      text === this.store.getState().form?.text || (await this.#apply(result.value.source, { keepsText: true }));
     // Typed positions win over dragged ones.
     if (isRunning && !isSameJson(positions, written)) recordPartPositions(this.session, positions);
     if (isRunning && this.store.getState().typed === text) this.#keepDraft(null);

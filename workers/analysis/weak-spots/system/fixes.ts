@@ -193,8 +193,9 @@ class FixFinder {
       if (tried.some((each) => includes(remedies, each.remedies) && suffices(each))) continue;
       const search = this.search(remedies, spot.seed);
       const after = search?.try(spot);
-      if (search && after?.tested)
+      if (search && after?.tested) {
         tried.push({ remedies, after, harm: search.harm(spot), changed: search.subject.scenario });
+      }
     }
     return tried;
   }

@@ -121,6 +121,13 @@ function describeFailover({ node, part, caller, reason }: Place, { worldView }: 
     : [];
 }
 
+function describeLostRegion({ part }: Place, { failure, parts, stretch }: Scene): Clause[] | null {
+  const isAllDown = parts.find(({ name }) => name === part)?.nodes.every((node) => stretch.last.down.includes(node));
+  return failure.kind === 'region' && isAllDown
+    ? [{ key: 'reason.one-region', slots: { part, region: failure.name } }]
+    : null;
+}
+
 /** Why no other instance has answered. */
 function describeGap(
   place: Place,
@@ -129,9 +136,6 @@ function describeGap(
 ): Clause[] {
   const callee = scene.parts.find(({ name }) => name === place.part);
   if (!callee || !isNeeded) return [];
-  if (scene.failure.kind === 'region' && callee.nodes.every((node) => scene.stretch.last.down.includes(node))) {
-    return [{ key: 'reason.one-region', slots: { ...slots, region: scene.failure.name } }];
-  }
   const isRefused = ['down', 'erring'].includes(place.reason);
   const hasEnded = isRefused || timeout < scene.finding.lateAfterMs * MILLISECOND;
   const isCalled = (node: NodeId): boolean => rateOfCalls(scene.usual, 'calls', ({ to }) => to === node) > 0;
@@ -154,7 +158,7 @@ function describeCall(place: Place, scene: Scene): Clause[] {
   const call = findCall(place, scene);
   if (!call) return [{ key: 'reason.waits', slots: { node: place.node } }];
   const { slots, timeout } = call;
-  const gap = describeGap(place, call, scene);
+  const gap = describeLostRegion(place, scene) ?? describeGap(place, call, scene);
   if (place.reason === 'down' || place.reason === 'erring') {
     return [{ key: `reason.${place.reason}`, slots, label: place.reason }, ...gap];
   }

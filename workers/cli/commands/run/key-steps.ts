@@ -5,12 +5,12 @@ import { loadStepsRequest } from '../../../analysis/key-steps/request.ts';
 import { startSuggested } from '../../../analysis/key-steps/suggested.ts';
 import type { Runnable } from '../../../analysis/runs/run.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import type { Steps } from '../../../core/tape/tape.ts';
+import type { Pausable } from '../../../core/tape/tape.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 
 const captions = import.meta.glob<Texts>('../../../protocols/**/text.en.ts', { eager: true, import: 'texts' });
 
-export function finish<Result>(work: Steps<Result>): Result {
+export function finish<Result>(work: Pausable<Result>): Result {
   let step = work.next();
   while (!step.done) step = work.next();
   return step.value;

@@ -106,8 +106,9 @@ const TERMINATING_MAX = 10;
 /** The settings by which a part behaves as it did in release 1.0.0. */
 function legacySettings(is: Part['is'], settings: Part['settings']): Part['settings'] {
   if (is === 'balancer' && retriesElsewhere(settings)) return { retryAt: 'any' };
-  if (is === 'database' && Number(settings['count']) > 1 && settings['readFrom'] !== 'replicas')
+  if (is === 'database' && Number(settings['count']) > 1 && settings['readFrom'] !== 'replicas') {
     return { readFrom: 'any' };
+  }
   return is === 'rabbitmq' ? { republish: true } : {};
 }
 

@@ -28,7 +28,7 @@ type Search = {
   readonly toEnd: boolean;
 };
 
-export class Steps {
+export class Stepper {
   private readonly mover: Mover;
   /** The steps that the user requested while a seek or a search was pending; negative for steps backward. */
   private owed: { readonly run: Screen; readonly steps: number } | null = null;

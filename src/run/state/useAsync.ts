@@ -7,7 +7,7 @@ import type { Session } from './types.ts';
  * user, and the call is repeated after a restart of the worker.
  * @param ask must be memoised with `useCallback`: it is called again whenever its identity changes
  */
-export function useAnswer<Value>({ store }: Session, ask: () => Promise<Value>): Value | undefined {
+export function useAsync<Value>({ store }: Session, ask: () => Promise<Value>): Value | undefined {
   const [answer, setAnswer] = useState<{ readonly ask: typeof ask; readonly value: Value }>();
   const isStopped = useStore(store, (state) => state.stoppedAt !== null);
   useEffect(() => {
