@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Box, Point } from './boxes.ts';
 import { listFrames, placeCards, type SystemGraph } from './layout.ts';
-import { routeArrows, type Route } from './routes.ts';
+import { drawRoute, routeArrows, type Route } from './routes.ts';
 
 function graphOf(names: readonly string[], pairs: readonly (readonly string[])[], regions: string[] = []): SystemGraph {
   return {
@@ -55,6 +55,26 @@ test('every call has an arrow that passes behind no card and runs along no other
     }
   });
   fc.assert(property, { seed: 1, numRuns: 30, endOnFailure: true });
+});
+
+test('a dragged card keeps its arrows while it touches, overlaps or lies within another, or is far away', () => {
+  const graph = graphOf(
+    ['a', 'b'],
+    ['a b', 'b a'].map((pair) => pair.split(' ')),
+  );
+  const [a, b] = placeCards(graph);
+  for (const x of [-1e6, -100, -90, -40, 0, 20, 130]) {
+    for (const y of [-50, -40, -10, 0, 20, 80]) {
+      const routes = routeArrows(
+        [
+          { ...a!, x: 0, y: 0, width: 130, height: 80 },
+          { ...b!, x, y },
+        ],
+        graph.calls,
+      );
+      expect(routes.map((route) => /^M[-\d. LQ]+$/.test(drawRoute(route).line))).toEqual([true, true]);
+    }
+  }
 });
 
 test('parts stand in the order of the calls, also where these have a cycle', () => {

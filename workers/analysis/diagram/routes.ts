@@ -124,7 +124,8 @@ class Router {
       const y = GRID * (Math.floor((state >> 2) / columns) - top);
       queue.push(state, cost + 0.7 * (Math.max(0, -x, x - end.width) + Math.max(0, -y, y - end.height)));
     };
-    for (const [state, cost] of this.#listPorts(start, 'out')) reach(state, cost, -1);
+    // Cards that touch share ports, where an arrow would have no length.
+    for (const [state, cost] of this.#listPorts(start, 'out')) if (!goals.delete(state)) reach(state, cost, -1);
     for (;;) {
       const state = queue.pop()!;
       if (goals.has(state)) return state;
