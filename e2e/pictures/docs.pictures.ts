@@ -105,7 +105,7 @@ test.describe(() => {
     await page.locator('button.suggestion').dispatchEvent('click');
     await expect(page.locator('button.suggestion[aria-disabled=true]')).toBeHidden({ timeout: 0 });
     await keySteps(page).locator('li > button').nth(1).click();
-    // Without the pseudocode, the whole list has room.
+    // Without the pseudocode, the list has more room.
     await page
       .getByRole('region', { name: 'Pseudocode' })
       .getByRole('button', { name: /Close|Hide/ })
