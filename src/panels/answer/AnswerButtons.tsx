@@ -2,7 +2,6 @@ import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -30,11 +29,16 @@ function repairOf(action: Intervention): Repair | null {
 /** Offered while the user's fault is the last one before the playhead. */
 function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
-  const action = useStore(session.store, ({ followed }) => (followed?.isOwn ? followed.action : null));
-  const repair = action && repairOf(action);
+  const followed = useStore(session.store, (state) => state.followed);
+  if (!followed?.isOwn) return null;
+  const state = session.store.getState();
+  const edit = findBranch(state.branches, state.branch)?.edit;
+  // Of several faults at one instant, the first is followed, but the card is about the last action.
+  const faults =
+    edit?.kind === 'add' && edit.at.time === followed.fault.time ? listLastAction(state) : [followed.action];
+  const repairs = faults.flatMap((each) => repairOf(each) ?? []);
+  const [repair] = repairs;
   if (!repair) return null;
-  const together = listLastAction(session.store.getState()).flatMap((each) => repairOf(each) ?? []);
-  const repairs = together.some((each) => isSameJson(each, repair)) ? together : [repair];
   return (
     <button
       type="button"

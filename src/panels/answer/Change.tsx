@@ -7,7 +7,7 @@ import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { translate, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionText } from '../../run/interventions/sentences.ts';
-import { factsOfBranch, findBranch } from '../../run/state/branches.ts';
+import { branchWithAncestors, continuesAction, factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { listLastAction } from '../../run/state/act-together.ts';
@@ -53,6 +53,16 @@ export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
   return actions ? <p className="hint">{text('answer.dropped', { actions })}</p> : null;
 }
 
+/** Later drags stay: they pass to the branch before the action, where they are the next steps to undo. */
+function undoAction(session: Session): void {
+  const { branches, branch, moves = [] } = session.store.getState();
+  const before = branchWithAncestors(branches, branch).find((info) => !continuesAction(info))?.parent ?? branch;
+  session.store.setState({
+    moves: moves.map((move) => (move.branch === branch && !move.isUndone ? { ...move, branch: before } : move)),
+  });
+  session.undo();
+}
+
 /** Names the change that the answer is about, with a button to undo it. */
 export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const text = useText();
@@ -73,7 +83,7 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   // A suggestion may be several edits.
   const undo = (): void => {
     const stop = suggested ? untouchedBranch(session.store.getState()) : null;
-    if (stop === null || findBranch(session.store.getState().branches, branch)?.parent === stop) session.undo();
+    if (stop === null || findBranch(session.store.getState().branches, branch)?.parent === stop) undoAction(session);
     else for (const run of runs) run.session.switchBranch(untouchedBranch(run.session.store.getState()));
   };
   return (

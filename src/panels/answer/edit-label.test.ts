@@ -16,6 +16,7 @@ test.each<[string, JsonObject, JsonObject]>([
   ['api: Instances 1 → 3', shop(), shop({ count: 3 })],
   ['api: Work time, mean 10ms → 5ms', shop(), shop({ work: '5ms' })],
   ['api: Changed “Instances”', shop(), shop({ count: { min: 1, max: 3 } })],
+  ['api: Calls db', shop({}, { db: 'database' }), withDatabase],
   ['Added db', shop(), withDatabase],
   ['Removed db', withDatabase, shop()],
   ['Renamed db to store', withDatabase, shop({ calls: 'store' }, { store: 'database' })],

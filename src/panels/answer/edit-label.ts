@@ -38,7 +38,7 @@ function partValue(scenario: Scenario, part: string, key: string): string | null
   const given = partsIn(scenario).get(part)?.[key];
   if (listOf(given).some(isObject) || key === 'trace') return null;
   const parameter = scenario.parameters.find(({ name }) => name === `${part}.${key}`);
-  return choiceLabel(key, shownValue(parameter ?? { type: 'json' }, key, given)) || translate('answer.edit.unset');
+  return choiceLabel(key, shownValue(parameter ?? { type: 'json' }, key, given));
 }
 
 function changedPartSettings(before: Scenario, after: Scenario): string[] {
@@ -46,8 +46,8 @@ function changedPartSettings(before: Scenario, after: Scenario): string[] {
     differingKeys(partsIn(before).get(part) ?? {}, values).map((key) => {
       const name = shortly(translateOr(`system.arrows.${key}`, settingName(key)));
       const [was, now] = [partValue(before, part, key), partValue(after, part, key)];
-      const change =
-        was && now ? translate('answer.edit.value', { name, was, now }) : translate('answer.edit.changed', { name });
+      const form = was === null || !now ? 'changed' : was ? 'value' : 'set';
+      const change = translate(`answer.edit.${form}`, { name, was: was ?? '', now: now ?? '' });
       return translate('answer.edit.in', { part, change });
     }),
   );

@@ -12,7 +12,7 @@ export const texts = {
   'answer.edit.changed': 'Changed “{name}”',
   'answer.edit.value': '{name} {was} → {now}',
   'answer.edit.in': '{part}: {change}',
-  'answer.edit.unset': 'not set',
+  'answer.edit.set': '{name} {now}',
   'answer.edit.more': '{count} more',
   'answer.edit.text': 'Edited the scenario',
   'answer.dropped': 'Left out of both runs, because the target is gone or was edited: {actions}.',

@@ -11,7 +11,7 @@ export const texts = {
   'answer.edit.changed': '修改了“{name}”',
   'answer.edit.value': '{name} {was} → {now}',
   'answer.edit.in': '{part}：{change}',
-  'answer.edit.unset': '未设置',
+  'answer.edit.set': '{name} {now}',
   'answer.edit.more': '另有 {count} 处',
   'answer.edit.text': '修改了场景',
   'answer.dropped': '以下操作的对象已被删除或修改，两次运行都不再执行：{actions}。',

@@ -111,7 +111,7 @@ export function contextOf({
   // The end of a drag, its undo and its redo move the nodes.
   const stopMoves = store.subscribe(({ moves }, before) => {
     if (moves === before.moves) return;
-    const turned = moves?.find((move) => !before.moves?.includes(move));
+    const turned = moves?.findLast((move) => !before.moves?.includes(move));
     if (turned && turned.node !== null) context.moveNodes(turned.at);
   });
   closed.addEventListener('abort', stopMoves);

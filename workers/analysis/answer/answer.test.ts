@@ -6,6 +6,7 @@ import { finish } from '../../dev/testing/small.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
+import { answerChange } from './answer.ts';
 import { answerSuggestion } from './suggestion.ts';
 import { runBoth } from './two-runs.ts';
 import { judgeWritten } from './written.ts';
@@ -124,6 +125,13 @@ describe('any action has an answer', () => {
     const keys = answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences.map(({ key }) => key);
     expect(keys).toContain('answer.work.offered');
     expect(keys).not.toContain('answer.work.better');
+  });
+
+  test('a broker’s first consumer ends the loss of messages, not the messages', () => {
+    const file = 'until: 4s\nparts:\n  users: { is: clients, rate: 10/s, publishes: bus }\n  bus: rabbitmq\n';
+    const start = (text: string) => kernelOf({ scenario: expandShort(parse(text), registry).scenario, registry }, []);
+    const kernels = [start(file), start(`${file}  mail: { is: service, consumes: bus }`)] as const;
+    expect(finish(answerChange(kernels, BEGINNING)).sentences.map(({ key }) => key)).toContain('answer.work.gone');
   });
 
   test('a router that is cut off is found in a large network', () => {

@@ -5,7 +5,8 @@ export const texts = {
   'answer.majority.none': '<b>没有领导者</b>得到多数派的支持。',
   'answer.majority.first': '<n>{node}</n> 成为领导者，{all} 台服务器中能联系上 {count} 台。',
   'answer.majority.same': '<n>{node}</n> 仍是领导者，{all} 台服务器中能联系上 {count} 台。',
-  'answer.majority.new': '领导者从 <n>{before}</n> 换成了 <n>{node}</n>，{all} 台服务器中能联系上 {count} 台。',
+  'answer.majority.new':
+    '<n>{node}</n> 是领导者，{all} 台服务器中能联系上 {count} 台；另一次运行中则是 <n>{before}</n>。',
   'answer.majority.voters': '<n>{node}</n> 是领导者，最终的投票成员是 <n>{nodes}</n>，而不是 <n>{before}</n>。',
   'answer.majority.two': '出现了两个领导者：<n>{node}</n> 能提交，<n>{before}</n> 不能。',
   'answer.leader.none': '<b>没有领导者</b>。',
@@ -83,6 +84,7 @@ export const texts = {
   'answer.work.counts': '{work}有 {now}/{all} {harm}，原来是 {before}/{allBefore}。',
   'answer.work.others': '{groups} 也受到影响。',
   'answer.work.idle': '此后没有{work}，测不出对它们的影响。',
+  'answer.work.gone': '<b>不再有</b>{work}{harm}，原来有 {before} 个。',
   'answer.work.offered': '{work}数量从 {before} 变为 <b>{now}</b>。',
   'answer.work.delay': '{work}平均耗时从 {before} 变为 <b>{now}</b>。',
   'answer.work.longest': '{work}最长的一次等待从 {before} 变为 <b>{now}</b>。',

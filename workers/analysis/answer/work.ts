@@ -30,6 +30,10 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
     const args = { now: formatFigure('Ms', changed.delayMeanMs!), before: formatFigure('Ms', without.delayMeanMs!) };
     return { key: 'answer.work.delay', args };
   }
+  // A group may hold nothing but failures, such as the messages that a broker cannot route.
+  if (changed.offered === 0 && without.failed > 0 && without.failed === without.judged) {
+    return { key: 'answer.work.gone', args: { before: formatCount(without.failed) } };
+  }
   if (kind === 'missing' || changed.offered === 0) {
     return {
       key: 'answer.work.offered',
