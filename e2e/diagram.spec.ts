@@ -144,3 +144,51 @@ test('a part is crashed and restarted, and an arrow cut and restored, in the dia
   await arrow.getByRole('button', { name: /^Arrow/ }).press('h');
   await expect(arrow).toContainText('Cut', WORK);
 });
+
+test('a dropped or pasted part lands at the pointer, and the drawing stays still', async ({ page }) => {
+  await open(page, design);
+  const [sheet, before] = [page.locator('.partsheet'), await part(page, 'api').boundingBox()];
+  const [dropped, pasted] = [
+    { x: 40, y: 100 },
+    { x: 200, y: 480 },
+  ];
+  await button(page, 'Add: Cache').dragTo(sheet, { targetPosition: dropped });
+  await part(page, 'cache').press('ControlOrMeta+c');
+  await sheet.click({ button: 'right', position: pasted });
+  await page.getByRole('menuitem', { name: 'Paste' }).click();
+  await expect(part(page, 'cache2')).toBeVisible(WORK);
+  for (const [name, position] of [
+    ['cache', dropped],
+    ['cache2', pasted],
+  ] as const) {
+    await sheet.hover({ position });
+    await expect(page.locator('.partcard:hover b')).toHaveText(name);
+  }
+  await page.keyboard.press('Delete');
+  await expect(part(page, 'cache2')).toHaveCount(0, WORK);
+  expect(await part(page, 'api').boundingBox()).toEqual(before);
+});
+
+test('a setting in which the selected parts differ is blank, and can be set for all', async ({ page }) => {
+  await open(page, design);
+  await part(page, 'api').click();
+  await part(page, 'ads').click({ modifiers: ['Shift'] });
+  const count = page.getByRole('textbox', { name: 'Instances', exact: true });
+  await expect(count).toHaveValue('');
+  await count.fill('2');
+  await count.press('Enter');
+  await expect(part(page, 'ads')).toContainText('×2', WORK);
+});
+
+test('the answer’s buttons are about its cut, not an earlier crash or a later move', async ({ page }) => {
+  await open(page, design);
+  await part(page, 'ads').press('k');
+  await settle(page);
+  await button(page, /^Arrow from api to db/).press('x');
+  await expect(answerCard(page)).toContainText('Restore the link', WORK);
+  await drag(page, 'db', -250, 200);
+  const arranged = await placesIn(page);
+  await answerCard(page).getByRole('button', { name: 'Undo' }).click();
+  await expect(page.locator('.arrow.severed')).toHaveCount(0);
+  expect(await placesIn(page)).toEqual(arranged);
+});

@@ -10,8 +10,8 @@ export type Board = {
   readonly selected: () => readonly string[];
   readonly select: (ids: readonly string[]) => void;
   readonly nodesOf: (ids: readonly string[]) => readonly NodeAt[];
-  /** @returns a function that adds copies of the items, and selects the copies */
-  readonly copy: (ids: readonly string[]) => () => void;
+  /** @returns a function that adds copies of the items, beside them or `at` a point, and selects the copies */
+  readonly copy: (ids: readonly string[]) => (at?: Point) => void;
   readonly remove: (ids: readonly string[]) => void;
   readonly placeCuts: (links: readonly LinkId[], side: ReadonlySet<NodeId>) => readonly Cut[];
 };
@@ -33,11 +33,12 @@ export function groupOf({ selected }: Board, id: string): readonly string[] {
 /** The least distance between copies and other items (px). */
 const COPY_GAP = 30;
 
-/** The least multiple of `step` by which copies of `originals` have room, as a group. */
-export function findCopyOffset(originals: readonly Box[], all: readonly Box[], step: Point): Point {
+/** The offset at which copies of `originals` have room as a group, the fewest steps from `at` or from the originals. */
+export function findCopyOffset(originals: readonly Box[], all: readonly Box[], step: Point, at?: Point): Point {
   const group = enclose(originals);
-  for (let count = 1; ; count = count > 0 ? -count : 1 - count) {
-    const by = { x: count * step.x, y: count * step.y };
+  const start = at ? { x: at.x - group.x - group.width / 2, y: at.y - group.y - group.height / 2 } : { x: 0, y: 0 };
+  for (let count = 0; ; count = count > 0 ? -count : 1 - count) {
+    const by = { x: start.x + count * step.x, y: start.y + count * step.y };
     if (!all.some((box) => isNear(box, { ...group, x: group.x + by.x, y: group.y + by.y }, COPY_GAP))) return by;
   }
 }

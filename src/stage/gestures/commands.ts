@@ -1,4 +1,5 @@
 /** What can be done to a selection. Keys, menus and inspectors read these lists. */
+import type { Point } from '../../../workers/analysis/diagram/boxes.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 import { preferences } from '../../base/preferences/preferences.ts';
@@ -13,7 +14,7 @@ import type { Board } from './board.ts';
 type Command = MenuItem & { readonly icon: IconName };
 
 /** The system's clipboard gets only `text`, which tells whether something else has been copied since. */
-const clipboards = new WeakMap<Session, { readonly text: string; readonly paste: () => void }>();
+const clipboards = new WeakMap<Session, { readonly text: string; readonly paste: (at?: Point) => void }>();
 
 function command(id: IdsUnder<'selection.do.'>, icon: IconName, keys: string, onSelect: () => unknown): Command {
   const isIntervention = id !== 'all' && id !== 'copy';
@@ -54,10 +55,10 @@ export function listEdits(board: Board, ids: readonly string[]): Command[] {
   ];
 }
 
-export function listBackgroundCommands({ session, select, all }: Board): Command[] {
+export function listBackgroundCommands({ session, select, all }: Board, at?: Point): Command[] {
   const paste = clipboards.get(session)?.paste;
   return [
-    ...(paste ? [command('paste', 'duplicate', '⌘V', paste)] : []),
+    ...(paste ? [command('paste', 'duplicate', '⌘V', () => paste(at))] : []),
     command('all', 'select', '⌘A', () => select(all())),
   ];
 }

@@ -56,7 +56,7 @@ function verbsOf(context: StageContext, target: Selection | null, at: Point): re
           isIntervention: true,
           onSelect: () => context.addNode(at),
         },
-        ...listBackgroundCommands(context.board),
+        ...listBackgroundCommands(context.board, at),
         {
           id: 'fit',
           name: translate('stage.menu.fit'),

@@ -1,4 +1,5 @@
 /** The nodes of a network as items to select, copy and remove. */
+import type { Point } from '../../../workers/analysis/diagram/boxes.ts';
 import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import { copyOf, removalOf } from '../../run/actions/actions.ts';
@@ -34,7 +35,7 @@ export function networkBoard(session: Session): Board {
       // Keys prefer the focus to the selection, so Delete would remove an original instead of its copy.
       if (focus && !group.includes(focus.id)) (activeElement as SVGElement).blur();
     },
-    copy: (ids) => () => void duplicate(stages.get(session)!, specsOf(ids)),
+    copy: (ids) => (at) => void duplicate(stages.get(session)!, specsOf(ids), at),
     remove: (ids) => void session.act(removalOf(specsOf(ids))),
     placeCuts: (links, side) => dividingCuts(links, side, stages.get(session)!.scene()),
   };
@@ -47,13 +48,13 @@ export function listKeyTargets({ board, focus }: StageContext): readonly NodeId[
   return focused.kind === 'node' ? groupOf(board, focused.id) : [];
 }
 
-async function duplicate(stage: StageContext, originals: readonly NodeSpec[]): Promise<void> {
+async function duplicate(stage: StageContext, originals: readonly NodeSpec[], at?: Point): Promise<void> {
   const { session, board } = stage;
   if (originals.length === 0) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
   const [before, { branch }] = [new Set(board.all()), session.store.getState()];
   await session.act(copyOf(originals));
   if (session.store.getState().branch === branch) return;
-  placeCopies(stage);
+  placeCopies(stage, at);
   const stop = session.player.onFrame(selectCopies);
   function selectCopies(): void {
     if (session.player.chunk()?.branch === branch) return;
@@ -72,8 +73,8 @@ function outlineOf({ box: { x, y, halfWidth, halfHeight } }: NodeMark) {
   return { x: x - halfWidth, y: y - halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
 }
 
-/** Puts the last action's copies beside their originals. Lanes and clusters have places of their own for a member. */
-function placeCopies({ session, scene, camera, moveNodes }: StageContext): void {
+/** Places the last action's copies. Lanes and clusters have places of their own for a member. */
+function placeCopies({ session, scene, camera, moveNodes }: StageContext, at?: Point): void {
   const state = session.store.getState();
   const [edit, scenario] = [findBranch(state.branches, state.branch)?.edit, scenarioOfBranch(state, state.branch)];
   if (!edit || edit.kind === 'remove' || scene().lanes) return;
@@ -83,7 +84,7 @@ function placeCopies({ session, scene, camera, moveNodes }: StageContext): void 
   });
   if (pairs.length === 0) return;
   const originals = pairs.map(({ original }) => outlineOf(original));
-  const by = findCopyOffset(originals, scene().nodes.map(outlineOf), COPY_STEP);
+  const by = findCopyOffset(originals, scene().nodes.map(outlineOf), COPY_STEP, at);
   const beside = ({ box }: NodeMark) => camera.unproject({ x: box.x + by.x, y: box.y + by.y });
   moveNodes(new Map(pairs.map(({ id, original }) => [id, beside(original)])));
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { enclose, GRID, isNear } from '../../../../workers/analysis/diagram/boxes.ts';
 import { drawRoute, type Route } from '../../../../workers/analysis/diagram/routes.ts';
 import type { PartFlow } from '../../../../workers/core/model/presentation/system.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
@@ -39,6 +40,7 @@ function useArrows({ editing, form, frame, routes, flows }: Props) {
       selected: key === selectedArrow,
       failing: flow !== undefined && flow.failed > 0,
       severed: links.some(isCut),
+      cramped: [route.start, route.end].some((card) => isNear(card, enclose([route.label]), 2 * GRID)),
       onpath: isOnPath(marks?.path ?? [], from, to),
     };
     const topics = declared.flatMap(

@@ -162,6 +162,7 @@ export function PartDetails(props: Props): ReactNode {
   const given = partsOf(form.document).get(card.part) ?? {};
   const kind = kindOf(form.document, card.part, form.kinds);
   const groupOf = (endpoint: string) => measures?.work?.groups.find(({ name }) => name === `${card.part}/${endpoint}`);
+  const summary = kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : '';
   const percent = Math.round(100 * (load?.utilisation ?? 0));
   return (
     <>
@@ -177,7 +178,11 @@ export function PartDetails(props: Props): ReactNode {
           <EndpointFigures name={endpoint} group={groupOf(endpoint)} />
         </span>
       ))}
-      <span>{kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : null}</span>
+      <span className="clauses">
+        {summary.split(/(?=, |，)/).map((clause) => (
+          <span key={clause}>{clause}</span>
+        ))}
+      </span>
     </>
   );
 }

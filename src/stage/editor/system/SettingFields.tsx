@@ -38,16 +38,24 @@ type Props = {
   readonly whose?: string | undefined;
   /** The number of fields that are shown before "more". */
   readonly shown?: number;
+  /** The settings whose fields are blank, since they stand for several values. */
+  readonly mixed?: readonly string[];
   /** Custom elements that replace a setting's default field. */
   readonly replaced?: { readonly [key: string]: ReactNode } | undefined;
 };
 
-export function SettingFields({ settings, values, change, whose, shown = 5, replaced = {} }: Props): ReactNode {
+export function SettingFields({ settings, values, change, whose, shown = 5, mixed, replaced = {} }: Props): ReactNode {
   const text = useText();
   const fields = Object.entries(settings).map(([id, shape]) => {
-    if (Object.hasOwn(replaced, id)) return <Fragment key={id}>{replaced[id]}</Fragment>;
+    const isMixed = mixed?.includes(id);
+    if (!isMixed && Object.hasOwn(replaced, id)) return <Fragment key={id}>{replaced[id]}</Fragment>;
     const name = whose === undefined ? settingName(id) : `${settingName(id)}, ${whose}`;
-    const props = { id, name, value: values[id], change: (value: Json | undefined) => change(id, value) };
+    const props = {
+      id,
+      name,
+      value: isMixed ? '' : values[id],
+      change: (value: Json | undefined) => change(id, value),
+    };
     if (shape.type === 'object' && shape.list) return <Items key={id} shape={shape} {...props} />;
     return isRange(shape) ? (
       <label key={id} className="settingrow" title={id}>

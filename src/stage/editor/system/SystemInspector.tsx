@@ -33,6 +33,7 @@ import { SettingFields } from './SettingFields.tsx';
 import { EndpointFields, MixFields } from './EndpointFields.tsx';
 import { hasEndsInSteps, listEndpoints } from './steps.ts';
 import { CountFields, LogField, RateFields, WorkFields } from './StructuredFields.tsx';
+import { isRange, shownValue } from './values.ts';
 import { SECOND } from '../../../../workers/core/model/time.ts';
 import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
@@ -118,7 +119,15 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
   );
 }
 
-/** Several parts show the settings that all of them have, with the values of the first. A change goes to all. */
+function isMixed({ document, kinds }: ShortForm, names: readonly string[], key: string): boolean {
+  const shown = names.map((name) => {
+    const [{ settings }, given = {}] = [kindOf(document, name, kinds)!, partsOf(document).get(name)];
+    return shownValue(settings[key]!, key, given[key] ?? defaultsOf(settings, given)[key]);
+  });
+  return new Set(shown).size > 1;
+}
+
+/** Several parts show the settings that all of them have, blank where they differ. A change goes to all. */
 function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   const text = useText();
   const { document, kinds } = form;
@@ -130,7 +139,10 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
     ([key]) => others.every((each) => each?.settings[key]) && !(hasSteps && REPLACED_BY_STEPS.includes(key)),
   );
   const defaults = defaultsOf(kind?.settings ?? {}, values);
-  const settings = Object.fromEntries(shared.map(([key, shape]) => [key, { ...shape, default: defaults[key]! }]));
+  const mixed = shared.map(([key]) => key).filter((key) => isMixed(form, names, key));
+  // A switch or a list of items cannot be blank.
+  const listed = shared.filter(([key, shape]) => !mixed.includes(key) || (isRange(shape) && shape.type !== 'boolean'));
+  const settings = Object.fromEntries(listed.map(([key, shape]) => [key, { ...shape, default: defaults[key]! }]));
   const change = (key: string, value: Json | undefined): void =>
     editing.change((before) => names.reduce((changed, name) => withSetting(changed, name, key, value), before));
   const field = (key: string) => ({
@@ -147,9 +159,9 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   };
   return (
     <>
-      {shared.length > 0 ? (
-        <Section title={text('system.settings')}>
-          <SettingFields replaced={replaced} settings={settings} values={values} change={change} />
+      {listed.length > 0 ? (
+        <Section title={text('system.settings')} aside={mixed.length > 0 ? text('system.settings.mixed') : undefined}>
+          <SettingFields replaced={replaced} mixed={mixed} settings={settings} values={values} change={change} />
         </Section>
       ) : null}
       {names.length === 1 && kind ? <CallSections editing={editing} form={form} part={first} kind={kind} /> : null}

@@ -78,7 +78,7 @@ function Drawing({ editing, form }: Props): ReactNode {
   const involved = cards.filter(({ part }) => marks?.path.includes(part) || marks?.failed.includes(part));
   // A phone has room only for the path of an open failure.
   const fitted = useMedia(PHONE) && involved.length > 1 ? enclose(involved) : bounds;
-  const camera = useCamera(element, fitted, `${cards.length} ${involved.map(({ id }) => id).join()}`);
+  const camera = useCamera(element, fitted, cards, involved.map(({ id }) => id).join());
   const sheet = { editing, camera, cards, routes };
   const menu = useGestures(element, sheet);
   const shown = { editing, form, frame: useFrame(editing.session), measures: useMeasures(editing.session) };

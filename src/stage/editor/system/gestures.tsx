@@ -217,6 +217,7 @@ export function handleSheet({ editing, camera, cards }: Sheet): ComponentProps<'
       event.preventDefault();
       event.stopPropagation();
       const { part, region } = findAt(cards, point);
+      camera.hold(point);
       add(editing, kind, part ? { on: part } : { on: region, point });
     },
     onKeyDown: onKeys({

@@ -40,5 +40,8 @@ export function backgroundMenu(editing: Editing, place: Parameters<typeof add>[2
     separated: at === 0,
     onSelect: () => add(editing, kind, place),
   }));
-  return { title: translate('system.sheet'), items: [...listBackgroundCommands(partsBoard(editing)), ...additions] };
+  return {
+    title: translate('system.sheet'),
+    items: [...listBackgroundCommands(partsBoard(editing), place?.point), ...additions],
+  };
 }

@@ -1,5 +1,5 @@
 /** The parts of a system as items to select, copy, rename and remove. */
-import { GRID } from '../../../../workers/analysis/diagram/boxes.ts';
+import { GRID, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { cardId, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { translate } from '../../../base/i18n/text.ts';
@@ -41,13 +41,13 @@ function select(editing: Editing, names: readonly string[]): void {
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
 }
 
-function copy(editing: Editing, source: JsonObject, names: readonly string[]): () => void {
+function copy(editing: Editing, source: JsonObject, names: readonly string[]): (at?: Point) => void {
   const cards = listCards(editing, names);
-  return () =>
+  return (at) =>
     editing.change((before, { kinds }) => {
       const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
       const idOf = ({ part, region }: Card) => cardId(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
-      const by = findCopyOffset(cards, editing.store.getState().cards, { x: 0, y: GRID });
+      const by = findCopyOffset(cards, editing.store.getState().cards, { x: 0, y: GRID }, at);
       editing.pinCards(Object.fromEntries(cards.map((card) => [idOf(card), [card.x + by.x, card.y + by.y]])));
       select(editing, [...copies.values()]);
       return withCopies(before, source, copies, kinds);
