@@ -271,6 +271,8 @@ export default defineConfig({
               test: /src[\\/]run[\\/]settings[\\/]compared|[\\/](retarget|recorded-branches)\.ts/,
               priority: 1,
             },
+            // So does the layout of a system.
+            { name: 'parts', test: /[\\/](system[\\/]document|diagram[\\/]boxes)\.ts/, priority: 1 },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },
           ],
         },

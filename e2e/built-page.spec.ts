@@ -53,6 +53,7 @@ for (const [name, address, limit] of [
   ['the first screen', '', FIRST_SCREEN_MAX],
   ['two runs of Kafka', '#/broker-rebalance', ANY_SCENARIO_MAX],
   ['a system of services', '#/system-metastable?paused', ANY_SCENARIO_MAX],
+  ['a system in layers', '#/system-chain-or-queue?paused', ANY_SYSTEM_MAX],
 ] as const) {
   test(`${name}: a picture after at most ${limit / 1000} kB of script`, async ({ page, context }) => {
     const scripts = new Set<string>();
