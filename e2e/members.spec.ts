@@ -141,3 +141,13 @@ test('a drawn Raft cluster takes a server before it runs, and another while it r
   await press(page, 'Add a server');
   await expect(answerCard(page)).toContainText(/the voters end as .*n7, n8 instead of .*n7\./);
 });
+
+test('a node of an algorithm is duplicated with its links', async ({ page }) => {
+  await openScenario(page, 'algorithm-flooding', '4');
+  const nodes = page.locator('.sheetview [data-node]');
+  const count = await nodes.count();
+  await clickAt(page, await placeOfNode(node(page, 'n5')), { button: 'right' });
+  await page.getByRole('menuitem', { name: 'Duplicate' }).click();
+  await expect(nodes).toHaveCount(count + 1, WORK);
+  await expect(link(page, `n2–n${count + 1}`)).toBeAttached();
+});

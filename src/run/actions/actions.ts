@@ -8,7 +8,7 @@ import type { Cut, Intervention } from '../../../workers/core/model/intervention
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
-import { appearanceOf, kindOf } from '../../base/protocols/appearance.ts';
+import { appearanceOf, isAlgorithm, kindOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt, Selection } from '../state/types.ts';
 import type { IdsUnder } from '../../base/i18n/keys.ts';
 
@@ -39,7 +39,7 @@ export function actionsOnNode(
     ? { id: 'resume-node', icon: 'play', shortcut: '⇧K', intervention: { kind: 'resume', node } }
     : { id: 'pause-node', icon: 'pause', shortcut: '⇧K', intervention: { kind: 'pause', node } };
   const top = processes.findLast(kindOf);
-  const hasCopies = !top || appearanceOf(top.process)?.members?.({}).kinds[top.view.glyph];
+  const hasCopies = !top || isAlgorithm(top.process) || appearanceOf(top.process)?.members?.({}).kinds[top.view.glyph];
   return [
     up
       ? { id: 'crash', icon: 'crash', shortcut: 'K', intervention: { kind: 'crash', node } }

@@ -4,6 +4,7 @@ import { changesIn, memberChangesIn, withAdded } from '../../../workers/core/mod
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import type { BranchEdit, Problem } from '../../../workers/service/contract.ts';
+import { isAlgorithm } from '../../base/protocols/appearance.ts';
 import { withInstance } from '../actions/instances.ts';
 import { completeChanges, findServer, membershipOf } from '../actions/members.ts';
 import { topologyOfFrame } from '../actions/network-changes.ts';
@@ -36,6 +37,9 @@ export async function planRedrawing(session: Session, runs: readonly Session[], 
     const edit = hasBegun && restartForNewNode(action, { ...scenario, processes }, frame);
     return edit ? { edit } : { action: wished.length === 1 ? wished[0]! : { kind: 'redraw', changes: wished } };
   }
+  const atPlayhead = (): Plan => ({ action: { kind: 'redraw', changes: completeChanges(wished, scenario, network) } });
+  // An algorithm declares no members: a copy runs the same code.
+  if (scenario.processes.some(({ protocol }) => isAlgorithm(protocol))) return atPlayhead();
   const single = members.find(({ member }) => !membershipOf(member, scenario).joins);
   // The protocol of a drawing is set up anew on any network.
   if (single && !scenario.runs) return { says: { key: 'members.no-copy', args: { name: single.copy!.label } } };
@@ -43,9 +47,7 @@ export async function planRedrawing(session: Session, runs: readonly Session[], 
     single !== undefined ||
     members.some(({ member }) => runs.some((run) => membershipOf(member, scenarioOf(run)).joins === 'restart'));
   // An edit of the network would lose a user's code.
-  if ((hasBegun && !restarts) || algorithmCode(scenario) !== undefined) {
-    return { action: { kind: 'redraw', changes: completeChanges(wished, scenario, network) } };
-  }
+  if ((hasBegun && !restarts) || algorithmCode(scenario) !== undefined) return atPlayhead();
   const earlier = listEarlierCopies(scenario);
   const changes = [...earlier, ...completeChanges(wished, scenario, withAdded(scenario.topology, earlier))];
   return { edit: { kind: 'draw', do: { kind: 'redraw', changes } }, ...(hasBegun && { says: BEGINS_AGAIN }) };
