@@ -150,3 +150,34 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
   await button(page, 'Watch this run').click();
   await expect(button(page, 'Undo: Deploy a new version')).toBeAttached(WORK);
 });
+
+test('with a row open, a saved scenario, a new server and a crash belong to the design', async ({ page }) => {
+  const strip = page.getByRole('region', { name: 'Live metrics' });
+  const showFailure = async (): Promise<void> => {
+    await expandRow(page, 'api');
+    await expect(strip).toContainText('While', WORK);
+  };
+  const save = async () => {
+    await settle(page);
+    await button(page, 'Share').click();
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save the scenario').click()]);
+    await page.keyboard.press('Escape');
+    return JSON.parse(readFileSync(await file.path(), 'utf8'));
+  };
+  await openDesign(page, design.replace(/ {2}spare.*/s, ''));
+  await button(page, 'Find weak spots').click();
+  await showFailure();
+  await button(page, 'Fork here').click();
+  await page.getByRole('menu').getByText('Original run').click();
+  await expect(strip).not.toContainText('While', WORK);
+  await showFailure();
+  await button(page, 'Add a server').click();
+  await expect(strip).not.toContainText('While', WORK);
+  await expect(page.locator('[data-part=api]')).toContainText('×2', WORK);
+  await showFailure();
+  expect(await save()).toMatchObject({ interventions: [], source: { document: { parts: { api: { count: 2 } } } } });
+  await page.locator('[data-part=users]').press('k');
+  await expect(strip).not.toContainText('While', WORK);
+  await expect(page.locator('[data-part=users]')).toHaveClass(/crashed/, WORK);
+  expect(await save()).toMatchObject({ interventions: [{ do: { kind: 'crash' } }] });
+});

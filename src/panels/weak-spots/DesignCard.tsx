@@ -44,11 +44,26 @@ export function DesignCard({ session }: Props): ReactNode {
   );
 }
 
+/** The list would hide the effect and the answer of a user's action. After an edit of the design, it ranks again. */
+function closeOnAction(session: Session): () => void {
+  return session.store.subscribe(({ branches }, before) => {
+    const isAction = branches.length > before.branches.length && branches.at(-1)!.edit?.kind !== 'draw';
+    if (isAction && designCheckOf(session).getState().opened !== 'pending') closeList(session);
+  });
+}
+
+function closeList(session: Session): void {
+  const { task } = designCheckOf(session).getState();
+  if (task?.name === 'spots') task.stop();
+  session.store.setState({ showsWeakSpots: false });
+}
+
 function WeakSpots({ session }: Props): ReactNode {
   const text = useText();
   const { of: scenario, weakSpots, task } = useStore(designCheckOf(session));
   const section = useRef<HTMLElement>(null);
   useEffect(() => section.current?.focus(), []);
+  useEffect(() => closeOnAction(session), [session]);
   useEffect(() => {
     forgetOtherRun(session);
     const { start, task: running } = designCheckOf(session).getState();
@@ -64,15 +79,11 @@ function WeakSpots({ session }: Props): ReactNode {
   const [done, total] = [weakSpots?.spots.length ?? 0, weakSpots?.total];
   const isRunning = task?.name === 'spots';
   const goOn = (): void => void loadSearches().then(async ({ findWeakSpots }) => findWeakSpots(session));
-  const close = (): void => {
-    if (isRunning) task.stop();
-    session.store.setState({ showsWeakSpots: false });
-  };
   return (
     <section ref={section} aria-label={text('design.spots')} aria-busy={isRunning} tabIndex={-1}>
       <header>
         <h2>{text('design.question')}</h2>
-        <IconButton icon="close" name={text('design.close')} onClick={close} />
+        <IconButton icon="close" name={text('design.close')} onClick={() => closeList(session)} />
       </header>
       {isRunning || (total !== undefined && done < total) ? (
         <div className="searching">

@@ -60,8 +60,15 @@ export function previewSpot(session: Session, spot: Spot, title: string): () => 
     store.setState({ previewedFailure: { titleAt, left: { branch: start.branch, time }, close } });
     player.seekTime(until - MILLISECOND);
   });
+  // A branch that the user has chosen is no preview, and stays when the row closes.
+  const unsubscribe = store.subscribe(({ branch, previewedFailure }, before) => {
+    if (previewedFailure?.close !== close || branch === before.branch || branch === check.getState().opened) return;
+    store.setState({ previewedFailure: undefined });
+    check.setState({ expanded: undefined });
+  });
   return () => {
     isOpen = false;
+    unsubscribe();
     void returnToDesign(session);
   };
 }

@@ -4,6 +4,7 @@ import { withPartPositions } from '../../../workers/core/model/part-positions.ts
 import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
+import { scenarioOfBranch } from '../state/branch-scenario.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
@@ -40,19 +41,14 @@ export async function saveWith(
  * @returns why nothing was saved; null on success
  */
 export function saveScenario(session: Session): Promise<Problem | null> {
-  const {
-    info: { scenario },
-    branches,
-    branch,
-    positions,
-    partPositions,
-  } = session.store.getState();
+  const state = session.store.getState();
+  const { branch, previewedFailure, positions, partPositions } = state;
+  const scenario = scenarioOfBranch(state, previewedFailure?.left.branch ?? branch);
   const moved = new Map(Object.entries(positions));
   const nodes = scenario.topology.nodes.map((node) => {
     const [x, y] = moved.get(node.id) ?? [];
     return x === undefined || y === undefined || node.position ? node : { ...node, drawn: { x, y } };
   });
-  const interventions = branches.find((info) => info.branch === branch)?.interventions ?? scenario.interventions;
   const $schema = new URL('schema/scenario.schema.json', location.href).href;
   return saveJson(
     session,
@@ -60,7 +56,6 @@ export function saveScenario(session: Session): Promise<Problem | null> {
       $schema,
       ...withPartPositions(scenario, partPositions),
       topology: { ...scenario.topology, nodes },
-      interventions,
     },
     `${scenario.id}.scenario.json`,
   );

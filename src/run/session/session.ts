@@ -190,7 +190,9 @@ export class OpenSession implements Session {
     });
   }
 
-  act(intervention: Intervention): Promise<void> {
+  async act(intervention: Intervention): Promise<void> {
+    // The user changes the design, without the failure that a row of weak spots shows.
+    if (this.state.previewedFailure) await this.state.previewedFailure.close();
     return this.inTurn(async () =>
       this.pair ? this.pair.act(this, intervention) : this.go(await this.record(intervention)),
     );
@@ -212,7 +214,8 @@ export class OpenSession implements Session {
     return this.history.act(action, await timeOfFault(this, this.runs, action), staying);
   }
 
-  edit(edit: BranchEdit, alone = false): Promise<void> {
+  async edit(edit: BranchEdit, alone = false): Promise<void> {
+    if (edit.kind === 'draw' && this.state.previewedFailure) await this.state.previewedFailure.close();
     return this.inTurn(async () =>
       this.pair ? this.pair.edit(this, edit, alone) : this.go(await this.history.edit(edit)),
     );
