@@ -93,11 +93,10 @@ function describeQueue(place: Place, scene: Scene): Clause[] {
     ({ name, config }) => name === failure.parts.at(-1) && name !== part && config.caches.length > 0,
   );
   const queueing = reason === 'slow' ? 'slow' : reason === 'refusing' ? 'refusing' : 'queue';
-  const serves = rounded(rateOfJobs(scene.stretch, 'done', parts.find(({ name }) => name === part)?.nodes ?? [node]));
   const clauses: (Clause | false | null | undefined)[] = [
     overload
       ? { key: `reason.overload.${overload.who}`, slots: overload.slots, label: 'overload' }
-      : { key: `reason.${queueing}`, slots: { part, node, serves }, label: queueing },
+      : { key: `reason.${queueing}`, slots: { part, node }, label: queueing },
     overload &&
       cache &&
       overload.gets > 2 * overload.usually && {

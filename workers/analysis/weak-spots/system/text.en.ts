@@ -15,7 +15,7 @@ export const texts = {
   'reason.overload.others': 'The other instances of {part} get {gets} requests a second and serve {serves}',
   'reason.afterwards': 'After the repair, {part} still gets {gets} a second and serves {serves}',
   'reason.slow': 'Requests wait for the slow answers of {node}',
-  'reason.queue': 'Requests queue at {part}, which serves {serves} a second',
+  'reason.queue': 'Requests queue at {part}',
   'reason.refusing': '{part} refuses requests',
   'reason.cache': 'behind {cache} it usually gets {usually}',
   'reason.rate-limit': 'its rate limit is {rate} a second',

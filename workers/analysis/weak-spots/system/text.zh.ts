@@ -14,7 +14,7 @@ export const texts = {
   'reason.overload.others': '{part} 的其余实例每秒收到 {gets} 个请求，只处理了 {serves} 个',
   'reason.afterwards': '修复之后，{part} 每秒仍收到 {gets} 个请求，只处理了 {serves} 个',
   'reason.slow': '{node} 响应慢，请求都在等它',
-  'reason.queue': '请求在 {part} 排队，它每秒只处理 {serves} 个',
+  'reason.queue': '请求在 {part} 排队',
   'reason.refusing': '{part} 拒绝请求',
   'reason.cache': '平时有 {cache} 挡着，每秒只有 {usually} 个',
   'reason.rate-limit': '它的限流阈值是每秒 {rate} 个',

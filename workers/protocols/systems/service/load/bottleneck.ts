@@ -1,6 +1,6 @@
 /** The bottleneck is the place charged with the most waiting and failures, or else a nearly saturated one, if any. */
 import type { Bottleneck, PartLoad, Saturation, SystemFold } from '../../../../core/model/presentation/system.ts';
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
@@ -120,7 +120,8 @@ function findBusiest(
   const links = query.worldView.links.flatMap(({ id }) =>
     tableGet(last.traffic, id)!.map(({ transmission }, direction) => {
       const before = tableGet(first.traffic, id)?.[direction]?.transmission ?? 0;
-      const utilisation = Math.min(1, (transmission - before) / Math.max(1, last.time - first.time));
+      // At the start of a run, a single packet would fill the whole period.
+      const utilisation = Math.min(1, (transmission - before) / Math.max(MILLISECOND, last.time - first.time));
       return { name: id, kind: 'link', utilisation } as const;
     }),
   );
