@@ -465,7 +465,7 @@ test('an assumed balancer has no HTTP checks, which would take busy instances ou
 test('the gap around a first call counts once', () => {
   const model = modelOf([buy(0, [{ name: 'POST', kind: 'client', at: 1, took: 20, below: [pay(8, 5)] }])]);
   expect(listEndpoints(model).map((endpoint) => endpoint.simulated.p50 / 1e6)).toEqual([22, 20]);
-  expect(model.recorded).toHaveProperty('compared.0.simulated.latency', 22e6);
+  expect(model.recorded).toHaveProperty('compared.0.simulated.latency', '22ms');
 });
 
 test('a p99 that is off by half is a miss, however few the requests', () => {
