@@ -188,6 +188,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     chain: 0,
     chainFrom: 0,
     sequence: 0,
+    postponed: 0,
     intervention: 0,
     breakpoints: [],
     awaitedDrops: [],

@@ -24,9 +24,9 @@ import {
 const WAITING = TIME_MAX + 1;
 /**
  * Added to the sequence number of a queue entry that waits for a paused node, so that the entry runs before all others
- * when the node resumes.
+ * when the node resumes. A lower number is no small integer to V8, which would then convert every entry of the queue.
  */
-const FIRST = -TIME_MAX;
+const FIRST = -(1 << 30);
 
 /** Pauses a node for `span`. The scheduled resume is foreground work, so the run is not quiescent during the pause. */
 export function beginPause(world: World, node: number, span: Nanoseconds, by: string | null): void {
@@ -58,7 +58,9 @@ export function findPausedNode(world: World, work: Work): number {
 /** Puts an entry back into the event queue until its paused node resumes. A packet is held at the end of its link. */
 export function postponeUntilResume(world: World, entry: QueueEntry): readonly Effect[] {
   const { work, by } = entry;
-  const inTurn = { ...entry, sequence: FIRST + world.sequence++ };
+  const inTurn = { ...entry, sequence: FIRST + world.postponed++ };
+  // The ids of connections come from this counter, and recordings depend on them.
+  world.sequence++;
   if (work.kind !== 'transit') {
     world.eventQueue.push(moved(world, entry, replacementEntry(inTurn, WAITING, work, by)));
     return [];

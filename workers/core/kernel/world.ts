@@ -335,6 +335,8 @@ export type World = {
   chain: number;
   chainFrom: number;
   sequence: number;
+  /** The number of entries that have had to wait for a paused node. */
+  postponed: number;
   /** Index of the next intervention. */
   intervention: number;
   /** The filters of the active breakpoints. The array is replaced, never mutated. */
@@ -491,6 +493,7 @@ export function copyWorld(world: World): World {
     chain: world.chain,
     chainFrom: world.chainFrom,
     sequence: world.sequence,
+    postponed: world.postponed,
     intervention: world.intervention,
     breakpoints: world.breakpoints,
     awaitedDrops: world.awaitedDrops,
