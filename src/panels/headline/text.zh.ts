@@ -25,7 +25,7 @@ export const texts = {
   'headline.state': '状态',
   'headline.state.healthy': '正常',
   'headline.state.falling-behind': '积压',
-  'headline.state.failing': '部分失败',
+  'headline.state.failing': '出现失败',
   'headline.state.stalled': '中断',
   'headline.state.idle': '空闲',
   'headline.check-failed': '有规则被违反',
