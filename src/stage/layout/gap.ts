@@ -1,11 +1,9 @@
-import type { Point } from './geometry.ts';
+import { distance, type Point } from './geometry.ts';
 import { neighboursOf } from './neighbours.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 
 const DIRECTIONS = 24;
-
-const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 /** The place with the most room on a circle through a new node's neighbours, of at least the radius `least`. */
 function findGap(neighbours: readonly Point[], taken: readonly Point[], least: number): Point {
