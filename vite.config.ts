@@ -264,14 +264,10 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 2 },
-            // Views and a second run need these before the first picture, and the deferred UI after it.
+            // Views, layouts and a second run need these before the first picture, and the deferred UI after it.
             { name: 'util', test: /workers[\\/]core[\\/]util[\\/](json|names)\.ts/, priority: 1 },
-            {
-              name: 'settings',
-              test: /src[\\/]run[\\/]settings[\\/]compared|[\\/](retarget|recorded-branches)\.ts/,
-              priority: 1,
-            },
-            // So does the layout of a system.
+            { name: 'branches', test: /[\\/](retarget|recorded-branches)\.ts/, priority: 1 },
+            { name: 'forces', test: /stage[\\/]layout[\\/]layout\.ts/, priority: 1 },
             { name: 'parts', test: /[\\/](system[\\/]document|diagram[\\/]boxes)\.ts/, priority: 1 },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },
           ],

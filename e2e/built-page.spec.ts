@@ -43,8 +43,6 @@ const FIRST_SCREEN_MAX = 300_000;
 const ANY_SCENARIO_MAX = 440_000;
 /** A system with a broker or a store loads these protocols too. */
 const ANY_SYSTEM_MAX = 540_000;
-/** Textbook algorithms and nodes of Maelstrom load all protocols. */
-const CODE_MAX = 790_000;
 
 /** The progress bar loads only on a slow machine. */
 const AFTER_THE_PICTURE = /\/(deferred-ui|land|ProgressBar)-/;
@@ -53,7 +51,10 @@ for (const [name, address, limit] of [
   ['the first screen', '', FIRST_SCREEN_MAX],
   ['two runs of Kafka', '#/broker-rebalance', ANY_SCENARIO_MAX],
   ['a system of services', '#/system-metastable?paused', ANY_SCENARIO_MAX],
-  ['a system in layers', '#/system-chain-or-queue?paused', ANY_SYSTEM_MAX],
+  ['Kafka beside RabbitMQ', '#/broker-same-job?paused', ANY_SCENARIO_MAX],
+  ['a textbook algorithm', '#/algorithm-flooding?paused', ANY_SCENARIO_MAX],
+  ['a test of Maelstrom', '#/maelstrom-broadcast?paused', ANY_SCENARIO_MAX],
+  ['a system with Kafka', '#/system-checkout?paused', ANY_SYSTEM_MAX],
 ] as const) {
   test(`${name}: a picture after at most ${limit / 1000} kB of script`, async ({ page, context }) => {
     const scripts = new Set<string>();
@@ -76,8 +77,7 @@ for (const [name, address, limit] of [
 test('no scenario asks for more script ahead of its first picture than its limit', () => {
   const totals = listScriptSizes();
   expect(totals.length).toBeGreaterThan(100);
-  const limitOf = (id: string): number =>
-    /^(algorithm|maelstrom)-/.test(id) ? CODE_MAX : id.startsWith('system-') ? ANY_SYSTEM_MAX : ANY_SCENARIO_MAX;
+  const limitOf = (id: string): number => (id.startsWith('system-') ? ANY_SYSTEM_MAX : ANY_SCENARIO_MAX);
   expect(totals.filter(({ id, bytes }) => bytes > limitOf(id))).toEqual([]);
 });
 

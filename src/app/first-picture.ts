@@ -3,41 +3,48 @@ import type { Family } from '../../workers/core/model/presentation/family.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import { kindsIn, loadAppearances } from '../base/protocols/appearance.ts';
 import { FIRST_SCENARIO } from '../run/persistence/route.ts';
+import { planLanes } from '../stage/lanes/plan.ts';
 
 const families = import.meta.glob<Family>('/workers/protocols/*/scenarios.ts', { eager: true, import: 'family' });
 const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definition.ts'));
 
-/** The module that a scenario with a `source` loads. Unless it is a system, it also loads all protocols. */
+/** The module that a scenario with a `source` loads. */
 const SHORT_FORM = '/workers/io/scenarios/short/source.ts';
-const ALL_PROTOCOLS = [...definitions, '/workers/io/scenarios/short/maelstrom.ts'];
 
-/** The first scenario loads this in place of its family. */
-const FIRST_MODULE = '/workers/protocols/routing/scenarios/abilene.ts';
+/** A family's `first` scenario loads its own module in place of the family. */
+const OWN_MODULES = new Map([
+  [FIRST_SCENARIO, '/workers/protocols/routing/scenarios/abilene.ts'],
+  ['broker-same-job', '/workers/protocols/brokers/scenarios/same-job.ts'],
+  ['system-checkout', '/workers/protocols/systems/scenarios/checkout.ts'],
+]);
+
+const LAPTOP = { width: 1000, height: 500 };
 
 type Modules = { readonly page: readonly string[]; readonly worker: readonly string[] };
 
 /** The modules to prefetch for a scenario. A module missing here still loads, only later. */
 function modulesOf(scenario: Scenario, family: string): Modules {
-  const names = new Set(scenario.processes.map(({ protocol }) => protocol));
+  const exchanged = scenario.parameters.flatMap(({ exchanges, choices = [] }) => (exchanges ? choices : []));
+  const names = new Set([...scenario.processes.map(({ protocol }) => protocol), ...exchanged]);
   const own = definitions.filter((path) => names.has(path.split('/').at(-2)!));
   const appearances = own.flatMap((path) =>
     ['view.ts', 'text.en.ts', '../text.en.ts', '../../text.en.ts'].map(
       (file) => new URL(file, `file://${path}`).pathname,
     ),
   );
-  const hasLanes = [...kindsIn(scenario).values()].some(({ column }) => column !== undefined);
+  const { nodes, links } = scenario.topology;
+  const kinds = kindsIn(scenario);
+  const hasTiers = nodes[0]?.column !== undefined;
+  const hasLanes = [...kinds.values()].some(({ column }) => column !== undefined);
   return {
     page: [
       ...appearances,
       ...(hasLanes ? ['/src/stage/lanes/mount-lanes.ts'] : []),
+      ...(hasTiers ? ['/src/stage/lanes/order-tiers.ts'] : []),
+      ...(hasTiers || planLanes(kinds, links, LAPTOP) ? [] : ['/src/stage/layout/layout.ts']),
       ...(scenario.opening.beside ? ['/src/panels/compare/second-run.ts'] : []),
     ],
-    worker: [
-      '/workers/service/simulator.worker.ts',
-      family,
-      ...(scenario.source ? [SHORT_FORM] : []),
-      ...(scenario.source && !('parts' in scenario.source.document) ? ALL_PROTOCOLS : own),
-    ],
+    worker: ['/workers/service/simulator.worker.ts', family, ...(scenario.source ? [SHORT_FORM] : []), ...own],
   };
 }
 
@@ -48,10 +55,7 @@ export default {
   withoutAddress: FIRST_SCENARIO,
   modules: new Map(
     Object.entries(families).flatMap(([path, { scenarios }]) =>
-      scenarios.map((scenario) => [
-        scenario.id,
-        modulesOf(scenario, scenario.id === FIRST_SCENARIO ? FIRST_MODULE : path),
-      ]),
+      scenarios.map((scenario) => [scenario.id, modulesOf(scenario, OWN_MODULES.get(scenario.id) ?? path)]),
     ),
   ),
 };

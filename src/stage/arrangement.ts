@@ -12,7 +12,8 @@ import { hasRegions, insetsOf, isCramped, isCrowdedMesh } from './paint/insets.t
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LanesModule from './lanes/mount-lanes.ts';
 import type { Layers } from './paint/layers.ts';
-import { layOut, placeBesideNeighbours } from './layout/layout.ts';
+import type * as LayoutModule from './layout/layout.ts';
+import { placeBesideNeighbours } from './layout/neighbours.ts';
 import type { Sheet } from './scene/positions.ts';
 import { searchIn } from './scene/node-status.ts';
 import { Scene, type NodeMark } from './scene/scene.ts';
@@ -35,6 +36,13 @@ const BESIDE = 60;
 const CLOSEST = { given: 5, drawn: 3 };
 /** Marks up to this far beyond the edge count as visible (px). */
 const EDGE = 20;
+
+/** Nodes in lanes need no forces, so these are loaded on use. */
+let layOut: typeof LayoutModule.layOut | undefined;
+
+async function loadForceLayout(): Promise<void> {
+  ({ layOut } = await importWithRetry(() => import('./layout/layout.ts')));
+}
 
 export type ArrangementParts = {
   readonly sheet: Sheet;
@@ -176,6 +184,10 @@ export class Arrangement {
       this.takeUp(new Scene(nodes, links, sheet.positions), this.scene.nodes.length === 0);
       return;
     }
+    if (!layOut) {
+      this.rebuildAfter(loadForceLayout());
+      return;
+    }
     const clients = new Set([...this.known].flatMap(([id, { end }]) => (end ? [id] : [])));
     // A cluster makes room for a new member, unless the user has arranged it.
     const hasGrown = !sheet.moved && unplaced > 0;
@@ -221,7 +233,11 @@ export class Arrangement {
     const loading = this.lanesModule
       ? this.lanesModule.loadLayout(this.parts.scenario())
       : importWithRetry(() => import('./lanes/mount-lanes.ts')).then((module) => void (this.lanesModule = module));
-    if (!loading) return false;
+    if (loading) this.rebuildAfter(loading);
+    return loading !== null;
+  }
+
+  private rebuildAfter(loading: Promise<void>): void {
     let stopped = false;
     this.stops.layout = () => {
       stopped = true;
@@ -230,7 +246,6 @@ export class Arrangement {
       const frame = this.parts.frame();
       if (!stopped && frame) this.rebuild(frame);
     });
-    return true;
   }
 
   /** Lays out the nodes that have lanes to fit the stage. @returns false if no node has a lane */

@@ -26,7 +26,8 @@ test('the built-in systems are what their short forms expand to, without a warni
     expandShort(parse(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8')), registry),
   );
   expect(all.flatMap(({ warnings }) => warnings)).toEqual([]);
-  const lines = all.map(({ scenario }) => JSON.stringify(scenario));
+  const [first, ...lines] = all.map(({ scenario }) => JSON.stringify(scenario));
+  await expect(`${first}\n`).toMatchFileSnapshot(`../../${FOLDER}/checkout.expanded.json`);
   await expect(`[\n${lines.join(',\n')}\n]\n`).toMatchFileSnapshot(`../../${FOLDER}/expanded.json`);
 });
 

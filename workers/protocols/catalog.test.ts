@@ -35,6 +35,7 @@ test.each([
   ['raft-election', ['raft']],
   ['broker-lag', ['kafka', 'raft', 'tcp']],
   ['system-metastable', ['service']],
+  ['algorithm-flooding', ['dijkstra', 'flooding']],
 ])('%s loads only %j', async (scenario, expected) => {
   const { loaded, simulator } = watchedSimulator();
   const opened = await simulator.open({ scenario });
@@ -51,9 +52,9 @@ test('every built-in scenario is valid with the protocols that are loaded for it
   }
 });
 
-test('the source of a system expands to the same with its own protocols as with all', async () => {
-  for (const scenario of builtinScenarios.filter(({ family }) => family === 'system')) {
-    const own = expansionOf(scenario, await ownRegistryFor(scenario, catalog));
+test('the source of a built-in scenario expands to the same with its own protocols as with all', async () => {
+  for (const scenario of builtinScenarios.filter(({ source }) => source)) {
+    const own = expansionOf(scenario, await ownRegistryFor(scenario, catalog, { isBuiltin: true }));
     expect(own).toEqual(expansionOf(scenario, registry)!);
     expect(own).not.toBeNull();
   }

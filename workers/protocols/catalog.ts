@@ -11,7 +11,7 @@ export type FamilyLoader = {
   /** The ids of the family's scenarios begin with this id. */
   readonly id: string;
   readonly scenarios: () => Promise<{ readonly family: Family }>;
-  /** The scenario of the first screen, which does not wait for the rest of its family. */
+  /** A scenario that does not wait for the rest of its family: the first screen, or the one with the most code. */
   readonly first?: { readonly id: string; readonly load: () => Promise<Scenario> };
   readonly keySteps?: () => Promise<{ readonly keySteps: FamilySteps }>;
   /** By the protocol's name. */

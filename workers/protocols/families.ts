@@ -74,6 +74,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
     id: 'broker',
     scenarios: () => import('./brokers/scenarios.ts'),
     keySteps: () => import('./brokers/key-steps.ts'),
+    first: { id: 'broker-same-job', load: async () => (await import('./brokers/scenarios/same-job.ts')).sameJob },
     protocols: {
       rabbitmq: async () => (await import('./brokers/rabbitmq/definition.ts')).rabbitmqDefinition,
       kafka: async () => (await import('./brokers/kafka/definition.ts')).kafkaDefinition,
@@ -114,6 +115,7 @@ export const familyLoaders: readonly FamilyLoader[] = [
     id: 'system',
     scenarios: () => import('./systems/scenarios.ts'),
     keySteps: () => import('./systems/key-steps.ts'),
+    first: { id: 'system-checkout', load: async () => (await import('./systems/scenarios/checkout.ts')).checkout },
     protocols: {
       service: async () => (await import('./systems/service/definition.ts')).serviceDefinition,
     },

@@ -56,5 +56,5 @@ async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catal
   if (!builtin) throw new InputError('scenario.unknown', { id: scenario });
   const earlier = revision !== undefined && (await (await loadRevisions()).definitionAt(builtin, revision));
   if (earlier) return namedScenario({ scenario: earlier }, catalog);
-  return { scenario: builtin, registry: await ownRegistryFor(builtin, catalog) };
+  return { scenario: builtin, registry: await ownRegistryFor(builtin, catalog, { isBuiltin: true }) };
 }

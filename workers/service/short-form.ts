@@ -22,6 +22,8 @@ export function withShortForm(catalog: Catalog): Catalog {
   return {
     ...catalog,
     loadShortForm,
+    protocols: async (names) =>
+      (await Promise.all([catalog.protocols(names), names.includes('maelstrom') && loadMaelstrom()]))[0],
     registry: async (needs) => (await Promise.all([catalog.registry(needs), loadShortForm(), loadMaelstrom()]))[0],
   };
 }

@@ -5,16 +5,15 @@ import type { Runs } from '../../../workers/core/model/scenario.ts';
 import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import type { Source } from '../../run/state/source.ts';
-import { appliesToOneRun } from '../../run/settings/compared.ts';
 
 /** Opens a second run beside a session, with other parameter values or other protocols on the same network. */
 export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Result<Pair>> {
-  return createPair(session, { set, ...(runs && { runs }) }, { appliesToOneRun });
+  return createPair(session, { set, ...(runs && { runs }) });
 }
 
 /** Opens the second run that was recorded with a session's run. */
 export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Result<Pair>> {
-  return createPairFrom(session, source, { appliesToOneRun });
+  return createPairFrom(session, source);
 }
 
 /** Opens another branch of the same run beside it, at the same time. */

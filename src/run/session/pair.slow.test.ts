@@ -6,7 +6,6 @@ import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { catalog } from '../../../workers/protocols/registry.ts';
 import { link } from '../../../workers/protocols/shared/scenarios/topology.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
-import { appliesToOneRun } from '../settings/compared.ts';
 import { connectToWorker, type SimulatorClient } from '../worker/client.ts';
 import { createPair, type Pair } from './pair.ts';
 import { createSession } from './create-session.ts';
@@ -67,7 +66,7 @@ beforeEach(async () => {
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
   a.player.pause();
-  const made = await createPair(a, { set: { policy: 'power-of-two' } }, { appliesToOneRun });
+  const made = await createPair(a, { set: { policy: 'power-of-two' } });
   if (!made.ok) throw new Error(made.problem.key);
   pair = made.value;
   b = pair.runs[1];
@@ -245,7 +244,7 @@ describe('two runs side by side', () => {
     await a.act(crash);
     await idle();
     await a.act(policy('maglev'));
-    const made = await createPair(a, { set: { policy: 'random' } }, { appliesToOneRun });
+    const made = await createPair(a, { set: { policy: 'random' } });
     if (!made.ok) throw new Error(made.problem.key);
     b = made.value.runs[1];
     await idle();
@@ -278,7 +277,7 @@ test('a node that is drawn in mid-run joins a cluster: both runs begin again, ea
   );
   if (!opened.ok) throw new Error(opened.problem.key);
   a = opened.value;
-  const made = await createPair(a, { runs: { what: 'raft' } }, { appliesToOneRun });
+  const made = await createPair(a, { runs: { what: 'raft' } });
   if (!made.ok) throw new Error(made.problem.key);
   b = made.value.runs[1];
   await standAt(a, 5);
@@ -301,7 +300,7 @@ test('a second run of an edited design has each of its faults once', async () =>
   await edit(1);
   await a.edit({ kind: 'add', at: { time: MILLISECOND, done: 0, order: 0 }, do: { kind: 'crash', node: 'api' } });
   await edit(2);
-  const made = await createPair(a, { set: { 'api.workers': 9 } }, { appliesToOneRun });
+  const made = await createPair(a, { set: { 'api.workers': 9 } });
   const faults = [{ kind: 'crash', node: 'api-1' }];
   expect(made.ok && made.value.runs.map(done)).toEqual([faults, faults]);
 });

@@ -8,6 +8,7 @@ import type { Result, BranchEdit, BranchId, OpenRequest } from '../../../workers
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { retarget } from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import { counterpartAction, counterpartSelection, scenarioOf } from './counterparts.ts';
@@ -18,13 +19,11 @@ import { currentStop, type Stop } from '../playback/shared-clock.ts';
 import type { SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
 
-export type PairOptions = {
-  /**
-   * Whether an action changes a setting in which the two compared runs may differ, and so applies only to the run in
-   * which it is made.
-   */
-  readonly appliesToOneRun: (action: Intervention, scenario: Scenario) => boolean;
-};
+/** The answer needs the settings of many protocols, which the first picture does without. */
+async function appliesToOneRun(action: Intervention, scenario: Scenario): Promise<boolean> {
+  if (action.kind !== 'configure') return false;
+  return (await importWithRetry(() => import('../settings/compared.ts'))).appliesToOneRun(action, scenario);
+}
 
 type Turned = readonly [run: OpenSession, stop: Stop | null];
 
@@ -35,7 +34,6 @@ type Turned = readonly [run: OpenSession, stop: Stop | null];
 export async function createPair(
   session: OpenSession,
   other: Pick<OpenRequest, 'set' | 'runs'>,
-  options: PairOptions,
 ): Promise<Result<Pair>> {
   const { info, branches, branch } = session.store.getState();
   const { scenario } = info;
@@ -43,10 +41,10 @@ export async function createPair(
   // After a recording or an edit, the first run may begin with interventions that its scenario lacks. Copy those
   // to the second run too, except changes of a setting in which the two runs may differ.
   const own = new Set(scenario.interventions.map(({ id }) => id));
-  const interventions =
-    sourceBranch(branches, branch)?.interventions.filter(
-      ({ id, do: action }) => own.has(id) || !options.appliesToOneRun(action, scenario),
-    ) ?? [];
+  const interventions = [];
+  for (const each of sourceBranch(branches, branch)?.interventions ?? []) {
+    if (own.has(each.id) || !(await appliesToOneRun(each.do, scenario))) interventions.push(each);
+  }
   const request: OpenRequest = { scenario: { ...scenario, opening, interventions }, ...other };
   const result = await createSession(
     session.client,
@@ -54,17 +52,13 @@ export async function createPair(
     { ...session.options, waits: true },
   );
   if (!result.ok) return result;
-  const pair = new Pair(session, result.value, options);
+  const pair = new Pair(session, result.value);
   await pair.begin();
   return { ok: true, value: pair };
 }
 
 /** Opens the second run of a recorded comparison, as it was saved. */
-export async function createPairFrom(
-  session: OpenSession,
-  source: Source,
-  options: PairOptions,
-): Promise<Result<Pair>> {
+export async function createPairFrom(session: OpenSession, source: Source): Promise<Result<Pair>> {
   const { scenario } = session.store.getState().info;
   const result = await createSession(session.client, source, { ...session.options, waits: true });
   if (!result.ok) return result;
@@ -77,7 +71,7 @@ export async function createPairFrom(
     second.close();
     return { ok: false, problem: problem ?? { key: 'share.unreadable', args: {} } };
   }
-  const pair = new Pair(session, second, options);
+  const pair = new Pair(session, second);
   pair.recognise();
   return { ok: true, value: pair };
 }
@@ -86,7 +80,6 @@ export class Pair implements PairDelegate {
   readonly runs: readonly [OpenSession, OpenSession];
   /** The focused run, which the panels and the caption describe, and the number of the user's latest action. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
-  private readonly options: PairOptions;
   /**
    * For each run, maps a branch to the serial number of the user action that created it. An action applied to both runs
    * has the same number in both.
@@ -98,9 +91,8 @@ export class Pair implements PairDelegate {
   private stops: readonly (() => void)[] = [];
   private sharing = false;
 
-  constructor(first: OpenSession, second: OpenSession, options: PairOptions) {
+  constructor(first: OpenSession, second: OpenSession) {
     this.runs = [first, second];
-    this.options = options;
     this.store = createStore(() => ({ focused: first, actions: 0 }));
     this.made = new Map(this.runs.map((run) => [run, new Map()]));
   }
@@ -118,7 +110,7 @@ export class Pair implements PairDelegate {
       if (edit === null || edit.kind === 'draw' || made < root) continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
-      if (edit.kind === 'add' && this.appliesToOneRun(first, edit.do)) continue;
+      if (edit.kind === 'add' && (await appliesToOneRun(edit.do, scenarioOf(first)))) continue;
       const stop = await second.history.edit(edit);
       if (stop) this.made.get(second)?.set(stop.branch, number);
     }
@@ -172,12 +164,12 @@ export class Pair implements PairDelegate {
   }
 
   async act(run: OpenSession, action: Intervention): Promise<void> {
-    const counterpart = this.counterpartAction(run, action);
+    const counterpart = await this.counterpartAction(run, action);
     await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
   }
 
   async edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void> {
-    const counterpart = alone ? null : this.counterpartEdit(run, edit);
+    const counterpart = alone ? null : await this.counterpartEdit(run, edit);
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
     );
@@ -207,12 +199,12 @@ export class Pair implements PairDelegate {
   }
 
   /** The runs that the latest action of this comparison has hit. None if it changed a setting that is compared. */
-  actedIn(): readonly OpenSession[] {
+  actedIn(isCompared: (action: Intervention, scenario: Scenario) => boolean): readonly OpenSession[] {
     return this.lastDone().filter((run) => {
       const { branches, branch } = run.store.getState();
       const edit = findBranch(branches, branch)?.edit;
       if (!edit || edit.kind === 'draw' || (this.numberOf(run, branch) ?? 0) <= this.earlier) return false;
-      return edit.kind === 'remove' || !this.appliesToOneRun(run, edit.do);
+      return edit.kind === 'remove' || !isCompared(edit.do, scenarioOf(run));
     });
   }
 
@@ -296,23 +288,18 @@ export class Pair implements PairDelegate {
     return this.made.get(run)?.get(branch);
   }
 
-  /** Whether an action changes a setting in which the two compared runs may differ, and so applies to one run only. */
-  appliesToOneRun(run: OpenSession, action: Intervention): boolean {
-    return this.options.appliesToOneRun(action, run.store.getState().info.scenario);
-  }
-
   /**
    * The action to repeat in the other run. Null if the action changes a setting in which the runs may differ, or
    * its target has no counterpart in the other run.
    */
-  private counterpartAction(run: OpenSession, action: Intervention): Intervention | null {
-    return this.appliesToOneRun(run, action) ? null : counterpartAction(action, run, this.other(run));
+  private async counterpartAction(run: OpenSession, action: Intervention): Promise<Intervention | null> {
+    return (await appliesToOneRun(action, scenarioOf(run))) ? null : counterpartAction(action, run, this.other(run));
   }
 
-  private counterpartEdit(run: OpenSession, edit: BranchEdit): BranchEdit | null {
+  private async counterpartEdit(run: OpenSession, edit: BranchEdit): Promise<BranchEdit | null> {
     if (edit.kind === 'draw') return edit;
     if (edit.kind !== 'remove') {
-      const action = this.counterpartAction(run, edit.do);
+      const action = await this.counterpartAction(run, edit.do);
       if (!action) return null;
       if (edit.kind === 'add') {
         return { kind: 'add', at: edit.at, do: action, ...(edit.continues && this.continuationIn(this.other(run))) };

@@ -1,6 +1,7 @@
 import type { NodeId, Topology } from '../../../workers/core/model/topology.ts';
 import type { Point } from '../layout/geometry.ts';
-import { layOut, placeBesideNeighbours } from '../layout/layout.ts';
+import { layOut } from '../layout/layout.ts';
+import { placeBesideNeighbours } from '../layout/neighbours.ts';
 
 /** The distance of a new node from its neighbours (layout units). */
 const BESIDE = 120;

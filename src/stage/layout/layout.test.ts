@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { longitudes, mappable } from './geographic.ts';
 import { crossSegments, distance, type Point } from './geometry.ts';
-import { layOut, placeBesideNeighbours, type Layout } from './layout.ts';
+import { layOut, type Layout } from './layout.ts';
+import { placeBesideNeighbours } from './neighbours.ts';
 import { grid, link, node } from '../testing/network.ts';
 import type { LinkSpec, NodeSpec } from '../../../workers/core/model/topology.ts';
 

@@ -44,12 +44,13 @@ export async function secondRegistryFor(recording: Json, catalog: Catalog): Prom
  * Loads only a scenario's own protocols. An unknown name or family loads more, so that the error can list the known
  * ones. A system's settings and bug switches may add protocols, so changing these needs `registryFor`.
  */
-export async function ownRegistryFor(scenario: Json, catalog: Catalog): Promise<Registry> {
-  const isSystem = isObject(scenario) && valuesAt(scenario, 'source', 'document').some(isOfPartsAlone);
-  // The source of a system expands with the protocols of its processes.
-  const needs = needsOf(isSystem ? { ...scenario, source: [] } : scenario);
+export async function ownRegistryFor(scenario: Json, catalog: Catalog, { isBuiltin = false } = {}): Promise<Registry> {
+  // The source of a system or of a built-in scenario expands with the protocols of its processes.
+  const sources = valuesAt(scenario, 'source', 'document');
+  const expands = isObject(scenario) && sources.some((source) => isBuiltin || isOfPartsAlone(source));
+  const needs = needsOf(expands ? { ...scenario, source: [] } : scenario);
   if (!needs || codeIn(scenario) !== undefined) return registryFor(scenario, catalog);
-  const [own] = await Promise.all([catalog.protocols(needs.protocols), isSystem && catalog.loadShortForm?.()]);
+  const [own] = await Promise.all([catalog.protocols(needs.protocols), expands && catalog.loadShortForm?.()]);
   const isComplete =
     needs.protocols.every((name) => own.some(({ protocol }) => protocol.name === name)) &&
     needs.families.every((id) => own.some(({ family }) => family === id));

@@ -1,5 +1,6 @@
 import type { Family } from '../../core/model/presentation/family.ts';
 import { scenariosIn } from '../shared/scenarios/expanded.ts';
+import { checkout } from './scenarios/checkout.ts';
 import expanded from './scenarios/expanded.json' with { type: 'json' };
 import { topics, variants } from './topics.ts';
 
@@ -10,5 +11,5 @@ export const family: Family = {
   order: 10,
   name: { en: 'Whole systems', zh: '完整的系统' },
   question: { en: 'What happens to my system under load?', zh: '负载上来之后，我的系统会怎样？' },
-  scenarios: scenariosIn(expanded),
+  scenarios: [checkout, ...scenariosIn(expanded)],
 };
