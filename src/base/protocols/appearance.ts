@@ -1,3 +1,4 @@
+import { findKind } from '../../../workers/core/model/members.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
@@ -114,19 +115,12 @@ export function kindsIn({
   processes,
 }: Pick<Scenario, 'topology' | 'processes'>): ReadonlyMap<NodeId, NodeKind> {
   return new Map(
-    processes.flatMap(({ protocol, nodes, config }) => {
-      const kinds = Object.values(views.get(protocol)?.nodes ?? {});
-      const lists = (setting: NodeKind['setting'], node: NodeId): boolean =>
-        [setting ?? []].flat().some((name) => {
-          const list = config[name];
-          return Array.isArray(list) ? list.includes(node) : list === node;
-        });
-      return (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
-        const kind =
-          kinds.find(({ setting }) => lists(setting, node)) ?? kinds.find(({ setting }) => setting === undefined);
+    processes.flatMap(({ protocol, nodes, config }) =>
+      (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
+        const kind = findKind(node, config, views.get(protocol));
         return kind ? [[node, kind] as const] : [];
-      });
-    }),
+      }),
+    ),
   );
 }
 

@@ -23,6 +23,8 @@ export const texts = {
   'members.add': '添加服务器',
   'members.add.like': '再加一个和 {name} 同类的节点',
   'members.begins-again': 'Netsplit 不能在运行中增减这类成员，所以从头重新运行。你之前的操作都还在。',
+  'members.removed': '已移除 {gone} 及其故障和单独的设置，并从头重新运行。',
+  'members.renamed': '其余实例只是改了名字：{moves}。',
   'members.no-copy': '这次运行不能再增加 {name} 这样的节点。',
   'members.last': '{name} 至少要有一个实例。可以让它崩溃，或者删除整个组件。',
 } as const;

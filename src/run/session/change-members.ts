@@ -1,19 +1,25 @@
 /** Decides whether nodes come and go at the playhead, or the run begins again with them. */
 import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
 import { changesIn, memberChangesIn, withAdded } from '../../../workers/core/model/members.ts';
+import type { Renumbered } from '../../../workers/core/model/retarget.ts';
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import type { BranchEdit, Problem } from '../../../workers/service/contract.ts';
+import type { BranchEdit, Problem, ShortForm } from '../../../workers/service/contract.ts';
 import { isAlgorithm } from '../../base/protocols/appearance.ts';
 import { withInstance } from '../actions/instances.ts';
 import { completeChanges, findServer, membershipOf } from '../actions/members.ts';
 import { topologyOfFrame } from '../actions/network-changes.ts';
+import { numberOf, renumber, renumberDocument } from '../actions/renumber.ts';
 import { restartForNewNode } from '../actions/restart-for-new-node.ts';
 import { scenarioOfBranch } from '../state/branch-scenario.ts';
-import type { Session } from '../state/types.ts';
+import type { Session, SessionState } from '../state/types.ts';
 
 /** An action at the playhead, an edit from the start, or neither. `says` is a sentence for the user. */
-export type Plan = { readonly action?: Intervention; readonly edit?: BranchEdit; readonly says?: Problem };
+export type Plan = {
+  readonly action?: Intervention;
+  readonly edit?: BranchEdit;
+  readonly says?: SessionState['problem'];
+};
 
 const BEGINS_AGAIN: Problem = { key: 'members.begins-again', args: {} };
 
@@ -93,17 +99,40 @@ async function planInstances({ simulator, store, player }: Session, action: Inte
   const members = memberChangesIn(action);
   if (members.length === 0) return { action };
   let form = await simulator.shortForm(store.getState().info.run, store.getState().branch);
+  const removed: ShortForm['instances'][number][] = [];
   for (const { member, copy } of members) {
-    const name = form.instances.find(({ id }) => id === member)?.part ?? member;
+    const instance = form.instances.find(({ id }) => id === member) ?? { id: member, part: member, region: null };
+    const name = instance.part;
+    if (!copy && !numberOf(instance)) return { says: { key: 'members.last', args: { name: member } } };
+    // All shards of a database lose the same replica at once.
+    if (removed.some((other) => other.part === name && numberOf(other) === numberOf(instance))) continue;
     const document = withInstance(form, name, copy ? 1 : -1);
     if (!document) return { says: { key: copy ? 'members.no-copy' : 'members.last', args: { name } } };
     form = { ...form, document };
+    if (!copy) removed.push(instance);
   }
-  const expanded = await simulator.expand(form.document);
+  const renumbered = removed.length > 0 && renumber(form, removed, store.getState().info.scenario.topology.links);
+  const source = { document: renumbered ? renumberDocument(form, renumbered) : form.document, text: form.text };
+  const expanded = await simulator.expand(source.document);
   if (!expanded.ok) return { says: expanded.problem };
-  const source = { document: form.document, text: form.text };
+  const edit = {
+    kind: 'draw',
+    do: { kind: 'source', source, rerun: true, ...(renumbered && { renumbered }) },
+  } as const;
+  if (!renumbered) return { edit, ...(player.playhead.time > 0 && { says: BEGINS_AGAIN }) };
+  // The selected name may be another instance's now.
+  store.setState({ selection: null });
+  return { edit, says: tellRemoval(form, renumbered) };
+}
+
+function tellRemoval({ instances }: ShortForm, renumbered: Renumbered): SessionState['problem'] {
+  const changed = Object.entries(renumbered).filter(([old]) => instances.some(({ id }) => id === old));
+  const gone = changed.flatMap(([old, now]) => (now ? [] : old));
+  const moves = changed.flatMap(([old, now]) => (now ? `${old} → ${now}` : []));
+  const args = { moves: moves.length > 3 ? [moves[0]!, '…', moves.at(-1)!] : moves };
   return {
-    edit: { kind: 'draw', do: { kind: 'source', source, rerun: true } },
-    ...(player.playhead.time > 0 && { says: BEGINS_AGAIN }),
+    key: 'members.removed',
+    args: { gone },
+    findings: moves.length > 0 ? [{ key: 'members.renamed', args }] : [],
   };
 }

@@ -4,6 +4,7 @@ import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { NodeId } from '../../core/model/topology.ts';
 import type { Happening, Reading } from './happenings.ts';
 import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
 
@@ -95,12 +96,17 @@ function shiftAgainst(run: Reading, other: Reading | undefined, sentences: Sente
 /** The stage does not draw what has an internal name, such as `__consumer_offsets`. */
 const isInternal = (name: unknown): boolean => typeof name === 'string' && name.startsWith('__');
 
-/** The weights of a run's notes. Its subject is its scenario's family, and the family of its top layer. */
-function listNotes({ scenario, registry }: Setup): ReadonlyMap<string, NoteRank> {
+/**
+ * The weights of a run's notes. Its subject is its scenario's family, and the family of its top layer.
+ * @param followed nodes whose top layers are subjects too, such as the Raft servers of a system
+ */
+function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = []): ReadonlyMap<string, NoteRank> {
   const entries = scenario.processes.flatMap((spec) =>
     registry.filter(({ protocol }) => protocol.name === spec.protocol),
   );
-  const subjects = [scenario.family, entries.at(-1)?.family];
+  const topAt = (node: NodeId) =>
+    entries[scenario.processes.findLastIndex(({ nodes }) => nodes === 'all' || nodes.includes(node))];
+  const subjects = [scenario.family, entries.at(-1)?.family, ...followed.map((node) => topAt(node)?.family)];
   return new Map(
     entries.flatMap(({ family, view }) =>
       Object.entries(view.notes).map(
@@ -124,10 +130,11 @@ export function listCandidates(
   others: readonly Reading[],
   setup: Setup,
   sentences: Sentences,
+  followed?: readonly NodeId[],
 ): Candidate[] {
   const tests = others.map((other) => newsAgainst(run, other, sentences));
   const usualTimeOf = shiftAgainst(run, others[0], sentences);
-  const notes = listNotes(setup);
+  const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
   const target = action?.args['node'];
   const best = new Map<string, Candidate & { readonly rank: number }>();

@@ -12,6 +12,7 @@ import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.
 import { runToMoment } from '../runs/moments.ts';
 import { inOrder, kernelOf } from '../runs/run.ts';
 import { defaultMoment, findEnd } from './answer-moment.ts';
+import type { ChangedMembers } from './changed-members.ts';
 import { findByRule } from './rule.ts';
 import { findNamed } from './named.ts';
 
@@ -23,6 +24,8 @@ export type StepsRequest = {
   readonly wording: FamilySteps;
   /** The time of the user's last action. Default: that of the latest intervention which the scenario does not have. */
   readonly actedAt?: Nanoseconds | undefined;
+  /** Given if that action began the run again with more or fewer members. */
+  readonly members?: ChangedMembers | undefined;
 };
 
 /** Whether the runs are those of the scenario with this suggestion. */
@@ -90,13 +93,15 @@ function isAnsweredAtEnd(request: StepsRequest): boolean {
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, wording } = request;
+  const { tapes, wording, members } = request;
   const actedAt = findActionTime(request);
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   function* byRule(): Pausable<KeySteps> {
-    const { steps, rests, until } = yield* findByRule(tapes, from, actedAt !== undefined, wording);
+    const { steps, rests, until } = yield* members
+      ? findByRule(tapes, 0, false, wording, members)
+      : findByRule(tapes, from, actedAt !== undefined, wording);
     // The answer to a user's own action is about the end of the run.
-    const isOwn = actedAt !== undefined && !areSuggested(request, request.original.suggestion ?? {});
+    const isOwn = (members ?? actedAt) !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
     return inTime(steps, rests || isOwn || isNamedEnd ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
   }

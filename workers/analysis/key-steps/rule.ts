@@ -16,6 +16,7 @@ import {
   withLastTurn,
   type Candidate,
 } from './candidates.ts';
+import { narrowTo, type ChangedMembers } from './changed-members.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { changesNothing, isScripted, usuallyAt } from './sentences.ts';
 import { makeSteps } from './step.ts';
@@ -62,6 +63,14 @@ function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): P
     : [run, without];
 }
 
+/** What the new members do. Without any, or if they only repeat one note as idle spares do, what their peers do. */
+function followMembers([run, ...others]: Readings, { added, peers }: ChangedMembers): Readings {
+  const takePart = (nodes: readonly string[]): boolean =>
+    new Set(narrowTo(nodes, run).happenings.flatMap(({ source, key }) => (source === 'note' ? key : []))).size > 1;
+  const nodes = [added, peers].find(takePart);
+  return nodes ? [narrowTo(nodes, run), ...others.map((other) => narrowTo(nodes, other))] : [run, ...others];
+}
+
 /** What both runs do at the same time is told once. */
 function joinRuns([a = [], b]: readonly (readonly KeyStep[])[]): KeyStep[] {
   if (!b) return [...a];
@@ -95,12 +104,16 @@ export function* findByRule(
   from: Nanoseconds,
   isActed: boolean,
   { sentences = {}, labels = {} }: FamilySteps,
+  members?: ChangedMembers,
 ): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: Readings[] = [];
-  for (const tape of tapes) readings.push(yield* readWithAndWithout(tape, from, isActed));
+  for (const tape of tapes) {
+    const whole = yield* readWithAndWithout(tape, from, isActed);
+    readings.push(members ? followMembers(whole, members) : whole);
+  }
   const candidates = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
-    const all = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences);
+    const all = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences, members?.peers);
     return isActed && !run.rests ? withLastTurn(withoutRoutine(all), run, sentences) : all;
   });
   const isIdle =

@@ -1,4 +1,5 @@
 /** A placement is a recipe for setting a protocol up on any network that a user has drawn or imported. */
+import type { Renumbered } from './retarget.ts';
 import type { JsonObject } from '../util/json.ts';
 import type { InEachLanguage } from './presentation/language.ts';
 import type { NetworkChange } from './intervention.ts';
@@ -113,9 +114,15 @@ export type Drawing =
   | { readonly kind: 'rename'; readonly node: NodeId; readonly label: string }
   /**
    * Replaces the scenario and all interventions by those of an edited source document. With `rerun`, the seed and the
-   * user's own interventions stay: the worker replaces `rerun` by `kept`, which a recording can store.
+   * user's own interventions stay: the worker replaces it and `renumbered` by `kept`, which a recording can store.
    */
-  | { readonly kind: 'source'; readonly source: Source; readonly rerun?: true; readonly kept?: Kept }
+  | {
+      readonly kind: 'source';
+      readonly source: Source;
+      readonly rerun?: true;
+      readonly renumbered?: Renumbered;
+      readonly kept?: Kept;
+    }
   /** Changes settings, as `--set`, `--bug` and `--seed` do. */
   | { readonly kind: 'settings'; readonly set: JsonObject; readonly bugs?: readonly string[]; readonly seed?: number }
   /** Applies `changes` to the network, and sets up a different protocol on it. */

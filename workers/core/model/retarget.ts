@@ -4,8 +4,12 @@ import type { AddressedIntervention, Cut, Intervention } from './intervention.ts
 import type { Scenario } from './scenario.ts';
 import type { LinkId, LinkSpec, NodeId } from './topology.ts';
 import { isSameJson } from '../util/canonical.ts';
+import { lookUp } from '../util/names.ts';
 
-type Designs = readonly [from: Scenario, to: Scenario];
+/** The new ids of nodes and links whose old ids others may have now. What is removed has the empty id. */
+export type Renumbered = { readonly [id: string]: string };
+
+export type Designs = readonly [from: Scenario, to: Scenario, renumbered?: Renumbered | undefined];
 
 function partsOf({ source }: Scenario) {
   const parts = source?.document['parts'];
@@ -22,13 +26,15 @@ export function retargetPart(name: string, [from, to]: Designs): string | undefi
 }
 
 /** The instances of `api` are `api-1`, `api-2` and so on, and a single one is `api`. */
-function partOfNode(node: NodeId, scenario: Scenario): string {
+export function partOfNode(node: NodeId, scenario: Scenario): string {
   const parts = partsOf(scenario);
   return [node, node.replace(/-\d+$/, '')].find((name) => Object.hasOwn(parts, name)) ?? node;
 }
 
 /** The same instance of the same part. A node without a counterpart keeps its id. */
 export function retargetNode(node: NodeId, designs: Designs): NodeId {
+  const given = lookUp(designs[2] ?? {}, node);
+  if (given !== undefined) return given;
   const own = partOfNode(node, designs[0]);
   const part = retargetPart(own, designs);
   if (part === undefined) return node;
@@ -43,8 +49,9 @@ const findLink = (link: LinkId, { topology }: Scenario): LinkSpec | undefined =>
 const areSameEnds = (a: readonly string[], b: readonly string[]): boolean => isSameJson(a.toSorted(), b.toSorted());
 
 function retargetLink(link: LinkId, designs: Designs): LinkId {
-  const [from, to] = designs;
-  if (findLink(link, to)) return link;
+  const [from, to, renumbered = {}] = designs;
+  const given = lookUp(renumbered, link) ?? findLink(link, to)?.id;
+  if (given !== undefined) return given;
   const ends = findLink(link, from)?.ends.map((end) => retargetNode(end, designs)) ?? [];
   return to.topology.links.find((each) => areSameEnds(each.ends, ends))?.id ?? link;
 }
@@ -83,13 +90,12 @@ function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
     return linksBetween(renamed, to).map((link) => ({ ...cut, link }));
   });
   const left = new Map(moved.filter(({ link }) => findLink(link, to)).map((cut) => [cut.link, cut]));
-  return left.size > 0 ? [...left.values()] : cuts;
+  return left.size > 0 ? [...left.values()] : cuts.map((cut) => retargetFields(cut, designs));
 }
 
 /** An action on one design, as an action on the other. A target that is gone keeps its id, so validation finds it. */
 export function retarget(action: Intervention, designs: Designs): Intervention {
-  const [before, after] = designs.map(partsOf);
-  if (isSameJson(before, after)) return action;
+  if (isSameJson(partsOf(designs[0]), partsOf(designs[1]))) return action;
   if (action.kind === 'partition') return { ...action, cuts: retargetCuts(action.cuts, designs) };
   if (action.kind !== 'heal') return retargetFields(action, designs);
   const cuts = action.links.map((link) => ({ link }));
@@ -116,7 +122,7 @@ export function retargetAmong(
   const moved = [{ ...one, do: retarget(action, designs) }];
   if (action.kind !== 'crash' && action.kind !== 'restart') return moved;
   const region = designs[0].topology.nodes.find((node) => node.id === action.node)?.region;
-  const [before = [], after = []] = region ? designs.map((design) => serversIn(region, design)) : [];
+  const [before = [], after = []] = region ? [designs[0], designs[1]].map((design) => serversIn(region, design)) : [];
   const isHit = (node: NodeId) =>
     all.some((each) => each.at.time === at.time && isSameJson(each.do, { ...action, node }));
   const isOfRegion = before.length > 1 && before.includes(action.node) && before.every(isHit);

@@ -2,7 +2,7 @@
 import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
 import type { Kept } from '../../core/model/placement.ts';
-import { retarget, retargetAmong } from '../../core/model/retarget.ts';
+import { retarget, retargetAmong, type Designs, type Renumbered } from '../../core/model/retarget.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -37,34 +37,35 @@ function overriddenBy(action: Intervention, { processes }: Scenario): Json {
 }
 
 /** The events of the new source, except that those which the user has removed or replaced in the run stay so. */
-function scriptedEvents(before: Setup, declared: Scenario, after: Scenario): AddressedIntervention[] {
+function scriptedEvents(before: Setup, designs: Designs): AddressedIntervention[] {
+  const [declared, after] = designs;
   // An unedited event on a whole part has other targets once the part has other instances.
   const isUnedited = isSameJson(declared.source?.document['events'], after.source?.document['events']);
   return after.interventions.flatMap((event) => {
     const alike = declared.interventions.filter(
       (old) => old.at.time === event.at.time && old.do.kind === event.do.kind,
     );
-    const same = alike.find((old) => isSameJson(retarget(old.do, [declared, after]), event.do));
+    const same = alike.find((old) => isSameJson(retarget(old.do, designs), event.do));
     const old = same ?? (isUnedited ? alike[0] : undefined);
     if (!old) return event;
     const done = before.interventions.find(({ id }) => id === old.id);
     if (!done) return [];
-    return same ? { ...event, do: retarget(done.do, [declared, after]) } : event;
+    return same ? { ...event, do: retarget(done.do, designs) } : event;
   });
 }
 
 /** The overrides of the old source apply to the new one, unless the edit has changed that very value. */
-export function rerun(before: Setup, after: Scenario, registry: Registry): Kept {
+export function rerun(before: Setup, after: Scenario, registry: Registry, renumbered?: Renumbered): Kept {
   const declared = expansionOf(before.scenario, before.registry)?.scenario ?? before.scenario;
   const kept = <Key extends 'seed' | 'bugs' | 'horizon'>(key: Key): Scenario[Key] =>
     (isSameJson(declared[key], after[key]) ? before.scenario : after)[key];
   const switches = bugsOf(after, registry);
   const bugs = kept('bugs').filter((bug) => switches.includes(bug));
   const added = before.interventions.filter(({ id }) => !declared.interventions.some((own) => own.id === id));
-  const interventions = scriptedEvents(before, declared, after);
+  const interventions = scriptedEvents(before, [declared, after, renumbered]);
   const dropped: AddressedIntervention[] = [];
   for (const each of added) {
-    for (const moved of retargetAmong(each, added, [before.scenario, after])) {
+    for (const moved of retargetAmong(each, added, [before.scenario, after, renumbered])) {
       const isWrittenDown = after.interventions.some((own) => isSameJson([own.at, own.do], [moved.at, moved.do]));
       if (isWrittenDown) continue;
       const undoesEdit = !isSameJson(overriddenBy(each.do, before.scenario), overriddenBy(moved.do, after));

@@ -30,10 +30,10 @@ async function checkEdit(edit: BranchEdit, setup: Setup, registry: Registry): Pr
 /** Works out what an edit with `rerun` keeps. The faults of a half-built system wait until it runs again. */
 async function withKept(edit: BranchEdit, before: Setup, registry: Registry): Promise<BranchEdit> {
   if (edit.kind !== 'draw' || edit.do.kind !== 'source' || !edit.do.rerun) return edit;
-  const { rerun: _, ...drawing } = edit.do;
+  const { rerun: _, renumbered, ...drawing } = edit.do;
   const after = (await loadDrawn()).drawn(before.scenario, drawing, registry);
   if (after.topology.nodes.length === 0) return { ...edit, do: drawing };
-  return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry) } };
+  return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry, renumbered) } };
 }
 
 type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';

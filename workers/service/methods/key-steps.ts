@@ -1,6 +1,8 @@
 /** Lists the key steps of a branch, or of two runs side by side. */
+import { findChangedMembers } from '../../analysis/key-steps/changed-members.ts';
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
+import { memberChangesIn } from '../../core/model/members.ts';
 import type { Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { untouched } from './answers.ts';
@@ -17,9 +19,11 @@ export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () =>
       const tapes = asked.map((each) => runs.tape(each.run, each.branch)!);
       const request = await loadStepsRequest(untouched(run, branch).tape.setup.scenario, tapes, catalog);
       if (!areOpen() || !isLatest()) return null;
-      const { edit } = branch.info;
+      const { edit, parent } = branch.info;
+      const beginsAgain = edit?.kind === 'draw' && (edit.do.kind === 'source' || memberChangesIn(edit.do).length > 0);
+      const members = beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, branch.tape.setup) : undefined;
       const actedAt = !beside && edit?.kind === 'add' ? edit.at.time : undefined;
-      return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, actedAt }));
+      return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, actedAt, members }));
     },
   };
 }

@@ -1,0 +1,103 @@
+// A run that begins again with one member more or fewer.
+import { expect, onTestFinished, test } from 'vitest';
+import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { SECOND } from '../../../workers/core/model/time.ts';
+import type { JsonObject } from '../../../workers/core/util/json.ts';
+import { expandShort } from '../../../workers/io/scenarios/short/describe.ts';
+import { catalog, registry } from '../../../workers/protocols/registry.ts';
+import { createSimulator } from '../../../workers/service/simulator.ts';
+import { loadAppearances } from '../../base/protocols/appearance.ts';
+import { copyOf, removalOf } from '../actions/actions.ts';
+import { scenarioOfBranch } from '../state/branch-scenario.ts';
+import { runningClock } from '../testing/fake-clock.ts';
+import { FakeWorker } from '../testing/fake-worker.ts';
+import { connectToWorker } from '../worker/client.ts';
+import { createSession } from './create-session.ts';
+
+await loadAppearances(registry.map(({ protocol }) => protocol.name));
+
+const shop = (api: JsonObject, more: JsonObject = {}): JsonObject => ({
+  until: '3s',
+  parts: { users: { is: 'clients', rate: '20/s', calls: 'api' }, api: { is: 'service', count: 3, ...api } },
+  ...more,
+});
+const add = (id: string) => copyOf([{ id, label: id }]);
+const remove = (...ids: string[]) => removalOf(ids.map((id) => ({ id, label: id })));
+
+async function change(given: string | JsonObject, action: Intervention, faults: Intervention[] = []) {
+  const scenario = typeof given === 'string' ? given : expandShort(given, registry).scenario;
+  const client = connectToWorker(() => new FakeWorker(createSimulator(catalog)));
+  const options = { clock: runningClock(), reducedMotion: () => true, paused: true };
+  const opened = await createSession(client, { kind: 'scenario', request: { scenario } }, options);
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const session = opened.value;
+  onTestFinished(() => session.close());
+  await new Promise((resolve) => session.player.onFrame(resolve));
+  for (const [order, fault] of faults.entries())
+    await session.edit({ kind: 'add', at: { time: SECOND, done: 0, order }, do: fault });
+  await session.act(action);
+  const state = session.store.getState();
+  const { steps } = (await session.simulator.keySteps(state.info.run, state.branch))!;
+  return { ...scenarioOfBranch(state, state.branch), steps, says: state.problem };
+}
+
+test.each([
+  ['a new acceptor', 'paxos-round', add('S3'), /S6/],
+  ['a new server of a system’s Raft store', shop({ is: 'raft' }), add('api'), /api-4/],
+  ['a new instance', shop({}), add('api'), /api-4/],
+  [
+    'the working instances, where an autoscaler gains a spare',
+    shop({ count: { min: 1, max: 4 } }),
+    add('api'),
+    /api-[12]/,
+  ],
+  ['the instances that take over', shop({}), remove('api-1'), /api-[12]/],
+])('the key steps tell of %s', async (_title, scenario, action, name) => {
+  const { steps } = await change(scenario, action);
+  expect(steps.length).toBeGreaterThan(2);
+  for (const { nodes } of steps) expect(nodes.join()).toMatch(name);
+});
+
+test('a removed instance takes its faults along, and the others keep theirs under their new names', async () => {
+  const { interventions, says } = await change(shop({}), remove('api-2'), [
+    { kind: 'crash', node: 'api-2' },
+    { kind: 'partition', cuts: [{ link: 'users-api-2' }] },
+    { kind: 'pause', node: 'api-3' },
+    { kind: 'cut', link: 'users-api-3' },
+  ]);
+  expect(interventions.map((each) => each.do)).toEqual([
+    { kind: 'pause', node: 'api-2' },
+    { kind: 'cut', link: 'users-api-2' },
+  ]);
+  expect(says).toMatchObject({ args: { gone: ['api-2'] }, findings: [{ args: { moves: ['api-3 → api-2'] } }] });
+});
+
+test('events, links and regions in the text follow their instances', async () => {
+  const slow = (node: string) => ({ at: '0s', configure: node, set: { work: '1s' } });
+  const far = (node: string) => ({ ends: ['users', node], latency: '9ms' });
+  const events = [
+    slow('api-2'),
+    slow('api-3'),
+    { at: '1s', cut: ['users', 'api-2'] },
+    { at: '2s', crash: ['api-1', 'api-2'] },
+  ];
+  const before = shop({ region: ['eu', 'us'] }, { events, links: { pairs: [far('api-2'), far('api-3')] } });
+  const { source, interventions } = await change(before, remove('api-2'));
+  expect(source!.document).toEqual(
+    shop(
+      { count: 2, region: ['eu', 'eu'] },
+      { events: [slow('api-2'), { at: '2s', crash: ['api-1'] }], links: { pairs: [far('api-2')] } },
+    ),
+  );
+  expect(interventions.map((each) => each.do)).toMatchObject([{ node: 'api-2' }, { node: 'api-1' }]);
+});
+
+test('the only instance that is left has the name of its part', async () => {
+  const { interventions } = await change(shop({}), remove('api-1', 'api-2'), [{ kind: 'crash', node: 'api-3' }]);
+  expect(interventions).toMatchObject([{ do: { node: 'api' } }]);
+});
+
+test('Remove on a control plane takes no instance', async () => {
+  const { says } = await change(shop({ deregisterAfter: '5s' }), remove('api-control'));
+  expect(says).toMatchObject({ key: 'members.last' });
+});

@@ -1,0 +1,51 @@
+/** A run that begins again with more or fewer members has no action to tell, so its steps follow those members. */
+import type { Setup } from '../../core/kernel/world.ts';
+import { findKind } from '../../core/model/members.ts';
+import { partOfNode, retargetNode } from '../../core/model/retarget.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import type { Reading } from './happenings.ts';
+
+/** `peers` are all nodes of the parts or kinds that have grown or shrunk. */
+export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers: readonly NodeId[] };
+
+/** The part or the kind of each node. */
+function groupNodes({ scenario, registry }: Setup) {
+  const kindsOf = (node: NodeId) =>
+    scenario.processes
+      .filter(({ nodes }) => nodes === 'all' || nodes.includes(node))
+      .map(
+        (spec) =>
+          findKind(node, spec.config, registry.find(({ protocol }) => protocol.name === spec.protocol)?.view)?.name,
+      );
+  const isSystem = scenario.source?.document['parts'] !== undefined;
+  return scenario.topology.nodes.map(({ id }) => ({
+    id,
+    group: isSystem ? partOfNode(id, scenario) : kindsOf(id).join(),
+  }));
+}
+
+export function findChangedMembers(before: Setup, after: Setup): ChangedMembers | undefined {
+  const [old, now] = [groupNodes(before), groupNodes(after)];
+  const isResized = (group: string): boolean => {
+    const [was, is] = [old, now].map((nodes) => nodes.filter((node) => node.group === group).length);
+    return was !== 0 && was !== is;
+  };
+  const resized = [...new Set(now.map(({ group }) => group))].filter(isResized);
+  if (resized.length === 0) return undefined;
+  const peers = now.flatMap(({ id, group }) => (resized.includes(group) ? id : []));
+  const known = new Set(old.map(({ id }) => retargetNode(id, [before.scenario, after.scenario])));
+  return { added: peers.filter((id) => !known.has(id)), peers };
+}
+
+/** Keeps the notes that name these nodes, and all actions and checks. */
+export function narrowTo(nodes: readonly unknown[], run: Reading): Reading {
+  const happenings = run.happenings.filter(
+    ({ source, args }) =>
+      source === 'action' ||
+      source === 'check' ||
+      Object.values(args)
+        .flat()
+        .some((value) => nodes.includes(value)),
+  );
+  return { ...run, happenings };
+}
