@@ -68,6 +68,7 @@ test('a fourth server relieves an overloaded balancer, and one undo takes it bac
   await expect(node(page, 'S4')).toBeInViewport();
   await expect(answerCard(page)).toContainText('4 of 4 servers in rotation');
   await expect(answerCard(page)).toContainText('Now fewer requests');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Overall: Mean wait');
   await undoButton(page).click();
   await expect(node(page, 'S4')).toHaveCount(0);
 });
@@ -107,11 +108,20 @@ test('with fixed members the run begins again, says so, and keeps a crash throug
   await expect(page.locator('.sheetview [data-node]')).toHaveCount(count);
 });
 
-test('in a system, the selected part gets one more instance', async ({ page }) => {
+test('in a system, the selected part gets one more instance, and a crashed instance is removed', async ({ page }) => {
   await openScenario(page, 'system-checkout', '1s');
   await pressFor(page, 'billing-1', 'Add a server');
   await expect(node(page, 'billing-3')).toBeVisible();
   await expect(answerCard(page)).toContainText('billing: Instances 2 → 3');
+  await page.keyboard.press('Escape');
+  await expect(keySteps(page)).toContainText('billing-3 is a member of billing, but has no partition', WORK);
+  await goTo(page, '1s');
+  await pressFor(page, 'api-2', 'Crash');
+  await press(page, 'Remove');
+  await expect(alertSaying(page, 'api-3 → api-2')).toBeVisible(WORK);
+  await reload(page);
+  await goTo(page, '2s');
+  await expect(node(page, 'api-2')).not.toHaveAccessibleName(/crashed|down/);
 });
 
 test('a consumer stands with the others, and takes its share of the messages', async ({ page }) => {

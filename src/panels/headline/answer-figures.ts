@@ -4,12 +4,9 @@ import { textInLanguage } from '../../../workers/core/model/presentation/lesson.
 import { lookUp } from '../../../workers/core/util/names.ts';
 import { formatDuration } from '../../base/i18n/format.ts';
 import { currentLanguage, type Translate } from '../../base/i18n/text.ts';
-import type { Figure } from './figures.ts';
+import { titleOfTotal, type Figure } from './figures.ts';
 import { plainFigure } from './result-figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
-
-/** The figures that the strip also shows for the last moments alone. */
-const LIVE = /delay|throughput|reliability/i;
 
 /** @param metric named as in `expect` */
 function readMetric(metric: string, { report, metrics }: RunHeadline): FigureValue {
@@ -34,7 +31,7 @@ export function answerFigures(
     const { name, label = name, ...final } = figures[at]!;
     const start = track.isSinceAction ? from : 0;
     const own = textInLanguage(currentLanguage(), label);
-    const title = LIVE.test(track.metric ?? name) ? text('headline.overall', { name: own }) : own;
+    const title = titleOfTotal(track.metric ?? name, own, text);
     const since = start > 0 ? text('headline.since', { time: formatDuration(start) }) : '';
     const figure = plainFigure(`answer-${name}`, title, ({ time }, run) => {
       if (!run?.answered) return null;

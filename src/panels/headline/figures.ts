@@ -154,6 +154,11 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   };
 }
 
+/** A figure of the whole run says so where the strip has one like it for the last moments. */
+export function titleOfTotal(metric: string, name: string, text: Translate): string {
+  return /delay|waitMean|throughput|reliability/i.test(metric) ? text('headline.overall', { name }) : name;
+}
+
 /** @param readings of each run, at the playhead */
 export function figuresOf(
   subject: HeadlineSubject,
@@ -168,5 +173,7 @@ export function figuresOf(
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
-  return keyMetric === null ? main : [...main, metricFigure('key', keyMetric, text)];
+  if (keyMetric === null) return main;
+  const key = metricFigure('key', keyMetric, text);
+  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text) }];
 }

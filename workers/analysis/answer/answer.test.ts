@@ -123,8 +123,15 @@ describe('any action has an answer', () => {
   test('fewer failures are not the news where fewer requests succeed', () => {
     const failing = SHOP.replace('work: 5ms', 'work: 5ms, errors: 20%');
     const keys = answerFile(failing, '{ at: 1s, do: { crash: users } }').sentences.map(({ key }) => key);
-    expect(keys).toContain('answer.work.offered');
+    expect(keys).toContain('answer.work.fewer');
     expect(keys).not.toContain('answer.work.better');
+  });
+
+  test('more requests are told in per cent, so that an overload has one total', () => {
+    const { sentences } = answerFile(SHOP, '{ at: 1s, do: { configure: users, set: { rate: 2000/s } } }');
+    const keys = sentences.map(({ key }) => key);
+    expect(keys).toContain('answer.work.more');
+    expect(keys).not.toContain('answer.work.offered');
   });
 
   test('a broker’s first consumer ends the loss of messages, not the messages', () => {

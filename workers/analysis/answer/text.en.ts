@@ -90,6 +90,8 @@ export const texts = {
   'answer.work.idle': 'There are no {work} from then on, so the effect on them is not tested.',
   'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',
   'answer.work.offered': 'The number of {work} goes from {before} to <b>{now}</b>.',
+  'answer.work.more': 'There are <b>{percent}% more</b> {work}.',
+  'answer.work.fewer': 'There are <b>{percent}% fewer</b> {work}.',
   'answer.work.delay': 'On average, {work} take <b>{now}</b> instead of {before}.',
   'answer.work.longest': 'The longest wait of {work} is <b>{now}</b> instead of {before}.',
   'answer.outage.ends': 'It recovers after an outage of <b>{time}</b>.',

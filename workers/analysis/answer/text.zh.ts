@@ -86,6 +86,8 @@ export const texts = {
   'answer.work.idle': '此后没有{work}，测不出对它们的影响。',
   'answer.work.gone': '<b>不再有</b>{work}{harm}，原来有 {before} 个。',
   'answer.work.offered': '{work}数量从 {before} 变为 <b>{now}</b>。',
+  'answer.work.more': '{work}数量<b>增加了 {percent}%</b>。',
+  'answer.work.fewer': '{work}数量<b>减少了 {percent}%</b>。',
   'answer.work.delay': '{work}平均耗时从 {before} 变为 <b>{now}</b>。',
   'answer.work.longest': '{work}最长的一次等待从 {before} 变为 <b>{now}</b>。',
   'answer.outage.ends': '服务中断 <b>{time}</b> 后恢复正常。',

@@ -34,6 +34,11 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   if (changed.offered === 0 && without.failed > 0 && without.failed === without.judged) {
     return { key: 'answer.work.gone', args: { before: formatCount(without.failed) } };
   }
+  // The totals of the other sentences leave out pending work, so a second total would contradict them.
+  if (kind === 'missing' && without.offered > 0 && changed.offered > 0) {
+    const percent = formatCount((100 * Math.abs(changed.offered - without.offered)) / without.offered);
+    return { key: size > 0 ? 'answer.work.fewer' : 'answer.work.more', args: { percent } };
+  }
   if (kind === 'missing' || changed.offered === 0) {
     return {
       key: 'answer.work.offered',

@@ -191,6 +191,14 @@ describe('the state', () => {
     expect([190, 210].map((first) => judged(silentFrom(first), 3000).state)).toEqual(['stalled', 'failing']);
   });
 
+  test('is not yet stalled just after the last answer of an outage', () => {
+    const { at } = judged(
+      steady(900, (number) => number >= 100 && (number >= 200 || number % 2 === 0) && FAILS),
+      9000,
+    );
+    expect([2100, 3100].map(at)).toEqual(['failing', 'stalled']);
+  });
+
   test('is stalled from the start of a stall that is known only later, and until its end', () => {
     const { at } = judged(steady(500, burst(50, HANGS)), 5000);
     expect([1000, 1010, 1500, 1510].map(at)).toEqual(['healthy', 'stalled', 'stalled', 'healthy']);

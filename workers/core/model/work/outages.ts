@@ -27,7 +27,8 @@ export type PartialOutage = RunOutage & { readonly layer: string };
 export function periodsOf({ from, to, bad, failed, silence }: GroupOutage, now: Nanoseconds): Period[] {
   const whole: Period = { from, to, state: failed >= bad / 2 ? 'failing' : 'falling-behind' };
   if (silence.to - silence.from <= ((to ?? now) - from) / 2) return [whole];
-  return [whole, { from: silence.from, to: to === null && silence.to === now ? null : silence.to, state: 'stalled' }];
+  const end = to === null && silence.to === now ? null : silence.to;
+  return [whole, { from: silence.from, to: end, state: 'stalled', countsFrom: 2 * silence.from - from }];
 }
 
 /** An outage's likely cause: the last intervention from `earliest` to its start, preferring faults to repairs. */

@@ -16,7 +16,13 @@ export function worstOf(states: readonly WorkState[]): WorkState {
 }
 
 /** A period in which a run or a group was unhealthy. `to` is null while it lasts. */
-export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds | null; readonly state: WorkState };
+export type Period = {
+  readonly from: Nanoseconds;
+  readonly to: Nanoseconds | null;
+  readonly state: WorkState;
+  /** A silence is a stall only once it has lasted for half of its outage so far. */
+  readonly countsFrom?: Nanoseconds;
+};
 
 export function covers({ from, to }: Omit<Period, 'state'>, time: Nanoseconds): boolean {
   return from <= time && time < (to ?? Infinity);
@@ -32,7 +38,7 @@ export function stateAt(
   reading: { readonly time: Nanoseconds; readonly state: WorkState; readonly lastDoneAt?: Nanoseconds | null },
 ): { readonly state: WorkState; readonly since: Nanoseconds | null } {
   const { time, lastDoneAt } = reading;
-  const present = periods.filter((period) => covers(period, time));
+  const present = periods.filter((period) => covers(period, time) && time >= (period.countsFrom ?? 0));
   if (present.length === 0) return { state: reading.state === 'idle' ? 'idle' : 'healthy', since: null };
   const worst = worstOf(present.map(({ state }) => state));
   const since = Math.min(...present.filter(({ state }) => state === worst).map(({ from }) => from));
