@@ -10,6 +10,7 @@ export const fleetAppearance: ProtocolAppearance<Message> = {
     gateway: { name: 'fleet.node.gateway', outline: 'frame', column: 0, setting: 'gateways' },
     archive: { name: 'fleet.node.log', outline: 'frame', column: 1, setting: 'log' },
   },
+  members: () => ({ kinds: { gateway: 'live' }, lists: { gateways: {} } }),
   glyphs: {
     Batch: { shape: 'square', hue: 'blue' },
     Alarm: { shape: 'triangle', hue: 'orange' },
