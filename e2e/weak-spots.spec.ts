@@ -147,6 +147,14 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
   for (const summary of await weakSpots(page).locator('summary').all()) await summary.click();
   await button(page, /^api is deployed/).click();
   await expect(strip).toContainText('While api is deployed', WORK);
+  await button(page, 'Share').click();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a file').click()]);
+  expect(readFileSync(await file.path(), 'utf8')).not.toMatch(/rolling-update|"kind": ?"add"/);
+  await page.keyboard.press('Escape');
+  await button(page, 'Text').click();
+  await expect(page.locator('.textpane')).toContainText('deregisterAfter', WORK);
+  await expect(page.locator('.textpane')).not.toContainText('rolling-update');
+  await button(page, 'Text').click();
   await button(page, 'Watch this run').click();
   await expect(button(page, 'Undo: Deploy a new version')).toBeAttached(WORK);
 });
@@ -170,6 +178,9 @@ test('with a row open, a saved scenario, a new server and a crash belong to the 
   await button(page, 'Fork here').click();
   await page.getByRole('menu').getByText('Original run').click();
   await expect(strip).not.toContainText('While', WORK);
+  await button(page, 'Fork here').click();
+  await expect(page.getByRole('menu').locator('[aria-checked]')).toHaveText([/Original run/]);
+  await page.keyboard.press('Escape');
   await showFailure();
   await button(page, 'Add a server').click();
   await expect(strip).not.toContainText('While', WORK);

@@ -19,8 +19,11 @@ export function* recordRun(
   playhead: number,
   track: Track = untracked,
   undone?: readonly BranchId[],
+  onlyBranches?: readonly BranchId[],
 ): Pausable<Recording> {
-  const infos = run.branches.map((branch) => branch.info);
+  const infos = run.branches
+    .map((branch) => branch.info)
+    .filter(({ branch }) => onlyBranches?.includes(branch) ?? true);
   const recorded = recordedBranches(run.scenario, infos, info.branch, undone);
   const events = Math.max(playhead + 1, Math.min(tape.events, EVENTS_DIGESTED));
   const digest = yield* track(tape.digest(events), () => progressInEvents(tape.digested, events));

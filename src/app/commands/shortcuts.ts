@@ -1,4 +1,5 @@
 /** The page's keyboard shortcuts. The stage handles its own keys. */
+import { withoutPreviews } from '../../run/state/branches.ts';
 import { commands, type CommandActions } from './commands.ts';
 import { isText, keepsKeys, leavesSpace, writtenAs } from '../../base/ui/keys.ts';
 
@@ -31,6 +32,7 @@ export function shortcutOf(
 /** Digit keys switch between branches, numbered in order of creation. */
 function branchKey({ code, shiftKey }: Press, { session }: CommandActions): (() => void) | null {
   const digit = /^Digit([1-9])$/.exec(code)?.[1];
-  const branch = digit === undefined || shiftKey ? undefined : session.store.getState().branches[Number(digit) - 1];
+  const branch =
+    digit === undefined || shiftKey ? undefined : withoutPreviews(session.store.getState())[Number(digit) - 1];
   return branch ? () => session.switchBranch(branch.branch) : null;
 }

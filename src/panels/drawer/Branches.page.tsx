@@ -1,5 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { formatInstant } from '../../base/i18n/format.ts';
@@ -8,7 +9,7 @@ import { translate, useText } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
-import { listedBranches } from '../../run/state/branches.ts';
+import { listedBranches, withoutPreviews } from '../../run/state/branches.ts';
 import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 const BranchDifference = lazyComponent(
@@ -36,7 +37,7 @@ type Digests = { readonly [branch: BranchId]: string };
  */
 function Branches({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const all = useStore(session.store, (state) => state.branches);
+  const all = useStore(session.store, useShallow(withoutPreviews));
   const current = useStore(session.store, (state) => state.branch);
   const branches = listedBranches(all, current);
   const [compared, setCompared] = useState<BranchId | null>(null);

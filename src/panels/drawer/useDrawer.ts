@@ -7,7 +7,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage, type DrawerPageEntry } from '../shared/drawer-pages.ts';
 import { useOfferedPages } from './pages.ts';
-import { listedBranches } from '../../run/state/branches.ts';
+import { listedBranches, withoutPreviews } from '../../run/state/branches.ts';
 
 type DrawerState = {
   readonly tabs: readonly Tab<DrawerPageId>[];
@@ -31,7 +31,7 @@ export function useDrawer(session: Session): DrawerState {
   const open = useStore(session.store, (state) => state.drawer);
   // Count the violated checks, not the violations, since only the first violations of each check are kept.
   const broken = useStore(session.store, ({ index }) => new Set(index?.violations.map((each) => each.invariant)).size);
-  const branches = useStore(session.store, (state) => listedBranches(state.branches, state.branch).length);
+  const branches = useStore(session.store, (state) => listedBranches(withoutPreviews(state), state.branch).length);
   const isCompared = useRuns(session).length > 1;
   const [leftAt, setLeftAt] = useState<{ readonly [Id in DrawerPageId]?: DrawerPageId }>({});
   // On a phone the drawer is open even if it is `closed`. A stored page may be one that this version lacks.

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
 import { actionsOn } from '../../run/actions/actions.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -7,7 +8,7 @@ import type { DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
-import { findBranch } from '../../run/state/branches.ts';
+import { findBranch, withoutPreviews } from '../../run/state/branches.ts';
 import type { Selection, Session } from '../../run/state/types.ts';
 
 type MenuProps = {
@@ -20,7 +21,7 @@ type MenuProps = {
 export function ForkMenu({ session, at, close }: MenuProps): ReactNode {
   const text = useText();
   const names = sessionNames(session);
-  const branches = useStore(session.store, (state) => state.branches);
+  const branches = useStore(session.store, useShallow(withoutPreviews));
   const branch = useStore(session.store, (state) => state.branch);
   const {
     selection,

@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } 
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Mark } from '../../../workers/service/contract.ts';
+import { withoutPreviews } from '../../run/state/branches.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
@@ -48,14 +49,14 @@ export function Rail({ session }: { readonly session: Session }): ReactNode {
   const width = useWidth(box);
   // Render again when the language changes.
   useLanguage();
-  const shown = useShallow(({ index, branches, branch, speed, info }: SessionState) => ({
+  const shown = useShallow(({ index, branch, speed, info }: SessionState) => ({
     index,
-    branches,
     current: branch,
     speed,
     horizon: info.scenario.horizon,
   }));
-  const { index, branches, current, speed, horizon } = useStore(session.store, shown);
+  const branches = useStore(session.store, useShallow(withoutPreviews));
+  const { index, current, speed, horizon } = useStore(session.store, shown);
   const kind: AxisKind = speed === 'even' ? 'events' : 'time';
   const whole = extentOf(kind, index, horizon);
   const storyEnd = useStoryEnd(session);

@@ -30,8 +30,9 @@ async function branchSpot(session: Session, { id }: Spot): Promise<void> {
 export async function openSpot(session: Session, spot: Spot): Promise<void> {
   const { store, player } = session;
   await inTurn(session, async () => {
-    const { previewedFailure, branches, branch } = store.getState();
+    const { previewedFailure, previewBranches = [], branches, branch } = store.getState();
     store.setState({ showsWeakSpots: false, hover: null, previewedFailure: undefined });
+    store.setState({ previewBranches: previewBranches.filter((each) => each !== branch) });
     if (previewedFailure) player.seekEvent(findBranch(branches, branch)!.forkEvent);
     else await branchSpot(session, spot);
     if (!store.getState().startsPaused) player.play();
@@ -50,7 +51,10 @@ export function previewSpot(session: Session, spot: Spot, title: string): () => 
     const { start, plan, previews } = check.getState();
     if (!isOpen || !start || !plan) return;
     const [known, { time }] = [previews?.[spot.id], player.playhead];
+    const { branches, previewBranches = [] } = store.getState();
     if (known === undefined) await branchSpot(session, spot);
+    const made = store.getState().branches.slice(branches.length);
+    store.setState({ previewBranches: [...previewBranches, ...made.map(({ branch }) => branch)] });
     const opened = known ?? store.getState().branch;
     check.setState({ opened, previews: { ...previews, [spot.id]: opened } });
     session.switchBranch(opened);

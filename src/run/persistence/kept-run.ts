@@ -15,6 +15,7 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Pair } from '../session/pair.ts';
 import type { OpenSession } from '../session/session.ts';
+import { ownBranch, withoutPreviews } from '../state/branches.ts';
 import { currentDraft, withDraft, type Draft } from '../state/drafts.ts';
 import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';
@@ -38,7 +39,9 @@ const writer = randomId();
 
 /** Converts a session to a recording. The digest is left out, so that autosave need not wait for the worker. */
 function recordingOf(session: Session, second?: Session): Recording {
-  const { info, index, branches, branch, comment: written, previewedFailure } = session.store.getState();
+  const state = session.store.getState();
+  const { info, index, comment: written, previewedFailure } = state;
+  const branches = withoutPreviews(state, ownBranch(state));
   const playhead = session.player.frame() ? session.player.playhead.event : (info.recorded?.playhead ?? -1);
   // If the user has dismissed the comment that came with the recording, that comment is still saved.
   const comment = written || info.recorded?.comment;
@@ -47,26 +50,22 @@ function recordingOf(session: Session, second?: Session): Recording {
   const { undone, ...viewState } = viewStateOf(session);
   return {
     ...assembleRecording({
-      ...recordedBranches(scenario, branches, branch, undone),
+      ...recordedBranches(scenario, branches, ownBranch(state), undone),
       playhead,
       behaviours: info.behaviours,
       violations: index?.violations ?? [],
     }),
     ...viewState,
     // The user has not caused the failure that a row of weak spots shows.
-    ...(previewedFailure && {
-      ...recordedBranches(scenario, branches, previewedFailure.left.branch),
-      playhead: -1,
-      time: 0,
-    }),
+    ...(previewedFailure && { playhead: -1, time: 0 }),
     ...(comment && { comment }),
     ...(second && { beside: recordingOf(second) }),
   };
 }
 
-function recordedDrafts({ branches, branch, drafts }: SessionState): readonly Draft[] {
-  const numbers = recordedNumbers(branches, branch);
-  return drafts.flatMap((draft) => {
+function recordedDrafts(state: SessionState): readonly Draft[] {
+  const numbers = recordedNumbers(withoutPreviews(state, ownBranch(state)), ownBranch(state));
+  return state.drafts.flatMap((draft) => {
     const number = numbers.get(draft.branch);
     return number === undefined ? [] : [{ ...draft, branch: number }];
   });

@@ -1,5 +1,6 @@
 import type { RecordingExtras } from '../../../workers/service/contract.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
+import { ownBranch } from '../state/branches.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
@@ -18,8 +19,8 @@ export async function linkWith(
   event: number,
   extras: RecordingExtras,
 ): Promise<string | null> {
-  const { info, branch } = store.getState();
-  const hash = await simulator.share(info.run, branch, event, extras);
+  const state = store.getState();
+  const hash = await simulator.share(state.info.run, ownBranch(state), event, extras);
   return hash === null ? null : pageAddress(hash);
 }
 

@@ -5,6 +5,7 @@ import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
 import { scenarioOfBranch } from '../state/branch-scenario.ts';
+import { ownBranch } from '../state/branches.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
@@ -31,8 +32,8 @@ export async function saveWith(
   extras: RecordingExtras,
   kind: string,
 ): Promise<Problem | null> {
-  const { info, branch } = session.store.getState();
-  const recording = await session.simulator.export(info.run, branch, event, extras);
+  const state = session.store.getState();
+  const recording = await session.simulator.export(state.info.run, ownBranch(state), event, extras);
   return saveJson(session, recording, `${recording.scenario.id}.${kind}.json`);
 }
 
@@ -42,8 +43,8 @@ export async function saveWith(
  */
 export function saveScenario(session: Session): Promise<Problem | null> {
   const state = session.store.getState();
-  const { branch, previewedFailure, positions, partPositions } = state;
-  const scenario = scenarioOfBranch(state, previewedFailure?.left.branch ?? branch);
+  const { positions, partPositions } = state;
+  const scenario = scenarioOfBranch(state, ownBranch(state));
   const moved = new Map(Object.entries(positions));
   const nodes = scenario.topology.nodes.map((node) => {
     const [x, y] = moved.get(node.id) ?? [];

@@ -197,6 +197,8 @@ export type SessionState = {
   readonly showsParts?: boolean;
   /** The list of weak spots replaces the answer. */
   readonly showsWeakSpots?: boolean;
+  /** The branches that were made only to illustrate rows of that list. */
+  readonly previewBranches?: readonly BranchId[];
   /** The current branch only illustrates a row of that list. `close` returns to the place that was `left` for it. */
   readonly previewedFailure?:
     | {

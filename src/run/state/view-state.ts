@@ -1,7 +1,7 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import type { Lesson } from '../../../workers/core/model/presentation/lesson.ts';
-import { findBranch } from './branches.ts';
+import { findBranch, ownBranch, withoutPreviews } from './branches.ts';
 import { isAuthoring } from './lesson.ts';
 import type { Session, SessionState } from './types.ts';
 
@@ -38,13 +38,13 @@ export function viewStateOf({ store, player }: Session): ViewState {
  * The event at which a saved file or share link will open: the event under the playhead, capped at the maximum number
  * of events that a recording may replay.
  */
-export function sharedEvent({ player }: Session): number {
-  return Math.min(player.playhead.event, EVENTS_MAX - 1);
+export function sharedEvent({ player, store }: Session): number {
+  return store.getState().previewedFailure ? -1 : Math.min(player.playhead.event, EVENTS_MAX - 1);
 }
 
 /** Whether the playhead is beyond the last event at which a saved file or share link can open. */
 export function isBeyondRecording(session: Session): boolean {
-  return sharedEvent(session) < session.player.playhead.event;
+  return session.player.playhead.event >= EVENTS_MAX;
 }
 
 /** The lesson that is being edited, updated with the author's interventions in the current branch. */
@@ -69,7 +69,10 @@ function sharedSight(session: Session): RecordingExtras {
   }
   return {
     ...sight,
-    ...(time !== undefined && !isBeyondRecording(session) && { time }),
+    ...(time !== undefined && sharedEvent(session) === session.player.playhead.event && { time }),
+    ...(state.previewBranches && {
+      onlyBranches: withoutPreviews(state, ownBranch(state)).map(({ branch }) => branch),
+    }),
     ...(lesson !== undefined && progress && !state.lesson?.closed && { lesson, progress }),
   };
 }

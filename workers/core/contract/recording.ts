@@ -71,6 +71,8 @@ export type RecordingExtras = ViewState &
   Pick<Recording, 'comment' | 'beside'> & {
     /** If set, the recording has only this branch's scenario: no branches, and the playhead before the first event. */
     readonly scenarioOf?: BranchId;
+    /** If set, the recording leaves out all other branches. */
+    readonly onlyBranches?: readonly BranchId[];
   };
 
 /**

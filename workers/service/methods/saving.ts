@@ -57,12 +57,12 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async export(run, branch, playhead, extras = {}) {
-      const { undone, scenarioOf, ...others } = extras;
+      const { undone, scenarioOf, onlyBranches, ...others } = extras;
       const found = runs.find(run, scenarioOf ?? branch);
       const track = tasks.stoppable('digest');
       const { recordRun, recordScenario, fromLastSource } = await loadRecordings();
       if (scenarioOf !== undefined) return { ...recordScenario(found.branch), ...others };
-      const work = recordRun(found.run, found.branch, playhead, track, undone);
+      const work = recordRun(found.run, found.branch, playhead, track, undone, onlyBranches);
       const recording = await jobs.finish(Urgency.answer, work);
       return fromLastSource({ ...recording, ...others }, found.branch.tape.setup.registry);
     },

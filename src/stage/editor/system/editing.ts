@@ -7,6 +7,7 @@ import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import type { Card } from '../../../../workers/analysis/diagram/layout.ts';
 import { readPartPositions, type PartPositions } from '../../../../workers/core/model/part-positions.ts';
 import { isSameJson } from '../../../../workers/core/util/canonical.ts';
+import { ownBranch } from '../../../run/state/branches.ts';
 import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
@@ -65,6 +66,7 @@ export class Editing {
     this.#showDraft();
     session.store.subscribe((now, before) => {
       if (now.info.scenario !== before.info.scenario) return this.#scenarioChanged(now, before);
+      if (now.previewedFailure !== before.previewedFailure) this.#enqueue(() => this.#refresh());
       const draft = now.drafts === before.drafts ? undefined : currentDraft(now);
       if (draft && draft.text !== this.store.getState().typed) this.#showDraft();
     });
@@ -227,8 +229,8 @@ export class Editing {
 
   async #refresh(): Promise<void> {
     if (this.#code !== undefined) return;
-    const { info, branch } = this.session.store.getState();
-    this.store.setState({ form: await this.session.simulator.shortForm(info.run, branch) });
+    const state = this.session.store.getState();
+    this.store.setState({ form: await this.session.simulator.shortForm(state.info.run, ownBranch(state)) });
   }
 
   /** A draft stays with the scenario that it was typed over, where Undo finds it, unless `#keepsText` is set. */
