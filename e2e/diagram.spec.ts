@@ -3,7 +3,19 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { openDesign } from './support/design.ts';
-import { answerCard, button, goTo, now, pause, reload, settle, undoButton, visit, WORK } from './support/person.ts';
+import {
+  answerCard,
+  button,
+  goTo,
+  now,
+  openGallery,
+  pause,
+  reload,
+  settle,
+  undoButton,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -123,9 +135,12 @@ test('adding, renaming and connecting a part moves no other', async ({ page }) =
 test('a part is crashed and restarted, and an arrow cut and restored, in the diagram', async ({ page }) => {
   await open(page, design);
   await part(page, 'api').click();
-  await button(page, 'Crash').click();
+  await button(page, 'Crash all').click();
   await expect(part(page, 'api')).toContainText('2 crashed', WORK);
-  await expect(answerCard(page)).toContainText(/Crash .?api-1.*Crash .?api-2.*instead of 0 of/, WORK);
+  await expect(answerCard(page)).toContainText(/Crash .?api-1.?, .?api-2.*instead of 0 of/, WORK);
+  await expect(page.locator('.caption')).toContainText(/crashed .?api-1.?, .?api-2.?: what they held/);
+  await expect(button(page, 'Restart the nodes')).toBeVisible(WORK);
+  await expect(undoButton(page)).toHaveAccessibleName(/api-1.*api-2/);
   await page.keyboard.press('ControlOrMeta+z');
   await expect(part(page, 'api')).not.toContainText('crashed', WORK);
   await page.keyboard.press('ControlOrMeta+Shift+z');
@@ -191,4 +206,42 @@ test('the answer’s buttons are about its cut, not an earlier crash or a later 
   await answerCard(page).getByRole('button', { name: 'Undo' }).click();
   await expect(page.locator('.arrow.severed')).toHaveCount(0);
   expect(await placesIn(page)).toEqual(arranged);
+});
+
+test('a Raft store grows from three to five, and serves after two of them are crashed on its card', async ({
+  page,
+}) => {
+  await open(page, design.replace('is: database', 'is: raft'));
+  await part(page, 'db').click();
+  await button(page, 'Add a server').dblclick();
+  await expect(part(page, 'db')).toContainText('×5', WORK);
+  await goTo(page, '2 s');
+  for (const name of [/^Crash .?db-1/, /^Crash .?db-2/])
+    await page.locator('.partsheet').getByRole('button', { name }).click();
+  await expect(part(page, 'db')).toContainText('2 crashed', WORK);
+  await expect(answerCard(page)).toContainText('with 3 of 5 servers', WORK);
+});
+
+test('parts that are dropped before the first one is drawn all land at the pointer', async ({ page }) => {
+  await openGallery(page);
+  await page.getByRole('link', { name: 'Build a system' }).click();
+  await button(page, 'Add: Cache').waitFor();
+  await settle(page);
+  const drops = [
+    ['clients', 300, 300],
+    ['service', 800, 250],
+    ['cache', 600, 500],
+  ] as const;
+  await page.locator('.partsheet').evaluate((sheet, all) => {
+    for (const [kind, clientX, clientY] of all) {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.setData('application/x-netsplit-kind', kind);
+      sheet.dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer, clientX, clientY }));
+    }
+  }, drops);
+  await expect(part(page, 'cache')).toBeVisible(WORK);
+  for (const [kind, x, y] of drops) {
+    await page.mouse.move(x, y);
+    await expect(page.locator('.partcard:hover b')).toHaveText(kind);
+  }
 });

@@ -193,6 +193,27 @@ async function openShop(page: Page): Promise<void> {
   await pause(page);
 }
 
+test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back with its links', async ({ page }) => {
+  const cutAndPaste = async (item: Locator): Promise<void> => {
+    await command(page, 'x');
+    await expect(item).toHaveCount(0, WORK);
+    await command(page, 'v');
+  };
+  for (const [id, name, linked] of [
+    ['routing-abilene', 'DNVR', 'DNVR–KSCY'],
+    ['paxos-round', 'S3', 'S1–S3'],
+  ] as const) {
+    await openScenario(page, id, '100ms');
+    await clickAt(page, await placeOfNode(node(page, name)));
+    await cutAndPaste(node(page, name));
+    await expect(link(page, linked)).toBeAttached(WORK);
+  }
+  await openShop(page);
+  await part(page, 'api').click();
+  await cutAndPaste(part(page, 'api'));
+  await expect(arrow(page, 'api', 'db')).toBeAttached(WORK);
+});
+
 test('two parts are cut off and crashed at once, an arrow is deleted, and the middle button pans', async ({ page }) => {
   await openShop(page);
   await goTo(page, '2 s');

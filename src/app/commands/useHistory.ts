@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { findBranch } from '../../run/state/branches.ts';
+import { listLastAction } from '../../run/state/act-together.ts';
+import { continuesAction, findBranch } from '../../run/state/branches.ts';
 import { nextMove } from '../../run/state/moves.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
@@ -35,7 +36,17 @@ export function useHistory(session: Session): { readonly undo: Way; readonly red
     const edit = info?.edit;
     if (!edit) return { name: text(`app.${kind}`), possible: false };
     if (edit.kind === 'remove') return { name: text(`app.${kind}`), possible: true };
-    return { name: text(`app.${kind}.action`, { action: actionText(edit.do, sessionNames(of)) }), possible: true };
+    const { branches } = of.store.getState();
+    // Redo begins with the first intervention of an action.
+    const last = branches.reduce(
+      (end, each) => (each.parent === end.branch && continuesAction(each) ? each : end),
+      info,
+    );
+    const together = edit.kind === 'add' ? listLastAction({ branches, branch: last.branch }) : undefined;
+    return {
+      name: text(`app.${kind}.action`, { action: actionText(edit.do, sessionNames(of), together) }),
+      possible: true,
+    };
   };
   const undoes = pair ? pair.lastDone()[0] : session;
   const redoes = pair?.lastUndone()[0] ?? session;

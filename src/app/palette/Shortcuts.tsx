@@ -32,6 +32,7 @@ const drawingKeys = [
   ['selection.do.all', '⌘A'],
   ['selection.do.duplicate', '⌘D'],
   ['selection.do.copy', '⌘C'],
+  ['shortcuts.draw.cut', '⌘X'],
   ['selection.do.paste', '⌘V'],
   ['selection.do.cut-off', '⇧X'],
   ['shortcuts.draw.pan', 'Space'],

@@ -44,6 +44,7 @@ export const texts = {
   'shortcuts.draw.node': 'New node, with the add tool',
   'shortcuts.draw.write': 'Edit name or cost',
   'shortcuts.draw.extend': 'Add to the selection (or Shift-click)',
+  'shortcuts.draw.cut': 'Cut to the clipboard',
   'shortcuts.draw.pan': 'Hold and drag to pan',
   'shortcuts.draw.menu': 'Menu of a node or link',
   'shortcuts.stage.nodes': 'Next node, previous',

@@ -44,6 +44,7 @@ export const texts = {
   'shortcuts.draw.node': '新建节点（添加工具下）',
   'shortcuts.draw.write': '修改名称或代价',
   'shortcuts.draw.extend': '多选（或按住 Shift 点击）',
+  'shortcuts.draw.cut': '剪切',
   'shortcuts.draw.pan': '按住并拖动，平移画面',
   'shortcuts.draw.menu': '节点或链路的菜单',
   'shortcuts.stage.nodes': '下一个、上一个节点',

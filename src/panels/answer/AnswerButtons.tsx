@@ -46,7 +46,7 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
       onClick={() => void actTogether(session, repairs).then(() => session.player.play())}
     >
       <Icon name="heal" />
-      {text(`answer.repair.${repair.kind}`)}
+      {text(`answer.repair.${repair.kind}`, { count: repairs.length })}
     </button>
   );
 }

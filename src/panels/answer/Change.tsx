@@ -39,7 +39,9 @@ function lastChange(session: Session, answer: Props['answer'], before: Scenario 
   }
   if (edit.kind !== 'remove') {
     const actions = edit.kind === 'add' ? listLastAction(session.store.getState()) : [edit.do];
-    return abridged(actions.map((action) => actionText(action, sessionNames(session)))).join(' · ');
+    return abridged([...new Set(actions.map((action) => actionText(action, sessionNames(session), actions)))]).join(
+      ' · ',
+    );
   }
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
   return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });

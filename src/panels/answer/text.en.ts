@@ -33,7 +33,7 @@ export const texts = {
   'answer.repair.restore': 'Restore the link',
   'answer.repair.heal': 'Restore the links',
   'answer.repair.resume': 'Resume the node',
-  'answer.repair.restart': 'Restart the node',
+  'answer.repair.restart': 'Restart the {count:node|nodes}',
   'answer.needs-routing': 'It takes a routing protocol to tell how long traffic is lost.',
   'answer.measure': 'Measure the loss with {title}',
   'answer.try.set': 'Set {setting} to {value}',

@@ -10,7 +10,13 @@ import { plainNameOf } from '../../base/i18n/message-names.ts';
 import { layerName } from '../../base/i18n/protocol-names.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { actionLabel, actionSentence, type Actor, type Sentence } from '../../run/interventions/sentences.ts';
+import {
+  actionLabel,
+  actionSentence,
+  listTargets,
+  type Actor,
+  type Sentence,
+} from '../../run/interventions/sentences.ts';
 import { inputWeight } from './choose.ts';
 import { heaviestNote } from './notes.ts';
 import { packetsOf } from './packets.ts';
@@ -305,9 +311,20 @@ function done(
   if (!input.applied) {
     return { sentence: { key: 'caption.no-effect', args: { action: scene.label(actionLabel(action)) } }, why: null };
   }
-  const { key, args } = actionSentence(action, scene.who(input.intervention));
-  const named = 'packet' in action ? { ...args, message: nameOf(action.packet, scene) } : args;
-  return { sentence: { key, args: named }, why: doneWhy(action, event, scene) };
+  const actor = scene.who(input.intervention);
+  const { key, args } = actionSentence(action, actor);
+  const together = scene.chunk.events.flatMap(({ event: number, time, input: other }) =>
+    time === event.time &&
+    number < event.event &&
+    other.kind === 'intervention' &&
+    other.applied &&
+    scene.who(other.intervention) === actor
+      ? other.intervention.do
+      : [],
+  );
+  const named =
+    'packet' in action ? { message: nameOf(action.packet, scene) } : listTargets(action, [...together, action]);
+  return { sentence: { key, args: { ...args, ...named } }, why: doneWhy(action, event, scene) };
 }
 
 function doneWhy(action: Intervention, event: TapeEvent, { frame }: CaptionContext): Sentence | null {

@@ -62,7 +62,7 @@ export function findServer(scenario: Scenario, nodes: readonly NodeSpec[], selec
 }
 
 /** The next name in a series: `S4` after `S3`, `D` after `C`, `Lab2` after `Lab`. */
-function nextName(name: string, taken: ReadonlySet<string>): string {
+export function nextName(name: string, taken: ReadonlySet<string>): string {
   let next = name;
   while (taken.has(next)) {
     next = /^[a-y]$/i.test(next)

@@ -139,10 +139,19 @@ export function changeText({ kind, id }: Mark, names: DisplayNames): string | nu
   return kind === 'routes' || kind === 'new-leader' ? translate(`timeline.mark.${kind}`, { node: id }, names) : null;
 }
 
-export function actionText(action: Action, names: DisplayNames): string {
+export function actionText(action: Action, names: DisplayNames, together: readonly Action[] = [action]): string {
   if (action.kind === 'settings') return rerunText(action, names.scenario?.());
   const { key, args } = actionLabel(action);
-  return translate(key, args, names);
+  return translate(key, { ...args, ...listTargets(action, together) }, names);
+}
+
+/** The nodes that are crashed or restarted together. A long list keeps its ends. */
+export function listTargets(action: Action, together: readonly Action[]): NoteArgs {
+  if (action.kind !== 'crash' && action.kind !== 'restart') return {};
+  const nodes = together.flatMap((each) =>
+    each.kind === action.kind && kindOf(each) === kindOf(action) ? each.node : [],
+  );
+  return { node: nodes.length > 5 ? [nodes[0]!, '…', nodes.at(-1)!] : nodes };
 }
 
 /** A run that begins again: in the words of the scenario's button if it made the change, or else by its settings. */

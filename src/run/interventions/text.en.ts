@@ -15,7 +15,7 @@ export const texts = {
   'caption.stroke.why.more': '<v>cut so far</v>{links} and {more} more',
   'caption.did.set-link': '<h>{who}</h> set {set} on {link}.',
   'caption.did.set-link-one-way': '<h>{who}</h> set {set} on {link} in one direction, from <n>{from}</n>.',
-  'caption.did.crash': '<h>{who}</h> crashed <n>{node}</n>: what it held in memory is gone.',
+  'caption.did.crash': '<h>{who}</h> crashed <n>{node}</n>: what {node:it|they} held in memory is gone.',
   'caption.did.crash-lost': '<h>{who}</h> crashed <n>{node}</n> and erased its disk: it will restart with no state.',
   'caption.did.power-failure': '<h>{who}</h> cut the power to <n>{node}</n>: data not yet synced to disk is lost.',
   'caption.did.stop': '<h>{who}</h> asked <n>{node}</n> to shut down (SIGTERM): it may finish its work first.',

@@ -16,7 +16,7 @@ export async function actTogether(session: Session, [first, ...others]: readonly
 }
 
 /** The interventions that the last action has added. */
-export function listLastAction({ branches, branch }: SessionState): Intervention[] {
+export function listLastAction({ branches, branch }: Pick<SessionState, 'branches' | 'branch'>): Intervention[] {
   const line = branchWithAncestors(branches, branch);
   const own = line.slice(0, line.findIndex((info) => !continuesAction(info)) + 1);
   return own.reverse().flatMap(({ edit }) => (edit?.kind === 'add' ? edit.do : []));

@@ -33,8 +33,17 @@ export function listFaults({ session, nodesOf, placeCuts }: Board, ids: readonly
     intact.length > 0
       ? command('cut-off', 'scissors', '⇧X', () => session.act({ kind: 'partition', cuts: placeCuts(intact, side) }))
       : command('reconnect', 'heal', '⇧X', () => session.act({ kind: 'heal', links }));
-  const crash = command('crash', 'crash', restarts.length > 0 ? '' : 'K', () => actTogether(session, crashes));
+  // A part stands for all its instances.
+  const hasInstances = nodes.length > ids.length;
+  const crash = command(hasInstances ? 'crash-all' : 'crash', 'crash', restarts.length > 0 ? '' : 'K', () =>
+    actTogether(session, crashes),
+  );
+  const crashOne = crashes.slice(0, 1).map((first) => ({
+    ...command('crash', 'crash', '', () => session.act(first)),
+    name: translate('action.crash', { node: first.node }),
+  }));
   return [
+    ...(hasInstances && ids.length === 1 ? crashOne : []),
     ...(crashes.length > 0 ? [crash] : []),
     ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => actTogether(session, restarts))] : []),
     ...(links.length > 0 ? [isolation] : []),
@@ -80,7 +89,7 @@ export function listenToCommands(board: Board, { root, targets, rename }: KeyOpt
   // The parts hide the network, and of two runs one has the focus.
   const isInFront = () =>
     getComputedStyle(root).visibility === 'visible' && !root.matches('.two [data-focused=false] *');
-  function listen<Type extends 'keydown' | 'copy' | 'paste'>(
+  function listen<Type extends 'keydown' | 'copy' | 'cut' | 'paste'>(
     type: Type,
     findAction: (event: DocumentEventMap[Type]) => (() => void) | undefined,
   ): void {
@@ -96,16 +105,21 @@ export function listenToCommands(board: Board, { root, targets, rename }: KeyOpt
   listen('keydown', (event) => {
     const [keys, ids] = [writtenAs(event), targets()];
     const isOff = /^⇧?[A-Z]$/.test(keys) && !preferences.getState().singleKeys;
-    // The browser turns ⌘C and ⌘V into the events below.
+    // The browser turns ⌘C, ⌘X and ⌘V into the events below.
     if (isOff || event.altKey || keys === '⌘C' || keys === '⌘V') return undefined;
     if (keys === 'F2' && ids.length === 1) return () => rename(ids[0]!);
     const commands = [...listFaults(board, ids), ...listEdits(board, ids), ...listBackgroundCommands(board)];
     return commands.find(({ shortcut }) => shortcut === printed(keys === '⇧C' ? '⌘D' : keys))?.onSelect;
   });
-  listen('copy', ({ clipboardData }) => {
-    if (getSelection()?.toString() || listEdits(board, targets()).length === 0) return undefined;
-    return () => clipboardData?.setData('text/plain', copy(board, targets()));
-  });
+  for (const type of ['copy', 'cut'] as const) {
+    listen(type, ({ clipboardData }) => {
+      if (getSelection()?.toString() || listEdits(board, targets()).length === 0) return undefined;
+      return () => {
+        clipboardData?.setData('text/plain', copy(board, targets()));
+        if (type === 'cut') board.remove(targets());
+      };
+    });
+  }
   listen('paste', ({ clipboardData }) => {
     const { text, paste } = clipboards.get(board.session) ?? {};
     return text === clipboardData?.getData('text/plain') ? paste : undefined;

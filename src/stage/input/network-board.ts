@@ -2,8 +2,11 @@
 import type { Point } from '../../../workers/analysis/diagram/boxes.ts';
 import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
-import { copyOf, removalOf } from '../../run/actions/actions.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { removalOf } from '../../run/actions/actions.ts';
 import { membershipOf } from '../../run/actions/members.ts';
+import { topologyOfFrame } from '../../run/actions/network-changes.ts';
+import type { Moment } from '../../run/actions/paste.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { NodeAt, Session } from '../../run/state/types.ts';
@@ -35,7 +38,10 @@ export function networkBoard(session: Session): Board {
       // Keys prefer the focus to the selection, so Delete would remove an original instead of its copy.
       if (focus && !group.includes(focus.id)) (activeElement as SVGElement).blur();
     },
-    copy: (ids) => (at) => void duplicate(stages.get(session)!, specsOf(ids), at),
+    copy(ids) {
+      const [originals, copied] = [specsOf(ids), momentOf(session)];
+      return (at) => void duplicate(stages.get(session)!, originals, copied, at);
+    },
     remove: (ids) => void session.act(removalOf(specsOf(ids))),
     placeCuts: (links, side) => dividingCuts(links, side, stages.get(session)!.scene()),
   };
@@ -48,11 +54,23 @@ export function listKeyTargets({ board, focus }: StageContext): readonly NodeId[
   return focused.kind === 'node' ? groupOf(board, focused.id) : [];
 }
 
-async function duplicate(stage: StageContext, originals: readonly NodeSpec[], at?: Point): Promise<void> {
+function momentOf({ store, player }: Session): Moment {
+  const state = store.getState();
+  return { scenario: scenarioOfBranch(state, state.branch), network: topologyOfFrame(player.frame()!) };
+}
+
+async function duplicate(
+  stage: StageContext,
+  originals: readonly NodeSpec[],
+  copied: Moment,
+  at?: Point,
+): Promise<void> {
   const { session, board } = stage;
-  if (originals.length === 0) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
+  const { pasteOf } = await importWithRetry(() => import('../../run/actions/paste.ts'));
+  const action = pasteOf(originals, copied, momentOf(session));
+  if (!action) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
   const [before, { branch }] = [new Set(board.all()), session.store.getState()];
-  await session.act(copyOf(originals));
+  await session.act(action);
   if (session.store.getState().branch === branch) return;
   placeCopies(stage, at);
   const stop = session.player.onFrame(selectCopies);

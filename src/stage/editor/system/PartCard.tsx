@@ -7,12 +7,14 @@ import type { Frame } from '../../../run/state/types.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
+import { listFaults } from '../../gestures/commands.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
 import type { Editing } from './editing.ts';
-import { crashOrRestart, listInstances, listNodes } from './faults.ts';
+import { listInstances, listNodes } from './faults.ts';
 import { findWaiting } from './marks.ts';
 import { kindName } from './names.ts';
+import { partsBoard } from './parts-board.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { EndpointFigures } from './EndpointFigures.tsx';
 import { listEndpoints } from './steps.ts';
@@ -90,22 +92,30 @@ export function PartCard(
         </span>
       </button>
       <small>{note ?? (isFull && figure)}</small>
-      <CrashButton {...props} />
+      <CrashButtons {...props} />
     </div>
   );
 }
 
-function CrashButton({ editing, card, form, frame }: Props): ReactNode {
+/** Restart stands below the card, so that no button moves under the pointer after a crash. */
+function CrashButtons({ editing, card, form, frame }: Props): ReactNode {
   const text = useText();
   const isSelected = useStore(editing.store, ({ selected }) => selected.length === 1 && selected[0] === card.part);
-  const nodes = isSelected ? listNodes(form, frame, card) : [];
-  const isUp = nodes.every(({ up }) => up);
-  return nodes.length === 0 ? null : (
-    <button type="button" className="faultbutton" onClick={() => void crashOrRestart(editing.session, nodes)}>
-      <Icon name={isUp ? 'crash' : 'restart'} />
-      {text(isUp ? 'act.crash' : 'system.restart-part')}
-    </button>
-  );
+  if (!isSelected) return null;
+  // A part has a card in each of its regions.
+  const faults = listFaults({ ...partsBoard(editing), nodesOf: () => listNodes(form, frame, card) }, [card.part]);
+  return ['crash', 'restart'].map((kind) => (
+    <div key={kind} className="faultbuttons" data-kind={kind}>
+      {faults
+        .filter(({ icon }) => icon === kind)
+        .map(({ id, icon, name, onSelect }) => (
+          <button key={id} type="button" className="faultbutton" onClick={onSelect}>
+            <Icon name={icon} />
+            {id === 'restart' ? text('system.restart-part') : name}
+          </button>
+        ))}
+    </div>
+  ));
 }
 
 function Heading(props: Props & { readonly isBottleneck: boolean }): ReactNode {

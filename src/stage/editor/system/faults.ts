@@ -1,7 +1,6 @@
 /** The nodes and links that a card or an arrow stands for, and the faults that it offers. */
 import type { Call, Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
-import { actTogether } from '../../../run/state/act-together.ts';
 import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
 
 /** A part's control plane is none of its instances. */
@@ -25,16 +24,6 @@ export function listLinks({ instances }: ShortForm, frame: Frame | null, { from,
 }
 
 export const isCut = ({ state }: LinkAt): boolean => state.cut.some((place) => place !== null);
-
-/** Restarts the nodes that are down, or else crashes all. */
-export async function crashOrRestart(session: Session, nodes: readonly NodeAt[]): Promise<void> {
-  const down = nodes.filter(({ up }) => !up);
-  const [kind, targets] = down.length > 0 ? (['restart', down] as const) : (['crash', nodes] as const);
-  await actTogether(
-    session,
-    targets.map(({ spec }) => ({ kind, node: spec.id })),
-  );
-}
 
 /** Restores the links that are cut, or else cuts all. */
 export async function cutOrRestore(session: Session, links: readonly LinkAt[]): Promise<void> {

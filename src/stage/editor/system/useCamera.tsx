@@ -23,12 +23,18 @@ const heightOf = (box: HTMLElement): number => box.offsetHeight;
 /** The tools take the padding above and below. */
 const paddingOf = (box: HTMLElement): number => Number.parseFloat(getComputedStyle(box).paddingTop);
 
-type View = { readonly transform: Transform; readonly key: string; readonly at?: Point | undefined };
+/** `drops` are the points at which cards were put. Several may come before the first card is drawn. */
+type View = { readonly transform: Transform; readonly key: string; readonly drops?: readonly Point[] };
 
 /** Whether the view can stay: it shows the new cards beside old ones, or one of them is where the user has put it. */
-function showsAdded({ transform, at }: View, room: Box, before: readonly Box[], cards: readonly Box[]): boolean {
+function showsAdded(
+  { transform, drops = [] }: View,
+  room: Box,
+  before: readonly Box[],
+  cards: readonly Box[],
+): boolean {
   const added = cards.filter((card) => !before.some(({ x, y }) => x === card.x && y === card.y));
-  if (at && added.some((card) => isNear(card, enclose([at]), GRID))) return true;
+  if (drops.some((at) => added.some((card) => isNear(card, enclose([at]), GRID)))) return true;
   const corners = added.flatMap((card) => [card, { x: card.x + card.width, y: card.y + card.height }]);
   return added.length < cards.length && corners.every((each) => isNear(room, enclose([project(transform, each)]), 1));
 }
@@ -86,7 +92,7 @@ export function useCamera(
     x,
     y,
     fit: () => choose(null),
-    hold: (at) => choose({ transform: { k, x, y }, key, at }),
+    hold: (at) => choose((view) => ({ transform: { k, x, y }, key, drops: [view?.drops ?? [], at ?? []].flat() })),
     zoomBy: (factor) =>
       choose({ transform: centre(unproject({ k, x, y }, { x: width / 2, y: height / 2 }), k * factor), key }),
   };

@@ -1,0 +1,50 @@
+/** What Paste adds to a network. The copied nodes may be gone by then, as after Cut. */
+import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
+import { changesIn, withAdded } from '../../../workers/core/model/members.ts';
+import { partOfNode } from '../../../workers/core/model/retarget.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { NodeId, NodeSpec, Topology } from '../../../workers/core/model/topology.ts';
+import { membershipOf, nextName } from './members.ts';
+
+/** A run's scenario, and its network at the playhead. */
+export type Moment = { readonly scenario: Scenario; readonly network: Topology };
+
+/** The node to copy: a member that is gone comes back as one more of its kind. */
+function findModel(id: NodeId, { scenario: before }: Moment, { scenario, network }: Moment): NodeId | undefined {
+  if (before.source?.document['parts']) return partOfNode(id, before);
+  if (network.nodes.some((node) => node.id === id)) return id;
+  const { kind, joins = 'by-itself' } = membershipOf(id, before);
+  if (joins === 'by-itself') return undefined;
+  return network.nodes.findLast((node) => membershipOf(node.id, scenario).kind === kind)?.id;
+}
+
+/** A node without a model comes back with its links. Null if it would not run what it ran. */
+export function pasteOf(nodes: readonly NodeSpec[], copied: Moment, now: Moment): Intervention | null {
+  const known = withAdded(
+    now.scenario.topology,
+    now.scenario.interventions.flatMap((each) => changesIn(each.do)),
+  );
+  const taken = new Set([...known.nodes, ...known.links].map(({ id }) => id));
+  const takeId = (old: string): string => {
+    const id = nextName(old, taken);
+    taken.add(id);
+    return id;
+  };
+  const labels = new Set(now.network.nodes.map(({ label }) => label));
+  const returned = new Map<NodeId, NodeId>();
+  const changes = nodes.map((node): NetworkChange => {
+    const like = findModel(node.id, copied, now);
+    if (like !== undefined) return { kind: 'add-node', node, like };
+    returned.set(node.id, takeId(node.id));
+    return { kind: 'add-node', node: { ...node, id: returned.get(node.id)!, label: nextName(node.label, labels) } };
+  });
+  const changesKind = ([old, id]: [NodeId, NodeId]) =>
+    membershipOf(old, copied.scenario).kind !== membershipOf(id, now.scenario).kind;
+  // The protocol of a drawing is set up anew on any network.
+  if (!now.scenario.runs && [...returned].some(changesKind)) return null;
+  for (const link of copied.network.links.filter(({ ends }) => ends.some((end) => returned.has(end)))) {
+    const [a, b] = link.ends.map((end) => returned.get(end) ?? now.network.nodes.find(({ id }) => id === end)?.id);
+    if (a && b) changes.push({ kind: 'add-link', link: { ...link, id: takeId(link.id), ends: [a, b] } });
+  }
+  return { kind: 'redraw', changes };
+}
