@@ -216,8 +216,9 @@ test('a Raft store grows from three to five, and serves after two of them are cr
   await button(page, 'Add a server').dblclick();
   await expect(part(page, 'db')).toContainText('×5', WORK);
   await goTo(page, '2 s');
-  for (const name of [/^Crash .?db-1/, /^Crash .?db-2/])
+  for (const name of [/^Crash .?db-1/, /^Crash .?db-2/]) {
     await page.locator('.partsheet').getByRole('button', { name }).click();
+  }
   await expect(part(page, 'db')).toContainText('2 crashed', WORK);
   await expect(answerCard(page)).toContainText('with 3 of 5 servers', WORK);
 });

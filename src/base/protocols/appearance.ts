@@ -117,7 +117,7 @@ export function kindsIn({
   return new Map(
     processes.flatMap(({ protocol, nodes, config }) =>
       (nodes === 'all' ? topology.nodes.map(({ id }) => id) : nodes).flatMap((node) => {
-        const kind = findKind(node, config, views.get(protocol));
+        const kind = findKind(node, config, Object.values(views.get(protocol)?.nodes ?? {}));
         return kind ? [[node, kind] as const] : [];
       }),
     ),

@@ -32,7 +32,7 @@ export const texts = {
   'answer.repair.restore': '恢复这条链路',
   'answer.repair.heal': '恢复这些链路',
   'answer.repair.resume': '让这个节点继续运行',
-  'answer.repair.restart': '重启节点',
+  'answer.repair.restart': '重启 {count} 个节点',
   'answer.needs-routing': '要运行路由协议，才知道流量会中断多久。',
   'answer.measure': '用{title}协议测量中断时间',
   'answer.try.set': '把“{setting}”设为 {value}',

@@ -33,8 +33,9 @@ async function change(given: string | JsonObject, action: Intervention, faults: 
   const session = opened.value;
   onTestFinished(() => session.close());
   await new Promise((resolve) => session.player.onFrame(resolve));
-  for (const [order, fault] of faults.entries())
+  for (const [order, fault] of faults.entries()) {
     await session.edit({ kind: 'add', at: { time: SECOND, done: 0, order }, do: fault });
+  }
   await session.act(action);
   const state = session.store.getState();
   const { steps } = (await session.simulator.keySteps(state.info.run, state.branch))!;

@@ -11,12 +11,11 @@ export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers
 /** The part or the kind of each node. */
 function groupNodes({ scenario, registry }: Setup) {
   const kindsOf = (node: NodeId) =>
-    scenario.processes
-      .filter(({ nodes }) => nodes === 'all' || nodes.includes(node))
-      .map(
-        (spec) =>
-          findKind(node, spec.config, registry.find(({ protocol }) => protocol.name === spec.protocol)?.view)?.name,
-      );
+    scenario.processes.flatMap(({ protocol, nodes, config }) => {
+      if (nodes !== 'all' && !nodes.includes(node)) return [];
+      const entry = registry.find((each) => each.protocol.name === protocol);
+      return findKind(node, config, Object.values(entry?.view.nodes ?? {}))?.name;
+    });
   const isSystem = scenario.source?.document['parts'] !== undefined;
   return scenario.topology.nodes.map(({ id }) => ({
     id,

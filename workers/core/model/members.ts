@@ -2,7 +2,7 @@
 import { sortedEntries, type Json, type JsonObject } from '../util/json.ts';
 import type { AddressedIntervention, Intervention } from './intervention.ts';
 import type { Drawing } from './placement.ts';
-import type { AnyProtocolAppearance, NodeKind } from './presentation/appearance.ts';
+import type { NodeKind } from './presentation/appearance.ts';
 import type { NodeId, NodeSpec, Topology } from './topology.ts';
 
 /** A node joins `by-itself` as a router does, `live` once the others are told, or only by a `restart` of the run. */
@@ -28,12 +28,7 @@ export const emptyRoster: Roster = { joined: [], dismissed: [] };
 const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
 /** The kind whose setting lists a node, or else the kind without a setting. */
-export function findKind(
-  node: NodeId,
-  config: JsonObject,
-  view?: Pick<AnyProtocolAppearance, 'nodes'>,
-): NodeKind | undefined {
-  const kinds = Object.values(view?.nodes ?? {});
+export function findKind(node: NodeId, config: JsonObject, kinds: readonly NodeKind[]): NodeKind | undefined {
   const lists = (name: string): boolean => config[name] === node || listIn(config[name]).includes(node);
   return kinds.find(({ setting = [] }) => [setting].flat().some(lists)) ?? kinds.find(({ setting }) => !setting);
 }
