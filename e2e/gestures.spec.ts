@@ -200,7 +200,7 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
     await command(page, 'v');
   };
   for (const [id, name, linked] of [
-    ['routing-abilene', 'DNVR', 'DNVR–KSCY'],
+    ['routing-abilene', 'DNVR', 'DNVR2–KSCY'],
     ['paxos-round', 'S3', 'S1–S3'],
   ] as const) {
     await openScenario(page, id, '100ms');
@@ -212,6 +212,18 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
   await part(page, 'api').click();
   await cutAndPaste(part(page, 'api'));
   await expect(arrow(page, 'api', 'db')).toBeAttached(WORK);
+});
+
+test('a double-click on an instance renames its part', async ({ page }) => {
+  await openShop(page);
+  await button(page, 'Nodes').click();
+  await settle(page);
+  await node(page, 'api').dblclick();
+  await page.locator('.sheetfield').fill('web');
+  await page.keyboard.press('Enter');
+  await expect(node(page, 'web')).toBeVisible(WORK);
+  await button(page, 'Parts').click();
+  await expect(arrow(page, 'web', 'db')).toBeAttached();
 });
 
 test('two parts are cut off and crashed at once, an arrow is deleted, and the middle button pans', async ({ page }) => {

@@ -25,18 +25,18 @@ export function pasteOf(nodes: readonly NodeSpec[], copied: Moment, now: Moment)
     now.scenario.interventions.flatMap((each) => changesIn(each.do)),
   );
   const taken = new Set([...known.nodes, ...known.links].map(({ id }) => id));
-  const takeId = (old: string): string => {
-    const id = nextName(old, taken);
-    taken.add(id);
-    return id;
+  const takeName = (old: string, names = taken): string => {
+    const name = nextName(old, names);
+    names.add(name);
+    return name;
   };
-  const labels = new Set(now.network.nodes.map(({ label }) => label));
+  const labels = new Set(known.nodes.map(({ label }) => label));
   const returned = new Map<NodeId, NodeId>();
   const changes = nodes.map((node): NetworkChange => {
     const like = findModel(node.id, copied, now);
     if (like !== undefined) return { kind: 'add-node', node, like };
-    returned.set(node.id, takeId(node.id));
-    return { kind: 'add-node', node: { ...node, id: returned.get(node.id)!, label: nextName(node.label, labels) } };
+    returned.set(node.id, takeName(node.id));
+    return { kind: 'add-node', node: { ...node, id: returned.get(node.id)!, label: takeName(node.label, labels) } };
   });
   const changesKind = ([old, id]: [NodeId, NodeId]) =>
     membershipOf(old, copied.scenario).kind !== membershipOf(id, now.scenario).kind;
@@ -44,7 +44,7 @@ export function pasteOf(nodes: readonly NodeSpec[], copied: Moment, now: Moment)
   if (!now.scenario.runs && [...returned].some(changesKind)) return null;
   for (const link of copied.network.links.filter(({ ends }) => ends.some((end) => returned.has(end)))) {
     const [a, b] = link.ends.map((end) => returned.get(end) ?? now.network.nodes.find(({ id }) => id === end)?.id);
-    if (a && b) changes.push({ kind: 'add-link', link: { ...link, id: takeId(link.id), ends: [a, b] } });
+    if (a && b) changes.push({ kind: 'add-link', link: { ...link, id: takeName(link.id), ends: [a, b] } });
   }
   return { kind: 'redraw', changes };
 }

@@ -115,7 +115,7 @@ export class RunHistory {
     const { branches, branch, undone = [] } = this.state;
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
-    this.turnTo(info.parent, { undone: [...undone, branch] });
+    this.turnTo(info.parent, { undone: [...undone, branch], problem: null });
     if (continuesAction(info)) return this.undo();
     return isRenaming(info)
       ? this.here()

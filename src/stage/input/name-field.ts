@@ -4,6 +4,9 @@ import type { Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { pointAt, type Point } from '../layout/geometry.ts';
 import { renaming } from '../editor/rename.ts';
+import { ownerOf } from '../editor/system/document.ts';
+import { editingOf } from '../editor/system/editing.ts';
+import { findNameProblem, renamePart } from '../editor/system/parts-board.ts';
 import { openInlineField } from '../gestures/inline-field.ts';
 
 /** The field's position and initial value. `there` resolves once its node or link is on the sheet. */
@@ -14,10 +17,19 @@ export function openField(context: StageContext, target: Selection, coming?: Fie
   const shown = coming ?? writtenAt(context, target);
   if (!shown) return;
   const isNode = target.kind === 'node';
+  // An instance has the name of its part, so the part is renamed.
+  const { document: design = {} } = context.session.store.getState().info.scenario.source ?? {};
+  const part = isNode ? ownerOf(design, target.id) : undefined;
   const field = openInlineField(context.root, {
     ...shown,
+    value: part ?? shown.value,
     label: translate(isNode ? 'stage.name' : 'stage.cost'),
     commit(typed) {
+      if (part) {
+        const problem = findNameProblem(design, typed);
+        if (!problem) renamePart(editingOf(context.session), part, typed);
+        return problem;
+      }
       if (!isWritten(target, typed)) return translate(isNode ? 'stage.name.empty' : 'stage.cost.number');
       return void shown.there.then(() => write(context, target, typed));
     },
