@@ -40,7 +40,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
     page: [
       ...appearances,
       ...(hasLanes ? ['/src/stage/lanes/mount-lanes.ts'] : []),
-      ...(hasTiers ? ['/src/stage/lanes/order-tiers.ts'] : []),
+      ...(hasTiers ? ['/src/stage/lanes/tiers.ts'] : []),
       ...(hasTiers || planLanes(kinds, links, LAPTOP) ? [] : ['/src/stage/layout/layout.ts']),
       ...(scenario.opening.beside ? ['/src/panels/compare/second-run.ts'] : []),
     ],

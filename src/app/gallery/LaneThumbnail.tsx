@@ -31,11 +31,9 @@ const ground: Ground = {
 };
 
 /** A scenario's lanes; null where it has none. */
-export function lanesOfScenario(scenario: Pick<Scenario, 'topology' | 'processes'>, size: Size): Scene | null {
+export function lanesOfScenario(scenario: Scenario, size: Size): Scene | null {
   const kinds = kindsIn(scenario);
-  const plan =
-    planTiers(scenario.topology.nodes, kinds, size, 'thumbnail') ??
-    planLanes(kinds, scenario.topology.links, size, ground);
+  const plan = planTiers(scenario, kinds, size, 'thumbnail') ?? planLanes(kinds, scenario.topology.links, size, ground);
   if (!plan) return null;
   const scene = new Scene(scenario.topology.nodes, scenario.topology.links, plan.positions);
   for (const mark of scene.nodes) mark.kind = kinds.get(mark.spec.id) ?? plainNode;

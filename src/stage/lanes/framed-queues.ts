@@ -168,7 +168,7 @@ function drawRows(
   const edge = height < LETTERED ? 1 : 4;
   const head = isLow ? edge : HEAD;
   const pad = Math.min(PAD, halfWidth * 0.12);
-  const start = pad - halfWidth + (isLow ? labels + (isRoomy ? 2 * PAD : 4) : 0);
+  const start = pad - halfWidth + (isLow ? labels + (isRoomy ? 2 * PAD : PAD) : 0);
   const pitch = (height - head - (isLow ? edge : 8)) / queues.length;
   // Rows this close have no room for text above them either.
   const isWordless = !isRoomy && (isLow || (queues.length > 1 && pitch < WORDED));

@@ -1,4 +1,4 @@
-import { chords, laneCurve, straightCurve, textWidth, type Box, type Curve, type Point } from '../layout/geometry.ts';
+import { laneCurve, straightCurve, textWidth, type Curve } from '../layout/geometry.ts';
 import type { LinkMark, MarkSize, NodeMark, Lanes } from '../scene/scene.ts';
 import { laneSizes, type LanePlan, type LaneSizes } from './plan.ts';
 
@@ -21,7 +21,7 @@ export function lanesOf(plan: LanePlan): Lanes {
       return sizes.detail;
     },
     sizeOf: (node) => frameOf(node, plan) ?? sizeOf(node, sizes),
-    curveOf: (link, nodes) => curveOf(link, nodes, plan),
+    curveOf: plan.route ?? ((link) => curveOf(link, plan)),
   };
 }
 
@@ -64,21 +64,13 @@ function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
  * A link's lane, from left to right. Null if the link neither joins adjacent columns nor leads around frames, or if
  * there is no room for an S-curve.
  */
-function curveOf(link: LinkMark, nodes: readonly NodeMark[], { places, reach }: LanePlan): Curve | null {
+function curveOf(link: LinkMark, { places, reach }: LanePlan): Curve | null {
   const rank = ({ spec }: NodeMark): number => places.get(spec.id) ?? -1;
   const [a, b] = link.ends;
   const [left, right] = rank(a) < rank(b) ? [a, b] : [b, a];
   if (rank(left) < 0) return null;
   if (rank(right) === rank(left)) return wayBeside(a, b);
-  if (rank(right) - rank(left) > 1) {
-    if (a.spec.column === undefined) return wayAround(a, b);
-    const tiers = Array.from({ length: rank(right) - rank(left) - 1 }, (_, at) =>
-      nodes.filter((node) => rank(node) === rank(left) + 1 + at).map(({ box }) => box),
-    );
-    const points = wayThrough(left.box, right.box, tiers, nodes.indexOf(left));
-    if (left === b) points.reverse();
-    return { ...straightCurve(points[0]!, points.at(-1)!), straight: false, points };
-  }
+  if (rank(right) - rank(left) > 1) return wayAround(a, b);
   const isBox = right.outline === 'box';
   const beside = right.links.filter(({ ends }) => ends.some((end) => rank(end) === rank(left)));
   const from = { x: left.box.x + left.box.halfWidth, y: left.box.y };
@@ -88,27 +80,6 @@ function curveOf(link: LinkMark, nodes: readonly NodeMark[], { places, reach }: 
   // A link whose first end is the right one has no straight section.
   if (left === b) return sCurve(to, from);
   return isBox ? laneCurve(from, to, Math.min(reach, room)) : sCurve(from, to);
-}
-
-/** Links through the same gap take one of these tracks (px). */
-const TRACKS = [0, 3, -3];
-
-/** The path of a link that skips tiers of a system, through the nearest gap in each. */
-function wayThrough(left: Box, right: Box, tiers: readonly (readonly Box[])[], track: number): Point[] {
-  const stops = [{ x: left.x + left.halfWidth, y: left.y }];
-  for (const boxes of tiers.filter(({ length }) => length > 0)) {
-    const last = stops.at(-1)!.y;
-    const detour = (y: number): number => 1.1 * Math.abs(y - last) + Math.abs(y - right.y);
-    const [gap = last] = [last, ...boxes.flatMap(({ y, halfHeight }) => [y - halfHeight - 6, y + halfHeight + 6])]
-      .filter((y) => boxes.every((box) => Math.abs(y - box.y) > box.halfHeight + 3))
-      .sort((a, b) => detour(a) - detour(b));
-    const y = gap === last ? gap : gap + TRACKS[track % TRACKS.length]!;
-    const sides = boxes.flatMap(({ x, halfWidth }) => [x - halfWidth, x + halfWidth]);
-    stops.push({ x: Math.min(...sides), y }, { x: Math.max(...sides), y });
-  }
-  stops.push({ x: right.x - right.halfWidth, y: right.y });
-  const curves = stops.slice(1).map((stop, at) => ({ ...sCurve(stops[at]!, stop), straight: false }));
-  return [stops[0]!, ...curves.flatMap((curve) => chords(curve).slice(1))];
 }
 
 /** Clearance of a path that leads around frames (px). */
@@ -147,7 +118,7 @@ function wayBeside(a: NodeMark, b: NodeMark): Curve | null {
   return { from, first: { x: bow, y: from.y }, second: { x: bow, y: to.y }, to, straight: false };
 }
 
-function sCurve(from: Curve['from'], to: Curve['to']): Curve {
+export function sCurve(from: Curve['from'], to: Curve['to']): Curve {
   if (from.y === to.y) return straightCurve(from, to);
   const half = (to.x - from.x) / 2;
   return { from, first: { x: from.x + half, y: from.y }, second: { x: to.x - half, y: to.y }, to, straight: false };

@@ -15,25 +15,23 @@ import { coveredByBand, mountBand } from './band.ts';
 import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { lineOf, mountLines } from './lines.ts';
-import type * as OrderTiers from './order-tiers.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
 import { mountQueues } from './queues.ts';
 import { planRows, rowsOf } from './rows.ts';
-import { planTiers } from './tiers.ts';
+import type * as Tiers from './tiers.ts';
 import { slotsOf, type Slots } from './slots.ts';
 import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 
 export { outgrows, rowsIn } from './frames.ts';
 
-let orderTiers: typeof OrderTiers.orderTiers | undefined;
+let planTiers: typeof Tiers.planTiers | undefined;
 
-/** Loads the layered layout for a system. @returns null if it is there, or if each part has a column to itself */
-export function loadLayout({ source, topology }: Scenario): Promise<void> | null {
-  const columns = new Set(topology.nodes.map(({ column }) => column));
-  if (orderTiers || Object.keys(source?.document['parts'] ?? {}).length <= columns.size) return null;
-  return importWithRetry(() => import('./order-tiers.ts')).then((module) => void (orderTiers = module.orderTiers));
+/** Loads the layered layout for a system. @returns null if it is there, or is not needed */
+export function loadLayout({ topology }: Scenario): Promise<void> | null {
+  if (planTiers || topology.nodes[0]?.column === undefined) return null;
+  return importWithRetry(() => import('./tiers.ts')).then((module) => void (planTiers = module.planTiers));
 }
 
 /**
@@ -48,13 +46,11 @@ export function layOutLanes(
   size: Size,
   queues: ReadonlyMap<NodeId, number>,
 ): LaneLayout | null {
-  const { processes, topology } = scenario;
-  const rows = processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
+  const rows = scenario.processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
     ? planRows(kinds, size)
     : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
-  const ordered = orderTiers && topology.nodes[0]?.column !== undefined ? orderTiers(scenario) : topology.nodes;
-  const columns = planTiers(ordered, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
+  const columns = planTiers?.(scenario, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
 

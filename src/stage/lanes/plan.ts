@@ -9,8 +9,10 @@ import type { LaneLayout } from '../scene/lane-view.ts';
 export type LanePlan = Pick<LaneLayout, 'positions' | 'words'> & {
   /** Each node's column, counted from the left. */
   readonly places: ReadonlyMap<NodeId, number>;
+  /** The paths of the links, in place of lanes between the columns. */
+  readonly route?: LaneLayout['lanes']['curveOf'];
   /** The smallest spacing between marks of each shape (px); Infinity if no mark has that shape. */
-  readonly pitch: { readonly [shape in Shape]: number };
+  readonly pitch: { readonly [shape in Exclude<Shape, 'frame'>]: number };
   readonly narrow: boolean;
   /** Half the width of a box (px). */
   readonly boxHalfWidth: number;
@@ -218,7 +220,7 @@ export function planLanes(
       }),
     ),
     places: new Map(columns.flatMap(({ nodes }, place) => nodes.map((id) => [id, place] as const))),
-    pitch: { circle: closest('circle'), diamond: closest('diamond'), box: closest('box'), frame: closest('frame') },
+    pitch: { circle: closest('circle'), diamond: closest('diamond'), box: closest('box') },
     narrow: ground.narrow,
     boxHalfWidth,
     frames: framed?.sizes ?? new Map(),

@@ -8,7 +8,11 @@ import { enclose, GRID, isNear, snap, type Box, type Point } from './boxes.ts';
 export type Call = { readonly from: string; readonly to: string; readonly kind: string };
 
 export type SystemGraph = {
-  readonly parts: readonly { readonly name: string; readonly count: number; readonly regions: readonly string[] }[];
+  readonly parts: readonly {
+    readonly name: string;
+    readonly count: number;
+    readonly regions: readonly (string | null)[];
+  }[];
   readonly regions: readonly string[];
   readonly calls: readonly Call[];
 };
@@ -72,7 +76,7 @@ export function listFrames(cards: readonly Card[]): (Box & { readonly region: st
 /** Dagre's result depends much on the order of its input and on its alignment. */
 type Variant = { readonly rotation: number; readonly options: GraphLabel };
 
-function runDagre({ parts, regions, calls }: SystemGraph, { rotation, options }: Variant, downward: boolean): Card[] {
+function listCards({ parts, regions, calls }: SystemGraph): Card[] {
   const cards = [
     ...parts.flatMap(({ name, count, regions: own }) =>
       (own.length > 0 ? own : [null]).map((region) => makeCard(name, region, count)),
@@ -83,7 +87,16 @@ function runDagre({ parts, regions, calls }: SystemGraph, { rotation, options }:
   ];
   // Dagre breaks a cycle where its search closes it, so the search has to begin at the clients.
   const isCalled = ({ part }: Card): number => Number(calls.some(({ to }) => to === part));
-  cards.sort((a, b) => isCalled(a) - isCalled(b));
+  return cards.sort((a, b) => isCalled(a) - isCalled(b));
+}
+
+/** @returns dagre's graph, whose nodes are named by the indexes of the cards */
+function runDagre(
+  cards: readonly Card[],
+  { regions, calls }: SystemGraph,
+  { rotation, options }: Variant,
+  downward = false,
+) {
   const hasRegions = regions.length > 0;
   const graph = new Graph({ compound: true });
   graph.setGraph({
@@ -106,6 +119,12 @@ function runDagre({ parts, regions, calls }: SystemGraph, { rotation, options }:
     graph.setEdge(`${cards.indexOf(start)}`, `${cards.indexOf(end)}`, label);
   }
   if (cards.length > 0) layout(graph);
+  return graph;
+}
+
+function placeOnGrid(system: SystemGraph, variant: Variant, downward: boolean): Card[] {
+  const cards = listCards(system);
+  const graph = runDagre(cards, system, variant, downward);
   const centres = cards.map((_card, at): Point => graph.node(`${at}`));
   return cards.map((card, at) => {
     const { x, y } = centres[at]!;
@@ -127,7 +146,7 @@ function chooseVariant(graph: SystemGraph): Variant {
   const parts = graph.parts.map((part) => ({ ...part, count: 1 }));
   if (parts.length < PARTS_COMPARED.min || parts.length > PARTS_COMPARED.max) return VARIANTS[0]!;
   const costs = VARIANTS.map((variant) => {
-    const cards = runDagre({ ...graph, parts }, variant, false);
+    const cards = placeOnGrid({ ...graph, parts }, variant, false);
     const rise = joinCards(cards, graph.calls).reduce((sum, { start, end }) => sum + Math.abs(start.y - end.y), 0);
     return rise + 10 * Math.max(ROOM.height, enclose(cards).height);
   });
@@ -150,12 +169,48 @@ function foldEntry(cards: readonly Card[], length = 1): readonly Card[] {
 }
 
 /** The page asks again at each move and each edit. */
-let latest: { readonly key: string; readonly cards: readonly Card[] } | undefined;
+let latest: { readonly key: string; readonly variant: Variant; readonly cards: readonly Card[] } | undefined;
 
 export function placeInLayers(graph: SystemGraph, downward = false): readonly Card[] {
   const key = JSON.stringify([graph, downward]);
-  if (latest?.key !== key) latest = { key, cards: runDagre(graph, chooseVariant(graph), downward) };
+  if (latest?.key !== key) {
+    const variant = chooseVariant(graph);
+    latest = { key, variant, cards: placeOnGrid(graph, variant, downward) };
+  }
   return latest.cards;
+}
+
+/** A card as high as its nodes. `passages` are the points at which its arrows pass other layers. */
+export type Stack = Card & { readonly passages: readonly (Point & { readonly ends: readonly string[] })[] };
+
+/** The cards of `placeInLayers` in the same layers and order, with other heights, between y = 0 and `room`. */
+export function placeStacks(system: SystemGraph, heights: readonly number[], room: number): Stack[] {
+  const cards = placeInLayers(system).map((card, at) => ({ ...card, height: heights[at]! }));
+  const [{ rotation, options }, hasRegions] = [latest!.variant, system.regions.length > 0];
+  const graph = runDagre(cards, system, {
+    rotation,
+    options: { ...options, nodesep: 0, edgesep: hasRegions ? 20 : 8 },
+  });
+  const boxes = cards.map((card, at) => {
+    const { x, y }: Point = graph.node(`${at}`);
+    return { ...card, x, y: y - card.height / 2 };
+  });
+  const passages = graph.edges().flatMap(({ v, w }) => {
+    const { points }: { points: Point[] } = graph.edge(v, w);
+    const ends = [v, w].map((at) => cards[Number(at)]!.id);
+    return points
+      .slice(1, -1)
+      .flatMap((point) => (boxes.some(({ x }) => x === point.x) ? { ...point, ends, height: 0 } : []));
+  });
+  const all = enclose([...boxes, ...passages]);
+  // Each layer is moved and shrunk no more than it must be. Regions span layers, so with them all layers move as one.
+  const fit = <Shape extends Omit<Box, 'width'>>(shape: Shape): Shape => {
+    const layer = hasRegions ? all : enclose([...boxes, ...passages].filter(({ x }) => x === shape.x));
+    const scale = Math.min(1, room / layer.height);
+    const top = Math.max(0, Math.min(room - layer.height, layer.y - all.y + (room - all.height) / 2));
+    return { ...shape, y: top + (shape.y - layer.y) * scale, height: shape.height * scale };
+  };
+  return boxes.map((box) => ({ ...fit(box), passages: passages.filter(({ ends }) => ends.includes(box.id)).map(fit) }));
 }
 
 /** Whether a card keeps clear of the others, and no region's frame would hold a stranger. */

@@ -1,4 +1,5 @@
 /** Edits of a system in the short form. Each is a function from a document to another. */
+import { belongsTo } from '../../../../workers/core/model/part-names.ts';
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart } from '../../../../workers/service/contract.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
@@ -203,10 +204,6 @@ function withMembers(document: JsonObject, change: (members: readonly string[]) 
     document,
   );
 }
-
-/** `api` and `api-2` belong to the part `api`. */
-const belongsTo = (member: string, name: string): boolean =>
-  member === name || (member.startsWith(name) && /^-((\d+-)?(\d+|monitor)|control)$/.test(member.slice(name.length)));
 
 /** The part of a node. A part or a region is its own owner. */
 export function ownerOf(document: JsonObject, name: string): string | undefined {

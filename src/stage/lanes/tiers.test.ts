@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { placeInLayers } from '../../../workers/analysis/diagram/layout.ts';
+import { shortFormOf } from '../../../workers/io/scenarios/short/describe.ts';
+import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
+import { registry } from '../../../workers/protocols/registry.ts';
+import { kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
+import { graphOf } from '../editor/system/positions.ts';
+import { pointAt, type Point, type Size } from '../layout/geometry.ts';
+import { identity } from '../layout/transform.ts';
+import { Scene, type NodeMark } from '../scene/scene.ts';
+import { layOutLanes, loadLayout } from './mount-lanes.ts';
+
+const files = [
+  ...Object.keys(import.meta.glob(['/workers/protocols/systems/scenarios/*.yaml', '!**/raft-regions.yaml'])),
+  ...['before', 'after', 'three-zones'].map((name) => `/examples/${name}.yaml`),
+  ...['shop', 'twenty-parts'].map((name) => `/e2e/fixtures/${name}.yaml`),
+];
+
+const read = (file: string) => readShort(readFileSync(`.${file}`, 'utf8'), registry).scenario;
+
+async function draw(file: string, size: Size): Promise<Scene> {
+  const scenario = read(file);
+  await Promise.all([loadAppearances(), loadLayout(scenario)]);
+  const [{ nodes, links }, kinds] = [scenario.topology, kindsIn(scenario)];
+  const { positions, lanes } = layOutLanes(scenario, kinds, links, size, new Map())!;
+  const scene = new Scene(nodes, links, positions);
+  for (const node of scene.nodes) node.kind = kinds.get(node.spec.id)!;
+  scene.lanes = lanes;
+  scene.detail = lanes.scaled(1);
+  scene.place(identity);
+  return scene;
+}
+
+const covers = ({ box }: NodeMark, { x, y }: Point): boolean =>
+  Math.abs(x - box.x) < box.halfWidth - 0.5 && Math.abs(y - box.y) < box.halfHeight - 0.5;
+
+/** Walks each link in 500 steps. */
+function listHiddenLinks({ nodes, links }: Scene): string[] {
+  return links.flatMap(({ spec, curve, ends }) => {
+    const steps = Array.from({ length: 500 }, (_, at) => pointAt(curve, at / 500));
+    const hiding = nodes.find((node) => !ends.includes(node) && steps.some((step) => covers(node, step)));
+    return hiding ? `${spec.id} behind ${hiding.spec.id}` : [];
+  });
+}
+
+describe.each([
+  { width: 1076, height: 644 },
+  { width: 948, height: 438 },
+  { width: 378, height: 300 },
+])('on a stage of $width × $height', (size) => {
+  test.each(files)('all nodes of %s are in view, and no link passes behind one', async (file) => {
+    const scene = await draw(file, size);
+    const isOutside = ({ box: { x, y, halfWidth, halfHeight } }: NodeMark): boolean =>
+      !(Math.min(x, size.width - x) >= halfWidth && Math.min(y, size.height - y) >= halfHeight);
+    expect(scene.nodes.filter(isOutside).map(({ spec }) => spec.id)).toEqual([]);
+    expect(listHiddenLinks(scene)).toEqual([]);
+  });
+});
+
+test.each(files)('the nodes of %s stand in the order of the cards in its diagram', async (file) => {
+  const [form, scene] = [shortFormOf(read(file), registry), await draw(file, { width: 1076, height: 644 })];
+  const cards = placeInLayers(graphOf(form));
+  const nodes = cards.map((card) => {
+    const { id } = form.instances.find(({ part, region }) => part === card.part && region === card.region)!;
+    return { ...card, ...scene.node(id)!.home };
+  });
+  const inOrder = (all: typeof cards) => all.toSorted((a, b) => a.x - b.x || a.y - b.y).map(({ id }) => id);
+  expect(inOrder(nodes)).toEqual(inOrder(cards));
+});

@@ -1,0 +1,8 @@
+/** `api`, `api-2`, `api-1-2`, `api-monitor` and `api-control` are nodes of the part `api`. */
+export const belongsTo = (node: string, part: string): boolean =>
+  node === part || (node.startsWith(part) && /^-((\d+-)?(\d+|monitor)|control)$/.test(node.slice(part.length)));
+
+/** A node of none of these parts counts as a part itself. */
+export function partOfNode(node: string, parts: readonly string[]): string {
+  return parts.includes(node) ? node : (parts.find((part) => belongsTo(node, part)) ?? node);
+}
