@@ -6,7 +6,7 @@ import { cornerOf, overlap, type Box } from '../layout/geometry.ts';
 import { Appearance } from './appearance.ts';
 import { islandsOf } from './islands.ts';
 import { Scene } from './scene.ts';
-import { countIslands, islandNotes, pillOn, splitter, type Splits } from './split.ts';
+import { countIslands, islandNotes, pillOn, splitter } from './split.ts';
 import { frameOf, linkAt, mesh, node, server } from '../testing/network.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -18,11 +18,7 @@ const cut = links
   .map(({ id }) => id);
 
 /** Five servers, with these links cut in their middles. */
-function drawn(
-  ids: readonly string[],
-  labels: readonly Box[] = [],
-  place?: number,
-): { readonly splits: Splits; readonly notes: ReturnType<typeof islandNotes> } {
+function drawn(ids: readonly string[], labels: readonly Box[] = [], place?: number) {
   const scene = new Scene(
     five.map((id) => node(id)),
     links,
@@ -68,6 +64,8 @@ function drawn(
   const splits = splitter()(frame, { branches: [branch], branch: 0 }, scene, 0, appearance, size);
   const crack = splits.list[0]?.crack;
   return {
+    frame,
+    scene,
     splits,
     notes: islandNotes(
       appearance.islands,
@@ -105,6 +103,15 @@ describe('a partition of five servers', () => {
     const { x, y } = drawn(cut).notes[0]!;
     const words = { x: x - 40, y, halfWidth: 30, halfHeight: 20 };
     expect(Math.abs(drawn(cut, [words]).notes[0]!.y - y)).toBeGreaterThan(words.halfHeight);
+  });
+
+  test('keeps its notes off its own label, wherever words push them', () => {
+    const { splits, frame, scene } = drawn(cut);
+    const label = pillOn(splits.list[0]!.crack!, size);
+    const words = { ...label, y: label.y - 80, halfWidth: 300, halfHeight: 55 };
+    const narrow = { ...size, width: label.x + 300 };
+    const notes = islandNotes(islandsOf(frame.nodes, frame.links), frame, splits, scene, narrow, label, noKey, [words]);
+    expect(notes.map(({ x, y }) => overlap({ x, y, halfWidth: 9, halfHeight: 9 }, label))).toEqual([0, 0]);
   });
 
   test('has two majorities where the leaders of its sides know different voters', () => {

@@ -277,7 +277,7 @@ export function islandNotes(
   if (!islands || !areTold(islands, scene)) return [];
   const counts = countIslands(islands, frame);
   // The legend would cover the "no" of "no majority".
-  const taken = [...scene.nodes.map(({ box }) => box), ...labels, cornerOf(key, { width, height })];
+  const taken = [...scene.nodes.map(({ box }) => box), ...labels, cornerOf(key, { width, height })].concat(pill ?? []);
   const short = scene.detail !== 'full';
   const roomOf = ({ island }: IslandCount): number =>
     short ? NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'] : NOTE_WIDTH;
@@ -340,11 +340,13 @@ function sideBySide(
   return notes.toSorted((a, b) => a.x - b.x).map((note, at) => ({ ...note, x: (width * (at + 0.5)) / notes.length }));
 }
 
-/** Moves a note slightly up or down, if that keeps it clear of nodes and their labels. */
+/** Moves a note up or down, to the nearest place where it covers least. */
 function clearOf(box: Box, taken: readonly Box[], height: number): number {
-  const free = (y: number): boolean =>
-    y > 14 && y < height - 12 && taken.every((other) => overlap({ ...box, y }, other) === 0);
-  return [0, -34, 34, -68, 68, -102, 102, -136, -170].map((shift) => box.y + shift).find(free) ?? box.y;
+  const covered = (y: number): number => taken.reduce((sum, other) => sum + overlap({ ...box, y }, other), 0);
+  return [-17, 17, -34, 34, -68, 68, -102, 102, -136, -170]
+    .map((shift) => box.y + shift)
+    .filter((y) => y > 14 && y < height - 12)
+    .reduce((best, y) => (covered(y) < covered(best) ? y : best), box.y);
 }
 
 function isUpright({ line }: SheetCrack): boolean {
