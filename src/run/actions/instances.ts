@@ -7,8 +7,7 @@ export function withInstance({ document, kinds }: ShortForm, name: string, more:
   const parts = document['parts'] as JsonObject;
   const written = parts[name] ?? null;
   const part: JsonObject = isObject(written) ? written : { is: written };
-  const { settings = {}, autoscaling } = kinds.find((kind) => kind.name === part['is']) ?? {};
-  const key = 'brokers' in settings ? 'brokers' : 'count';
+  const { settings = {}, autoscaling, countedBy: key = 'count' } = kinds.find((kind) => kind.name === part['is']) ?? {};
   const [setting, given] = [settings[key], part[key]];
   if (setting?.type !== 'integer') return null;
   const limits = isObject(given)

@@ -17,6 +17,8 @@ export type KindOfPart = {
   /** An SVG path in a square of 16 units. */
   readonly icon: string;
   readonly settings: Declarations;
+  /** The setting for the number of instances, if it is not `count`. */
+  readonly countedBy?: string;
   readonly arrows: { readonly [arrow: string]: readonly string[] };
   /** Components of this kind pass each request on unchanged, as a load balancer does. */
   readonly forwards?: true;
@@ -34,7 +36,12 @@ export type ShortForm = Required<Source> & {
   /** The errors that keep the system from running. An unfinished system stays open for editing. */
   readonly problems: readonly PlacedProblem[];
   /** The nodes created for each component (`part`), with their regions. Empty while the scenario has errors. */
-  readonly instances: readonly { readonly id: NodeId; readonly part: string; readonly region: string | null }[];
+  readonly instances: readonly {
+    readonly id: NodeId;
+    readonly part: string;
+    readonly region: string | null;
+    readonly isControlPlane?: true;
+  }[];
   /** For each component, the character offsets of its definition in the scenario's text. */
   readonly ranges: { readonly [part: string]: readonly [from: number, to: number] };
   readonly kinds: readonly KindOfPart[];

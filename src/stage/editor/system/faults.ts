@@ -6,7 +6,7 @@ import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts
 /** A part's control plane is none of its instances. */
 export function listInstances({ instances }: ShortForm, card: Card): string[] {
   return instances
-    .filter(({ id, part, region }) => part === card.part && region === card.region && id !== `${part}-control`)
+    .filter(({ part, region, isControlPlane }) => part === card.part && region === card.region && !isControlPlane)
     .map(({ id }) => id);
 }
 
@@ -18,7 +18,8 @@ export function listNodes(form: ShortForm, frame: Frame | null, card: Card): Nod
 /** Empty for a call that passes routers. */
 export function listLinks({ instances }: ShortForm, frame: Frame | null, { from, to }: Call): LinkAt[] {
   const sides = [from, to].map(
-    (name) => new Set(instances.flatMap(({ id, part }) => (part === name && id !== `${part}-control` ? id : []))),
+    (name) =>
+      new Set(instances.flatMap(({ id, part, isControlPlane }) => (part === name && !isControlPlane ? id : []))),
   );
   return frame?.links.filter(({ spec }) => sides.every((side) => spec.ends.some((end) => side.has(end)))) ?? [];
 }

@@ -15,11 +15,12 @@ export { loadShort };
 const kinds: readonly KindOfPart[] = JSON.parse(
   JSON.stringify(
     kindNames.map((name) => {
-      const { icon, settings, arrows, hasSteps } = partKinds[name];
+      const { icon, settings, countedBy, arrows, hasSteps } = partKinds[name];
       return {
         name,
         icon,
         settings,
+        countedBy,
         arrows,
         ...(name === 'balancer' && { forwards: true }),
         ...(hasSteps && { callOptions }),

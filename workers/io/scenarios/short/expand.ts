@@ -10,7 +10,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { transports } from '../../../protocols/systems/parts/compose.ts';
-import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
+import { controlPlaneOf, numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
 import { runsMaelstrom } from '../unvalidated.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
@@ -307,7 +307,12 @@ function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 's
   const { parts = [], nodes = [], warnings = [] } = system ?? {};
   return {
     parts,
-    instances: nodes.map(({ id, part }) => ({ id, part, region: names.regions.get(id) ?? null })),
+    instances: nodes.map(({ id, part }) => ({
+      id,
+      part,
+      region: names.regions.get(id) ?? null,
+      ...(parts.some((each) => controlPlaneOf(each) === id) && { isControlPlane: true as const }),
+    })),
     warnings: warnings.map(({ key, args }) => ({ key, args })),
   };
 }

@@ -34,6 +34,8 @@ export type PartKind = {
   readonly icon: string;
   /** The most used first. */
   readonly settings: Settings;
+  /** The setting for the number of instances, if it is not `count`. */
+  readonly countedBy?: string;
   /** The part may have `endpoints`, or `steps` for its only one. */
   readonly hasSteps?: true;
   /** The kinds of parts at which each arrow may end. */
@@ -265,6 +267,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   kafka: {
     icon: 'M2.5 4h2M7 4h2M11.5 4h2M2.5 8h2M7 8h2M2.5 12h2M7 12h2M11.5 12h2',
+    countedBy: 'brokers',
     settings: {
       brokers: count(3, 9),
       partitions: count(3, 64),
@@ -288,6 +291,7 @@ export const partKinds: { readonly [kind in KindName]: PartKind } = {
   },
   rabbitmq: {
     icon: 'M2 5h12v6H2M6.5 7v2M9 7v2M11.5 7v2',
+    countedBy: 'brokers',
     settings: {
       brokers: count(1, 7),
       /** Queues with bindings of their own. Those that arrows name need not be listed. */

@@ -77,7 +77,7 @@ const numberedIfSeveral = (name: string, count: number): readonly string[] =>
 
 /** A sole instance has the part's name; several are numbered: `api-1`. Shards and their servers likewise: `db-1-2`. */
 export function listShards(part: Part): readonly { readonly name: string; readonly servers: readonly NodeId[] }[] {
-  const count = Number(settingOf(part, 'count') ?? settingOf(part, 'brokers') ?? 1);
+  const count = Number(settingOf(part, partKinds[part.is].countedBy ?? 'count') ?? 1);
   const names = numberedIfSeveral(part.name, Number(settingOf(part, 'shards') ?? 1));
   const spare = part.spare ? numbered(`${part.name}-`, count + part.spare).slice(count) : [];
   return names.map((name) => ({ name, servers: [...numberedIfSeveral(name, count), ...spare] }));
