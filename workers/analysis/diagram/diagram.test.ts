@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Box, Point } from './boxes.ts';
 import { listFrames, placeCards, type SystemGraph } from './layout.ts';
-import { drawRoute, routeArrows, type Route } from './routes.ts';
+import { drawRoute, rerouteMoved, routeArrows, type Route } from './routes.ts';
 
 function graphOf(names: readonly string[], pairs: readonly (readonly string[])[], regions: string[] = []): SystemGraph {
   return {
@@ -75,6 +75,18 @@ test('a dragged card keeps its arrows while it touches, overlaps or lies within 
       expect(routes.map((route) => /^M[-\d. LQ]+$/.test(drawRoute(route).line))).toEqual([true, true]);
     }
   }
+});
+
+test('during a drag, the arrows of the card follow it, and the others stay', () => {
+  const graph = graphOf(
+    ['a', 'b', 'c'],
+    ['a b', 'b c'].map((pair) => pair.split(' ')),
+  );
+  const cards = placeCards(graph);
+  const [before, dragged] = [routeArrows(cards, graph.calls), { ...cards[2]!, y: 300 }];
+  const [kept, moved] = rerouteMoved(before, cards.with(2, dragged));
+  expect(kept!.points).toBe(before[0]!.points);
+  expect(holds(dragged, moved!.points.at(-1)!)).toBe(true);
 });
 
 test('parts stand in the order of the calls, also where these have a cycle', () => {

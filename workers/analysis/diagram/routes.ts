@@ -173,6 +173,15 @@ export function routeArrows(cards: readonly Card[], calls: readonly Call[], down
   }));
 }
 
+/** For a step of a drag: routes only the arrows of the cards that have moved, since all take longer than a frame. */
+export function rerouteMoved(routes: readonly Route[], cards: readonly Card[], downward = false): Route[] {
+  const moved = routes.filter(({ start, end }) => !cards.includes(start) || !cards.includes(end));
+  const calls = new Map(moved.map(({ from, to, kind }) => [`${from} ${to} ${kind}`, { from, to, kind }]));
+  const keyOf = ({ start, end, kind }: Arrow): string => `${start.id} ${end.id} ${kind}`;
+  const anew = new Map(routeArrows(cards, [...calls.values()], downward).map((route) => [keyOf(route), route]));
+  return routes.map((route) => ({ ...(anew.get(keyOf(route)) ?? route), isCrossed: route.isCrossed }));
+}
+
 /** The SVG paths of a route: its line with round corners, and its head. */
 export function drawRoute({ points }: Route): { readonly line: string; readonly head: string } {
   const toward = (from: Point, to: Point, length: number, aside = 0): string => {

@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { enclose } from '../../../../workers/analysis/diagram/boxes.ts';
 import { listFrames, placeCards } from '../../../../workers/analysis/diagram/layout.ts';
-import { routeArrows } from '../../../../workers/analysis/diagram/routes.ts';
+import { rerouteMoved, routeArrows } from '../../../../workers/analysis/diagram/routes.ts';
 import { readPartPositions } from '../../../../workers/core/model/part-positions.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { formatDuration } from '../../../base/i18n/format.ts';
@@ -59,15 +59,16 @@ function useDiagram({ editing, form }: Props) {
     return () => editing.store.setState({ cards: [] });
   }, [editing, placed]);
   const resting = useMemo(() => (marks ? makeRoom(placed, marks, form) : placed), [placed, marks, form]);
+  const atRest = useMemo(() => routeArrows(resting, graph.calls, downward), [resting, graph, downward]);
   return useMemo(() => {
     const cards = drag ? shiftCards(resting, drag.ids, drag.by) : resting;
-    const routes = routeArrows(cards, graph.calls, downward);
+    const routes = drag ? rerouteMoved(atRest, cards, downward) : atRest;
     return {
       cards,
       routes,
       bounds: enclose([...cards, ...listFrames(cards), ...routes.flatMap(({ points }) => points)]),
     };
-  }, [resting, drag, graph, downward]);
+  }, [resting, atRest, drag, downward]);
 }
 
 function Drawing({ editing, form }: Props): ReactNode {
@@ -127,7 +128,9 @@ function Drawing({ editing, form }: Props): ReactNode {
               <p className="only-desk">
                 <b>{sole.part}</b> <PartDetails {...shown} card={sole} />
               </p>
-            ) : null}
+            ) : (
+              <p className="only-desk hues">{text('system.hues')}</p>
+            )}
           </footer>
         </>
       )}

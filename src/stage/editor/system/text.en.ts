@@ -61,6 +61,7 @@ export const texts = {
   'system.round-trip': '{time} round trip to {region}',
   'system.zoom-in': 'Zoom in',
   'system.zoom-out': 'Zoom out',
+  'system.hues': 'Colours tell apart the callers whose arrows cross.',
   'system.tidy': 'Tidy up',
   'system.restart-part': 'Restart part',
   'system.arrow': 'Arrow from {from} to {to}: {kind}',

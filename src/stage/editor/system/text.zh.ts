@@ -60,6 +60,7 @@ export const texts = {
   'system.round-trip': '到 {region} 往返 {time}',
   'system.zoom-in': '放大',
   'system.zoom-out': '缩小',
+  'system.hues': '箭头交叉时，用颜色区分调用方。',
   'system.tidy': '自动排列',
   'system.restart-part': '重启组件',
   'system.arrow': '从 {from} 到 {to} 的箭头：{kind}',
