@@ -61,6 +61,13 @@ export function tableGet<Value>(table: Table<Value>, key: string): Value | undef
   return part.keys[at] === key ? part.values[at] : undefined;
 }
 
+/** Like `Array.prototype.with`, which has no fast path in Node 20. */
+function replaced<Item>(items: readonly Item[], index: number, item: Item): Item[] {
+  const copy = items.slice();
+  copy[index] = item;
+  return copy;
+}
+
 function asBranch<Value>({ size, chunks }: Table<Value>): Branch<Value> {
   return { size, chunks, keys: [chunks[0]!.keys[0]!] };
 }
@@ -103,13 +110,13 @@ function withEntry<Value>(table: Table<Value>, key: string, value: Value): Table
     if (chunk.values[at] === value) return table;
     return {
       size: table.size,
-      chunks: table.chunks.with(index, { keys: chunk.keys, values: chunk.values.with(at, value) }),
+      chunks: replaced(table.chunks, index, { keys: chunk.keys, values: replaced(chunk.values, at, value) }),
     };
   }
   const keys = chunk.keys.toSpliced(at, 0, key);
   const values = chunk.values.toSpliced(at, 0, value);
   const size = table.size + 1;
-  if (keys.length <= CHUNK_MAX) return { size, chunks: table.chunks.with(index, { keys, values }) };
+  if (keys.length <= CHUNK_MAX) return { size, chunks: replaced(table.chunks, index, { keys, values }) };
   const half = keys.length >> 1;
   const left = { keys: keys.slice(0, half), values: values.slice(0, half) };
   const right = { keys: keys.slice(half), values: values.slice(half) };
@@ -127,7 +134,7 @@ export function tableRemove<Value>(table: Table<Value>, key: string): Table<Valu
   if (table.size === 1) return empty;
   if (chunk.keys.length === 1) return { size: table.size - 1, chunks: table.chunks.toSpliced(index, 1) };
   const rest = { keys: chunk.keys.toSpliced(at, 1), values: chunk.values.toSpliced(at, 1) };
-  return { size: table.size - 1, chunks: table.chunks.with(index, rest) };
+  return { size: table.size - 1, chunks: replaced(table.chunks, index, rest) };
 }
 
 /** The chunks in ascending order, or reversed. Iteration is lazy, so stopping early saves the rest. */

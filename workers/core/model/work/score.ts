@@ -2,6 +2,7 @@
  * Finds one group's outages from its units of work, in the order in which they were offered: a bad unit adds to a
  * score, a good one takes a little off, and a full score is an outage.
  */
+import { extended } from '../../util/json.ts';
 import type { Nanoseconds } from '../time.ts';
 
 /** The points that a bad unit adds. A good one takes 1 off, so only failure rates above 4% accumulate. */
@@ -65,7 +66,7 @@ export function withBad(score: Score, { at, from, count, hasFailed, hasHung }: B
   };
   // A hang fills the score at once, because closed-loop clients never have ALARM units pending.
   const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
-  return { ...score, points, stretch, outage: points === FULL ? { ...stretch, to: null } : score.outage };
+  return { ...score, points, stretch, outage: points === FULL ? extended(stretch, { to: null }) : score.outage };
 }
 
 export function withGood(score: Score, end: Nanoseconds, count: number): Score {

@@ -2,6 +2,7 @@ import type { NoteKey, Notes } from '../../../core/model/note.ts';
 import type { Self } from '../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { timersOf } from './connection-key.ts';
 import type { Config, ConnectionEffects, Segment, State, Timer } from './state.ts';
 
 export type Process = Self<Config, Segment, string>;
@@ -44,11 +45,11 @@ export class ProcessEffects implements ConnectionEffects {
   }
 
   arm(timer: Timer, delay: Nanoseconds, isBackground: boolean): void {
-    this.#self.setTimer(`${timer}:${this.key}`, delay, isBackground);
+    this.#self.setTimer(timersOf(this.key)[timer], delay, isBackground);
   }
 
   disarm(timer: Timer): void {
-    this.#self.clearTimer(`${timer}:${this.key}`);
+    this.#self.clearTimer(timersOf(this.key)[timer]);
   }
 
   note<Key extends NoteKey>(key: Key, args: Notes[Key]): void {

@@ -29,7 +29,7 @@ import { abort, acknowledgeLate, arrive, close, refuse, send } from './connectio
 import { draftOf, withConnections } from './draft.ts';
 import { answer, connect } from './handshake.ts';
 import { SEQUENCES } from './initial.ts';
-import { connectionKey, LISTENING_PORT } from './connection-key.ts';
+import { connectionKey, LISTENING_PORT, timersOf } from './connection-key.ts';
 import { hangUp, hear, socketKey, notifyPrograms } from './sockets.ts';
 import { isOpening, losePatience } from './timers.ts';
 import { ProcessEffects, type Process } from './effects.ts';
@@ -118,7 +118,7 @@ function tellRoom(self: Process, state: State, { peer, port, peerPort, sending }
 function forget(self: Process, state: State, key: string, { sending, peer }: Connection | Draft): State {
   const after = hangUp(self, state, key, peer, false);
   for (const { parcel } of numberMapValues(sending.pieces)) if (parcel) self.abandon(parcel);
-  for (const timer of ['patience', 'acknowledge', 'wait'] as const) self.clearTimer(`${timer}:${key}`);
+  for (const timer of Object.values(timersOf(key))) self.clearTimer(timer);
   return { ...after, connections: tableRemove(after.connections, key) };
 }
 

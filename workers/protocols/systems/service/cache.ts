@@ -33,6 +33,18 @@ export const emptyCache: Cache = {
   misses: 0,
 };
 
+/** Key by key: a warm start looks up thousands of keys, and a spread takes several times as long. */
+function cacheWith(cache: Cache, changes: Partial<Omit<Cache, 'fetching'>>): Cache {
+  return {
+    entries: changes.entries ?? cache.entries,
+    byUse: changes.byUse ?? cache.byUse,
+    uses: changes.uses ?? cache.uses,
+    fetching: cache.fetching,
+    hits: changes.hits ?? cache.hits,
+    misses: changes.misses ?? cache.misses,
+  };
+}
+
 /** The clock and the settings of the process that holds the cache. Every operation gets both. */
 type Host = { readonly monotonic: Nanoseconds; readonly config: Config };
 
@@ -40,9 +52,9 @@ type Host = { readonly monotonic: Nanoseconds; readonly config: Config };
 export function lookedUp(cache: Cache, key: string, self: Host): { readonly cache: Cache; readonly isHit: boolean } {
   const entry = tableGet(cache.entries, key);
   if (!entry || (entry.expires !== null && entry.expires <= self.monotonic)) {
-    return { cache: { ...without(cache, key), misses: cache.misses + 1 }, isHit: false };
+    return { cache: cacheWith(without(cache, key), { misses: cache.misses + 1 }), isHit: false };
   }
-  return { cache: { ...used(cache, key, entry.expires), hits: cache.hits + 1 }, isHit: true };
+  return { cache: cacheWith(used(cache, key, entry.expires), { hits: cache.hits + 1 }), isHit: true };
 }
 
 export function stored(cache: Cache, key: string, self: Host): Cache {
@@ -60,7 +72,7 @@ export function invalidated(cache: Cache, key: string, _self: Host): Cache {
 function without(cache: Cache, key: string): Cache {
   const entry = tableGet(cache.entries, key);
   if (!entry) return cache;
-  return { ...cache, entries: tableRemove(cache.entries, key), byUse: numberMapRemove(cache.byUse, entry.used) };
+  return cacheWith(cache, { entries: tableRemove(cache.entries, key), byUse: numberMapRemove(cache.byUse, entry.used) });
 }
 
 function used(cache: Cache, key: string, expires: Nanoseconds | null): Cache {
@@ -68,5 +80,5 @@ function used(cache: Cache, key: string, expires: Nanoseconds | null): Cache {
   const before = tableGet(cache.entries, key);
   const others = before ? numberMapRemove(cache.byUse, before.used) : cache.byUse;
   const entries = tableSet(cache.entries, key, { expires, used: uses });
-  return { ...cache, entries, byUse: numberMapSet(others, uses, key), uses };
+  return cacheWith(cache, { entries, byUse: numberMapSet(others, uses, key), uses });
 }

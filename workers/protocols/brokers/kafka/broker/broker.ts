@@ -199,7 +199,7 @@ function fetchHere(
 ): BrokerState {
   const { replica, partitions } = request;
   if (replica === null) return giveRecords(self, state, from, id, request);
-  const heard = partitions.reduce((before, asked) => heardOf(self, before, replica, asked), state);
+  const heard = heardOf(self, state, replica, partitions);
   const names = partitions.map(({ partition }) => partition);
   const advanced = updateIsr(self, progressed(self, heard, names), false);
   return giveRecords(self, advanced, from, id, request);

@@ -3,8 +3,7 @@ import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { endOfEpoch, markersIn, read } from '../log.ts';
-import { leads } from '../metadata.ts';
-import { lastStable } from './replica.ts';
+import { lastStable, replicaWith } from './replica.ts';
 import type { RequestBody, ErrorName, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Follower, Process, Replica, WaitingFetch } from '../state.ts';
 
@@ -22,18 +21,20 @@ export function giveRecords(self: Process, state: BrokerState, from: NodeId, id:
  * A follower that fetches from an offset has all records before it. It stays in sync while it keeps catching up with
  * the log end (`replica.lag.time.max.ms`).
  */
-export function heardOf(self: Process, state: BrokerState, node: NodeId, asked: FetchOf): BrokerState {
-  const { partition, offset, epoch } = asked;
-  const replica = tableGet(state.replicas, partition);
-  if (!replica || !leads(state, partition) || tableGet(state.metadata.partitions, partition)!.epoch !== epoch) {
-    return state;
+export function heardOf(self: Process, state: BrokerState, node: NodeId, partitions: readonly FetchOf[]): BrokerState {
+  let { replicas } = state;
+  for (const asked of partitions) {
+    const replica = tableGet(replicas, asked.partition);
+    const known = tableGet(state.metadata.partitions, asked.partition);
+    if (!replica || known?.leader !== state.id || known.epoch !== asked.epoch) continue;
+    // Records that the follower will have to truncate do not count as replicated.
+    if (divergence(self, replica, asked)) continue;
+    const followers = replica.followers.map((follower) =>
+      follower.node === node ? seen(follower, asked.offset, replica.log.end, self.monotonic) : follower,
+    );
+    replicas = tableSet(replicas, asked.partition, replicaWith(replica, { followers }));
   }
-  // Records that the follower will have to truncate do not count as replicated.
-  if (divergence(self, replica, asked)) return state;
-  const followers = replica.followers.map((follower) =>
-    follower.node === node ? seen(follower, offset, replica.log.end, self.monotonic) : follower,
-  );
-  return { ...state, replicas: tableSet(state.replicas, partition, { ...replica, followers }) };
+  return replicas === state.replicas ? state : { ...state, replicas };
 }
 
 /** A follower that now has all that the log held at its previous fetch was caught up at that time. */
@@ -79,9 +80,8 @@ function fetchFrom(
   asked: FetchOf,
   bytesMax: number,
 ): Fetched {
-  const { partition, offset, epoch } = asked;
+  const { partition, offset } = asked;
   const replica = tableGet(state.replicas, partition);
-  const known = tableGet(state.metadata.partitions, partition);
   const nothing = {
     partition,
     highWatermark: replica?.highWatermark ?? 0,
@@ -91,7 +91,7 @@ function fetchFrom(
     batches: [],
     aborted: [],
   };
-  const error = refusal(state, partition, epoch, known?.epoch ?? 0);
+  const error = refusal(state, asked);
   if (!replica || error !== 'NONE') return { ...nothing, error };
   const diverging = divergence(self, replica, asked);
   if (diverging) return { ...nothing, error, diverging };
@@ -125,9 +125,10 @@ function markersAfter({ log, highWatermark }: Replica, offset: number): Pick<Fet
   return latest > 0 ? { markers: { earliest: markersIn(log, offset, log.start).length, latest } } : {};
 }
 
-function refusal(state: BrokerState, partition: string, epoch: number, own: number): ErrorName {
-  if (!leads(state, partition)) return 'NOT_LEADER_OR_FOLLOWER';
-  return epoch < own ? 'FENCED_LEADER_EPOCH' : epoch > own ? 'UNKNOWN_LEADER_EPOCH' : 'NONE';
+function refusal({ id, metadata }: BrokerState, { partition, epoch }: FetchOf): ErrorName {
+  const known = tableGet(metadata.partitions, partition);
+  if (known?.leader !== id) return 'NOT_LEADER_OR_FOLLOWER';
+  return epoch < known.epoch ? 'FENCED_LEADER_EPOCH' : epoch > known.epoch ? 'UNKNOWN_LEADER_EPOCH' : 'NONE';
 }
 
 type Reader = { readonly follower: NodeId | null; readonly committed: boolean; readonly offset: number };
@@ -141,7 +142,7 @@ function contents(
   const stable = lastStable(replica);
   const end =
     follower !== null || self.bug('uncommitted-read') ? replica.log.end : committed ? stable : replica.highWatermark;
-  const batches = bytesMax > 0 ? read(replica.log, offset, end, bytesMax) : [];
+  const batches = bytesMax > 0 && offset < end ? read(replica.log, offset, end, bytesMax) : [];
   const aborted = committed
     ? replica.aborted
         .filter(({ last, first }) => last >= offset && first < end)

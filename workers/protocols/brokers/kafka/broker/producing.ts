@@ -2,6 +2,7 @@
  * Serves Produce requests: the leader appends the records, and answers once the replicas that `acks` requires have
  * them.
  */
+import { extended } from '../../../../core/util/json.ts';
 import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -10,7 +11,7 @@ import { turnAway } from '../connections.ts';
 import { leads } from '../metadata.ts';
 import { topicOf, topicSetting } from '../topics.ts';
 import { noteLost, readersOf } from '../readers.ts';
-import { judge, withBatch } from './replica.ts';
+import { judge, withBatch, replicaWith } from './replica.ts';
 import type { Batch } from '../log.ts';
 import type { ErrorName, Message } from '../messages.ts';
 import type { BrokerState, Partition, Process, WaitingProduce } from '../state.ts';
@@ -151,7 +152,7 @@ function noteAppended(
   const args = { node: self.id, producer: from, partition, offset, records: entries.length, inSync };
   const { key = '', number } = entries[0] ?? {};
   const isOneKeyed = entries.length === 1 && key !== '' && number !== undefined;
-  self.note('kafka.append', isOneKeyed ? { ...args, form: 'keyed', number, key } : args);
+  self.note('kafka.append', isOneKeyed ? extended(args, { form: 'keyed', number, key } as const) : args);
 }
 
 /**
@@ -180,16 +181,16 @@ function advance(self: Process, state: BrokerState, partitions: readonly string[
   for (const partition of partitions) {
     const replica = tableGet(replicas, partition);
     const known = tableGet(state.metadata.partitions, partition);
-    if (!replica || !known || known.leader !== self.id) continue;
+    if (!replica || !known || known.leader !== self.id || replica.highWatermark === replica.log.end) continue;
     // Below `min.insync.replicas` nothing is committed, whatever `acks` is (KIP-966).
     if (isUnderMinIsr(self, state, partition)) continue;
     // A replica proposed for the ISR already counts, since the controller may have accepted it.
-    const isr = new Set([...known.isr, ...(replica.asked?.isr ?? [])]);
+    const isr = replica.asked ? [...known.isr, ...replica.asked.isr] : known.isr;
     let least = replica.log.end;
     if (!self.bug('acknowledged-early')) {
-      for (const { node, end } of replica.followers) if (isr.has(node) && end < least) least = end;
+      for (const { node, end } of replica.followers) if (end < least && isr.includes(node)) least = end;
     }
-    if (least > replica.highWatermark) replicas = tableSet(replicas, partition, { ...replica, highWatermark: least });
+    if (least > replica.highWatermark) replicas = tableSet(replicas, partition, replicaWith(replica, { highWatermark: least }));
   }
   return replicas === state.replicas ? state : { ...state, replicas };
 }

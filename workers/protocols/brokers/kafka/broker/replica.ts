@@ -15,6 +15,19 @@ export const emptyReplica: Replica = {
   asked: null,
 };
 
+/** Key by key: every fetch changes a replica, and a spread takes several times as long. */
+export function replicaWith(replica: Replica, changes: Partial<Omit<Replica, 'epochStart' | 'asked'>>): Replica {
+  return {
+    log: changes.log ?? replica.log,
+    highWatermark: changes.highWatermark ?? replica.highWatermark,
+    written: changes.written ?? replica.written,
+    aborted: changes.aborted ?? replica.aborted,
+    followers: changes.followers ?? replica.followers,
+    epochStart: replica.epochStart,
+    asked: replica.asked,
+  };
+}
+
 /** The number of batches remembered per producer: as many as it may have in flight (KIP-98). */
 const REMEMBERED = 5;
 
@@ -36,14 +49,14 @@ function after(was: Written | undefined, batch: Batch): Written {
 
 export function withBatch(replica: Replica, batch: Batch, segmentBytes: number): Replica {
   const log = append(replica.log, batch, segmentBytes);
-  if (batch.producer < 0) return { ...replica, log };
+  if (batch.producer < 0) return replicaWith(replica, { log });
   const key = String(batch.producer);
   const was = tableGet(replica.written, key);
   const aborted: readonly Aborted[] =
     batch.control === 'abort' && was && was.first !== null
       ? [...replica.aborted, { producer: batch.producer, first: was.first, last: batch.base }]
       : replica.aborted;
-  return { ...replica, log, aborted, written: tableSet(replica.written, key, after(was, batch)) };
+  return replicaWith(replica, { log, aborted, written: tableSet(replica.written, key, after(was, batch)) });
 }
 
 /** Truncates the replica at this offset, and rebuilds the producers' state from the remaining log. */

@@ -7,7 +7,7 @@ import { hangUp, nextRequest } from '../connections.ts';
 import { isRegistered, registrationOf } from '../metadata.ts';
 import { isInternal, topicOf, topicSetting } from '../topics.ts';
 import { noteLost, readersOf } from '../readers.ts';
-import { emptyReplica, truncated, withBatch } from './replica.ts';
+import { emptyReplica, truncated, withBatch, replicaWith } from './replica.ts';
 import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
 
@@ -125,7 +125,7 @@ function copied(
     was,
   );
   const committed = Math.min(highWatermark, next.log.end);
-  return committed === next.highWatermark ? next : { ...next, highWatermark: committed };
+  return committed === next.highWatermark ? next : replicaWith(next, { highWatermark: committed });
 }
 
 /** The end offset, in this log, of the epochs up to `epoch`. */

@@ -159,10 +159,8 @@ function sendTo(self: Process, state: ClientState, leader: NodeId, batches: read
     }
   }
   const flying = acks === '0' ? [] : sent.map((queued): Queued => ({ ...queued, flying: after.pending.at(-1)!.id }));
-  const next = queue.flatMap((queued) =>
-    batches.includes(queued) ? (flying[batches.indexOf(queued)] ?? []) : [queued],
-  );
-  return withProducer(after, { sequences, queue: next });
+  const next = queue.map((queued) => (batches.includes(queued) ? flying[batches.indexOf(queued)] : queued));
+  return withProducer(after, { sequences, queue: next.filter((queued) => queued !== undefined) });
 }
 
 // ── Responses ──
