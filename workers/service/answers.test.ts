@@ -64,6 +64,18 @@ test.each([
   expect(finish).toHaveBeenCalledTimes(Number(isTaken));
 });
 
+test('a cut before the opening is followed beyond `within`, until the routers have reacted', async () => {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'routing-abilene' }));
+  const at = { time: 8000 * MILLISECOND, done: 0, order: 0 };
+  const { branch } = valueOf(
+    await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'cut', link: 'DNVR-KSCY' } }),
+  );
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(steps.at(-1)!.last.time).toBeGreaterThan(13_000 * MILLISECOND);
+  expect(valueOf(await simulator.answer(run, branch, { kind: 'without' }))!.written).not.toBeNull();
+});
+
 test('another action gets the general answer', async () => {
   const { act, answer } = await openDuel();
   const answered = await answer(await act(0, 3000, { kind: 'crash', node: 'S1' }));

@@ -5,10 +5,18 @@
 
 /**
  * Job priorities, most urgent first: the frame that the page is waiting for, other requests, prefetching and slow
- * analyses, key steps, simulating ahead of the playhead, and answers that nobody has asked for yet. The last three may
- * take as long as a whole run.
+ * analyses, following a fault, key steps, simulating ahead of the playhead, and answers that nobody has asked for yet.
+ * The last three may take as long as a whole run.
  */
-export const Urgency = { picture: 0, answer: 1, ahead: 2, keySteps: 3, background: 4, idle: 5 } as const;
+export const Urgency = {
+  picture: 0,
+  answer: 1,
+  ahead: 2,
+  consequence: 3,
+  keySteps: 4,
+  background: 5,
+  idle: 6,
+} as const;
 
 const SLICE_MILLISECONDS = 10;
 

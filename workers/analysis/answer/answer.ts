@@ -2,7 +2,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
-import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { answerLimit, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { tellDifferences } from './differences.ts';
 import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
@@ -26,7 +26,8 @@ export function* answerChange(
   suggestion: Suggestion = {},
 ): Pausable<Answered> {
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
-  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax);
+  const limit = answerLimit(suggestion, from.time, kernels[0].setup.scenario.opening.time);
+  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit);
   const { results, written, figures, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
   if (written) return { ...period, results, written, sentences: [], figures, tracks };

@@ -7,7 +7,7 @@ import { finish } from '../../dev/testing/small.ts';
 import { drawn } from '../../io/scenarios/drawn.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
-import { registry } from '../../protocols/registry.ts';
+import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import { answerSuggestion, planSuggestion } from './suggestion.ts';
 
 const BASE = 'nodes: 5\nrun: raft\nuntil: 2s\ntry: Crash three servers.\n';
@@ -26,6 +26,23 @@ test('a suggestion is written like events, and is judged beside the run without 
     [false, false],
   ]);
 });
+
+test('`within` ends the comparison that long after the action', () => {
+  const { scenario } = read(
+    '{ at: 1s, within: 500ms, do: { crash: n1 }, answer: It goes on., expect: leaderElections > 0 }',
+  );
+  expect(finish(answerSuggestion({ scenario, registry }))).toMatchObject({ from: SECOND, until: 1.5 * SECOND });
+});
+
+test.each(builtinScenarios.filter(({ suggestion }) => suggestion?.within))(
+  '$id has the same answer at the end of its run as `within` its time',
+  (scenario) => {
+    const whole = { ...scenario, suggestion: { ...scenario.suggestion, within: scenario.horizon } };
+    const [early, late] = [scenario, whole].map((each) => finish(answerSuggestion({ scenario: each, registry })));
+    expect(early!.written).not.toBeNull();
+    expect(early!.written).toEqual(late!.written);
+  },
+);
 
 test('a suggestion needs no new revision', () => {
   expect(needsRevision(read('{ do: { crash: n1 } }').scenario, read('{ do: { crash: n2 } }').scenario)).toBe(false);

@@ -73,6 +73,7 @@ function conclude(runs: TwoRuns): TwoRuns {
 /**
  * @param kernels the run without the change and the run with it, neither of them beyond `from`
  * @param eventsMax how many events both may take together after `from`
+ * @param limit ends them before the scenario does
  * @throws InputError where a run halts
  */
 export function* runBoth(
@@ -80,10 +81,11 @@ export function* runBoth(
   from: Address,
   wanted: Wanted,
   eventsMax: number,
+  limit: Nanoseconds = Infinity,
 ): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
-  const end = Math.max(...kernels.map(({ setup }) => endOf(setup, from.time)));
+  const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
   const eventsLast = countEvents(without, changed) + eventsMax;
   const tail = end - Math.min(TAIL_MAX, Math.floor((end - from.time) / 4));
   let until = yield* advance(without, changed, tail, eventsLast);

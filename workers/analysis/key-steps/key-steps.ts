@@ -2,13 +2,14 @@
 import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
-import { changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
+import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
+import { countsFromAction } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { inOrder, kernelOf } from '../runs/run.ts';
 import { defaultMoment, findEnd } from './answer-moment.ts';
@@ -91,15 +92,24 @@ function isAnsweredAtEnd(request: StepsRequest): boolean {
   return moment === 'end' && areSuggested(request, suggestion);
 }
 
+/** The steps end where the scenario's answer is read. */
+function findAnswerLimit(request: StepsRequest, actedAt: Nanoseconds | undefined): Nanoseconds {
+  const { suggestion, opening } = request.original;
+  if (suggestion?.within === undefined || !areSuggested(request, suggestion)) return Infinity;
+  const start = countsFromAction(suggestion) ? (actedAt ?? Number(suggestion.at)) : 0;
+  return answerLimit(suggestion, start, opening.time);
+}
+
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
   const { tapes, wording, members } = request;
   const actedAt = findActionTime(request);
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
+  const to = findAnswerLimit(request, actedAt);
   function* byRule(): Pausable<KeySteps> {
     const { steps, rests, until } = yield* members
-      ? findByRule(tapes, 0, false, wording, members)
-      : findByRule(tapes, from, actedAt !== undefined, wording);
+      ? findByRule(tapes, { from: 0, to }, false, wording, members)
+      : findByRule(tapes, { from, to }, actedAt !== undefined, wording);
     // The answer to a user's own action is about the end of the run.
     const isOwn = (members ?? actedAt) !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
@@ -114,5 +124,5 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
     if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }
-  return inTime(found, isAnsweredAtEnd(request) ? yield* findEnd(tapes, actedAt ?? 0) : null);
+  return inTime(found, isAnsweredAtEnd(request) ? yield* findEnd(tapes, actedAt ?? 0, to) : null);
 }

@@ -6,6 +6,7 @@ import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/mo
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import type { Period } from '../runs/recorder.ts';
 import { deadlineAfter } from '../runs/run.ts';
 import {
   chooseBest,
@@ -43,14 +44,14 @@ function read(kernel: Kernel, until: Nanoseconds): Pausable<Reading> {
 }
 
 /** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
-function* readWithAndWithout(tape: Tape, from: Nanoseconds, isActed: boolean): Pausable<Readings> {
+function* readWithAndWithout(tape: Tape, { from, to }: Period, isActed: boolean): Pausable<Readings> {
   const start = yield* firstEventAt(tape, from);
   // Stuck work is sought only after a user's action: it needs the metrics.
   const setup: Setup = { ...tape.setup, folds: isActed ? 'metrics' : 'invariants', isUnwatched: false };
   const kernel = new Kernel(setup, (yield* tape.kernelAt(start))!.world);
   // The protocol's own timeouts may outlast a short scenario.
   const end = Math.max(deadlineAfter(from, tape.setup.scenario), isActed ? from + 2 * kernel.settling : 0);
-  const run = yield* read(kernel, end);
+  const run = yield* read(kernel, Math.min(to, end));
   const action = run.happenings.findIndex(({ source }) => source === 'action');
   if (action < 0) return [run];
   const { world } = (yield* tape.kernelAt(start))!;
@@ -98,17 +99,17 @@ function explainAction({ event: { input } }: Happening, { scenario }: Setup, isI
   return isIdle ? { why: changesNothing } : {};
 }
 
-/** @param isActed whether `from` is the time of a user's action */
+/** @param isActed whether the period begins with a user's action */
 export function* findByRule(
   tapes: readonly Tape[],
-  from: Nanoseconds,
+  period: Period,
   isActed: boolean,
   { sentences = {}, labels = {} }: FamilySteps,
   members?: ChangedMembers,
 ): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: Readings[] = [];
   for (const tape of tapes) {
-    const whole = yield* readWithAndWithout(tape, from, isActed);
+    const whole = yield* readWithAndWithout(tape, period, isActed);
     readings.push(members ? followMembers(whole, members) : whole);
   }
   const candidates = readings.map(([run, ...without], at) => {

@@ -267,6 +267,7 @@ export const suggestionSchema = object({
   at: v.exactOptional(v.union([time, soughtMoment])),
   do: v.exactOptional(list(lessonActionSchema, SUGGESTED_ACTIONS_MAX)),
   later: v.exactOptional(list(object({ after: time, do: interventionSchema }), SUGGESTED_ACTIONS_MAX)),
+  within: v.exactOptional(time),
   select: v.exactOptional(name),
   open: v.exactOptional(v.picklist(suggestedViews)),
   expect: v.exactOptional(list(v.union([expectationSchema, fact]), CONDITIONS_MAX)),

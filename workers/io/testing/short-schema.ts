@@ -144,6 +144,7 @@ function suggestion(label: JsonObject): JsonObject {
     at: { anyOf: [reference('duration'), { type: 'object' }] },
     do: oneOrList({ anyOf: [reference('event'), objectOf({ 'drop-message': name })] }),
     later: listOf({ type: 'object', required: ['after', 'do'] }),
+    within: reference('duration'),
     select: name,
     open: { enum: suggestedViews },
     expect: oneOrList({ anyOf: [{ type: 'string' }, { type: 'object' }] }),

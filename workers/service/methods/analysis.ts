@@ -22,7 +22,7 @@ export function analysisMethods(service: Service): Pick<Simulator, Method> {
     async consequence(run, branch, event) {
       const { findConsequence } = await loadAnalyses();
       const tape = runs.tape(run, branch);
-      return tape ? jobs.newest(`${run}/consequence`, Urgency.ahead, findConsequence(tape, event)) : null;
+      return tape ? jobs.newest(`${run}/consequence`, Urgency.consequence, findConsequence(tape, event)) : null;
     },
 
     async why(run, branch, event, missing) {

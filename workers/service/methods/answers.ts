@@ -13,6 +13,8 @@ import type { Branch, Run } from '../run.ts';
 import { resultOf, type Service } from './service.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 
+const loadBranches = () => import('../../analysis/answer/branches.ts');
+
 /** By the tape of the untouched run. */
 const preparedAnswers = new WeakMap<Tape, PreparedAnswer>();
 
@@ -78,7 +80,9 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
     const asksAboutChange = scenario.suggestion && changesRun(scenario.suggestion) && !scenario.opening.beside;
     // A user's code may block the worker.
     if (!asksAboutChange || algorithmCode(scenario) !== undefined || preparedAnswers.has(tape)) return;
-    const prepared = new (await import('../../analysis/answer/prepared.ts')).PreparedAnswer();
+    // The click should not wait for its code either.
+    const [{ PreparedAnswer }] = await Promise.all([import('../../analysis/answer/prepared.ts'), loadBranches()]);
+    const prepared = new PreparedAnswer();
     if (!isLatest() || !runs.tape(id, 0)) return;
     preparedAnswers.set(tape, prepared);
     await jobs.newest(`${id}/answer`, Urgency.idle, prepared.prepare(tape.setup));
@@ -96,7 +100,7 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
         if (number === 0) prepareAnswer(id, branch.tape).catch(() => {});
         return { ok: true, value: null };
       }
-      const { answerTapes, findAnswerStart } = await import('../../analysis/answer/branches.ts');
+      const { answerTapes, findAnswerStart } = await loadBranches();
       if (!isLatest()) return { ok: true, value: null };
       const found = baselines.map(({ tape, original }) => findAnswerStart(original, tape.setup, branch.tape.setup));
       const at = found.findIndex((from) => from !== null);

@@ -48,6 +48,8 @@ export type Suggestion = NamedSteps & {
   readonly do?: readonly LessonAction[];
   /** What follows some time `after` the actions, such as the end of a fault. */
   readonly later?: readonly { readonly after: Nanoseconds; readonly do: Intervention }[];
+  /** The answer is read at most this long after its figures begin to count. Default: at the end of the run. */
+  readonly within?: Nanoseconds;
   readonly select?: NodeId;
   readonly open?: (typeof suggestedViews)[number];
   /**
@@ -70,4 +72,12 @@ export function beginsAgain({ set, bugs, seed }: Suggestion): boolean {
 /** Whether a suggestion changes the run; false if the suggestion only opens a view or moves the playhead. */
 export function changesRun(suggestion: Suggestion): boolean {
   return beginsAgain(suggestion) || suggestion.do !== undefined || suggestion.without !== undefined;
+}
+
+/**
+ * The latest time at which the answer is read. Before its opening a run has not settled, and may take longer to react.
+ * @param from the time from which the answer's figures count
+ */
+export function answerLimit({ within = Infinity }: Suggestion, from: Nanoseconds, opening: Nanoseconds): Nanoseconds {
+  return from < opening ? Infinity : from + within;
 }

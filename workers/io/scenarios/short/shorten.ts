@@ -150,7 +150,7 @@ const writtenStep = (step: NamedStep): JsonObject => ({
 
 /** The short form has no second run, so of a suggestion that needs two runs only the action is left. */
 function writtenSuggestion(suggestion: Suggestion, { parameters }: Scenario, registry: Registry): JsonObject {
-  const { at, set, do: actions, steps, stepsBefore } = suggestion;
+  const { at, within, set, do: actions, steps, stepsBefore } = suggestion;
   const needsSecondRun = suggestion.in === 'B' || suggestion.compares;
   const settings = Object.fromEntries(parameters.map((parameter) => [parameter.name, parameter]));
   const write = (action: LessonAction): JsonObject =>
@@ -167,6 +167,7 @@ function writtenSuggestion(suggestion: Suggestion, { parameters }: Scenario, reg
     ...(stepsBefore && !needsSecondRun && { stepsBefore: stepsBefore.map(writtenStep) }),
     ...(set && { set: writtenSettings(settings, set) }),
     ...(typeof at === 'number' && { at: duration(at) }),
+    ...(within !== undefined && { within: duration(within) }),
     ...(actions && { do: actions.map(write) }),
   };
 }

@@ -74,7 +74,8 @@ function readSteps(reader: Reader, value: Json, key: string): JsonObject[] {
 function readEntry(key: string, value: Json, draft: Scenario, reader: Reader): Json {
   if (key === 'set') return readSet(reader, value, draft);
   if (key === 'steps' || key === 'stepsBefore') return readSteps(reader, value, key);
-  if (key === 'at' && !isObject(value)) return readNumber(reader, { type: 'duration' }, value, [KEY, key]) ?? 0;
+  const isTime = key === 'within' || (key === 'at' && !isObject(value));
+  if (isTime) return readNumber(reader, { type: 'duration' }, value, [KEY, key]) ?? 0;
   return LISTS.includes(key) ? itemsOf(value, []).map(([item]) => item) : value;
 }
 

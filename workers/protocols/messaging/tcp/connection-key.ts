@@ -21,7 +21,10 @@ export function connectionKey(peer: NodeId, port: number, peerPort: number): str
 
 /** The names of a connection's timers in its process. */
 export function timersOf(key: string): Readonly<Record<Timer, string>> {
-  return timers.get(key) ?? keep(timers, key, { patience: `patience:${key}`, acknowledge: `acknowledge:${key}`, wait: `wait:${key}` });
+  return (
+    timers.get(key) ??
+    keep(timers, key, { patience: `patience:${key}`, acknowledge: `acknowledge:${key}`, wait: `wait:${key}` })
+  );
 }
 
 /** The port on which every node listens. */

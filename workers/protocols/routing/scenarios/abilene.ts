@@ -26,6 +26,7 @@ export const abilene = routingScenario({
   },
   suggestion: {
     do: [{ kind: 'cut', link: 'DNVR-KSCY' }],
+    within: SECOND,
     answer: {
       en: 'Traffic goes through Houston instead. {lost} probes are lost, and the trip takes {tripMs} instead of {before.tripMs}.',
       zh: '流量改走 Houston。丢了 {lost} 个探测包，单程时间从 {before.tripMs} 变为 {tripMs}。',

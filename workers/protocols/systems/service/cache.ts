@@ -72,7 +72,10 @@ export function invalidated(cache: Cache, key: string, _self: Host): Cache {
 function without(cache: Cache, key: string): Cache {
   const entry = tableGet(cache.entries, key);
   if (!entry) return cache;
-  return cacheWith(cache, { entries: tableRemove(cache.entries, key), byUse: numberMapRemove(cache.byUse, entry.used) });
+  return cacheWith(cache, {
+    entries: tableRemove(cache.entries, key),
+    byUse: numberMapRemove(cache.byUse, entry.used),
+  });
 }
 
 function used(cache: Cache, key: string, expires: Nanoseconds | null): Cache {
