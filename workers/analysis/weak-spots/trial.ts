@@ -13,7 +13,7 @@ import { findEffect, isUnserved } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
 import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
-import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
+import { DURATION_STEP, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
 import { CauseFinder } from './system/cause.ts';
 import { isUpdating, withSpareNodes } from './system/faults.ts';
@@ -40,6 +40,8 @@ function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: N
   return startKernel(subject, interventions, copyWorld(settled.world));
 }
 
+const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;
+
 /** @param kernel paused one deadline after the repair */
 function awaitRecovery(
   kernel: Kernel,
@@ -51,7 +53,8 @@ function awaitRecovery(
   // Kafka, for one, waits 45 s for a consumer's session to end.
   const patience = Math.min(PATIENCE_MAX, PATIENCE + kernel.settling);
   let [backlogMax, disturbedUntil] = [0, repair];
-  for (let until = repair + Math.ceil(deadline / SECOND) * SECOND; ; until += SECOND) {
+  for (let waited = roundUp(deadline, DURATION_STEP); ; waited = roundUp(waited + 1, SECOND)) {
+    const until = repair + waited;
     const report = runUntil(kernel, until);
     const outages = outagesSince(report, from);
     const wellSince = recoveredAt(kernel, report, repair);

@@ -118,7 +118,7 @@ function tellRoom(self: Process, state: State, { peer, port, peerPort, sending }
 function forget(self: Process, state: State, key: string, { sending, peer }: Connection | Draft): State {
   const after = hangUp(self, state, key, peer, false);
   for (const { parcel } of numberMapValues(sending.pieces)) if (parcel) self.abandon(parcel);
-  for (const timer of Object.values(timersOf(key))) self.clearTimer(timer);
+  for (const timer of ['patience', 'acknowledge', 'wait'] as const) self.clearTimer(timersOf(key)[timer]);
   return { ...after, connections: tableRemove(after.connections, key) };
 }
 
