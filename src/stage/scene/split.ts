@@ -343,7 +343,7 @@ function sideBySide(
 /** Moves a note up or down, to the nearest place where it covers least. */
 function clearOf(box: Box, taken: readonly Box[], height: number): number {
   const covered = (y: number): number => taken.reduce((sum, other) => sum + overlap({ ...box, y }, other), 0);
-  return [-17, 17, -34, 34, -68, 68, -102, 102, -136, -170]
+  return [-16, 16, -32, 32, -64, 64, -96, 96, -128, -160]
     .map((shift) => box.y + shift)
     .filter((y) => y > 14 && y < height - 12)
     .reduce((best, y) => (covered(y) < covered(best) ? y : best), box.y);
