@@ -18,6 +18,8 @@ const FRAME = { width: 210, height: 62, row: 40 };
 /** With less room per node than this, no frames are drawn (px). */
 const PITCH_MIN = 13;
 const DISC_PITCH = 84;
+/** A trace may have more services, whose layout would block the page for seconds. */
+const PARTS_MAX = 100;
 /** The height of a region's name (px). */
 const REGION_HEAD = 21;
 
@@ -34,6 +36,7 @@ export function planTiers(
 ): LanePlan | null {
   if (scenario.topology.nodes.some(({ column }) => column === undefined)) return null;
   const { graph, nodesOf } = readParts(scenario);
+  if (graph.parts.length > PARTS_MAX) return null;
   const cards = placeInLayers(graph);
   const layers = [...new Set(cards.map(({ x }) => x))].sort((a, b) => a - b);
   const tiers = layers.map((x) => cards.filter((card) => card.x === x).flatMap(nodesOf));
