@@ -8,6 +8,7 @@ import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
 import { withoutSlowStart } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSameSequence } from '../../../../core/util/counts.ts';
+import { balancerWith } from '../copies.ts';
 import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
 import { exp, ln } from '../../../shared/variates.ts';
 
@@ -94,7 +95,7 @@ export function updateAvailableServers(
   const weights = ({ servers }: BalancerState): readonly number[] => now.open.map((index) => servers[index]!.weight);
   const isAsBefore = isSameSequence(now.open, before.open) && isSameSequence(weights(before), weights(after));
   const memory = isAsBefore ? after.memory : (policyOf(after.policy).anew?.(after.memory) ?? after.memory);
-  return syncPolicyMembers({ ...after, ...now, memory });
+  return syncPolicyMembers(balancerWith(after, { memory, ...now }));
 }
 
 /** Passes the servers that are up, backups included, to the policy, if the policy keeps state for each server. */

@@ -6,6 +6,7 @@
 import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { emptyNumberMap } from '../../../../core/util/number-map.ts';
+import { balancerWith, knownWith } from '../copies.ts';
 import { isEjected, updateAvailableServers, serverWeight } from './available.ts';
 import { handshakeWith } from './connecting.ts';
 import { noFails } from './fails.ts';
@@ -66,14 +67,14 @@ export function checkAll(self: Process, state: BalancerState): BalancerState {
   const number = state.checks + 1;
   const servers = state.servers.map((known, index) =>
     isChecked(self, state, known)
-      ? { ...(known.checked > 0 ? failed(self, known, index) : known), checked: number }
+      ? knownWith(known.checked > 0 ? failed(self, known, index) : known, { checked: number })
       : known,
   );
   for (const { server } of servers.filter((known) => isChecked(self, state, known))) {
     self.sendInBackground(server, { kind: 'HealthCheck', number });
   }
   planChecks(self, self.now, servers);
-  return updateAvailableServers(self, state, { ...state, servers, checks: number, checkedAt: self.now });
+  return updateAvailableServers(self, state, balancerWith(state, { servers, checks: number, checkedAt: self.now }));
 }
 
 function planCheck(self: Process, { index, checked, check }: Known): void {
@@ -137,22 +138,20 @@ export function checkAnswered(
   if (isBack) {
     self.note('balance.up', { node: self.id, server: index, target: self.config.servers[index]!, answers: streak });
   }
-  const after: Known = {
-    ...known,
+  const after = knownWith(known, {
     checked: 0,
     queue,
     streak: isBack ? 0 : streak,
     check: { at: self.now, hasPassed: true },
     ...(isBack && { healthy: true, since: self.now, changed: state.changes + 1 }),
-  };
+  });
   if (self.config.like !== 'generic') planCheck(self, after);
   // A passed health check ends an outlier ejection, even if requests still fail at that server (Envoy,
   // successful_active_health_check_uneject_host).
   const isPardoned = after.healthy && isEjected(after);
-  const heard: BalancerState = {
-    ...state,
+  const heard = balancerWith(state, {
     changes: state.changes + 1,
     servers: state.servers.with(index, isPardoned ? readmitServer(self, after, 'balance.readmit') : after),
-  };
+  });
   return isBack || isPardoned ? updateAvailableServers(self, state, heard) : heard;
 }

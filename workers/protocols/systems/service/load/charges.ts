@@ -50,7 +50,7 @@ function charge(byPlace: Table<Charge>, place: Place, time: Nanoseconds, failed:
 }
 
 /** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
-export function sample(before: Charges, locator: Locator): Charges {
+export function sample(before: Charges, locator: Locator, event = 0): Charges {
   const { worldView, time } = locator;
   let { byPlace } = before;
   let [held, most]: [Place | null, number] = [null, 0];
@@ -66,7 +66,7 @@ export function sample(before: Charges, locator: Locator): Charges {
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
-  return { ...before, byPlace, sampledAt: time, held };
+  return { byPlace, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
 }
 
 export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {
@@ -74,7 +74,7 @@ export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldV
   const hasFailed = event.effects.some(isFailure);
   if (!isDue && !hasFailed) return before;
   const locator = new Locator(worldView, event.time, times);
-  const sampled = isDue ? { ...sample(before, locator), nextEvent: event.event + locator.eventsToWait } : before;
+  const sampled = isDue ? sample(before, locator, event.event) : before;
   if (!hasFailed) return sampled;
   const tracer = new FailureTracer(sampled, event, locator);
   const byPlace = tracer.trace().reduce((table, place) => charge(table, place, 0, 1), sampled.byPlace);

@@ -27,9 +27,10 @@ export type Place = {
 
 /** A place as a node that calls it sees it. */
 export function reachedFrom(node: NodeId, place: Place): Place {
-  const { via, reason } = place;
+  const { part, reason, caller, via, blocked } = place;
   if (reason === 'usual' || node === place.node) return place;
-  return { ...place, via: via.includes(node) ? via.slice(via.indexOf(node)) : [node, ...via] };
+  const way = via.includes(node) ? via.slice(via.indexOf(node)) : [node, ...via];
+  return { part, node: place.node, reason, caller, via: way, blocked };
 }
 
 /** A request as its caller knows it. `at`: when it was sent. */
