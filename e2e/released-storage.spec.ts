@@ -75,9 +75,13 @@ async function expectAllKept(page: Page, snapshot: Snapshot): Promise<void> {
   }
 }
 
-test('82bbd4d8: two runs and a system from a file are in the gallery, and open as they were left', async ({ page }) => {
-  await expectAllKept(page, snapshotsOf('82bbd4d8')[0]!);
-});
+for (const release of ['82bbd4d8', 'ef13a826']) {
+  test(`${release}: two runs and a system from a file are in the gallery, and open as they were left`, async ({
+    page,
+  }) => {
+    await expectAllKept(page, snapshotsOf(release)[0]!);
+  });
+}
 
 test('2c2a2b5d: a run of every family, a drawing and two files are in the gallery, and open as they were left', async ({
   page,

@@ -1,6 +1,7 @@
 // What the releases saved keeps opening. The fixtures were written by the releases themselves and are never written
 // again. In each of their runs, with seed 7, a link was cut and then a node crashed.
 import { describe, expect, test } from 'vitest';
+import { withoutSuggestion, type Scenario } from '../core/model/scenario.ts';
 import { catalog, registry } from '../protocols/registry.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { decodeText } from './text/decode.ts';
@@ -9,8 +10,28 @@ import { openRecording, openScenario, fixture } from './testing/read.ts';
 
 const textOf = (name: string): string => decodeText(fixture(name)).trim();
 const read = (link: string) => readLink(link, catalog);
+
 /** A link has today's wording of its scenario, and a file has its own. */
-const anyWording = { text: expect.any(Object) };
+function withoutWording(scenario: Scenario) {
+  const { text: _text, source, ...rest } = withoutSuggestion(scenario);
+  const { title: _title, watch: _watch, try: _try, ...document } = source?.document ?? {};
+  return { ...rest, source: source && { ...source, document } };
+}
+
+const ofTwelveFamilies = [
+  'routing-policies-two-outcomes',
+  'balance-round-robin',
+  'raft-small',
+  'paxos-round',
+  'message-chunks',
+  'broker-zeromq-linger',
+  'commit-count',
+  'coordination-session',
+  'application-fast-clock',
+  'system-metastable',
+  'algorithm-lamport-clocks',
+  'maelstrom-lost-message',
+];
 
 /** Each release with the revision of its scenarios, and one scenario of each family that it had. */
 const releases = [
@@ -30,24 +51,9 @@ const releases = [
       'application-fast-clock',
     ],
   },
-  {
-    folder: 'release-1.0',
-    revision: expect.any(Number),
-    saved: [
-      'routing-policies-two-outcomes',
-      'balance-round-robin',
-      'raft-small',
-      'paxos-round',
-      'message-chunks',
-      'broker-zeromq-linger',
-      'commit-count',
-      'coordination-session',
-      'application-fast-clock',
-      'system-metastable',
-      'algorithm-lamport-clocks',
-      'maelstrom-lost-message',
-    ],
-  },
+  { folder: 'release-0.3', revision: expect.any(Number), saved: ofTwelveFamilies },
+  { folder: 'release-0.4', revision: expect.any(Number), saved: ofTwelveFamilies },
+  { folder: 'release-1.0', revision: expect.any(Number), saved: ofTwelveFamilies },
 ];
 
 describe.each(releases)('$folder', ({ folder, revision, saved }) => {
@@ -77,23 +83,22 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
     const recording = openRecording(id, fixture(`${folder}/${id}.json`), registry);
     expect(recording).toMatchObject(written);
     const linked = (await read(links.get(id)!)).scenario;
-    // A scenario in the short form has its title in its source too.
-    const title = { en: linked.text.en.title, zh: linked.text.zh.title };
-    const { source } = recording.scenario;
-    const retitled = source && { ...source, document: { ...source.document, title } };
-    expect(linked).toEqual({ ...recording.scenario, ...anyWording, source: retitled });
+    expect(withoutWording(linked)).toEqual(withoutWording(recording.scenario));
   });
 
   test.each(saved)('the scenario file of %s loses nothing', (id) => {
     const file = `${folder}/${id}.scenario.json`;
-    expect(openScenario(id, fixture(file), registry)).toEqual(JSON.parse(textOf(file)));
+    const written = JSON.parse(textOf(file));
+    // A system of 0.3.0 keeps TCP, which was the default then.
+    if (folder === 'release-0.3' && written.family === 'system') written.source.document.transport = 'tcp';
+    expect(openScenario(id, fixture(file), registry)).toEqual(written);
   });
 });
 
 test('a link and a file of one run stay one run after their built-in scenario has changed', async () => {
   const linked = await read(textOf('release-0.1/old-retry-storm.link'));
   const saved = openRecording('file', fixture('release-0.1/old-retry-storm.recording.json'), registry);
-  expect(linked.scenario).toEqual({ ...saved.scenario, ...anyWording });
+  expect(withoutWording(linked.scenario)).toEqual(withoutWording(saved.scenario));
   expect(linked.scenario.processes[0]?.config['attemptTimeout']).toBe(300_000_000);
 });
 
