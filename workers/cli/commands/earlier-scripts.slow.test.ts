@@ -1,4 +1,4 @@
-// Command lines that worked with 0.3.0 still do, or say what has changed.
+// Command lines that worked with earlier releases still do, or say what has changed.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { say, temporaryFile } from '../testing/terminal.ts';
@@ -102,4 +102,13 @@ test('a recording of 0.3.0 with a delayed packet and a restart says why it plays
   expect([replayed.changed, (await run(file)).codes]).toEqual([['network'], ['network-changed']]);
   const today = readFileSync(file, 'utf8').replace(replayed.recorded, replayed.digest);
   expect((await run(temporaryFile('today.json', today))).codes).toEqual([]);
+});
+
+test.each(['0.1', '0.2'])('a shard of a hunt of %s.0 is merged with the recording of its failure', async (release) => {
+  const file = `workers/io/fixtures/release-${release}/hunt-shard.json`;
+  const { violations, recording } = JSON.parse(readFileSync(file, 'utf8'));
+  const { netsplit: _version, ...written } = recording;
+  const { status, out, error } = await say(['hunt', '--json', '--merge', file]);
+  expect([status, error]).toEqual([1, '']);
+  expect(JSON.parse(out)).toMatchObject({ violations, recording: written });
 });

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import type { Recording } from '../../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
-import { recordingSchema } from '../../../io/recordings/recording-schema.ts';
 import { readRecording } from '../../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../../io/text/validate.ts';
 import { readFile } from '../../system/input.ts';
@@ -45,8 +44,8 @@ const schema = object({
   sometimes: v.exactOptional(v.record(v.string(), whole)),
   seconds: amount,
   seedsPerSecond: amount,
-  /** The recording of the failure with the lowest seed. */
-  recording: v.nullable(recordingSchema),
+  /** The recording of the failure with the lowest seed, or null. `readRecording` migrates and checks it. */
+  recording: json,
   /** The key steps of that recording. */
   story: v.exactOptional(
     list(
@@ -63,7 +62,7 @@ export type HuntResult = Omit<Document, 'recording'> & { readonly recording: Rec
 export function readResult(file: string, registry: Registry): HuntResult {
   return readFile(file, (_, bytes) => {
     const document = validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a hunt');
-    return { ...document, recording: document.recording && readRecording(document.recording, registry) };
+    return { ...document, recording: document.recording === null ? null : readRecording(document.recording, registry) };
   });
 }
 
