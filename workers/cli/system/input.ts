@@ -47,7 +47,7 @@ function fileError(file: string, error: unknown): CommandError {
 }
 
 /** An error with the name of the file in which it arose. */
-function inFileError(file: string, error: unknown): unknown {
+export function inFileError(file: string, error: unknown): unknown {
   // A mistake in an algorithm names its file and line.
   if (error instanceof InputError && 'place' in error.args && error.key.startsWith('code.')) return error;
   if (error instanceof InputError || error instanceof CommandError) {

@@ -3,11 +3,11 @@ import * as v from 'valibot';
 import type { Recording } from '../../../service/contract.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
-import { readRecording } from '../../../io/recordings/recording.ts';
+import { loadRecording } from '../../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../../io/text/validate.ts';
-import { readFile } from '../../system/input.ts';
+import { inFileError, readFile } from '../../system/input.ts';
 import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
-import type { Registry } from '../../../core/model/protocol.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
 
 const names = list(name, 100);
 
@@ -44,7 +44,7 @@ const schema = object({
   sometimes: v.exactOptional(v.record(v.string(), whole)),
   seconds: amount,
   seedsPerSecond: amount,
-  /** The recording of the failure with the lowest seed, or null. `readRecording` migrates and checks it. */
+  /** The recording of the failure with the lowest seed, or null. `loadRecording` migrates and checks it. */
   recording: json,
   /** The key steps of that recording. */
   story: v.exactOptional(
@@ -59,11 +59,16 @@ type Document = v.InferOutput<typeof schema>;
 export type HuntResult = Omit<Document, 'recording'> & { readonly recording: Recording | null };
 
 /** @throws CommandError that names the file */
-export function readResult(file: string, registry: Registry): HuntResult {
-  return readFile(file, (_, bytes) => {
-    const document = validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a hunt');
-    return { ...document, recording: document.recording === null ? null : readRecording(document.recording, registry) };
-  });
+export async function readResult(file: string, catalog: Catalog): Promise<HuntResult> {
+  const document = readFile(file, (_, bytes) =>
+    validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a hunt'),
+  );
+  if (document.recording === null) return { ...document, recording: null };
+  try {
+    return { ...document, recording: await loadRecording(document.recording, catalog) };
+  } catch (error) {
+    throw inFileError(file, error);
+  }
 }
 
 /**

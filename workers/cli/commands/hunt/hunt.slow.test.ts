@@ -112,6 +112,12 @@ describe('shares', () => {
     expect(timeless(merged)).toEqual({ ...timeless(whole), shardCount: 3, shards: [1, 2, 3] });
   });
 
+  test('of one’s own algorithm keep the recording of their failure', async () => {
+    const share = await result('examples/election.js', '--seeds', '1..20', '--bail');
+    expect(share.recording).not.toBeNull();
+    expect(await result('--merge', temporaryFile('share.json', JSON.stringify(share)))).toEqual(share);
+  });
+
   test('may be larger than 20 MB', async () => {
     const share = JSON.stringify(await result(...quickRing, '--seeds', '1'));
     expect((await say(['hunt', '--merge', temporaryFile('large.json', share.padEnd(21_000_000))])).status).toBe(0);

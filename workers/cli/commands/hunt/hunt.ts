@@ -231,8 +231,10 @@ function countText(violations: HuntResult['violations']): string {
     : '0';
 }
 
-function mergedFiles(files: readonly string[], registry: Registry): HuntResult {
-  return merged(files.map((file) => [file, readResult(file, registry)] as const));
+async function mergedFiles(files: readonly string[], catalog: Catalog): Promise<HuntResult> {
+  const results = [];
+  for (const file of files) results.push([file, await readResult(file, catalog)] as const);
+  return merged(results);
 }
 
 /** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
@@ -247,7 +249,7 @@ export async function hunt(
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const context = createContext(terminal, newWorkerPool);
   const result = options.merge
-    ? mergedFiles(options.merge, await catalog.registry())
+    ? await mergedFiles(options.merge, catalog)
     : await hunted(name ?? '', options, catalog, context);
   try {
     if (options.out !== undefined && result.recording) {
