@@ -9,22 +9,29 @@ import type { Cache, Process } from './state.ts';
 /** After this many requests for each key that fits, hardly a key is left that was never asked for. */
 const REQUESTS_PER_KEY = 10;
 const PREFILL_REQUESTS_MAX = 300_000;
-const AGES = 1_000_000;
+const STEPS = 1_000_000;
+
+const drawShare = (self: Process, purpose: string, ago: number): number => self.draw([purpose, ago], STEPS) / STEPS;
 
 export function startCache(self: Process): Cache {
   const { config } = self;
   const { prefill, caches, size, ttl } = config;
-  if (!prefill || self.monotonic > 0) return emptyCache;
-  const { prefix, keys, skew, rate, writes } = prefill;
-  const requests = Math.min(PREFILL_REQUESTS_MAX, REQUESTS_PER_KEY * Math.min(keys, size * caches.length));
+  const rate = prefill.reduce((sum, kind) => sum + kind.rate, 0);
+  if (rate === 0 || self.monotonic > 0) return emptyCache;
+  const needed = prefill
+    .filter((kind) => kind.rate > 0 && kind.writes < 1)
+    .map((kind) => Math.ceil(REQUESTS_PER_KEY * Math.min(kind.keys, size * caches.length) * (rate / kind.rate)));
+  const requests = Math.min(PREFILL_REQUESTS_MAX, Math.max(...needed));
   const running = caches.filter((node) => !config.standby.includes(node));
   const seen = new Set<string>();
   let cache = emptyCache;
   for (let ago = requests; ago > 0; ago--) {
+    let left = rate * drawShare(self, 'prefill kind', ago);
+    const { prefix, keys, skew, writes } = prefill.find((kind) => (left -= kind.rate) < 0)!;
     const key = `${prefix}-${zipfRank(keys, skew, (n, below) => self.draw(['prefill', ago, n], below))}`;
     if (ownerOf(key, running, config.hashing) !== self.id) continue;
     // A key's first entry gets a random age, or a long time to live would end for all keys together, after the run.
-    const age = seen.has(key) ? 0 : (ttl * self.draw(['prefill age', ago], AGES)) / AGES;
+    const age = seen.has(key) ? 0 : ttl * drawShare(self, 'prefill age', ago);
     seen.add(key);
     const host = { config, monotonic: -Math.ceil(age + (ago * SECOND) / rate) };
     const found = lookedUp(cache, key, host);

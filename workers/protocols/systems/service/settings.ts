@@ -111,7 +111,7 @@ const prefillFields = {
   prefix: { type: 'text' },
   keys: { type: 'integer', minimum: 1, maximum: 1_000_000_000 },
   skew: { type: 'number', minimum: 0, maximum: 5 },
-  rate: { type: 'number', minimum: 1 },
+  rate: { type: 'number', minimum: 0 },
   writes: { type: 'number', minimum: 0, maximum: 1 },
 } as const;
 
@@ -269,7 +269,7 @@ export const serviceSettings = {
 
   ...cacheSettings,
   /** A cache begins the run as these earlier requests would have left it. After a restart it is empty. */
-  prefill: { type: 'object', fields: prefillFields, default: null, isAdded: true },
+  prefill: { type: 'object', list: true, fields: prefillFields, default: [], isAdded: true },
 } as const satisfies Settings;
 
 /** The request that a user can make of clients: send one request now. */

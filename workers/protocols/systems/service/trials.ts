@@ -10,6 +10,7 @@ import { CACHE_GET } from './cache.ts';
 import { workingInstances } from './load/parts.ts';
 import { serviceSettings } from './settings.ts';
 import type { Config, Step } from './state.ts';
+import { listWaysToCache } from './ways-to-cache.ts';
 
 function withLongerWork(step: Step, factor: number): Step {
   const { work, percentiles } = step;
@@ -57,20 +58,38 @@ function readRate(caches: readonly NodeId[], { worldView, length }: PilotRun): n
   );
 }
 
-/** A cache without keys of its own gets those of the busiest clients. One whose misses cost nothing stays empty. */
+/** The requests that each part of clients or consumers sends to a cache. Only their proportions are right. */
+function listRequests(cache: string, configs: ReadonlyMap<NodeId, Config>, pilot: PilotRun | null): Config['prefill'] {
+  const origins = [...configs].filter(([node, { clients, consumes }]) => consumes || clients.includes(node));
+  const byPart = new Map(origins.map(([node, { part }]) => [part, node]));
+  const producer = origins.find(([, { consumes }]) => !consumes)?.[1];
+  return [...byPart].flatMap(([part, node]) => {
+    const config = configs.get(node)!;
+    const hasOwnRate = !config.consumes && config.users === 0 && config.trace.length === 0;
+    const rate = hasOwnRate ? peakRate(config) : (loadOf(part, pilot)?.rate ?? 1);
+    // A message is a write, and may keep the key of its producer.
+    const [writes, keyed] = config.consumes ? [1, config.keys > 0 ? config : producer] : [config.writes, config];
+    return listWaysToCache(cache, node, configs).flatMap(({ share, sets }) => {
+      const [prefix, { keys = 0, skew = 0 } = {}] = sets.keys === undefined ? ['user', keyed] : ['key', sets];
+      return keys > 0 ? { prefix, keys, skew, rate: share * rate, writes: Number(sets.write ?? writes) } : [];
+    });
+  });
+}
+
+/** A cache whose misses cost nothing stays empty. */
 function fillCache(
   { part, caches, calls: onMiss }: Config,
-  all: readonly Config[],
+  configs: ReadonlyMap<NodeId, Config>,
   pilot: PilotRun | null,
 ): JsonObject | null {
-  const call = all
-    .flatMap(({ calls }) => calls)
-    .find((each) => each.part === part && (onMiss.length > 0 || each.endpoint === CACHE_GET));
-  const [busiest] = all.filter(({ clients }) => clients.length > 0).sort((a, b) => peakRate(b) - peakRate(a));
-  if (!call || !busiest) return null;
-  const [prefix, { keys = 0, skew = 0 }] = call.keys === undefined ? ['user', busiest] : ['key', call];
-  const rate = Math.ceil(pilot ? readRate(caches, pilot) / (1 - busiest.writes || 1) : peakRate(busiest));
-  return keys > 0 && rate > 0 ? { prefill: { prefix, keys, skew, rate, writes: busiest.writes } } : null;
+  const isAside = ({ calls }: Config) => calls.some((call) => call.part === part && call.endpoint === CACHE_GET);
+  if (onMiss.length === 0 && ![...configs.values()].some(isAside)) return null;
+  const requests = listRequests(part, configs, pilot);
+  const reads = requests.reduce((sum, { rate, writes }) => sum + rate * (1 - writes), 0);
+  if (reads === 0) return null;
+  const factor = pilot ? readRate(caches, pilot) / reads : 1;
+  const prefill = requests.map((each) => ({ ...each, rate: Math.ceil(100 * factor * each.rate) / 100 }));
+  return factor > 0 ? { prefill } : null;
 }
 
 function warmSettings(
@@ -83,7 +102,7 @@ function warmSettings(
   const { clients, curve, caches, autoscaling, instances, standby, warmUp } = config;
   if (clients.includes(node) && curve.length > 1) return { curve: [{ at: 0, rate: peakRate(config) }] };
   if (start === 'cold') return null;
-  if (caches.includes(node)) return fillCache(config, [...configs.values()], pilot);
+  if (caches.includes(node)) return fillCache(config, configs, pilot);
   if (start && autoscaling) return { autoscaling: { ...autoscaling, min: autoscaling.max } };
   if (start && warmUp > 0 && standby.includes(node)) return { warmUp: 0 };
   const scaled = configs.get(instances[0] ?? '');
