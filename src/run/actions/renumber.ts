@@ -13,17 +13,30 @@ const LINK_KEYS = ['cut', 'restore', 'heal', 'set-link', 'add-link', 'remove-lin
 /** NaN for a single instance, a monitor and a control plane. */
 export const numberOf = ({ id, part }: Instance): number => Number(/-(\d+)$/.exec(id.slice(part.length))?.[1]);
 
+/** @param gone the numbers that its part loses */
+function newIdOf(instance: Instance, gone: readonly number[], { document, kinds }: ShortForm): string {
+  const part = (document['parts'] as JsonObject)[instance.part] as JsonObject;
+  const count = part[kinds.find(({ name }) => name === part['is'])?.countedBy ?? 'count'];
+  const isSingle = (isObject(count) ? count['max'] : count) === 1;
+  const old = numberOf(instance);
+  // A single server has no monitor.
+  if (!old) return isSingle ? '' : instance.id;
+  if (gone.includes(old)) return '';
+  const number = old - gone.filter((each) => each < old).length;
+  return instance.id.replace(/-\d+$/, isSingle && number === 1 ? '' : `-${number}`);
+}
+
 /** @param form the old instances, and the document with the new counts */
 export function renumber(form: ShortForm, removed: readonly Instance[], links: readonly LinkSpec[]): Renumbered {
   const ids = new Map<string, string>();
-  for (const instance of form.instances.filter(numberOf)) {
+  for (const instance of form.instances) {
     const gone = removed.filter(({ part }) => part === instance.part).map(numberOf);
-    if (gone.length === 0) continue;
-    const { brokers, count = brokers } = (form.document['parts'] as JsonObject)[instance.part] as JsonObject;
-    const number = numberOf(instance) - gone.filter((each) => each < numberOf(instance)).length;
-    const isSingle = number === 1 && (isObject(count) ? count['max'] : count) === 1;
-    const id = gone.includes(numberOf(instance)) ? '' : instance.id.replace(/-\d+$/, isSingle ? '' : `-${number}`);
+    const id = gone.length === 0 || instance.isControlPlane ? instance.id : newIdOf(instance, gone, form);
     if (id !== instance.id) ids.set(instance.id, id);
+  }
+  for (const { region } of removed) {
+    const isEmpty = form.instances.every((each) => each.region !== region || ids.get(each.id) === '');
+    if (region !== null && isEmpty) ids.set(region, '');
   }
   for (const link of links) {
     const ends = link.ends.map((end) => ids.get(end) ?? end);
@@ -40,7 +53,7 @@ function follow(value: Json, key: string, ids: Renumbered, nodes: readonly NodeI
     const entries = Object.entries(value).map(([name, inner]) => [name, follow(inner, name, ids, nodes)]);
     const left = entries.filter(([, inner]) => inner !== undefined);
     // An event or a link goes as a whole, and a section loses only its entry.
-    return left.length === entries.length || (['', 'links', 'opening'].includes(key) && !value['ends'])
+    return left.length === entries.length || (['', 'links', 'opening', 'suggestion'].includes(key) && !value['ends'])
       ? Object.fromEntries(left)
       : undefined;
   }
@@ -54,7 +67,8 @@ function follow(value: Json, key: string, ids: Renumbered, nodes: readonly NodeI
 function keepRegions(part: Json, instances: readonly Instance[], ids: Renumbered): Json {
   if (!isObject(part) || !Array.isArray(part['region'])) return part;
   const given = part['region'];
-  const region = instances.flatMap(({ id }, at) => (lookUp(ids, id) === '' ? [] : given[at % given.length]));
+  const placed = instances.slice(0, instances.findLastIndex(numberOf) + 1);
+  const region = placed.flatMap(({ id }, at) => (lookUp(ids, id) === '' ? [] : given[at % given.length]));
   return region.every((each, at) => each === given[at % given.length]) ? part : { ...part, region };
 }
 

@@ -102,3 +102,26 @@ test('Remove on a control plane takes no instance', async () => {
   const { says } = await change(shop({ deregisterAfter: '5s' }), remove('api-control'));
   expect(says).toMatchObject({ key: 'members.last' });
 });
+
+test('the shards of a database stay in their regions when their monitors go', async () => {
+  const before = shop({ is: 'database', count: 2, shards: 2, region: ['a', 'b', 'c'] });
+  const { nodes } = expandShort(before, registry).scenario.topology;
+  const { topology } = await change(before, remove('api-1-1'));
+  const regions = nodes.flatMap(({ id, region }) => (/^api-\d-2$/.test(id) ? region : []));
+  expect(regions).toEqual(['b', 'b']);
+  expect(topology.nodes.flatMap(({ id, region }) => (id === 'users' ? [] : region))).toEqual(regions);
+});
+
+test('the last instance of a region takes the events of that region along', async () => {
+  const before = shop({ region: ['a', 'b', 'c'] }, { events: [{ at: '1s', crash: 'a' }] });
+  expect((await change(before, remove('api-1'))).source!.document).toEqual(shop({ count: 2, region: ['b', 'c'] }));
+});
+
+test('a suggestion loses only its entry that names the removed instance', async () => {
+  const before = shop(
+    {},
+    { try: 'What if?', suggestion: { do: { crash: 'api-3' }, select: 'api-1', answer: 'This.' } },
+  );
+  const { source } = await change(before, remove('api-1'));
+  expect(source!.document['suggestion']).toEqual({ do: { crash: 'api-2' }, answer: 'This.' });
+});

@@ -29,9 +29,9 @@ test('a suggestion is written like events, and is judged beside the run without 
 
 test('`within` ends the comparison that long after the action', () => {
   const { scenario } = read(
-    '{ at: 1s, within: 500ms, do: { crash: n1 }, answer: It goes on., expect: leaderElections > 0 }',
+    '{ at: 500ms, within: 1s, do: { crash: n1 }, answer: It goes on., expect: leaderElections > 0 }',
   );
-  expect(finish(answerSuggestion({ scenario, registry }))).toMatchObject({ from: SECOND, until: 1.5 * SECOND });
+  expect(finish(answerSuggestion({ scenario, registry }))).toMatchObject({ from: 0.5 * SECOND, until: 1.5 * SECOND });
 });
 
 test.each(builtinScenarios.filter(({ suggestion }) => suggestion?.within))(

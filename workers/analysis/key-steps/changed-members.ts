@@ -1,7 +1,7 @@
 /** A run that begins again with more or fewer members has no action to tell, so its steps follow those members. */
 import type { Setup } from '../../core/kernel/world.ts';
 import { findKind } from '../../core/model/members.ts';
-import { partOfNode, retargetNode } from '../../core/model/retarget.ts';
+import { partOfInstance, retargetNode } from '../../core/model/retarget.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Reading } from './happenings.ts';
 
@@ -19,7 +19,7 @@ function groupNodes({ scenario, registry }: Setup) {
   const isSystem = scenario.source?.document['parts'] !== undefined;
   return scenario.topology.nodes.map(({ id }) => ({
     id,
-    group: isSystem ? partOfNode(id, scenario) : kindsOf(id).join(),
+    group: isSystem ? partOfInstance(id, scenario) : kindsOf(id).join(),
   }));
 }
 

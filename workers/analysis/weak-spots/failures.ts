@@ -11,7 +11,7 @@ import { isSameSequence } from '../../core/util/counts.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { viewsOf } from '../runs/facts.ts';
 import { answerWithErrors, listPartFailures, type Actions } from './system/faults.ts';
-import { partOfNode, type Target } from './system/owners.ts';
+import { findPart, type Target } from './system/owners.ts';
 
 type Listed = Actions & { readonly failure: Target };
 
@@ -47,7 +47,7 @@ const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { p
 /** The packets so far on the links of a failure's target and of its equals. */
 export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }: Target): number {
   const nameAt = ({ id, region }: NodeSpec) =>
-    kind === 'part' ? partOfNode(setup.scenario, id) : kind === 'region' ? region : id;
+    kind === 'part' ? findPart(setup.scenario, id) : kind === 'region' ? region : id;
   const namesOf = ({ spec, ends }: LinkRecord) =>
     kind === 'link' ? [spec.id] : ends.map((end) => nameAt(world.nodes[end]!.spec));
   const links = world.links.filter((link) => namesOf(link).some((name) => name === target || alike.includes(name!)));

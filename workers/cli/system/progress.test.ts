@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { describeProgress } from '../commands/sweep/sweep.ts';
 import { catalog } from '../../protocols/registry.ts';
 import { netsplit } from '../command.ts';
 import { progressLine } from './progress.ts';
@@ -81,4 +82,9 @@ test.each([
   const terminal = { write: () => undefined, fail: () => undefined, progress: (text: string) => texts.push(text) };
   expect(await netsplit([command, ...args()], terminal, catalog)).toBe(0);
   expect(texts.at(-1)).toMatch(last);
+});
+
+test('a sweep of many minutes says how long it has left, and names --shard', () => {
+  expect(describeProgress(10, 110, 1000)).toBe('10 of 110 runs');
+  expect(describeProgress(10, 110, 60_000)).toMatch(/about 10 min left; --shard/);
 });

@@ -4,5 +4,5 @@ export const belongsTo = (node: string, part: string): boolean =>
 
 /** A node of none of these parts counts as a part itself. */
 export function partOfNode(node: string, parts: readonly string[]): string {
-  return parts.includes(node) ? node : (parts.find((part) => belongsTo(node, part)) ?? node);
+  return parts.filter((part) => belongsTo(node, part)).sort((a, b) => b.length - a.length)[0] ?? node;
 }

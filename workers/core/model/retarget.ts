@@ -25,17 +25,18 @@ export function retargetPart(name: string, [from, to]: Designs): string | undefi
     .find((other) => !Object.hasOwn(before, other) && isSameJson(before[name], after[other]));
 }
 
-/** The instances of `api` are `api-1`, `api-2` and so on, and a single one is `api`. */
-export function partOfNode(node: NodeId, scenario: Scenario): string {
+/** The instances of `api` are `api-1`, or `api-1-2` in a shard, and a single one is `api`. */
+export function partOfInstance(node: NodeId, scenario: Scenario): string {
   const parts = partsOf(scenario);
-  return [node, node.replace(/-\d+$/, '')].find((name) => Object.hasOwn(parts, name)) ?? node;
+  const names = [node, node.replace(/-\d+$/, ''), node.replace(/-\d+-\d+$/, '')];
+  return names.find((name) => Object.hasOwn(parts, name)) ?? node;
 }
 
 /** The same instance of the same part. A node without a counterpart keeps its id. */
 export function retargetNode(node: NodeId, designs: Designs): NodeId {
   const given = lookUp(designs[2] ?? {}, node);
   if (given !== undefined) return given;
-  const own = partOfNode(node, designs[0]);
+  const own = partOfInstance(node, designs[0]);
   const part = retargetPart(own, designs);
   if (part === undefined) return node;
   const suffix = node.slice(own.length);
@@ -57,7 +58,7 @@ function retargetLink(link: LinkId, designs: Designs): LinkId {
 }
 
 function linksBetween(parts: readonly string[], scenario: Scenario): LinkId[] {
-  const partsAt = ({ ends }: LinkSpec): string[] => ends.map((end) => partOfNode(end, scenario));
+  const partsAt = ({ ends }: LinkSpec): string[] => ends.map((end) => partOfInstance(end, scenario));
   return scenario.topology.links.filter((link) => areSameEnds(partsAt(link), parts)).map(({ id }) => id);
 }
 
@@ -76,7 +77,7 @@ function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
   // Many cuts lie between the same two parts, whose links are searched only once.
   const isWhole = new Map<string, boolean>();
   const moved = cuts.flatMap((cut) => {
-    const parts = findLink(cut.link, from)?.ends.map((end) => partOfNode(end, from)) ?? [];
+    const parts = findLink(cut.link, from)?.ends.map((end) => partOfInstance(end, from)) ?? [];
     const pair = JSON.stringify(parts);
     if (isWhole.get(pair)) return [];
     if (!isWhole.has(pair)) {
@@ -104,7 +105,7 @@ export function retarget(action: Intervention, designs: Designs): Intervention {
 
 function serversIn(region: string, scenario: Scenario): NodeId[] {
   return scenario.topology.nodes.flatMap((node) => {
-    const part = partsOf(scenario)[partOfNode(node.id, scenario)];
+    const part = partsOf(scenario)[partOfInstance(node.id, scenario)];
     return node.region === region && (isObject(part) ? part['is'] : part) !== 'clients' ? node.id : [];
   });
 }

@@ -6,6 +6,7 @@ import { summaryFields } from '../../core/model/headline.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { stageViewKinds } from '../../core/model/presentation/stage-view.ts';
 import { suggestedViews } from '../../core/model/presentation/suggestion.ts';
+import { SECOND } from '../../core/model/time.ts';
 import { dropMessage, fact, inEachLanguage, soughtMoment, words } from './condition-schema.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/limits.ts';
 import {
@@ -267,7 +268,8 @@ export const suggestionSchema = object({
   at: v.exactOptional(v.union([time, soughtMoment])),
   do: v.exactOptional(list(lessonActionSchema, SUGGESTED_ACTIONS_MAX)),
   later: v.exactOptional(list(object({ after: time, do: interventionSchema }), SUGGESTED_ACTIONS_MAX)),
-  within: v.exactOptional(time),
+  // No work is late sooner.
+  within: v.exactOptional(v.pipe(time, v.minValue(SECOND))),
   select: v.exactOptional(name),
   open: v.exactOptional(v.picklist(suggestedViews)),
   expect: v.exactOptional(list(v.union([expectationSchema, fact]), CONDITIONS_MAX)),

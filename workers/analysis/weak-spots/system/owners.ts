@@ -1,5 +1,6 @@
 /** The parts to which nodes and links belong, and the failures that a scenario accepts. */
 import type { Failure } from '../../../core/contract/weak-spots.ts';
+import { partOfNode } from '../../../core/model/part-names.ts';
 import { objectIn } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -9,12 +10,11 @@ export type Target = Omit<Failure, 'parts' | 'accepted'>;
 
 const partsIn = ({ source }: Scenario) => objectIn(source?.document['parts']);
 
-/** A part's nodes are called `db`, `db-1`, `db-1-2`, `db-monitor` or `db-control`. Undefined outside a system. */
-export function partOfNode(scenario: Scenario, node: NodeId): string | undefined {
-  const owns = (part: string): boolean => `${node}-`.startsWith(`${part}-`);
-  return Object.keys(partsIn(scenario))
-    .filter(owns)
-    .sort((a, b) => b.length - a.length)[0];
+/** Undefined outside a system. */
+export function findPart(scenario: Scenario, node: NodeId): string | undefined {
+  const parts = Object.keys(partsIn(scenario));
+  const part = partOfNode(node, parts);
+  return parts.includes(part) ? part : undefined;
 }
 
 function endsOf({ topology }: Scenario, link: string): readonly NodeId[] {
@@ -26,7 +26,7 @@ function isAccepted(scenario: Scenario, kind: Failure['kind'], target: string): 
   const accepted = readAccepted(scenario.source?.document['accept']);
   const isListed = (name: string): boolean => accepted.includes(name);
   if (isListed(target) || kind === 'region' || accepted.length === 0) return isListed(target);
-  const namesOf = (node: NodeId): string[] => [node, partOfNode(scenario, node) ?? node];
+  const namesOf = (node: NodeId): string[] => [node, findPart(scenario, node) ?? node];
   if (kind !== 'link') return namesOf(target).some(isListed);
   const [from = [], to = []] = endsOf(scenario, target).map(namesOf);
   const isFromClients = objectIn(partsIn(scenario)[from[1] ?? ''])['is'] === 'clients';
@@ -40,7 +40,7 @@ export function withOwners(scenario: Scenario, failure: Target): Failure {
   const nodes = kind === 'link' ? endsOf(scenario, target) : kind === 'region' ? [] : [target];
   return {
     ...failure,
-    parts: nodes.flatMap((node) => partOfNode(scenario, node) ?? []),
+    parts: nodes.flatMap((node) => findPart(scenario, node) ?? []),
     accepted: [target, ...alike].every((each) => isAccepted(scenario, kind, each)),
   };
 }

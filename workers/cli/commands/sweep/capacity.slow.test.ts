@@ -95,19 +95,27 @@ const READ = '{ call: redis, otherwise: db }';
 
 // A fifth of the requests write, so a fifth of the reads miss: db gets 36% of them, and serves 10 a second.
 test.each([
-  ['other clients', `users: { ${CLIENTS}, rate: 8/s, calls: api/read }, editors: { ${CLIENTS}, rate: 2/s, calls: api/read, writes: 100% }`],
-  ['another endpoint', `users: { ${CLIENTS}, rate: 10/s, calls: api, mix: { read: 80%, write: 20% } }`],
-  ['a consumer', `users: { ${CLIENTS}, rate: 8/s, calls: api/read }, editors: { ${CLIENTS}, rate: 2/s, publishes: bus/edits }, bus: { is: rabbitmq }, worker: { is: service, consumes: bus/edits, steps: [${READ}] }`],
+  [
+    'other clients',
+    `users: { ${CLIENTS}, rate: 8/s, calls: api/read }, editors: { ${CLIENTS}, rate: 2/s, calls: api/read, writes: 100% }`,
+  ],
+  ['another endpoint', `users: { ${CLIENTS}, rate: 10/s, calls: { api/read: 80%, api/write: 20% } }`],
+  [
+    'a consumer',
+    `users: { ${CLIENTS}, rate: 8/s, calls: api/read }, editors: { ${CLIENTS}, rate: 2/s, publishes: bus/edits }, bus: { is: rabbitmq }, worker: { is: service, consumes: bus/edits, steps: [${READ}] }`,
+  ],
 ])('a warm cache lacks the keys that are written by %s', async (_writer, parts) => {
   const { limit } = await findLimit(`
 parts: { ${parts},
   api: { is: service, endpoints: { read: [${READ}], write: [{ call: redis, otherwise: db, write: true }] } },
   redis: { is: cache }, db: { is: database, connections: 1, work: 100ms } }`);
-  expect(limit.requestsPerS / (10 / 0.36)).toSatisfy((share: number) => share >= 0.8 && share <= 1);
+  expect(limit.value * 0.36).toSatisfy((share: number) => share >= 0.8 && share <= 1);
 });
 
 test('a warm cache has the keys of all its clients', async () => {
-  const { limit } = await findLimit(`${cached(1)}\n  staff: { is: clients, rate: 40/s, calls: api, keys: 3000, skew: 0 }`);
+  const { limit } = await findLimit(
+    `${cached(1)}\n  staff: { is: clients, rate: 40/s, calls: api, keys: 3000, skew: 0 }`,
+  );
   expect(limit).toMatchObject({ requestsPerS: expect.closeTo(90, -1), beyond: { bottleneck: 'api' } });
 });
 

@@ -65,6 +65,13 @@ const USUAL_SEEDS = '1..5';
 export const describeTrying = (what: string, estimate?: number): string =>
   `${estimate === undefined ? '' : `roughly ${estimate} requests a second; `}trying ${what}`;
 
+/** A sweep has no pilot run, so its length shows only once runs have ended. */
+export function describeProgress(done: number, total: number, elapsedMs: number): string {
+  const minutes = done === 0 ? 0 : Math.round((elapsedMs * (total - done)) / done / 60_000);
+  const remaining = minutes > 1 ? `, about ${minutes} min left; --shard divides them among machines` : '';
+  return `${done} of ${total} runs${remaining}`;
+}
+
 function variedOf(texts: readonly string[]): readonly Varied[] {
   return texts.map((text) => {
     const [, name, values] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
@@ -132,8 +139,9 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
   const count = points.length * (seeds.last - seeds.first + 1);
   const mine = share({ first: 0, last: count - 1 }, shard).map((index) => runAt(index, points.length, seeds.first));
   const runs: SweepRun[] = [];
-  const showProgress = (): void => context.terminal.progress?.(`${runs.length} of ${mine.length} runs`);
   const start = performance.now();
+  const showProgress = (): void =>
+    context.terminal.progress?.(describeProgress(runs.length, mine.length, performance.now() - start));
   showProgress();
   await inBatches(mine, 1, context, async (workerPool, [run]) => {
     const { point, seed } = run!;

@@ -17,7 +17,8 @@ function joinEqual(ways: readonly Way[]): Way[] {
   return [...joined.values()];
 }
 
-const scaled = (ways: readonly Way[], factor = 1): Way[] => ways.map(({ share, sets }) => ({ share: factor * share, sets }));
+const scaled = (ways: readonly Way[], factor = 1): Way[] =>
+  ways.map(({ share, sets }) => ({ share: factor * share, sets }));
 
 /** A fallback counts as always taken. */
 export function listWaysToCache(cache: string, origin: NodeId, configs: ReadonlyMap<NodeId, Config>): Way[] {

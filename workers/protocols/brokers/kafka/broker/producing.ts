@@ -190,8 +190,9 @@ function advance(self: Process, state: BrokerState, partitions: readonly string[
     if (!self.bug('acknowledged-early')) {
       for (const { node, end } of replica.followers) if (end < least && isr.includes(node)) least = end;
     }
-    if (least > replica.highWatermark)
+    if (least > replica.highWatermark) {
       replicas = tableSet(replicas, partition, replicaWith(replica, { highWatermark: least }));
+    }
   }
   return replicas === state.replicas ? state : { ...state, replicas };
 }
