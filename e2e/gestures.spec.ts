@@ -210,8 +210,10 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
   }
   await openShop(page);
   await part(page, 'api').click();
+  const places = await placesIn(page);
   await cutAndPaste(part(page, 'api'));
   await expect(arrow(page, 'api', 'db')).toBeAttached(WORK);
+  await expect.poll(async () => placesIn(page)).toEqual(places);
 });
 
 test('a double-click on an instance renames its part', async ({ page }) => {

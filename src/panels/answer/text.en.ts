@@ -27,6 +27,7 @@ export const texts = {
   'answer.period': '{from} to {until}',
   'answer.figure.failed': 'Failed',
   'answer.figure.late': 'Late',
+  'answer.figure.done': 'Done',
   'answer.figure.doneInTime': 'Done in time',
   'answer.figure.delayMeanMs': 'Mean delay',
   'answer.figure.lastArrivalMs': 'Done at',

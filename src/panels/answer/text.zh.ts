@@ -26,6 +26,7 @@ export const texts = {
   'answer.period': '{from} 至 {until}',
   'answer.figure.failed': '失败',
   'answer.figure.late': '逾期',
+  'answer.figure.done': '完成',
   'answer.figure.doneInTime': '按时完成',
   'answer.figure.delayMeanMs': '平均时延',
   'answer.figure.lastArrivalMs': '完成时刻',

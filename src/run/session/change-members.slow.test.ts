@@ -47,10 +47,10 @@ test.each([
   ['a new server of a system’s Raft store', shop({ is: 'raft' }), add('api'), /api-4/],
   ['a new instance', shop({}), add('api'), /api-4/],
   [
-    'the working instances, where an autoscaler gains a spare',
+    'the instance that an autoscaler now starts, and not its new spare',
     shop({ count: { min: 1, max: 4 } }),
     add('api'),
-    /api-[12]/,
+    /api-2/,
   ],
   ['the instances that take over', shop({}), remove('api-1'), /api-[12]/],
 ])('the key steps tell of %s', async (_title, scenario, action, name) => {

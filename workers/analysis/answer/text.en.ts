@@ -5,7 +5,7 @@ export const texts = {
   'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',
   'answer.majority.none': '<b>No leader</b> has a majority.',
   'answer.majority.first': '<n>{node}</n> leads, with {count} of {all} servers.',
-  'answer.majority.same': '<n>{node}</n> still leads, with {count} of {all} servers.',
+  'answer.majority.same': '<n>{node}</n> leads in the end, with {count} of {all} servers.',
   'answer.majority.new': '<n>{node}</n> leads, with {count} of {all} servers. In the other run, <n>{before}</n> does.',
   'answer.majority.voters': '<n>{node}</n> leads, and the voters end as <n>{nodes}</n> instead of <n>{before}</n>.',
   'answer.majority.two': 'There are two leaders: <n>{node}</n> can commit, <n>{before}</n> cannot.',
@@ -50,7 +50,7 @@ export const texts = {
   'answer.balancer.panic':
     '<n>{node}</n> ends in <b>panic mode</b>: so few servers are healthy that it uses the others too.',
   'answer.balancer.servers': '<n>{node}</n> ends with {count} of {all} servers in rotation.',
-  'answer.instances': '{part} runs on <b>{count}</b> {count:instance|instances} instead of {before}.',
+  'answer.instances': '{part} runs on <b>{count}</b> instead of {before} {before:instance|instances}.',
   'answer.instances.none': '<b>No instance</b> of {part} is running.',
   'answer.datagrams': 'The running nodes have received <b>{now}</b> datagrams instead of {before}.',
   'answer.page': 'The page is complete after <b>{now}</b>.',

@@ -4,7 +4,7 @@ export const texts = {
   'answer.check.mended': '这个问题不再出现：<b>{violation}</b>。',
   'answer.majority.none': '<b>没有领导者</b>得到多数派的支持。',
   'answer.majority.first': '<n>{node}</n> 成为领导者，{all} 台服务器中能联系上 {count} 台。',
-  'answer.majority.same': '<n>{node}</n> 仍是领导者，{all} 台服务器中能联系上 {count} 台。',
+  'answer.majority.same': '最终的领导者是 <n>{node}</n>，{all} 台服务器中能联系上 {count} 台。',
   'answer.majority.new':
     '<n>{node}</n> 是领导者，{all} 台服务器中能联系上 {count} 台；另一次运行中则是 <n>{before}</n>。',
   'answer.majority.voters': '<n>{node}</n> 是领导者，最终的投票成员是 <n>{nodes}</n>，而不是 <n>{before}</n>。',

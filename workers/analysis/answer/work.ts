@@ -91,7 +91,12 @@ function listFigures({ kind, size, without, with: now }: Finding): ComparedFigur
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
     { name: 'late', without: without.late, with: now.late },
-    { name: 'doneInTime', without: countInTime(without), with: countInTime(now) },
+    // Only a sentence about late work names the deadline.
+    {
+      name: without.late + now.late > 0 ? 'doneInTime' : 'done',
+      without: countInTime(without),
+      with: countInTime(now),
+    },
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
   const showsDelay =

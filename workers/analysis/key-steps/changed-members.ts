@@ -8,7 +8,7 @@ import type { Reading } from './happenings.ts';
 /** `peers` are all nodes of the parts or kinds that have grown or shrunk. */
 export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers: readonly NodeId[] };
 
-/** The part or the kind of each node. */
+/** The part or the kind of each node, without the spares that an autoscaler has not started. */
 function groupNodes({ scenario, registry }: Setup) {
   const kindsOf = (node: NodeId) =>
     scenario.processes.flatMap(({ protocol, nodes, config }) => {
@@ -17,7 +17,9 @@ function groupNodes({ scenario, registry }: Setup) {
       return findKind(node, config, Object.values(entry?.view.nodes ?? {}))?.name;
     });
   const isSystem = scenario.source?.document['parts'] !== undefined;
-  return scenario.topology.nodes.map(({ id }) => ({
+  const spares = new Set(scenario.processes.flatMap(({ config }) => config['standby'] ?? []));
+  const started = scenario.topology.nodes.filter(({ id }) => !spares.has(id));
+  return started.map(({ id }) => ({
     id,
     group: isSystem ? partOfInstance(id, scenario) : kindsOf(id).join(),
   }));

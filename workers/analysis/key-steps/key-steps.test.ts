@@ -37,6 +37,15 @@ describe('the rule', () => {
     expect(steps[3]!.nodes).toHaveLength(11);
   });
 
+  test('joins the like actions of one instant, also with another between them', async () => {
+    const [first, second] = [
+      { kind: 'crash', node: 'S1' },
+      { kind: 'crash', node: 'S2' },
+    ] as const;
+    const { en } = await tell('raft-election', { at: SECOND, do: [first, { kind: 'pause', node: 'S3' }, second] });
+    expect(en).toContain('S1 and S2 crash.');
+  });
+
   test('begins with an action in the middle of an instant', async () => {
     const at = { note: 'dijkstra.improve' };
     const { en } = await tell('routing-textbook', { at, do: [{ kind: 'crash', node: 'x' }] });

@@ -64,7 +64,7 @@ function* readWithAndWithout(tape: Tape, { from, to }: Period, isActed: boolean)
     : [run, without];
 }
 
-/** What the new members do. Without any, or if they only repeat one note as idle spares do, what their peers do. */
+/** What the new members do. Without any, or if they are idle and only repeat one note, what their peers do. */
 function followMembers([run, ...others]: Readings, { added, peers }: ChangedMembers): Readings {
   const takePart = (nodes: readonly string[]): boolean =>
     new Set(narrowTo(nodes, run).happenings.flatMap(({ source, key }) => (source === 'note' ? key : []))).size > 1;

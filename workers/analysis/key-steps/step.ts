@@ -29,7 +29,10 @@ function joinLike(
   const first = members[0]!;
   const joined = new Map([[valuesIn(first, listed), first]]);
   for (const other of all.slice(all.indexOf(first) + 1)) {
-    if (other.event.event >= before || (other.source === 'action' && other.event.time > first.event.time)) break;
+    const isLater = other.event.time > first.event.time;
+    // Actions of one instant are one step, whatever happens between them.
+    const isOver = first.source === 'action' ? isLater : other.event.event >= before;
+    if (isOver || (other.source === 'action' && isLater)) break;
     if (!isLike(other) || valuesIn(other, same) !== valuesIn(first, same)) continue;
     if (!joined.has(valuesIn(other, listed))) joined.set(valuesIn(other, listed), other);
   }

@@ -3,6 +3,7 @@ import { GRID, type Point } from '../../../../workers/analysis/diagram/boxes.ts'
 import { cardId, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { translate } from '../../../base/i18n/text.ts';
+import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { findCopyOffset, type Board } from '../../gestures/board.ts';
 import { isTaken, nameCopies, partsOf, renamed, withCopies, without } from './document.ts';
 import type { Editing } from './editing.ts';
@@ -42,13 +43,19 @@ function select(editing: Editing, names: readonly string[]): void {
 }
 
 function copy(editing: Editing, source: JsonObject, names: readonly string[]): (at?: Point) => void {
+  const { session } = editing;
   const cards = listCards(editing, names);
   return (at) =>
     editing.change((before, { kinds }) => {
       const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
       const idOf = ({ part, region }: Card) => cardId(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
-      const by = findCopyOffset(cards, editing.store.getState().cards, { x: 0, y: GRID }, at);
-      editing.pinCards(Object.fromEntries(cards.map((card) => [idOf(card), [card.x + by.x, card.y + by.y]])));
+      // A cut part keeps its name, and with it its position: a new one is a move, which Undo takes back.
+      const wasCut = [...copies].every(([name, copied]) => name === copied);
+      const others = wasCut && !at ? [] : editing.store.getState().cards;
+      const by = findCopyOffset(cards, others, { x: 0, y: GRID }, at);
+      const moved = Object.fromEntries(cards.map((card) => [idOf(card), [card.x + by.x, card.y + by.y] as const]));
+      if (wasCut && at) recordPartPositions(session, { ...session.store.getState().partPositions, ...moved });
+      editing.pinCards(moved);
       select(editing, [...copies.values()]);
       return withCopies(before, source, copies, kinds);
     });
