@@ -246,3 +246,24 @@ test('parts that are dropped before the first one is drawn all land at the point
     await expect(page.locator('.partcard:hover b')).toHaveText(kind);
   }
 });
+
+test('parts that are added faster than they are drawn go behind what was selected at each click', async ({ page }) => {
+  await open(page, design);
+  const clicked = [
+    part(page, 'ads'),
+    button(page, 'Add: Cache'),
+    button(page, 'Add: Database'),
+    part(page, 'api'),
+    button(page, 'Add: Service'),
+    part(page, 'db'),
+  ];
+  await page.evaluate(
+    (all) => all.forEach((each) => each.dispatchEvent(new MouseEvent('click', { bubbles: true }))),
+    await Promise.all(clicked.map(async (each) => each.elementHandle())),
+  );
+  await expect(part(page, 'service')).toBeVisible(WORK);
+  for (const ends of ['ads to cache', 'cache to database', 'api to service']) {
+    await expect(button(page, new RegExp(`^Arrow from ${ends}`))).toBeAttached();
+  }
+  await expect(part(page, 'db')).toHaveAttribute('aria-pressed', 'true');
+});

@@ -6,7 +6,7 @@ import { pointAt, type Point } from '../layout/geometry.ts';
 import { renaming } from '../editor/rename.ts';
 import { ownerOf } from '../editor/system/document.ts';
 import { editingOf } from '../editor/system/editing.ts';
-import { findNameProblem, renamePart } from '../editor/system/parts-board.ts';
+import { findNameProblem } from '../editor/system/parts-board.ts';
 import { openInlineField } from '../gestures/inline-field.ts';
 
 /** The field's position and initial value. `there` resolves once its node or link is on the sheet. */
@@ -27,7 +27,7 @@ export function openField(context: StageContext, target: Selection, coming?: Fie
     commit(typed) {
       if (part) {
         const problem = findNameProblem(design, typed);
-        if (!problem) renamePart(editingOf(context.session), part, typed);
+        if (!problem) editingOf(context.session).rename(part, typed);
         return problem;
       }
       if (!isWritten(target, typed)) return translate(isNode ? 'stage.name.empty' : 'stage.cost.number');

@@ -32,11 +32,10 @@ export function add(
   kind: string,
   dropped?: { readonly on: string | undefined; readonly point?: Point },
 ): void {
-  editing.change((document, { kinds }) => {
-    // Read the selection only now, after the earlier edits are done.
-    const at = dropped ? dropped.on : editing.store.getState().selected.at(-1);
+  editing.change((document, { kinds }, selection) => {
+    const at = dropped ? dropped.on : selection.names.at(-1);
     const name = freeName(kind, (each) => isTaken(document, each));
-    editing.select([name]);
+    selection.names = [name];
     if (kind === REGION) return withRegion(document, name);
     const added = withValue(document, ['parts', name], { is: kind });
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);

@@ -38,7 +38,7 @@ import { SECOND } from '../../../../workers/core/model/time.ts';
 import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
 import { SelectionButtons } from '../../gestures/SelectionButtons.tsx';
-import { findNameProblem, partsBoard, renamePart } from './parts-board.ts';
+import { findNameProblem, partsBoard } from './parts-board.ts';
 
 const REPLACED_BY_STEPS = ['work', 'parallel', 'callShares'];
 
@@ -96,7 +96,7 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
     const problem = findNameProblem(document, typed.trim());
     return problem ? { problem } : { value: typed.trim() };
   };
-  const rename = (to: string): void => renamePart(editing, name, to);
+  const rename = (to: string): void => editing.rename(name, to);
   return (
     <div className="sec ihead">
       {names.length === 1 ? <PartIcon icon={kindOf(document, name, kinds)?.icon} /> : null}

@@ -13,7 +13,7 @@ import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
 import { isPlayingLesson } from '../../../run/state/lesson.ts';
 import type { Session, SessionState } from '../../../run/state/types.ts';
-import { partsOf, regionsOf, withoutStaleAccepted } from './document.ts';
+import { partsOf, regionsOf, renamed, withoutStaleAccepted } from './document.ts';
 import type { Marks } from './marks.ts';
 
 /** Debounce time for typed text (ms). */
@@ -40,6 +40,9 @@ export type EditingState = {
   readonly served: string | null;
 };
 
+/** What the user had selected when asking for an edit, or what the edits since have selected in its place. */
+type EditSelection = { names: readonly string[] };
+
 export class Editing {
   readonly store: StoreApi<EditingState> = createStore<EditingState>(() => ({
     form: null,
@@ -56,6 +59,7 @@ export class Editing {
   readonly session: Session;
   /** Serialises edits: each builds on the result of the previous one. */
   #queue = Promise.resolve();
+  #selection: EditSelection = { names: [] };
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Whether the next change of scenario leaves the editor's text unchanged. */
   #keepsText = false;
@@ -73,8 +77,13 @@ export class Editing {
   }
 
   select(selected: readonly string[], selectedArrow: string | null = null): void {
+    this.#selection = { names: selected };
+    this.#showSelection(selectedArrow);
+  }
+
+  #showSelection(selectedArrow: string | null = null): void {
     this.session.select(null);
-    this.store.setState({ selected, selectedArrow });
+    this.store.setState({ selected: this.#selection.names, selectedArrow });
   }
 
   /** Keeps the cards where they are, and gives positions to some that are about to be added. */
@@ -83,21 +92,33 @@ export class Editing {
     this.session.store.setState(({ partPositions }) => ({ partPositions: { ...partPositions, ...present, ...added } }));
   }
 
-  /** Changes the document. The text follows, with its comments. */
-  change(edit: (document: JsonObject, form: ShortForm) => JsonObject): void {
+  /** Changes the document. The text follows, with its comments. A later click wins over what the edit selects. */
+  change(edit: (document: JsonObject, form: ShortForm, selection: EditSelection) => JsonObject): void {
+    const selection = this.#selection;
     // Apply pending typed text first.
     const draft = currentDraft(this.session.store.getState());
     if (draft && !draft.imported) this.save();
     this.#enqueue(async () => {
       await this.#closePreview();
       const { form } = this.store.getState();
-      const document = form && edit(form.document, form);
+      const { names } = this.#selection;
+      const document = form && edit(form.document, form, selection);
+      if (names !== this.#selection.names) this.#showSelection();
       if (!document || document === form.document) return;
       const positions = 'positions' in document && { positions: readPartPositions(document) };
       await this.#apply({
         document: { ...withoutStaleAccepted(form.document, document, form.kinds), ...positions },
         text: form.text,
       });
+    });
+  }
+
+  rename(from: string, to: string): void {
+    this.change((before, { kinds }, selection) => {
+      for (const each of [selection, this.#selection]) {
+        if (each.names.includes(from)) each.names = each.names.map((name) => (name === from ? to : name));
+      }
+      return renamed(before, from, to, kinds);
     });
   }
 

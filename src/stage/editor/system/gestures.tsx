@@ -25,7 +25,7 @@ import { project, unproject } from '../../layout/transform.ts';
 import { arrowBetween, connected, inRegions, regionsOfPart } from './document.ts';
 import type { Editing } from './editing.ts';
 import { arrowMenu, backgroundMenu, partMenu } from './menus.ts';
-import { findNameProblem, listCards, nameAt, partsBoard, renamePart } from './parts-board.ts';
+import { findNameProblem, listCards, nameAt, partsBoard } from './parts-board.ts';
 import { add, DRAGGED_KIND } from './Palette.tsx';
 import { moveParts } from './positions.ts';
 import { ZOOM_STEP, type Camera } from './useCamera.tsx';
@@ -110,7 +110,7 @@ function openNameField(root: HTMLElement, editing: Editing, name: string): void 
     value: name,
     commit(to) {
       const problem = findNameProblem(editing.store.getState().form!.document, to);
-      if (!problem) renamePart(editing, name, to);
+      if (!problem) editing.rename(name, to);
       return problem;
     },
     returnFocus: () => root.focus(),

@@ -5,7 +5,7 @@ import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { findCopyOffset, type Board } from '../../gestures/board.ts';
-import { isTaken, nameCopies, partsOf, renamed, withCopies, without } from './document.ts';
+import { isTaken, nameCopies, partsOf, withCopies, without } from './document.ts';
 import type { Editing } from './editing.ts';
 import { listNodes } from './faults.ts';
 
@@ -21,7 +21,10 @@ export function partsBoard(editing: Editing): Board {
     session,
     all: () => [...partsOf(form().document).keys()],
     selected: () => store.getState().selected.filter((name) => isTaken(form().document, name)),
-    select: (names) => select(editing, names),
+    select(names) {
+      editing.select(names);
+      focus(names);
+    },
     nodesOf: (names) => listCards(editing, names).flatMap((card) => listNodes(form(), session.player.frame(), card)),
     copy: (names) => copy(editing, form().document, names),
     remove: (names) => editing.change((before, { kinds }) => without(before, names, kinds)),
@@ -35,8 +38,7 @@ export function nameAt(target: EventTarget | null): string | undefined {
 }
 
 /** Keys go to the focus, so it moves to a selected part, or to the sheet while none is drawn. */
-function select(editing: Editing, names: readonly string[]): void {
-  editing.select(names);
+function focus(names: readonly string[]): void {
   const buttons = [document.activeElement, ...document.querySelectorAll('.partsheet [data-item]')];
   const next = buttons.find((each) => names.includes(nameAt(each) ?? '')) ?? document.querySelector('.partsheet');
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
@@ -46,7 +48,7 @@ function copy(editing: Editing, source: JsonObject, names: readonly string[]): (
   const { session } = editing;
   const cards = listCards(editing, names);
   return (at) =>
-    editing.change((before, { kinds }) => {
+    editing.change((before, { kinds }, selection) => {
       const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
       const idOf = ({ part, region }: Card) => cardId(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
       // A cut part keeps its name, and with it its position: a new one is a move, which Undo takes back.
@@ -56,7 +58,8 @@ function copy(editing: Editing, source: JsonObject, names: readonly string[]): (
       const moved = Object.fromEntries(cards.map((card) => [idOf(card), [card.x + by.x, card.y + by.y] as const]));
       if (wasCut && at) recordPartPositions(session, { ...session.store.getState().partPositions, ...moved });
       editing.pinCards(moved);
-      select(editing, [...copies.values()]);
+      selection.names = [...copies.values()];
+      focus(selection.names);
       return withCopies(before, source, copies, kinds);
     });
 }
@@ -64,11 +67,4 @@ function copy(editing: Editing, source: JsonObject, names: readonly string[]): (
 export function findNameProblem(document: JsonObject, name: string): string | undefined {
   if (!/^[\p{L}\p{N}][\p{L}\p{N}_.-]{0,59}$/u.test(name)) return translate('system.name.letters');
   return isTaken(document, name) ? translate('system.name.taken', { name }) : undefined;
-}
-
-export function renamePart(editing: Editing, from: string, to: string): void {
-  editing.change((before, { kinds }) => {
-    editing.store.setState(({ selected }) => ({ selected: selected.map((each) => (each === from ? to : each)) }));
-    return renamed(before, from, to, kinds);
-  });
 }
