@@ -213,6 +213,25 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
   const places = await placesIn(page);
   await cutAndPaste(part(page, 'api'));
   await expect(arrow(page, 'api', 'db')).toBeAttached(WORK);
+  await expect(arrow(page, 'users', 'api')).toBeAttached();
+  // The pasted part is the last of the document.
+  await expect.poll(async () => placesIn(page)).toEqual([places[0], places[2], places[1]]);
+});
+
+test('a cut part that is pasted at the pointer returns to its place by Undo', async ({ page }) => {
+  await openShop(page);
+  await part(page, 'db').click();
+  const places = await placesIn(page);
+  await command(page, 'x');
+  await expect(part(page, 'db')).toHaveCount(0, WORK);
+  await page.locator('.partsheet').click({ button: 'right', position: { x: 200, y: 480 } });
+  await menuItem(page, 'Paste').click();
+  await expect(part(page, 'db')).toBeVisible(WORK);
+  expect(await placesIn(page)).not.toEqual(places);
+  await command(page, 'z');
+  await expect(part(page, 'db')).toHaveCount(0, WORK);
+  // The move is a step of its own, between the cut and the paste.
+  for (const key of ['z', 'z']) await command(page, key);
   await expect.poll(async () => placesIn(page)).toEqual(places);
 });
 

@@ -143,3 +143,24 @@ test('the copy of a region holds the copies of its parts', () => {
     regions: { us: ['log'], us2: [] },
   });
 });
+
+test.each<JsonObject>([
+  { calls: ['api', 'other'] },
+  { calls: { api: '30%', other: '70%' } },
+  { endpoints: { a: ['other'], b: [{ call: 'api', otherwise: 'other' }, { publish: 'log/b' }] } },
+  { consumes: 'log/orders' },
+])('cut and paste restores the arrows %j to the parts', (arrows) => {
+  const parts = {
+    web: { is: 'service', ...arrows },
+    api: { is: 'service' },
+    other: { is: 'service' },
+    log: { is: 'bus' },
+  };
+  const rest = without({ parts }, ['api', 'log'], kinds);
+  expect(withCopies(rest, { parts }, nameCopies(rest, ['api', 'log']), kinds)).toEqual({ parts });
+});
+
+test('a caller that was edited between cut and paste keeps the edit, and calls the part again', () => {
+  const rest = without(shop, ['api', 'api-2'], kinds);
+  expect(withCopies(rest, shop, nameCopies(rest, ['api']), kinds)).toMatchObject({ parts: { web: { calls: 'api' } } });
+});

@@ -2,6 +2,7 @@
 import { belongsTo } from '../../../../workers/core/model/part-names.ts';
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart } from '../../../../workers/service/contract.ts';
+import { isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
 
@@ -342,9 +343,21 @@ export function nameCopies(document: JsonObject, names: readonly string[]): Read
   return copies;
 }
 
+/** Restores the arrows to parts that were cut. Calls that are unchanged since get back their order, steps and shares. */
+function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
+  const [original, afterCut, present] = [partsOf(source), partsOf(without(source, names, kinds)), partsOf(document)];
+  const arrows = arrowsOf(source, kinds).filter(({ part, end }) => present.has(part) && names.includes(partOfEnd(end)));
+  return arrows.reduce((changed, { part, kind, end }) => {
+    const keys = [kind, 'steps', 'endpoints'];
+    return keys.every((key) => isSameJson(present.get(part)?.[key], afterCut.get(part)?.[key]))
+      ? keys.reduce((each, key) => withSetting(each, part, key, original.get(part)?.[key]), changed)
+      : withEnds(changed, { part, kind }, (ends) => [...ends, end]);
+  }, document);
+}
+
 /**
  * Adds copies of parts and regions of `source`. A copy's arrows lead to the other copies, or else where the original's
- * do. The copy of a backend joins the balancer.
+ * do. The copy of a backend joins the balancer, and a part that was cut gets its callers back.
  */
 export function withCopies(
   document: JsonObject,
@@ -357,6 +370,8 @@ export function withCopies(
     if (copy !== undefined) return [copy + end.slice(name.length)];
     return ownerOf(document, name) ? [end] : [];
   };
+  const cut = [...copies.keys()].filter((name) => copies.get(name) === name);
+  const restored = withArrowsTo(document, source, cut, kinds);
   return [...copies].reduce((before, [name, copy]) => {
     const part = partsOf(source).get(name);
     if (!part) return withRegion(before, copy);
@@ -368,7 +383,7 @@ export function withCopies(
     const copiedRegions = regions.filter((region) => copies.has(region));
     const placed = inRegions(linked, copy, (copiedRegions.length > 0 ? copiedRegions : regions).flatMap(follow));
     return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, kinds);
-  }, document);
+  }, restored);
 }
 
 export function disconnected(document: JsonObject, { from, to, kind }: Call): JsonObject {
