@@ -267,3 +267,18 @@ test('parts that are added faster than they are drawn go behind what was selecte
   }
   await expect(part(page, 'db')).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('a paused run stays paused through several edits', async ({ page }) => {
+  await visit(page, '#/my-system-1');
+  await button(page, 'Add: Raft cluster').click();
+  await expect(part(page, 'raft')).toBeVisible(WORK);
+  await pause(page);
+  await goTo(page, '2 s');
+  for (const name of ['service', 'service2', 'service3']) {
+    await button(page, 'Add: Service').click();
+    await expect(part(page, name)).toBeVisible(WORK);
+    await settle(page);
+    await expect(button(page, 'Play')).toBeVisible();
+    expect((await now(page)).time).toBe(0);
+  }
+});

@@ -108,15 +108,15 @@ export class Playback {
     this.steps.stopSearching();
     this.direction = 1;
     this.played = { at: this.options.clock.now(), pace: null, rest: 0 };
-    this.tell({ playing: true });
+    this.tell({ playing: true, staysPaused: false });
     this.wake();
   }
 
-  pause(): void {
+  pause({ staysPaused = true } = {}): void {
     this.driver?.interrupt();
     this.played = null;
     this.starved = false;
-    if (this.playing) this.tell({ playing: false });
+    if (this.playing) this.tell({ playing: false, staysPaused });
     this.tellIdle();
   }
 
@@ -244,7 +244,7 @@ export class Playback {
     return this.runs[0]?.store.getState().playing ?? false;
   }
 
-  private tell(state: { readonly playing: boolean } | { readonly idle: boolean }): void {
+  private tell(state: { readonly playing: boolean; readonly staysPaused: boolean } | { readonly idle: boolean }): void {
     for (const { store } of this.runs) store.setState(state);
   }
 
@@ -329,7 +329,7 @@ export class Playback {
     if (!advanced) return;
     this.showAll(advanced.playheads);
     this.starved = advanced.halt === 'starved';
-    if (advanced.halt === 'stopped') this.pause();
+    if (advanced.halt === 'stopped') this.pause({ staysPaused: false });
   }
 
   private tellIdle(): void {

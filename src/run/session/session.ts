@@ -350,7 +350,7 @@ export class OpenSession implements Session {
 
   private stop(reason: WorkerDied): void {
     this.index.rest();
-    this.player.pause();
+    this.player.playback.pause({ staysPaused: false });
     const problem = reason.stopped && { key: 'code.stopped', args: {} };
     this.store.setState({ stoppedAt: Math.max(0, this.player.playhead.event), problem });
     if (reason.stopped && this.runs[0] === this) this.recovery = this.restartWorker();

@@ -125,6 +125,8 @@ export type SessionState = {
   readonly undone?: readonly BranchId[];
   readonly index: TapeIndex | null;
   readonly playing: boolean;
+  /** Playback was paused, and has not just run out, so an edit does not resume it. */
+  readonly staysPaused?: boolean;
   /** The URL has the option `paused`, so playback never starts by itself, not even after an edit. */
   readonly startsPaused?: boolean;
   /** The URL gives a playhead position, so the caption describes that position instead of introducing the scenario. */

@@ -224,7 +224,9 @@ export class Editing {
       .edit({ kind: 'draw', do: { kind: 'source', source, ...(rerun && { rerun }) } })
       .finally(() => (this.#keepsText = false));
     await this.#refresh();
-    const plays = playing || (!startsPaused && (isAtRest || isAtEnd));
+    const plays = !store.getState().staysPaused && (playing || (!startsPaused && (isAtRest || isAtEnd)));
+    // The next edit finds the run at its start, like one that has never played.
+    if (!plays && !store.getState().playing) store.setState({ staysPaused: true });
     if (plays && store.getState().info.scenario.processes.length > 0) player.play();
     else if (keepsTime) player.seekTime(time);
     return store.getState().info.scenario !== info.scenario;
