@@ -26,6 +26,7 @@ const design = `parts:
   db: { is: database }
   ads: { is: service }
 `;
+const autoscaled = design.replace('count: 2', 'count: { min: 2, max: 3 }');
 
 const part = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
 const placesIn = async (page: Page) =>
@@ -281,4 +282,13 @@ test('a paused run stays paused through several edits', async ({ page }) => {
     await expect(button(page, 'Play')).toBeVisible();
     expect((await now(page)).time).toBe(0);
   }
+});
+
+test('an autoscaled part shows only its limit until its instances run', async ({ page }) => {
+  await open(page, autoscaled);
+  await expect(part(page, 'api')).toContainText('×2/3');
+  await button(page, 'Add: Cache').click();
+  await expect(part(page, 'cache')).toBeVisible(WORK);
+  await settle(page);
+  await expect(part(page, 'api')).toContainText('≤3');
 });

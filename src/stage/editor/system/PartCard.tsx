@@ -124,9 +124,10 @@ function Heading(props: Props & { readonly isBottleneck: boolean }): ReactNode {
   const kind = kindOf(form.document, card.part, form.kinds);
   const { length } = listInstances(form, card);
   const most = findMost(partsOf(form.document).get(card.part) ?? {}, kind, length);
+  const running = loadOf(props)?.instances ?? 0;
   const count = most
-    ? text('system.scaled', {
-        count: loadOf(props)?.instances ?? 0,
+    ? text(running > 0 ? 'system.scaled' : 'system.at-most', {
+        count: running,
         most: summariseValue({ type: 'integer' }, 'max', most),
       })
     : length > 1 && `×${length}`;

@@ -13,6 +13,7 @@ export const texts = {
   'system.how':
     'Drag a part to move it, onto another to connect them, or into a region. Select a part or an arrow for its Crash or Cut button. Shift-click selects several.',
   'system.kind.region': 'Region',
+  'system.at-most': '≤{most}',
   'system.scaled': '×{count}/{most}',
   'system.autoscaling': 'Autoscaling',
   'system.work.form': 'Time given as',

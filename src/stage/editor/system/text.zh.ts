@@ -12,6 +12,7 @@ export const texts = {
   'system.how':
     '组件可以随意拖动：拖到另一个上即可连接，也可以拖进地域。选中组件或箭头后，会出现“崩溃”或“切断”按钮。按住 Shift 点击可以多选。',
   'system.kind.region': '地域',
+  'system.at-most': '≤{most}',
   'system.scaled': '×{count}/{most}',
   'system.autoscaling': '自动扩缩',
   'system.work.form': '时间的给法',
