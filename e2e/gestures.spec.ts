@@ -302,6 +302,16 @@ test.describe('with a finger', () => {
     await expect(button(page, 'Crash')).toBeInViewport({ ratio: 1 });
   });
 
+  test('buttons zoom the parts in and out', async ({ page }) => {
+    await openShop(page);
+    const width = async () => (await part(page, 'api').boundingBox())!.width;
+    const fitted = await width();
+    await button(page, 'Zoom in').tap();
+    await expect.poll(width).toBeGreaterThan(1.3 * fitted);
+    await button(page, 'Zoom out').tap();
+    await expect.poll(width).toBeCloseTo(fitted, 0);
+  });
+
   test('the menu of a part stays open, and the background pans', async ({ page }) => {
     await openShop(page);
     await holdAndPan(page, part(page, 'api'));
