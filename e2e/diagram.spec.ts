@@ -7,6 +7,7 @@ import {
   answerCard,
   button,
   goTo,
+  node,
   now,
   openGallery,
   pause,
@@ -291,4 +292,15 @@ test('an autoscaled part shows only its limit until its instances run', async ({
   await expect(part(page, 'cache')).toBeVisible(WORK);
   await settle(page);
   await expect(part(page, 'api')).toContainText('≤3');
+});
+
+test('the links of a control plane differ from calls, and pointing at a node lights its own', async ({ page }) => {
+  await open(page, autoscaled);
+  await button(page, 'Nodes').click();
+  await settle(page);
+  await expect(button(page, /api-control.*control traffic/)).toHaveCount(4);
+  await expect(page.locator('[data-link].control')).toHaveCount(4);
+  await node(page, 'db').hover();
+  await expect(page.locator('.traced')).toHaveCount(3);
+  await expect(page.locator('.traced[data-link*=db]')).toHaveCount(3);
 });

@@ -41,6 +41,7 @@ export const texts = {
   'stage.lane.rate': '{rate}/s',
   'stage.lane.pick': 'chosen last',
   'stage.lane.cand': 'considered, not chosen',
+  'stage.lane.control': 'control traffic',
   'stage.lane.out': 'gets nothing',
   'stage.out.down': 'unhealthy',
   'stage.out.ejected': 'ejected',

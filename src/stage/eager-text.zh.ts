@@ -41,6 +41,7 @@ export const texts = {
   'stage.lane.rate': '{rate}/s',
   'stage.lane.pick': '上次选中',
   'stage.lane.cand': '考虑过，未选中',
+  'stage.lane.control': '控制面通信',
   'stage.lane.out': '不接收请求',
   'stage.out.down': '不健康',
   'stage.out.ejected': '已驱逐',

@@ -41,6 +41,7 @@ export const texts = {
   'stage.key.log.hatched': 'out of sync',
   'stage.key.log.held': 'not yet readable',
   'stage.key.log.done': 'handled',
+  'stage.key.control': 'control traffic',
   'stage.key.cand': 'considered too',
   'stage.key.redundant': 'receiver has it already',
   'stage.key.load': 'width: recent share of the data',

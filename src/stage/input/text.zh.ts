@@ -41,6 +41,7 @@ export const texts = {
   'stage.key.log.hatched': '未同步',
   'stage.key.log.held': '尚不可读取',
   'stage.key.log.done': '已处理',
+  'stage.key.control': '控制面通信',
   'stage.key.cand': '也考虑过',
   'stage.key.redundant': '对方已有',
   'stage.key.load': '粗细：最近承载的数据份额',

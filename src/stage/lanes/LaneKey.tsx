@@ -20,9 +20,11 @@ function marksOfQueue(process: string, { isLog, look, cells, length, room = 0 }:
 }
 
 function marksAt({ up, processes }: NodeAt): readonly string[] {
-  const isBox = kindOfNode(processes).outline === 'box';
+  const { outline, isControlPlane } = kindOfNode(processes);
+  const isBox = outline === 'box';
   return (up ? processes : []).flatMap(({ process, view: { queues = [], choice, line, watches, committed } }) => {
     const marks = [
+      isControlPlane && 'control',
       watches && 'watch',
       committed?.some(({ offset }) => offset > 0) && 'stage.key.log.done',
       choice?.to && 'pick',
@@ -58,7 +60,7 @@ export function LaneKey({ session }: { readonly session: Session }): ReactNode {
           {text(key)}
         </span>
       ))}
-      {drawnOf('pick', 'cand').map((role) => (
+      {drawnOf('pick', 'cand', 'control').map((role) => (
         <KeyEntry key={role} name={text(`stage.key.${role}`)} width={22}>
           <g className={`ln ${role}`}>
             <path className="net" d="M0 0H22" />

@@ -85,7 +85,8 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;
     },
-    roleOf: ({ spec }) => laneRole(choices, spec.ends),
+    roleOf: ({ spec, ends }) =>
+      ends.some(({ kind }) => kind.isControlPlane) ? 'control' : laneRole(choices, spec.ends),
     description(node) {
       const weight = choices.weights.get(node);
       const weighed = weight === undefined ? '' : `${translate('stage.lane.weight')} ${formatNumber(weight, 2)}`;

@@ -3,8 +3,8 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
 import type { Box, Point } from '../layout/geometry.ts';
 
-/** A lane's role in its balancer's last choice; `out`: its server currently gets no requests. */
-export type LaneRole = 'pick' | 'cand' | 'out';
+/** A lane's role in its balancer's last choice. `out`: its server gets no requests; `control`: of a control plane. */
+export type LaneRole = 'pick' | 'cand' | 'out' | 'control';
 
 /** The nodes' positions on a stage, and how they and their links are drawn there. */
 export type LaneLayout = {

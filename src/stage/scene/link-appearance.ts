@@ -31,6 +31,8 @@ type LinkFacts = {
   readonly selected: boolean;
   readonly focused: boolean;
   readonly lit: boolean;
+  /** On lanes, where links run together: one of its ends is hovered or focused. */
+  readonly traced: boolean;
   readonly preview: boolean;
   readonly tree: boolean;
   /** The link leads to a client, or its client does not use it. */
@@ -79,6 +81,7 @@ export class LinkAppearances {
               lossy,
               faint: facts.faint,
               lit: facts.lit,
+              traced: facts.traced,
               preview: facts.preview,
               cut: cut !== null,
               sel: facts.selected,
@@ -103,6 +106,8 @@ export class LinkAppearances {
       ends,
     } = link;
     const { appearance } = this;
+    const { lanes, hover, focus } = appearance.attention;
+    const pointed = hover ?? focus;
     // Only a direct link to a server shows whether a connection uses it: a link to a router may carry any.
     const isConnection = ends.some(({ outline }) => outline === 'frame')
       ? appearance.isConnection(link.spec)
@@ -110,17 +115,17 @@ export class LinkAppearances {
     return {
       state: appearance.linkAt(id)?.state,
       ...appearance.attentionTo('link', id),
+      traced: lanes !== null && pointed?.kind === 'node' && link.spec.ends.includes(pointed.id),
       preview: appearance.attention.preview.has(id),
       tree: appearance.search ? false : appearance.onTree(id),
       search: appearance.search?.classOfLink(id) ?? '',
       // Links to clients are faint, since they do not affect the cluster's connectivity.
       faint:
         isConnection === false ||
-        (ends.some(({ kind }) => kind.end) &&
-          (appearance.attention.lanes?.hasBand || ends.some(({ outline }) => outline === 'disc'))),
+        (ends.some(({ kind }) => kind.end) && (lanes?.hasBand || ends.some(({ outline }) => outline === 'disc'))),
       folded: link.curve.around === true && !isConnection,
       relation: appearance.relationOn(link.spec),
-      lane: appearance.attention.lanes?.roleOf(link) ?? null,
+      lane: lanes?.roleOf(link) ?? null,
       language: currentLanguage(),
     };
   }

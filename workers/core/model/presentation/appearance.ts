@@ -51,6 +51,8 @@ export type NodeKind = {
   readonly end?: true;
   /** Nodes of this kind only offer work, so their failure is no weak spot of a design. */
   readonly offersWork?: true;
+  /** Nodes of this kind manage others, so their links carry no calls. */
+  readonly isControlPlane?: true;
   /**
    * The protocol setting, or the settings, that list the nodes of this kind. Nodes that appear in no such list get the
    * protocol's default kind, which is the kind without a `setting`.

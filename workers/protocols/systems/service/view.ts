@@ -25,7 +25,7 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
       end: true,
       setting: 'databases',
     },
-    control: { name: 'service.node.control', outline: 'frame', column: 2, end: true },
+    control: { name: 'service.node.control', outline: 'frame', column: 2, end: true, isControlPlane: true },
   },
   members: () => ({
     kinds: { service: 'restart', balancer: 'restart', cache: 'restart', database: 'restart', client: 'restart' },
