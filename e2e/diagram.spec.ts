@@ -304,3 +304,17 @@ test('the links of a control plane differ from calls, and pointing at a node lig
   await expect(page.locator('.traced')).toHaveCount(3);
   await expect(page.locator('.traced[data-link*=db]')).toHaveCount(3);
 });
+
+test('in Chinese, the rate of failures fits between two cards, and the layer has a Chinese name', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, `${design.replace('is: database', 'is: raft')}events: [{ at: 0.5s, crash: api }]`);
+  await button(page, /中/).click();
+  const label = page.locator('.arrow[data-to=api]').getByText('失败');
+  await expect(label).toBeVisible(WORK);
+  const [left, middle, right] = await Promise.all(
+    [part(page, 'users'), label, part(page, 'api')].map(async (each) => each.boundingBox()),
+  );
+  expect(middle!.x).toBeGreaterThan(left!.x + left!.width);
+  expect(middle!.x + middle!.width).toBeLessThan(right!.x);
+  await expect(page.getByText(/服务.?第 [\d,]+ 步/)).toBeVisible();
+});

@@ -54,7 +54,7 @@ export const texts = {
   'system.bottleneck': '瓶颈',
   'system.waiting': '排队 {count}',
   'system.pending': '{count} 个在等 {part}',
-  'system.failing': '每秒失败 {rate}',
+  'system.failing': '失败 {rate}/s',
   'system.retries': '重试 {rate}',
   'system.down': '{count} 个已崩溃',
   'system.region': '地域 {name}',

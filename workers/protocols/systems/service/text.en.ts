@@ -5,6 +5,7 @@ import { texts as policyTexts } from '../../balancing/text.en.ts';
 
 /** English captions and labels for services, caches and databases. */
 export const texts = {
+  'service.layer': 'Service',
   'service.message.Response.refused': 'Error',
   'service.message.Reset': 'Connection reset',
   'service.message.Members': 'Member list',

@@ -5,6 +5,7 @@ import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
 import { texts as policyTexts } from '../../balancing/text.zh.ts';
 
 export const texts = {
+  'service.layer': '服务',
   'service.message.Response.refused': '错误',
   'service.message.Reset': '连接重置',
   'service.message.Members': '成员列表',
