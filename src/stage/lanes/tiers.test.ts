@@ -60,7 +60,7 @@ describe.each([
 
 test.each(files)('the nodes of %s stand in the order of the cards in its diagram', async (file) => {
   const [form, scene] = [shortFormOf(read(file), registry), await draw(file, { width: 1076, height: 644 })];
-  const cards = placeInLayers(graphOf(form));
+  const { cards } = placeInLayers(graphOf(form));
   const nodes = cards.map((card) => {
     const { id } = form.instances.find(({ part, region }) => part === card.part && region === card.region)!;
     return { ...card, ...scene.node(id)!.home };

@@ -37,7 +37,7 @@ export function planTiers(
   if (scenario.topology.nodes.some(({ column }) => column === undefined)) return null;
   const { graph, nodesOf } = readParts(scenario);
   if (graph.parts.length > PARTS_MAX) return null;
-  const cards = placeInLayers(graph);
+  const { cards, variant } = placeInLayers(graph);
   const layers = [...new Set(cards.map(({ x }) => x))].sort((a, b) => a - b);
   const tiers = layers.map((x) => cards.filter((card) => card.x === x).flatMap(nodesOf));
   const isFrame = (id: NodeId): boolean => kinds.get(id)?.outline === 'frame';
@@ -67,7 +67,7 @@ export function planTiers(
   const positions = new Map<NodeId, Point>();
   const frames = new Map<NodeId, FrameSize>();
   let discs = across;
-  for (const [at, stack] of placeStacks(graph, wanted, across).entries()) {
+  for (const [at, stack] of placeStacks(graph, { cards, variant }, wanted, across).entries()) {
     const [ids, tier] = [nodesOf(stack), layers.indexOf(cards[at]!.x)];
     const [{ middle, depth }, pitch] = [spans[tier]!, stack.height / ids.length];
     const breadth = Math.min(breadthOf(ids), pitch - Math.min(margins.between, pitch / 5));

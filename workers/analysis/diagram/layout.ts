@@ -168,25 +168,27 @@ function foldEntry(cards: readonly Card[], length = 1): readonly Card[] {
   );
 }
 
-/** The page asks again at each move and each edit. */
-let latest: { readonly key: string; readonly variant: Variant; readonly cards: readonly Card[] } | undefined;
+type Layers = { readonly variant: Variant; readonly cards: readonly Card[] };
 
-export function placeInLayers(graph: SystemGraph, downward = false): readonly Card[] {
+/** The page asks again at each move and each edit. */
+let latest: (Layers & { readonly key: string }) | undefined;
+
+export function placeInLayers(graph: SystemGraph, downward = false): Layers {
   const key = JSON.stringify([graph, downward]);
   if (latest?.key !== key) {
     const variant = chooseVariant(graph);
     latest = { key, variant, cards: placeOnGrid(graph, variant, downward) };
   }
-  return latest.cards;
+  return latest;
 }
 
 /** A card as high as its nodes. `passages` are the points at which its arrows pass other layers. */
 export type Stack = Card & { readonly passages: readonly (Point & { readonly ends: readonly string[] })[] };
 
 /** The cards of `placeInLayers` in the same layers and order, with other heights, between y = 0 and `room`. */
-export function placeStacks(system: SystemGraph, heights: readonly number[], room: number): Stack[] {
-  const cards = placeInLayers(system).map((card, at) => ({ ...card, height: heights[at]! }));
-  const [{ rotation, options }, hasRegions] = [latest!.variant, system.regions.length > 0];
+export function placeStacks(system: SystemGraph, layers: Layers, heights: readonly number[], room: number): Stack[] {
+  const cards = layers.cards.map((card, at) => ({ ...card, height: heights[at]! }));
+  const [{ rotation, options }, hasRegions] = [layers.variant, system.regions.length > 0];
   const graph = runDagre(cards, system, {
     rotation,
     options: { ...options, nodesep: 0, edgesep: hasRegions ? 20 : 8 },
@@ -245,7 +247,8 @@ export function separate(cards: readonly Card[]): Card[] | null {
  * @param downward the calls run from top to bottom, as on a phone
  */
 export function placeCards(graph: SystemGraph, positions: PartPositions = {}, downward = false): Card[] {
-  const layered = downward ? placeInLayers(graph, true) : foldEntry(placeInLayers(graph));
+  const { cards } = placeInLayers(graph, downward);
+  const layered = downward ? cards : foldEntry(cards);
   const fixed = layered.filter(({ id }) => lookUp(positions, id));
   const wanted = [...new Set([...fixed, ...layered])].map((card) => {
     const called = graph.calls.flatMap(({ from, to }) => (from === card.part ? to : to === card.part ? from : []));
