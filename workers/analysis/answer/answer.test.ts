@@ -72,6 +72,11 @@ describe('any action has an answer', () => {
     expect(sentences.at(-1)).toEqual({ key: 'answer.ends-early', args: { now: 0, before: 10 } });
   });
 
+  test('work is called done, without a word of its deadline, if none is late', () => {
+    const { figures } = answerFile(SHOP, '{ at: 1s, do: { configure: db, set: { errors: 100% } } }');
+    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done']);
+  });
+
   test('a dead database fails the requests that the run without it serves', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { crash: db } }');
     const [failed, done] = figures;
