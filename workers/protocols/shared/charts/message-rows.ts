@@ -8,7 +8,7 @@ import {
   type MessageRange,
   type MessageRow,
 } from '../../../core/model/presentation/messages.ts';
-import { hasSameJsonText } from '../../../core/util/json.ts';
+import { extended, hasSameJsonText } from '../../../core/util/json.ts';
 
 export type RowName = Omit<MessageRow, 'ranges'>;
 type Change = Partial<MessageCell> | ((cell: MessageCell) => Partial<MessageCell>);
@@ -57,7 +57,8 @@ export class MessageRows {
   #change(name: RowName, change: (ranges: readonly MessageRange[]) => readonly MessageRange[]): void {
     if (this.rows.length < ROWS_MAX && this.#find(name) < 0) this.rows = [...this.rows, { ...name, ranges: [] }];
     const at = this.#find(name);
-    if (at >= 0) this.rows = this.rows.with(at, { ...name, ranges: bounded(change(this.rows[at]!.ranges)) });
+    const row = this.rows[at];
+    if (row) this.rows = this.rows.with(at, { ...row, ranges: bounded(change(row.ranges)) });
   }
 
   #find({ origin, topic, holder, role }: RowName): number {
@@ -69,7 +70,7 @@ export class MessageRows {
 
 function withChange(ranges: readonly MessageRange[], number: number, change: Change, presumed: MessageCell) {
   const only = (cell: MessageCell): MessageRange => ({ from: number, to: number, cell });
-  const changed = (cell: MessageCell) => only({ ...cell, ...(typeof change === 'function' ? change(cell) : change) });
+  const changed = (cell: MessageCell) => only(extended(cell, typeof change === 'function' ? change(cell) : change));
   const at = ranges.findLastIndex(({ to }) => to < number) + 1;
   const old = ranges[at];
   if (!old || old.from > number) return replaced(ranges, at, 0, [changed(presumed)]);

@@ -28,7 +28,8 @@ const receiver = ({ origin, topic }: Stream, holder: NodeId): RowName => ({ orig
 function recordSending(rows: MessageRows, event: TapeEvent, worldView: WorldView): void {
   for (const { node, topic, number } of notesOf(event, ['patterns.send', 'patterns.reply'])) {
     const [stream, config] = [{ origin: node, topic }, configOf(patterns, worldView, node)!];
-    const peers = worldView.nodes.filter((peer) => configOf(patterns, worldView, peer));
+    const everyone = config.pattern === 'broadcast' ? worldView.nodes : [];
+    const peers = everyone.filter((peer) => configOf(patterns, worldView, peer));
     rows.set(senderOf(stream), number, { state: 'done', ...(config.pattern === 'point-to-point' && { trail: [] }) });
     for (const to of receiversOf({ id: node, config, peers }, topic)) rows.set(receiver(stream, to), number, LOST);
   }
@@ -78,7 +79,7 @@ function recordPackets(rows: MessageRows, event: TapeEvent, before: Flying): Fly
     const id = messageIdOf(isAck ? message : originalOf(message));
     const kind = isAck ? 'ack' : effect.kind === 'flight' ? 'copy' : message.attempt > 1 ? 'again' : 'message';
     if (rows.get(senderOf(id), id.number)) changeTrail(id, (trail) => [...trail, { kind, packet }]);
-    flying = tableSet(flying, packet, { ...id, isAck });
+    flying = tableSet(flying, packet, { isAck, ...id });
   }
   return flying;
 }
