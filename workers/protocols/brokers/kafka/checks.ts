@@ -95,6 +95,7 @@ function staysWritten(
   told: (marks: Table<Mark>, message: Message, event: TapeEvent, worldView: WorldView) => Table<Mark>,
 ): Invariant {
   const isJudged = (event: TapeEvent, worldView: WorldView): boolean =>
+    isEventOf(kafka, event) &&
     notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node!, partition));
   return triedBy<Marks>(isJudged, {
     name,

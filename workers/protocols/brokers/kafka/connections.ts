@@ -29,7 +29,7 @@ export function nextRequest(
   const known = lines.find((line) => line.to === to);
   if (known) {
     return [
-      lines.map((line) => (line === known ? { ...known, asked: known.asked + 1 } : line)),
+      lines.map((line) => (line === known ? { to, connection: known.connection, asked: known.asked + 1 } : line)),
       known.connection * CORRELATIONS + known.asked + 1,
     ];
   }

@@ -1,5 +1,4 @@
 /** The pieces that were written and are not acknowledged. They pile up while the peer hangs, so nothing here lists all. */
-import { extended } from '../../../core/util/json.ts';
 import {
   numberMapFirst,
   numberMapGet,
@@ -11,7 +10,7 @@ import type { Piece, SendBuffer } from './state.ts';
 
 export function withPiece(buffer: SendBuffer, piece: Piece): SendBuffer {
   const number = (numberMapLast(buffer)?.number ?? -1) + 1;
-  return numberMapSet(buffer, number, extended(piece, { number }));
+  return numberMapSet(buffer, number, { number, ...piece });
 }
 
 export function withoutAcknowledged(before: SendBuffer, ack: number): SendBuffer {

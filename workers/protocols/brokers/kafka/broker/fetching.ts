@@ -3,6 +3,7 @@ import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { endOfEpoch, markersIn, read } from '../log.ts';
+import { brokerWith } from './changes.ts';
 import { lastStable, replicaWith } from './replica.ts';
 import type { RequestBody, ErrorName, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Follower, Process, Replica, WaitingFetch } from '../state.ts';
@@ -14,7 +15,7 @@ export function giveRecords(self: Process, state: BrokerState, from: NodeId, id:
   const waiting: WaitingFetch = { from, id, until: self.monotonic + request.wait, request };
   if (answered(self, state, waiting)) return state;
   self.setTimer(`fetch:${from}`, request.wait, true);
-  return { ...state, fetches: [...state.fetches.filter((other) => other.from !== from), waiting] };
+  return brokerWith(state, { fetches: [...state.fetches.filter((other) => other.from !== from), waiting] });
 }
 
 /**
@@ -34,7 +35,7 @@ export function heardOf(self: Process, state: BrokerState, node: NodeId, partiti
     );
     replicas = tableSet(replicas, asked.partition, replicaWith(replica, { followers }));
   }
-  return replicas === state.replicas ? state : { ...state, replicas };
+  return replicas === state.replicas ? state : brokerWith(state, { replicas });
 }
 
 /** A follower that now has all that the log held at its previous fetch was caught up at that time. */
@@ -52,7 +53,7 @@ function seen(
 export function answerFetches(self: Process, state: BrokerState): BrokerState {
   if (state.fetches.length === 0) return state;
   const left = state.fetches.filter((waiting) => !answered(self, state, waiting));
-  return left.length === state.fetches.length ? state : { ...state, fetches: left };
+  return left.length === state.fetches.length ? state : brokerWith(state, { fetches: left });
 }
 
 /** Answers a waiting fetch if it is ready. @returns whether the response was sent */

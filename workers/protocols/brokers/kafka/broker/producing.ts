@@ -6,6 +6,7 @@ import { extended } from '../../../../core/util/json.ts';
 import { tableGet, tableSet } from '../../../../core/util/table.ts';
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { brokerWith } from './changes.ts';
 import { answerFetches } from './fetching.ts';
 import { turnAway } from '../connections.ts';
 import { leads } from '../metadata.ts';
@@ -79,10 +80,7 @@ export function appendTo(
       const own: Batch = { ...batch, base: replica.log.end, epoch: known.epoch };
       const segmentBytes = topicSetting(self.config, topic, 'segment.bytes');
       const replicas = tableSet(state.replicas, partition, withBatch(replica, own, segmentBytes));
-      return [
-        { ...state, replicas },
-        { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch },
-      ];
+      return [brokerWith(state, { replicas }), { partition, error: 'NONE', offset: own.base, end, epoch: known.epoch }];
     }
   }
 }
@@ -167,7 +165,7 @@ export function wrote(
   waiting: WaitingProduce | null,
 ): BrokerState {
   self.persist({ incarnation: state.incarnation, replicas: state.replicas }, false);
-  return progressed(self, waiting ? { ...state, produces: [...state.produces, waiting] } : state, partitions);
+  return progressed(self, waiting ? brokerWith(state, { produces: [...state.produces, waiting] }) : state, partitions);
 }
 
 /** After log ends have moved: advances the high watermarks, and answers the requests that waited for them. */
@@ -194,7 +192,7 @@ function advance(self: Process, state: BrokerState, partitions: readonly string[
       replicas = tableSet(replicas, partition, replicaWith(replica, { highWatermark: least }));
     }
   }
-  return replicas === state.replicas ? state : { ...state, replicas };
+  return replicas === state.replicas ? state : brokerWith(state, { replicas });
 }
 
 /** Answers the pending Produce requests that are committed or have failed. */
@@ -210,7 +208,7 @@ export function settle(self: Process, state: BrokerState): BrokerState {
     );
     return false;
   });
-  return left.length === state.produces.length ? state : { ...state, produces: left };
+  return left.length === state.produces.length ? state : brokerWith(state, { produces: left });
 }
 
 /** The final result of one partition; null while it is pending. */

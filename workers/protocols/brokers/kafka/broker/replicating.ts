@@ -7,6 +7,7 @@ import { hangUp, nextRequest } from '../connections.ts';
 import { isRegistered, registrationOf } from '../metadata.ts';
 import { isInternal, topicOf, topicSetting } from '../topics.ts';
 import { noteLost, readersOf } from '../readers.ts';
+import { brokerWith } from './changes.ts';
 import { emptyReplica, truncated, withBatch, replicaWith } from './replica.ts';
 import type { ResponseBody, Fetched, FetchOf } from '../messages.ts';
 import type { BrokerState, Process, Replica } from '../state.ts';
@@ -52,7 +53,9 @@ export function follow(self: Process, state: BrokerState): BrokerState {
     });
     fetchers.push({ leader, id, until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND });
   }
-  return lines === state.lines && fetchers.length === state.fetchers.length ? state : { ...state, lines, fetchers };
+  return lines === state.lines && fetchers.length === state.fetchers.length
+    ? state
+    : brokerWith(state, { lines, fetchers });
 }
 
 /** Handles the leader's fetch response: its records are appended unchanged, with their offsets. */
@@ -79,7 +82,10 @@ export function replicate(
     replicas = tableSet(replicas, fetched.partition, is);
   }
   if (isChanged) self.persist({ incarnation: state.incarnation, replicas }, false);
-  return follow(self, { ...state, replicas, fetchers: state.fetchers.filter(({ leader }) => leader !== from) });
+  return follow(
+    self,
+    brokerWith(state, { replicas, fetchers: state.fetchers.filter(({ leader }) => leader !== from) }),
+  );
 }
 
 function copied(
@@ -170,7 +176,7 @@ export function updateIsr(self: Process, state: BrokerState, mayShrink: boolean)
     self.sendInBackground(state.controller, { kind: 'AlterPartition', id, partition, version, isr: next });
     replicas = tableSet(replicas, partition, { ...replica, asked: { isr: next, at: self.monotonic } });
   });
-  return lines === state.lines ? state : { ...state, lines, replicas };
+  return lines === state.lines ? state : brokerWith(state, { lines, replicas });
 }
 
 /** A follower may rejoin the ISR once its log reaches the high watermark and the start of the leader's epoch. */

@@ -2,6 +2,7 @@
 import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { clientWith } from './changes.ts';
 import { hangUp, nextRequest } from '../connections.ts';
 import { isOf, subscriptionOf } from '../topics.ts';
 import type { GroupMember, RequestBody, LeaderOf } from '../messages.ts';
@@ -25,11 +26,11 @@ export function ask(
 ): ClientState {
   const [lines, id] = nextRequest(self, state.lines, to);
   self.send(to, extended(request, { id }), undefined, !foreground);
-  if (silent) return { ...state, lines };
+  if (silent) return clientWith(state, { lines });
   const wait = self.config['request.timeout.ms'] * MILLISECOND + patience;
   const until = self.monotonic + wait;
   if (state.pending.every((pending) => pending.until > until)) self.setTimer('patience', wait, true);
-  return { ...state, lines, pending: [...state.pending, { id, to, at: self.monotonic, until, request }] };
+  return clientWith(state, { lines, pending: [...state.pending, { id, to, at: self.monotonic, until, request }] });
 }
 
 /** The state without the answered request, and that request (undefined if it was abandoned). */
@@ -37,11 +38,10 @@ export function answeredBy(state: ClientState, id: number): readonly [ClientStat
   const asked = state.pending.find((pending) => pending.id === id);
   if (!asked) return [state, undefined];
   return [
-    {
-      ...state,
+    clientWith(state, {
       pending: state.pending.filter((pending) => pending !== asked),
       silent: isSilent(state, asked.to) ? state.silent.filter(({ node }) => node !== asked.to) : state.silent,
-    },
+    }),
     asked,
   ];
 }
@@ -53,7 +53,7 @@ export function overdue(self: Process, before: ClientState): readonly [ClientSta
   const lost: Pending[] = [];
   for (const to of new Set(late.map((each) => each.to))) {
     const first = late.find((each) => each.to === to)!;
-    const [after, gone] = disconnected(self, { ...state, lines: hangUp(self, state.lines, to) }, to);
+    const [after, gone] = disconnected(self, clientWith(state, { lines: hangUp(self, state.lines, to) }), to);
     self.note('kafka.timeout', {
       node: self.id,
       broker: to,
@@ -98,12 +98,11 @@ export function disconnected(
   const silent = [...state.silent.filter(({ node }) => node !== from), { node: from, failures }];
   self.setTimer(RECONNECT_TIMER + from, reconnectBackoff(self, failures), true);
   return [
-    {
-      ...state,
+    clientWith(state, {
       silent,
       lines: state.lines.filter(({ to }) => to !== from),
       pending: state.pending.filter(({ to }) => to !== from),
-    },
+    }),
     lost,
   ];
 }
@@ -182,7 +181,7 @@ export function learn(self: Process, state: ClientState, leaders: readonly Leade
   });
   const lacksTopic = topicsOf(self).some((topic) => !next.some(({ partition }) => isOf(topic, partition)));
   if (lacksTopic || next.some(({ leader }) => leader === null)) refreshLater(self);
-  return { ...state, leaders: next };
+  return clientWith(state, { leaders: next });
 }
 
 /** A partition's leader, unless it is known to be unreachable. */
