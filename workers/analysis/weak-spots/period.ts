@@ -1,6 +1,5 @@
 /** Runs through the time of a failure, with or without the failure, and measures the work that is offered in it. */
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { World } from '../../core/kernel/world.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { PartLoad } from '../../core/model/presentation/system.ts';
@@ -15,28 +14,21 @@ import type { Runnable } from '../runs/run.ts';
 /** A failure's duration is a multiple of this. */
 export const DURATION_STEP = 100 * MILLISECOND;
 
-export function startKernel(
-  { scenario, registry }: Runnable,
-  interventions: readonly AddressedIntervention[],
-  world?: World,
-): Kernel {
+export function startKernel({ scenario, registry }: Runnable, interventions: readonly AddressedIntervention[]): Kernel {
   // A recovery is looked for in windows of a second. The horizon sets their length, and changes no event.
   const horizon = 100 * SECOND;
   // Only an expectation can ask for a protocol's own metrics.
   const metrics = !scenario.expect?.length && { metrics: [] };
-  return new Kernel(
-    {
-      scenario: { ...scenario, horizon },
-      registry,
-      seed: scenario.seed,
-      interventions,
-      folds: 'metrics',
-      isUnwatched: true,
-      skipsSelfTests: true,
-      ...metrics,
-    },
-    world,
-  );
+  return new Kernel({
+    scenario: { ...scenario, horizon },
+    registry,
+    seed: scenario.seed,
+    interventions,
+    folds: 'metrics',
+    isUnwatched: true,
+    skipsSelfTests: true,
+    ...metrics,
+  });
 }
 
 /** @throws InputError where the run halts */

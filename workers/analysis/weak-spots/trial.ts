@@ -1,8 +1,8 @@
 /** Tries one failure on a copy of the settled run, and follows the run until it has recovered. */
 import type { Finding } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
-import type { Kernel } from '../../core/kernel/kernel.ts';
-import { copyWorld, type World } from '../../core/kernel/world.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import { copyWorld } from '../../core/kernel/world.ts';
 import type { RunOutage } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -27,7 +27,7 @@ const PATIENCE_MAX = 120 * SECOND;
 const FEW_EVENTS = 20_000;
 
 /** The settled run of the latest trial. A thread gets the trials of one run after each other. */
-let settled: { readonly key: string; readonly world: World } | null = null;
+let settled: { readonly key: string; readonly kernel: Kernel } | null = null;
 
 function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: Nanoseconds): Kernel {
   const key = JSON.stringify([subject.scenario, from]);
@@ -35,9 +35,10 @@ function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: N
     // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
     const kernel = startKernel(subject, interventions);
     runUntil(kernel, from - 1);
-    settled = { key, world: kernel.world };
+    settled = { key, kernel };
   }
-  return startKernel(subject, interventions, copyWorld(settled.world));
+  const { setup, world } = settled.kernel;
+  return new Kernel({ ...setup, interventions }, copyWorld(world));
 }
 
 const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;

@@ -88,6 +88,8 @@ export function alone(catalog: Catalog): WorkerPool {
 /** @param script the bundle that calls `serve` where it does not run as the main thread */
 export function threads(script: string): WorkerPool {
   const size = availableParallelism();
+  // Every core has a worker, so the garbage collector's own threads would only wait for each other.
+  setFlagsFromString('--no-parallel-scavenge');
   const pool = workerpool.pool(script, { workerType: 'thread', maxWorkers: size });
   return {
     size,

@@ -22,14 +22,17 @@ function text(value: string): number {
   return 2 + utf8Length(value);
 }
 
+function topicNames(partitions: readonly string[]): string[] {
+  return partitions.map(topicOf).filter((name, at, names) => names.indexOf(name) === at);
+}
+
 /** The size of a list of topics with their partitions, at `each` bytes per partition. */
 function topics(partitions: readonly string[], each: number): number {
-  const names = new Set(partitions.map(topicOf));
-  return [...names].reduce((bytes, name) => bytes + text(name) + 4, 4 + partitions.length * each);
+  return topicNames(partitions).reduce((bytes, name) => bytes + text(name) + 4, 4 + partitions.length * each);
 }
 
 function topicIds(partitions: readonly string[]): number {
-  return 1 + new Set(partitions.map(topicOf)).size * (16 + 1 + 1) + 4 * partitions.length;
+  return 1 + topicNames(partitions).length * (16 + 1 + 1) + 4 * partitions.length;
 }
 
 function named(items: readonly { readonly partition: string }[], each: number): number {

@@ -106,7 +106,8 @@ export function fetchedFrom(
     arrived.push(...records);
     const last = answer.batches.at(-1);
     const end = Math.max(was.end, answer.highWatermark);
-    return last ? { ...was, next: endOf(last), epoch: last.epoch, end } : { ...was, end };
+    if (last) return { ...was, next: endOf(last), epoch: last.epoch, end };
+    return end === was.end ? was : { ...was, end };
   });
   for (const { partition, offset, entry } of arrived) {
     if (entry.origin !== undefined) {
