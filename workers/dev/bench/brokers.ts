@@ -9,7 +9,7 @@ import { builtinScenarios } from '../../protocols/registry.ts';
 import { manyColumns, rowsOfMany } from './support/endless.ts';
 import { table } from './support/table.ts';
 
-const MESSAGES = 1_000_000;
+const MESSAGES = Number(process.env['NETSPLIT_BENCH_MESSAGES'] ?? 1_000_000);
 
 /** A scenario of each broker, whose consumers keep up with its producers for as long as it takes. */
 export const brokerLoads: readonly { readonly broker: string; readonly id: string; readonly config: JsonObject }[] = [
