@@ -55,7 +55,7 @@ test('under Link-State a drawn ring shows a route at once; a cut before the firs
   await page.getByRole('button', { name: /^Link-State/ }).click();
   await page.keyboard.press('Escape');
   await expect(page.locator('.ln[data-route]')).toHaveCount(2, WORK);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('No outage');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Healthy');
   await page.getByRole('slider', { name: 'Playhead' }).press('Home');
   await settle(page);
   await cut(page, 'a–b');

@@ -32,10 +32,10 @@ test(
     await expect(reliability!).toContainText(/Reliability\s*0%/);
     await expect(reliability!).toHaveAttribute('title', /last ~1\ss/);
     await goTo(page, '50 s');
-    await expect(state!).toContainText(/No outage\s*outage until 35.2 s/);
+    await expect(state!).toContainText(/Healthy\s*outage until 35.2 s/);
     await expect(reliability!).toContainText('100%');
     await goTo(page, '3 s');
-    await expect(state!).toHaveText(/^State\s*No outage\s*$/);
+    await expect(state!).toHaveText(/^State\s*Healthy\s*$/);
   },
 );
 
@@ -59,7 +59,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /stuck .*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Outcome\s*none/],
-  ['raft-election', '2s', /State\s*No outage/],
+  ['raft-election', '2s', /State\s*Healthy/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {
   test(`the strip of ${scenario} says what its users get`, async ({ page }) => {

@@ -126,7 +126,7 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
     await settle(page);
     await button(page, 'Step forward').focus();
     await goTo(page, '7 s');
-    await expect(strip).toContainText(/State\s*No outage/, WORK);
+    await expect(strip).toContainText(/State\s*Healthy/, WORK);
   };
   await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'deregisterAfter: 5s'));
   await button(page, 'Find weak spots').click();

@@ -25,7 +25,7 @@ export const texts = {
   'headline.key.formula': '{metric} on the command line',
   'headline.while': 'While {failure}',
   'headline.state': 'State',
-  'headline.state.healthy': 'No outage',
+  'headline.state.healthy': 'Healthy',
   'headline.state.falling-behind': 'Falling behind',
   'headline.state.failing': 'Failing',
   'headline.state.stalled': 'Stalled',

@@ -23,7 +23,7 @@ export const texts = {
   'headline.key.formula': '命令行中的 {metric}',
   'headline.while': '{failure}期间',
   'headline.state': '状态',
-  'headline.state.healthy': '无中断',
+  'headline.state.healthy': '正常',
   'headline.state.falling-behind': '积压',
   'headline.state.failing': '出现失败',
   'headline.state.stalled': '中断',
