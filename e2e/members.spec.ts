@@ -108,20 +108,26 @@ test('with fixed members the run begins again, says so, and keeps a crash throug
   await expect(page.locator('.sheetview [data-node]')).toHaveCount(count);
 });
 
-test('in a system, the selected part gets one more instance, and a crashed instance is removed', async ({ page }) => {
+test('in a system, instances join and leave at the playhead, and stay so when a cache begins the run again', async ({
+  page,
+}) => {
   await openScenario(page, 'system-checkout', '1s');
   await pressFor(page, 'billing-1', 'Add a server');
   await expect(node(page, 'billing-3')).toBeVisible();
-  await expect(answerCard(page)).toContainText('billing: Instances 2 → 3');
   await page.keyboard.press('Escape');
   await expect(keySteps(page)).toContainText('billing-3 is a member of billing, but has no partition', WORK);
-  await goTo(page, '1s');
-  await pressFor(page, 'api-2', 'Crash');
-  await press(page, 'Remove');
-  await expect(alertSaying(page, 'api-3 → api-2')).toBeVisible(WORK);
-  await reload(page);
+  await expect(page.getByText('Capacity and weak spots ignore servers')).toBeVisible();
   await goTo(page, '2s');
-  await expect(node(page, 'api-2')).not.toHaveAccessibleName(/crashed|down/);
+  await pressFor(page, 'api-2', 'Remove');
+  await pressFor(page, 'cache', 'Add a server');
+  await expect(alertSaying(page, 'begins again')).toBeVisible(WORK);
+  await reload(page);
+  await goTo(page, '500ms');
+  await expect(node(page, 'api-2')).toBeVisible();
+  await expect(node(page, 'billing-3')).toHaveCount(0);
+  await goTo(page, '3s');
+  await expect(node(page, 'api-2')).toHaveCount(0);
+  await expect(node(page, 'billing-3')).toBeVisible();
 });
 
 test('a consumer stands with the others, and takes its share of the messages', async ({ page }) => {

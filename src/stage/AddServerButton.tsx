@@ -11,6 +11,7 @@ import type { Session } from '../run/state/types.ts';
 import { editingOf } from './editor/system/editing.ts';
 import { hasParts } from './useIsSheet.ts';
 import { kindOf } from './editor/system/document.ts';
+import { withJoined } from './editor/system/faults.ts';
 
 type Props = { readonly session: Session };
 
@@ -42,7 +43,9 @@ function ForSystem({ session }: Props): ReactNode {
   const selection = useStore(session.store, (state) => state.selection);
   if (!form) return null;
   const instance =
-    form.instances.find(({ id, part }) => (selection ? id === selection.id : selected.includes(part))) ??
+    withJoined(form, session.player.frame()).instances.find(({ id, part }) =>
+      selection ? id === selection.id : selected.includes(part),
+    ) ??
     form.instances.find(({ part }) => kindOf(form.document, part, form.kinds)?.autoscaling) ??
     form.instances.at(-1);
   if (!instance || !withInstance(form, instance.part, 1)) return null;

@@ -46,3 +46,5 @@ export const withSourceSettings: typeof Source.withSourceSettings = (...args) =>
 export const ratesAtLoad: typeof Source.ratesAtLoad = (...args) => shortForm().ratesAtLoad(...args);
 export const transportBugsOf: typeof Source.transportBugsOf = (scenario, registry) =>
   scenario.source ? shortForm().transportBugsOf(scenario, registry) : [];
+export const withInstancesAgain: typeof Source.withInstancesAgain = (...args) =>
+  shortForm().withInstancesAgain(...args);

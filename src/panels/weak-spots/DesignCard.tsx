@@ -12,6 +12,8 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { hasParts } from '../../stage/useIsSheet.ts';
 import { designCheckOf, forgetOtherDesign, forgetOtherRun, inTurn } from './design-check.ts';
+import { changesInstances } from '../../../workers/core/model/members.ts';
+import { findBranch } from '../../run/state/branches.ts';
 import './weak-spots.css';
 
 type Props = { readonly session: Session };
@@ -104,6 +106,9 @@ function Questions({ session, isOpen }: Props & { readonly isOpen: boolean }): R
   const openMenu = use(OpenMenuContext);
   const isSystem = useStore(session.store, hasParts);
   const { of: scenario, capacity, estimate, task, problem } = useStore(designCheckOf(session));
+  const differs = useStore(session.store, ({ branches, branch, info }) =>
+    findBranch(branches, branch)?.interventions.some((each) => changesInstances(each.do, info.scenario)),
+  );
   const showList = (): void => session.store.setState({ showsWeakSpots: true });
   // A model that was fitted to a recording has a dialog for its assumptions.
   const askCapacity = (): void =>
@@ -117,6 +122,7 @@ function Questions({ session, isOpen }: Props & { readonly isOpen: boolean }): R
   };
   return (
     <div className="questions">
+      {differs ? <p className="hint">{text('design.as-written')}</p> : null}
       <p aria-live="polite">
         {problem ? text(runtimeKey(problem.key), problem.args) : null}
         {capacity ? <CapacitySentence capacity={capacity} /> : null}

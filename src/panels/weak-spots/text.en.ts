@@ -8,6 +8,8 @@ export const texts = {
   'design.tried': '{done} of {total}',
   'design.stop': 'Stop',
   'design.go-on': 'Continue',
+  'design.as-written':
+    'Capacity and weak spots ignore servers added or removed during the run. For them, edit the part’s instances.',
   'design.capacity': 'How much can it take?',
   'design.estimate': 'Estimate so far: {rate} requests a second.',
   'design.searching.capacity': 'Raising the load',

@@ -7,6 +7,7 @@ export const texts = {
   'design.tried': '已试 {done} / {total}',
   'design.stop': '停止',
   'design.go-on': '继续',
+  'design.as-written': '容量和薄弱点按设计计算，不含运行中增减的服务器。要算上它们，请修改组件的实例数。',
   'design.capacity': '能扛多大负载？',
   'design.estimate': '初步估计：每秒 {rate} 个请求。',
   'design.searching.capacity': '正在逐步加压',

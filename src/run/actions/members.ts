@@ -39,8 +39,7 @@ export function membershipOf(node: NodeId, { processes, interventions }: Scenari
   });
   const top: Membership = layers.at(-1) ?? { kind: plainNode, joins: 'by-itself', isInCluster: false };
   if (layers.some(({ refuses }) => refuses)) return { ...top, joins: undefined };
-  // The checks of several clusters know their nodes from the start.
-  const restarts = layers.some(({ joins }) => joins === 'restart') || processes.some(({ cluster }) => cluster);
+  const restarts = layers.some(({ joins }) => joins === 'restart');
   return top.joins && restarts ? { ...top, joins: 'restart' } : top;
 }
 

@@ -1,11 +1,12 @@
 /** Decides whether nodes come and go at the playhead, or the run begins again with them. */
 import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { changesIn, memberChangesIn, withAdded } from '../../../workers/core/model/members.ts';
-import type { Renumbered } from '../../../workers/core/model/retarget.ts';
+import { changesIn, memberChangesIn, originalOf, withAdded } from '../../../workers/core/model/members.ts';
+import { joinsLive } from '../../../workers/core/model/joins-live.ts';
+import { partOfInstance, type Renumbered } from '../../../workers/core/model/retarget.ts';
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
 import type { BranchEdit, Problem, ShortForm } from '../../../workers/service/contract.ts';
-import { isAlgorithm } from '../../base/protocols/appearance.ts';
+import { appearanceOf, isAlgorithm } from '../../base/protocols/appearance.ts';
 import { withInstance } from '../actions/instances.ts';
 import { completeChanges, findServer, membershipOf } from '../actions/members.ts';
 import { topologyOfFrame } from '../actions/network-changes.ts';
@@ -29,7 +30,9 @@ const scenarioOf = ({ store }: Session): Scenario => scenarioOfBranch(store.getS
 export async function planRedrawing(session: Session, runs: readonly Session[], action: Intervention): Promise<Plan> {
   const [scenario, frame] = [scenarioOf(session), session.player.frame()];
   if (!frame) return {};
-  if (scenario.source?.document['parts'] !== undefined) return planInstances(session, action);
+  if (scenario.source?.document['parts'] !== undefined) {
+    return runs.every((run) => changesLive(run, action)) ? { action } : planInstances(session, action);
+  }
   const network = topologyOfFrame(frame);
   const hasBegun = frame.playhead.event >= 0;
   const inEachRun = runs.map((run) => asServer(action, scenarioOf(run), network, hasBegun));
@@ -94,14 +97,27 @@ function listEarlierCopies({ interventions, topology }: Scenario): NetworkChange
   return interventions.flatMap(({ do: action }) => (action.kind === 'redraw' && isLate(action) ? action.changes : []));
 }
 
+/** At 0 s, and beside the list of its weak spots, the user means the design. */
+function changesLive(session: Session, action: Intervention): boolean {
+  const scenario = scenarioOf(session);
+  const meansDesign = session.player.playhead.time === 0 || session.store.getState().showsWeakSpots;
+  return memberChangesIn(action).every(({ member, copy }) => {
+    const isOnlyInRun = !copy && originalOf(member, scenario.interventions) !== member;
+    return (!meansDesign || isOnlyInRun) && joinsLive(partOfInstance(member, scenario), scenario, appearanceOf);
+  });
+}
+
 /** The nodes of a system follow from its parts. */
 async function planInstances({ simulator, store, player }: Session, action: Intervention): Promise<Plan> {
   const members = memberChangesIn(action);
-  if (members.length === 0) return { action };
   let form = await simulator.shortForm(store.getState().info.run, store.getState().branch);
   const removed: ShortForm['instances'][number][] = [];
   for (const { member, copy } of members) {
-    const instance = form.instances.find(({ id }) => id === member) ?? { id: member, part: member, region: null };
+    const instance = form.instances.find(({ id }) => id === member) ?? {
+      id: member,
+      part: partOfInstance(member, store.getState().info.scenario),
+      region: null,
+    };
     const name = instance.part;
     if (!copy && !numberOf(instance)) return { says: { key: 'members.last', args: { name: member } } };
     // All shards of a database lose the same replica at once.
@@ -119,7 +135,8 @@ async function planInstances({ simulator, store, player }: Session, action: Inte
     kind: 'draw',
     do: { kind: 'source', source, rerun: true, ...(renumbered && { renumbered }) },
   } as const;
-  if (!renumbered) return { edit, ...(player.playhead.time > 0 && { says: BEGINS_AGAIN }) };
+  if (!renumbered)
+    return { edit, ...(player.playhead.time > 0 && !store.getState().showsWeakSpots && { says: BEGINS_AGAIN }) };
   // The selected name may be another instance's now.
   store.setState({ selection: null });
   return { edit, says: tellRemoval(form, renumbered) };

@@ -4,6 +4,7 @@
 import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
+  isSequelOf,
   type Address,
   type Intervention,
   type NetworkChange,
@@ -107,7 +108,7 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 /**
  * The branch from which to fork for a new action at the position `at`. Walks up from `branch` to the first branch in
  * which the user has no intervention at or after `at`, so the new branch does not inherit those later interventions.
- * The scenario's scripted interventions are ignored.
+ * The scenario's scripted interventions are ignored, and so are the sequels of an action.
  * @param staying further interventions to ignore
  */
 export function trunkAt(
@@ -120,8 +121,11 @@ export function trunkAt(
   // Editing the scenario's source text replaces its scripted interventions, so take them from the latest such edit.
   const root = sourceBranch(branches, branch);
   const own = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
-  const trunk = line.find((info) =>
-    info.interventions.every((intervention) => own.has(intervention.id) || compareAddresses(intervention.at, at) < 0),
+  const trunk = line.find(({ interventions }) =>
+    interventions.every(
+      (each) =>
+        own.has(each.id) || compareAddresses(each.at, at) < 0 || interventions.some(({ id }) => isSequelOf(id, each)),
+    ),
   );
   return trunk?.branch ?? root?.branch ?? branch;
 }

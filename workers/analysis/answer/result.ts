@@ -32,8 +32,8 @@ function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd 
 }
 
 /** The highest first. The leader of a log below a broker would be taken for the leader of a partition. */
-function listTellers({ setup: { scenario, registry } }: Kernel): ClusterEntry[] {
-  const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
+function listTellers({ setup: { scenario, registry, interventions } }: Kernel): ClusterEntry[] {
+  const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), interventions);
   const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
   const isHidden = ({ protocol }: ClusterEntry): boolean => hasLeadersAbove(scenario, protocol.name, appearanceOf);
   return entries.filter((entry) => entry.result && !isHidden(entry)).reverse();
@@ -48,8 +48,9 @@ function tellNewMember({ without, with: { kernel, handled } }: TwoRuns): AnswerS
     const count = tableKeys(worldView.routes(node)).filter((to) => to !== node).length;
     return count > 0 ? { key: 'answer.joined.routes', args: { node, count } } : null;
   }
-  const { entry, state } = world.processes.findLast((process) => process.node === world.nodeIndices.get(node)) ?? {};
-  if (state === undefined || entry?.view.project(state).glyph !== 'consumer') return null;
+  const own = world.processes.filter((process) => process.node === world.nodeIndices.get(node));
+  if (!own.some(({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer'))
+    return null;
   const all = [...handled.values()].reduce((sum, count) => sum + count, 0);
   return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0, all } };
 }

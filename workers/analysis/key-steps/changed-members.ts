@@ -10,14 +10,16 @@ export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers
 
 /** The part or the kind of each node, without the spares that an autoscaler has not started. */
 function groupNodes({ scenario, registry }: Setup) {
+  const viewOf = (protocol: string) => registry.find((each) => each.protocol.name === protocol)?.view;
   const kindsOf = (node: NodeId) =>
     scenario.processes.flatMap(({ protocol, nodes, config }) => {
       if (nodes !== 'all' && !nodes.includes(node)) return [];
-      const entry = registry.find((each) => each.protocol.name === protocol);
-      return findKind(node, config, Object.values(entry?.view.nodes ?? {}))?.name;
+      return findKind(node, config, Object.values(viewOf(protocol)?.nodes ?? {}))?.name;
     });
   const isSystem = scenario.source?.document['parts'] !== undefined;
-  const spares = new Set(scenario.processes.flatMap(({ config }) => config['standby'] ?? []));
+  const spares = new Set(
+    scenario.processes.flatMap(({ protocol, config }) => viewOf(protocol)?.members?.(config).spares ?? []),
+  );
   const started = scenario.topology.nodes.filter(({ id }) => !spares.has(id));
   return started.map(({ id }) => ({
     id,

@@ -13,9 +13,20 @@ import type { RunEnd } from '../model/result.ts';
 import type { ProcessSpec, Scenario } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
+import { memberChangesIn } from '../model/members.ts';
 
 /** A protocol's registry entry. If the protocol runs as several clusters, `nodes` lists the nodes of one cluster. */
 export type ClusterEntry = ProtocolEntry & { readonly nodes?: ReadonlySet<NodeId> };
+
+function withCopies(spec: ProcessSpec, interventions: Scenario['interventions']): ProcessSpec {
+  if (spec.nodes === 'all') return spec;
+  const changes = interventions.flatMap((each) => memberChangesIn(each.do));
+  const nodes = changes.reduce(
+    (all, { member, copy }) => (copy && all.includes(member) ? [...all, copy.id] : all),
+    spec.nodes,
+  );
+  return { ...spec, nodes };
+}
 
 class Cluster {
   readonly name: string;
@@ -25,14 +36,16 @@ class Cluster {
   readonly #others: readonly ProcessSpec[];
   readonly #steps = new Map<Fold<Json>['step'], Fold<Json>['step']>();
 
-  constructor(scenario: Scenario, name: string) {
-    const own = scenario.processes.filter(({ cluster }) => cluster === name);
+  constructor(scenario: Scenario, name: string, interventions: Scenario['interventions']) {
+    const processes = scenario.processes.map((spec) => withCopies(spec, interventions));
+    const isOther = ({ cluster }: ProcessSpec): boolean => cluster !== undefined && cluster !== name;
+    const own = processes.filter(({ cluster }) => cluster === name);
     this.name = name;
     this.nodes = new Set(
       own.flatMap(({ nodes }) => (nodes === 'all' ? scenario.topology.nodes.map(({ id }) => id) : nodes)),
     );
-    this.#others = scenario.processes.filter(({ cluster }) => cluster !== undefined && cluster !== name);
-    this.scenario = { ...scenario, processes: scenario.processes.filter((spec) => !this.#others.includes(spec)) };
+    this.#others = processes.filter(isOther);
+    this.scenario = { ...scenario, processes: scenario.processes.filter((spec) => !isOther(spec)) };
   }
 
   /** Whether a process belongs to this cluster. One node may be a client of several clusters. */
@@ -175,9 +188,13 @@ function joinChecks(checks: readonly Check[]): Invariant<readonly Json[]> {
  * Expands the registry entries so that a protocol with several clusters has one entry per cluster. A cluster's metrics
  * are named `CLUSTER.METRIC`.
  */
-export function splitIntoClusters(scenario: Scenario, entries: readonly ProtocolEntry[]): readonly ClusterEntry[] {
+export function splitIntoClusters(
+  scenario: Scenario,
+  entries: readonly ProtocolEntry[],
+  interventions = scenario.interventions,
+): readonly ClusterEntry[] {
   const names = new Set(scenario.processes.flatMap(({ cluster }) => cluster ?? []));
-  const clusters = [...names].map((name) => new Cluster(scenario, name));
+  const clusters = [...names].map((name) => new Cluster(scenario, name, interventions));
   const clustersOf = ({ protocol }: ProtocolEntry): readonly Cluster[] =>
     clusters.filter(({ name }) =>
       scenario.processes.some((spec) => spec.protocol === protocol.name && spec.cluster === name),

@@ -67,7 +67,7 @@ export class Folds {
 
   constructor(setup: Setup) {
     const { scenario, registry, folds: wanted = 'all', metrics: asked } = setup;
-    const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry));
+    const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), setup.interventions);
     const measures = wanted === 'all' || wanted === 'metrics';
     this.#accounts = measures ? createAccounts(scenario, entries, () => this.#now!) : [];
     this.subject = headlineSubject(scenario, entries);

@@ -110,3 +110,17 @@ export type AddressedIntervention = {
 export function compareAddresses(a: Address, b: Address): number {
   return a.time - b.time || a.done - b.done || a.order - b.order;
 }
+
+/** What an action entails, at once or `at` a later time: a new instance crashes with its region, for example. */
+export type Sequel = { readonly at?: Address; readonly do: Intervention };
+
+export function withSequels({
+  id,
+  at,
+  do: action,
+  sequels = [],
+}: AddressedIntervention & { readonly sequels?: readonly Sequel[] }): AddressedIntervention[] {
+  return [{ id, at, do: action }, ...sequels.map((sequel, index) => ({ id: `${id}+${index + 1}`, at, ...sequel }))];
+}
+
+export const isSequelOf = (action: string, { id }: AddressedIntervention): boolean => id.startsWith(`${action}+`);

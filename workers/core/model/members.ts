@@ -1,9 +1,10 @@
 /** What a protocol declares about nodes that join and leave, and the settings that follow from it. */
-import { sortedEntries, type Json, type JsonObject } from '../util/json.ts';
+import { isObject, sortedEntries, type Json, type JsonObject } from '../util/json.ts';
 import type { AddressedIntervention, Intervention } from './intervention.ts';
 import type { Drawing } from './placement.ts';
 import type { NodeKind } from './presentation/appearance.ts';
 import type { NodeId, NodeSpec, Topology } from './topology.ts';
+import type { Scenario } from './scenario.ts';
 
 /** A node joins `by-itself` as a router does, `live` once the others are told, or only by a `restart` of the run. */
 export type Joining = 'by-itself' | 'live' | 'restart';
@@ -18,6 +19,12 @@ export type Members = {
    * their end gets (null: the last value).
    */
   readonly lists?: { readonly [nodes: string]: JsonObject };
+  /** The settings whose items list nodes, each with the field that does. */
+  readonly nestedLists?: readonly (readonly [setting: string, field: string])[];
+  /** The instances of a system whose number cannot change during a run, whatever their kind. */
+  readonly fixed?: readonly Json[];
+  /** The nodes that do no work at the beginning. */
+  readonly spares?: readonly Json[];
 };
 
 /** The nodes that were told to join and to leave during the run, in that order. */
@@ -25,7 +32,7 @@ export type Roster = { readonly joined: readonly NodeId[]; readonly dismissed: r
 
 export const emptyRoster: Roster = { joined: [], dismissed: [] };
 
-const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+export const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
 /** The kind whose setting lists a node, or else the kind without a setting. */
 export function findKind(node: NodeId, config: JsonObject, kinds: readonly NodeKind[]): NodeKind | undefined {
@@ -48,6 +55,11 @@ export function relisted(config: JsonObject, members: Members | undefined, membe
       set[setting] = copy === undefined ? values.toSpliced(place, 1) : [...values, given[place]!];
     }
   }
+  for (const [name, field] of members?.nestedLists ?? []) {
+    const items = listIn(config[name]).filter(isObject);
+    const changes = items.map((item) => relisted(item, { kinds: {}, lists: { [field]: {} } }, member, copy));
+    if (changes.some((change) => field in change)) set[name] = items.map((item, at) => ({ ...item, ...changes[at] }));
+  }
   return set;
 }
 
@@ -61,6 +73,9 @@ export function memberChangesIn(action: Intervention | Drawing): { member: NodeI
   if (action.kind === 'add-node' && action.like !== undefined) return [{ member: action.like, copy: action.node }];
   return action.kind === 'remove-node' && action.leaves ? [{ member: action.node }] : [];
 }
+
+export const changesInstances = (action: Intervention, { source }: Scenario): boolean =>
+  source?.document['parts'] !== undefined && memberChangesIn(action).length > 0;
 
 /** The node from which these interventions have copied a node, directly or not; otherwise the node itself. */
 export function originalOf(node: NodeId, interventions: readonly AddressedIntervention[]): NodeId {

@@ -5,7 +5,13 @@
 import type { BranchEdit, Mark, Problem, TapeIndex } from '../contract/types.ts';
 import type { Check } from '../contract/tape.ts';
 import type { TapeEvent } from '../model/event.ts';
-import { compareAddresses, type Address, type AddressedIntervention } from '../model/intervention.ts';
+import {
+  compareAddresses,
+  isSequelOf,
+  withSequels,
+  type Address,
+  type AddressedIntervention,
+} from '../model/intervention.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
@@ -386,9 +392,9 @@ export function interventionsAfterEdit(
     case 'draw':
       return interventions;
     case 'add':
-      return [...interventions, { id, at: edit.at, do: edit.do }].sort((a, b) => compareAddresses(a.at, b.at));
+      return [...interventions, ...withSequels({ ...edit, id })].sort((a, b) => compareAddresses(a.at, b.at));
     case 'remove':
-      return interventions.filter((intervention) => intervention.id !== edit.id);
+      return interventions.filter((intervention) => intervention.id !== edit.id && !isSequelOf(edit.id, intervention));
     case 'replace':
       return interventions.map((intervention) =>
         intervention.id === edit.id ? { ...intervention, do: edit.do } : intervention,

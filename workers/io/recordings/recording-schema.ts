@@ -21,6 +21,7 @@ const edit = v.variant('kind', [
     at: addressSchema,
     do: interventionSchema,
     continues: v.exactOptional(v.literal(true)),
+    sequels: v.exactOptional(v.array(object({ at: v.exactOptional(addressSchema), do: interventionSchema }))),
   }),
   object({ kind: v.literal('remove'), id: name }),
   object({ kind: v.literal('replace'), id: name, do: interventionSchema }),

@@ -187,6 +187,9 @@ function checkBranches(
     if (edit.kind !== 'remove') {
       checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
     }
+    if (edit.kind === 'add' && edit.sequels) {
+      checkInterventions(edit.sequels, namesOf(begun, after, registry), `${root}branches[${at}].edit.sequels`);
+    }
     lists.push(after);
   });
   if (branch > branches.length) {
@@ -204,7 +207,7 @@ export function interventionsIn(
   if (!made) return recording.interventions;
   const { edit, parent } = made;
   const before = interventionsIn(recording, parent, registry);
-  if (edit.kind === 'draw' && memberChangesIn(edit.do).length > 0) {
+  if (edit.kind === 'draw' && (edit.do.kind === 'settings' || memberChangesIn(edit.do).length > 0)) {
     return interventionsAfter(edit.do, scenarioIn(recording, parent, registry), before, registry);
   }
   return interventionsAfterEdit(before, edit, 'id' in edit ? (edit.id ?? '') : '');

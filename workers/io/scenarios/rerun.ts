@@ -1,6 +1,6 @@
 /** Repeats a run after its source was edited, so that a fixed algorithm or design meets the same faults. */
 import type { Setup } from '../../core/kernel/world.ts';
-import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import { isSequelOf, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Kept } from '../../core/model/placement.ts';
 import { retarget, retargetAmong, type Designs, type Renumbered } from '../../core/model/retarget.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -10,6 +10,8 @@ import type { Json } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
 import { bugsOf, checkIntervention, namesOf } from './scenario.ts';
 import { expansionOf } from './short/source.ts';
+import { changesInstances } from '../../core/model/members.ts';
+import { changeInstancesAgain, networkAfter } from './instances.ts';
 
 function fits(
   added: AddressedIntervention,
@@ -54,6 +56,11 @@ function scriptedEvents(before: Setup, designs: Designs): AddressedIntervention[
   });
 }
 
+function withJoined(scenario: Scenario, interventions: readonly AddressedIntervention[]): Scenario {
+  const joins = interventions.filter((each) => changesInstances(each.do, scenario));
+  return { ...scenario, topology: networkAfter(scenario, joins) };
+}
+
 /** The overrides of the old source apply to the new one, unless the edit has changed that very value. */
 export function rerun(before: Setup, after: Scenario, registry: Registry, renumbered?: Renumbered): Kept {
   const declared = expansionOf(before.scenario, before.registry)?.scenario ?? before.scenario;
@@ -65,7 +72,16 @@ export function rerun(before: Setup, after: Scenario, registry: Registry, renumb
   const interventions = scriptedEvents(before, [declared, after, renumbered]);
   const dropped: AddressedIntervention[] = [];
   for (const each of added) {
-    for (const moved of retargetAmong(each, added, [before.scenario, after, renumbered])) {
+    if (added.some(({ id }) => isSequelOf(id, each))) continue;
+    if (changesInstances(each.do, before.scenario)) {
+      const again = changeInstancesAgain(each, interventions, [before.scenario, after, renumbered], registry);
+      for (const one of again) if (fits(one, interventions, after, registry)) interventions.push(one);
+      if (again.length === 0) dropped.push(each);
+      continue;
+    }
+    const earlier = added.slice(0, added.indexOf(each));
+    const designs: Designs = [withJoined(before.scenario, earlier), withJoined(after, interventions), renumbered];
+    for (const moved of retargetAmong(each, added, designs)) {
       const isWrittenDown = after.interventions.some((own) => isSameJson([own.at, own.do], [moved.at, moved.do]));
       if (isWrittenDown) continue;
       const undoesEdit = !isSameJson(overriddenBy(each.do, before.scenario), overriddenBy(moved.do, after));

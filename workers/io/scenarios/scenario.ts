@@ -190,7 +190,7 @@ export function checkIntervention(action: Intervention, names: KnownNames, path:
 
 /** @throws InputError for the first intervention that names a node or link that never exists */
 export function checkInterventions(
-  interventions: readonly AddressedIntervention[],
+  interventions: readonly Pick<AddressedIntervention, 'do'>[],
   names: KnownNames,
   path: string,
 ): void {

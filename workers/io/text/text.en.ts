@@ -112,6 +112,10 @@ export const texts = {
 
   'scenario.unknown': 'There is no built-in scenario {id}.',
   'scenario.version': 'version is {found}; this program reads version {expected}.',
+  'scenario.fixed-instances': 'The instances of {name} cannot change during a run.',
+  'scenario.last-instance': '{name} needs at least one instance. Crash it, or delete the whole part.',
+  'settings.instances':
+    'These settings do not fit an instance that was added or removed during the run. Undo that first.',
   'scenario.instance-of-part':
     '{found} belongs to a part of a system: crash it, lower the count of that part, or remove the part.',
   'scenario.duplicate': '{path} is {found}, which is already taken; each needs its own.',

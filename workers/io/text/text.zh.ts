@@ -102,6 +102,9 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
 
   'scenario.unknown': '没有内置场景 {id}。',
   'scenario.version': 'version 字段是 {found}，这个程序只能读取版本 {expected}。',
+  'scenario.fixed-instances': '{name} 不能在运行中增减实例。',
+  'scenario.last-instance': '{name} 至少要有一个实例。可以让它崩溃，或者删除整个组件。',
+  'settings.instances': '这些设置与运行中增减的实例冲突，请先撤销那次操作。',
   'scenario.instance-of-part': '{found} 是系统中某个组件的实例：可以让它崩溃、减少该组件的数量，或者删除整个组件。',
   'scenario.duplicate': '{path} 是 {found}，它已被使用；每一项都必须不同。',
   'expect.syntax':

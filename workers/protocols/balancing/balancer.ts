@@ -6,6 +6,8 @@ export {
   receiveAtBalancer,
   reconfigureBalancer,
   startBalancer,
+  isDrained,
+  withJoinedServers,
 } from './balance/balancer/balancer.ts';
 export { nextSynAfter } from './balance/balancer/connecting.ts';
 export { admitWaiting } from './balance/balancer/forwarding.ts';

@@ -9,6 +9,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { resultOf, type Service } from './service.ts';
+import { changesInstances } from '../../core/model/members.ts';
 
 const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadFiles = () => import('../files.ts');
@@ -34,6 +35,12 @@ async function withKept(edit: BranchEdit, before: Setup, registry: Registry): Pr
   const after = (await loadDrawn()).drawn(before.scenario, drawing, registry);
   if (after.topology.nodes.length === 0) return { ...edit, do: drawing };
   return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry, renumbered) } };
+}
+
+async function withInstances(edit: BranchEdit, setup: Setup): Promise<BranchEdit> {
+  if (edit.kind !== 'add' || !changesInstances(edit.do, setup.scenario)) return edit;
+  const { changeInstances } = await import('../../io/scenarios/instances.ts');
+  return { ...edit, ...changeInstances(edit.do, { ...setup, at: edit.at }) };
 }
 
 type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
@@ -94,8 +101,9 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       const { setup } = found.branch.tape;
       const made = await resultOf(async () => {
         const registry = await registryAfter(edit, setup);
-        await checkEdit(edit, setup, registry);
-        const resolved = await withKept(edit, found.run.lastFinished(found.branch).tape.setup, registry);
+        const whole = await withInstances(edit, setup);
+        await checkEdit(whole, setup, registry);
+        const resolved = await withKept(whole, found.run.lastFinished(found.branch).tape.setup, registry);
         if (resolved.kind === 'draw') return found.run.draw(found.branch, resolved, registry);
         const track = tasks.stoppable('run');
         return jobs.finish(Urgency.picture, found.run.fork(found.branch, resolved, track));

@@ -63,8 +63,10 @@ export function PartCard(
   const bottleneck = measures?.system?.bottleneck;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
+  // The marks of weak spots are about the design.
+  const { length } = marks || !frame ? instances : nodes;
   const states = {
-    several: instances.length > 1,
+    several: length > 1,
     bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
     crashed: !marks && crashed > 0,
     lit: isLit,
@@ -86,7 +88,7 @@ export function PartCard(
         {...handlers}
       >
         <span className="cardlines">
-          <Heading {...props} isBottleneck={states.bottleneck} />
+          <Heading {...props} length={length} isBottleneck={states.bottleneck} />
           {part === findWaiting(path, form) ? <PendingCalls {...props} callee={path.at(-1)!} /> : null}
           {figure && !isFull ? <strong>{figure}</strong> : state}
         </span>
@@ -118,12 +120,11 @@ function CrashButtons({ editing, card, form, frame }: Props): ReactNode {
   ));
 }
 
-function Heading(props: Props & { readonly isBottleneck: boolean }): ReactNode {
+function Heading(props: Props & { readonly length: number; readonly isBottleneck: boolean }): ReactNode {
   const text = useText();
-  const { card, form, isBottleneck } = props;
+  const { card, form, length, isBottleneck } = props;
   const kind = kindOf(form.document, card.part, form.kinds);
-  const { length } = listInstances(form, card);
-  const most = findMost(partsOf(form.document).get(card.part) ?? {}, kind, length);
+  const most = findMost(partsOf(form.document).get(card.part) ?? {}, kind, listInstances(form, card).length);
   const running = loadOf(props)?.instances ?? 0;
   const count = most
     ? text(running > 0 ? 'system.scaled' : 'system.at-most', {

@@ -39,6 +39,7 @@ import './system.css';
 import { PHONE, useMedia } from '../../../base/ui/useMedia.ts';
 import { SelectionButtons } from '../../gestures/SelectionButtons.tsx';
 import { findNameProblem, partsBoard } from './parts-board.ts';
+import { withJoined } from './faults.ts';
 
 const REPLACED_BY_STEPS = ['work', 'parallel', 'callShares'];
 
@@ -220,8 +221,9 @@ function Regions({ editing, form: { document }, names }: SelectionProps): ReactN
 function Instances({ editing, form, names }: SelectionProps): ReactNode {
   const text = useText();
   const { session } = editing;
-  const ids = form.instances.flatMap(({ id, part }) => (names.includes(part) ? [id] : []));
-  const nodes = useFrame(session)?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
+  const frame = useFrame(session);
+  const ids = withJoined(form, frame).instances.flatMap(({ id, part }) => (names.includes(part) ? [id] : []));
+  const nodes = frame?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
   // A rolling restart is many interventions, so it is added to the scenario's events, at the next whole second.
   const addEvent = (what: JsonObject): void => {
     const event = { at: `${Math.floor(session.player.playhead.time / SECOND) + 1}s`, ...what };

@@ -3,6 +3,15 @@ import type { Call, Card } from '../../../../workers/analysis/diagram/layout.ts'
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
 
+/** The design's instances, and those that have joined by the time of this frame. */
+export function withJoined(form: ShortForm, frame: Frame | null): ShortForm {
+  const designed = new Set(form.instances.map(({ id }) => id));
+  const joined = (frame?.nodes ?? []).flatMap(({ spec: { id, region = null } }) =>
+    designed.has(id) ? [] : { id, part: id.replace(/-\d+$/, ''), region },
+  );
+  return { ...form, instances: [...form.instances, ...joined] };
+}
+
 /** A part's control plane is none of its instances. */
 export function listInstances({ instances }: ShortForm, card: Card): string[] {
   return instances
@@ -11,12 +20,13 @@ export function listInstances({ instances }: ShortForm, card: Card): string[] {
 }
 
 export function listNodes(form: ShortForm, frame: Frame | null, card: Card): NodeAt[] {
-  const ids = listInstances(form, card);
+  const ids = listInstances(withJoined(form, frame), card);
   return frame?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
 }
 
 /** Empty for a call that passes routers. */
-export function listLinks({ instances }: ShortForm, frame: Frame | null, { from, to }: Call): LinkAt[] {
+export function listLinks(form: ShortForm, frame: Frame | null, { from, to }: Call): LinkAt[] {
+  const { instances } = withJoined(form, frame);
   const sides = [from, to].map(
     (name) =>
       new Set(instances.flatMap(({ id, part, isControlPlane }) => (part === name && !isControlPlane ? id : []))),

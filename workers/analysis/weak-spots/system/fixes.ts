@@ -19,6 +19,7 @@ import { tryFailure } from '../trial.ts';
 import { measureHealthyRun } from './healthy-run.ts';
 import { listRemedies, type Design, type Remedy } from './remedies.ts';
 import { inEachLanguage, joinClauses } from './words.ts';
+import { changesInstances } from '../../../core/model/members.ts';
 
 /** A change helps if it leaves at most this share of the harm. */
 const HELPS = 0.7;
@@ -81,7 +82,11 @@ function withRemedies({ scenario, registry }: Runnable, remedies: readonly Remed
     registry,
   );
   const set = Object.fromEntries(settings.map(([name, value]) => [name, readSetting(declared, name, value)]));
-  return applySettings(scenario, { seed, set }, registry);
+  // The trials leave out an instance that joins later, and a remedy may need its name.
+  const interventions = scenario.interventions.filter(
+    (each) => each.at.time === 0 || !changesInstances(each.do, scenario),
+  );
+  return applySettings({ ...scenario, interventions }, { seed, set }, registry);
 }
 
 /** More failures are no price for a quicker recovery, only for saving lost work or ending an outage that lasts. */

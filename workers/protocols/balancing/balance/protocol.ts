@@ -20,6 +20,7 @@ import {
   receiveAtBalancer,
   reconfigureBalancer,
   startBalancer,
+  isDrained,
   withJoinedServers,
 } from './balancer/balancer.ts';
 import { sendNextRequest, expireAtClient, receiveAtClient, reconfigureClient, startClient } from './client.ts';
@@ -77,13 +78,7 @@ export const balance: Protocol<Config, State, Message, Timer, Request> = {
     if (self.config.like === 'generic' || !self.config.servers.includes(self.id)) return;
     self.send(from, RESET, undefined, kind === 'HealthCheck');
   },
-  // A server is drained first: it gets no new requests, and answers those that it has.
-  mayLeave: (states, node) =>
-    states.every((state) => {
-      if (state.role !== 'balancer') return true;
-      const known = state.servers.find(({ server }) => server === node);
-      return !known || (known.active + known.bound === 0 && !state.open.includes(known.index));
-    }),
+  mayLeave: (states, node) => states.every((state) => state.role !== 'balancer' || isDrained(state, node)),
   request: (self, state) => (state.role === 'client' ? sendNextRequest(self, state) : state),
   told(self, state, layer) {
     if (layer !== 'config') return state;

@@ -2,6 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { deliveryNotes } from '../delivery/notes.ts';
 import type { Message, Request } from './state.ts';
 import { notes } from './notes.ts';
+import { listIn } from '../../../core/model/members.ts';
 
 export const mqttAppearance: ProtocolAppearance<Message, Request> = {
   spelling: 'MQTT',
@@ -13,10 +14,14 @@ export const mqttAppearance: ProtocolAppearance<Message, Request> = {
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, setting: 'broker' },
     consumer: { name: 'broker.node.consumer', outline: 'tag', column: 2, setting: 'consumers' },
   },
-  members: ({ carries }) => ({
+  members: ({ carries, consumers, subscriptions }) => ({
     // As a transport, MQTT needs a topic of its own for each node.
     kinds: Array.isArray(carries) && carries.length > 0 ? {} : { consumer: 'live', producer: 'live' },
     lists: { producers: {}, consumers: { handling: null, subscriptions: null, resultTopics: null } },
+    // Two instances without a shared subscription would both get every message.
+    fixed: listIn(consumers).filter(
+      (_node, at) => !(listIn(subscriptions) as readonly string[])[at]?.startsWith('$share/'),
+    ),
   }),
   glyphs: {
     PUBLISH: { shape: 'square', hue: 'blue' },

@@ -8,9 +8,12 @@ import {
   reconfigureBalancer,
   startBalancer,
   admitWaiting,
+  withJoinedServers,
   type BalancerState,
 } from '../../balancing/balancer.ts';
 import type { Message, Process } from './state.ts';
+import { emptyRoster } from '../../../core/model/members.ts';
+import { isWatched } from './roster.ts';
 
 /** A server that its control plane has taken out has the weight 0. */
 function listAbsent({ config }: Process, { servers }: BalancerState): readonly NodeId[] {
@@ -32,10 +35,16 @@ export function startBalancerPart(self: Process): BalancerState {
   return withoutServers(self, startBalancer(self, self.config), self.config.standby);
 }
 
-/** A weight just raised from 0 looks like an absent server, so only standbys stay out until the next `Members`. */
+/**
+ * A weight just raised from 0 looks like an absent server, so only standbys stay out until the next `Members`.
+ * A change of the roster, though, must let no unready server in.
+ */
 export function reconfigureBalancerPart(self: Process, state: BalancerState): BalancerState {
-  const absent = listAbsent(self, state).filter((node) => self.config.standby.includes(node));
-  return withoutServers(self, reconfigureBalancer(self, state), absent);
+  const { config, roster = emptyRoster } = self;
+  const absent = [...listAbsent(self, state), ...config.servers.slice(state.servers.length)].filter((node) =>
+    roster === emptyRoster ? config.standby.includes(node) : isWatched(self, node),
+  );
+  return withoutServers(self, reconfigureBalancer(self, withJoinedServers(self, state)), absent);
 }
 
 /** An error ends a check as its timeout would. The generic balancer judges all checks with its next round. */

@@ -15,12 +15,31 @@ import {
 import { advanceRollout, wantedReplicas, withWantedReplicas } from './rollout.ts';
 import type { Config, Control, ControlMessage, Disk, Phase, Process, Watched } from './state.ts';
 import { markDead, supervise } from './supervisor.ts';
+import { isDismissed } from './roster.ts';
 
 type Rules = NonNullable<Config['autoscaling']>;
 
 const PROBE_INTERVAL = SECOND;
 /** Kubernetes' `node-monitor-grace-period`. */
 const MACHINE_LOST = 50 * SECOND;
+
+function beginWatch(status: Watched['status'], now: Nanoseconds, due = now): Watched {
+  return { heardAt: now, isStopping: false, isFailing: false, last: null, counted: null, status, due, crashes: 0 };
+}
+
+/** A new instance is watched from the next probe on. */
+function withJoined({ config, monotonic: now }: Process, control: Control): Control {
+  const { replicas, rollout, absent, watched } = control;
+  const joined = config.instances.slice(watched.length);
+  if (joined.length === 0) return control;
+  return {
+    ...control,
+    replicas: { ...replicas, ready: replicas.ready + joined.length },
+    rollout: { ...rollout, order: [...joined, ...rollout.order] },
+    absent: [...absent, ...joined],
+    watched: [...watched, ...joined.map(() => beginWatch('running', now, now + config.readyAfter))],
+  };
+}
 
 export function startControl(self: Process, disk: Disk | undefined): Control {
   const { instances, autoscaling, standby } = self.config;
@@ -29,19 +48,9 @@ export function startControl(self: Process, disk: Disk | undefined): Control {
   const { ready = first, starting = [] } = disk?.replicas ?? {};
   const replicas = finishStartups({ ...firstReplicas(ready + starting.length, now), ready, starting }, now);
   const rollout = disk?.rollout ?? { revision: 0, count: 0, outdated: [], order: instances };
-  const watched = instances.map((node): Watched => {
-    const status = isWanted(self, { replicas, rollout }, node) ? 'running' : 'leaving';
-    return {
-      heardAt: now,
-      isStopping: false,
-      isFailing: false,
-      last: null,
-      counted: null,
-      status,
-      due: now,
-      crashes: 0,
-    };
-  });
+  const watched = instances.map((node) =>
+    beginWatch(isWanted(self, { replicas, rollout }, node) ? 'running' : 'leaving', now),
+  );
   self.setTimer('probe', 0, true);
   return { replicas, rollout, decidedAt: now, probedAt: now, absent: rollout.order.slice(replicas.ready), watched };
 }
@@ -53,6 +62,7 @@ function isWanted({ config }: Process, { replicas, rollout }: Pick<Control, 'rep
 
 function phaseAt(self: Process, { replicas, rollout, watched }: Control, index: number): Phase {
   const place = rollout.order.indexOf(self.config.instances[index]!);
+  if (place < 0) return 'starting';
   const { status, due } = watched[index]!;
   if (place >= countReplicas(replicas) || ['leaving', 'stopping', 'killed'].includes(status)) return 'standby';
   return place < replicas.ready && status === 'running' && due <= self.monotonic ? 'ready' : 'starting';
@@ -68,8 +78,14 @@ function isSilent(self: Process, node: NodeId, { heardAt }: Watched): boolean {
 
 function listAbsent(self: Process, control: Control): readonly NodeId[] {
   return self.config.instances.filter((node, index) => {
-    const watched = control.watched[index]!;
-    return phaseAt(self, control, index) !== 'ready' || watched.isStopping || isSilent(self, node, watched);
+    const watched = control.watched[index];
+    return (
+      !watched ||
+      isDismissed(self, node) ||
+      phaseAt(self, control, index) !== 'ready' ||
+      watched.isStopping ||
+      isSilent(self, node, watched)
+    );
   });
 }
 
@@ -94,7 +110,7 @@ function tellCallers(self: Process, before: Control, after: Control): Control {
     ...(unready.length > 0 && { unready }),
     ...(absent.length === instances.length && { lastResort: started.filter((node) => !watchedOf(node).isFailing) }),
   };
-  for (const caller of callers) self.sendInBackground(caller, members);
+  for (const caller of callers) if (!isDismissed(self, caller)) self.sendInBackground(caller, members);
   return { ...after, absent };
 }
 
@@ -108,19 +124,22 @@ function discountOwnPause(control: Control, now: Nanoseconds): Control {
 export function probeInstances(self: Process, last: Control): Control {
   const { instances, autoscaling } = self.config;
   const now = self.monotonic;
-  const before = discountOwnPause(last, now);
+  const before = withJoined(self, discountOwnPause(last, now));
   const isDue = autoscaling !== null && now - before.decidedAt >= autoscaling.period;
   const scaled = isDue ? scale(self, before, autoscaling) : before;
   const started = { ...scaled, replicas: finishStartups(scaled.replicas, now) };
   const watched = instances.map((node, at) =>
-    supervise(self, node, started.watched[at]!, isWanted(self, started, node)),
+    isDismissed(self, node)
+      ? started.watched[at]!
+      : supervise(self, node, started.watched[at]!, isWanted(self, started, node)),
   );
   const supervised = { ...started, watched };
   const control = advanceRollout(self, { ...supervised, absent: listAbsent(self, supervised) });
   if (control.rollout !== before.rollout) save(self, control);
   instances.forEach((node, index) => {
     const isAtRest = control.watched[index]!.status === 'dead' && !isWanted(self, control, node);
-    if (!isAtRest) self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(self, control, index) });
+    if (!isAtRest && !isDismissed(self, node))
+      self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(self, control, index) });
   });
   self.setTimer('probe', PROBE_INTERVAL, true);
   return tellCallers(self, before, control);
@@ -215,7 +234,7 @@ export function loseInstance(self: Process, control: Control, node: NodeId): Con
   const index = self.config.instances.indexOf(node);
   const before = control.watched[index];
   const dead = before && markDead(self, before);
-  if (!dead || dead === before) return control;
+  if (!dead || dead === before || isDismissed(self, node)) return control;
   const wait = (dead.due - self.monotonic) / MILLISECOND;
   if (wait > 0) self.note('service.back-off', { node: self.id, instance: node, wait });
   return tellCallers(self, control, { ...control, watched: control.watched.with(index, dead) });

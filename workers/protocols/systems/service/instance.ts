@@ -34,6 +34,7 @@ import type {
   Timer,
 } from './state.ts';
 import { messageTrace, spanOf } from './trace.ts';
+import { isWatched } from './roster.ts';
 
 function roleOf(node: NodeId, { clients, caches, databases, instances }: Config): InstanceState['role'] {
   if (instances.length > 0) return 'control';
@@ -228,6 +229,11 @@ export function expireAtInstance(self: Process, instance: Instance, timer: Timer
 
 export function reconfigureInstance(self: Process, instance: Instance): void {
   instance.workers = self.config.workers;
+  const isNew = (node: NodeId): boolean =>
+    !instance.absent.includes(node) && !instance.peers.some(({ usable }) => usable.includes(node));
+  instance.absent = instance.absent.concat(
+    self.roster?.joined.filter((node) => isWatched(self, node) && isNew(node)) ?? [],
+  );
   updateUsableInstances(self, instance);
   if (instance.role === 'clients' && !instance.isStopping) planArrival(self, instance);
 }

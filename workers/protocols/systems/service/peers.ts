@@ -40,12 +40,14 @@ export function keepIfAny(nodes: readonly NodeId[], isKept: (node: NodeId) => bo
 /** Updates which instances may be called. Draining instances are called only if no other is left. */
 export function updateUsableInstances(self: Process, instance: Instance): void {
   const { calls, draining, preferLocal } = self.config;
+  const dismissed = self.roster?.dismissed ?? [];
   const absent = new Set(instance.absent);
   const near = new Set(preferLocal ? listNeighboursInRegion(self) : []);
   instance.peers = instance.peers.map((peer, at) => {
-    const present = keepIfAny(calls[at]!.nodes, (node) => !absent.has(node));
+    const staying = keepIfAny(calls[at]!.nodes, (node) => !dismissed.includes(node));
+    const present = keepIfAny(staying, (node) => !absent.has(node));
     const usable = keepIfAny(present, (node) => !draining.includes(node));
-    const connected = peer.connected && !draining.includes(peer.connected) ? peer.connected : null;
+    const connected = peer.connected && ![...draining, ...dismissed].includes(peer.connected) ? peer.connected : null;
     return { ...peer, usable, preferred: keepIfAny(usable, (node) => near.has(node)), connected };
   });
 }

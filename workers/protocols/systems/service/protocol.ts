@@ -33,6 +33,7 @@ import {
   toldAtInstance,
 } from './instance.ts';
 import type { Config, Disk, Message, Process, Request, State, Timer } from './state.ts';
+import { mayLeave } from './roster.ts';
 
 function toldAtBalancer(self: Process, state: BalancerState, layer: string, data: Json): BalancerState {
   if (layer === 'config') return reconfigureBalancerPart(self, state);
@@ -52,6 +53,7 @@ export const service: Protocol<Config, State, Message, Timer, Request> = {
       ? startBalancerPart(self)
       : startInstance(self, config, disk as Disk | undefined),
   gracePeriod: ({ gracePeriod }) => gracePeriod,
+  mayLeave,
   afterDiskLoss: (disk) => disk,
   receive(self, state, from, message) {
     if (message.kind === 'Reset') self.note('connection.reset', { node: self.id, peer: from });

@@ -2,6 +2,7 @@ import type { ProtocolAppearance } from '../../../core/model/presentation/appear
 import { balanceAppearance } from '../../balancing/balance/view.ts';
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
+import { listIn } from '../../../core/model/members.ts';
 
 export const serviceAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Services', zh: '服务' },
@@ -25,10 +26,22 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
       end: true,
       setting: 'databases',
     },
-    control: { name: 'service.node.control', outline: 'frame', column: 2, end: true, isControlPlane: true },
+    control: {
+      name: 'service.node.control',
+      outline: 'frame',
+      column: 2,
+      end: true,
+      isControlPlane: true,
+      setting: [],
+    },
   },
-  members: () => ({
-    kinds: { service: 'restart', balancer: 'restart', cache: 'restart', database: 'restart', client: 'restart' },
+  members: (config) => ({
+    kinds: { service: 'live', balancer: 'restart', cache: 'restart', database: 'restart', client: 'restart' },
+    lists: { ...balanceAppearance.members!(config).lists, backups: {}, instances: {}, callers: {} },
+    nestedLists: [['calls', 'nodes']],
+    // An autoscaler and a rolling update decide by themselves which instances run.
+    fixed: config['autoscaling'] || config['standby'] ? listIn(config['instances']) : [],
+    spares: listIn(config['standby']),
   }),
   glyphs: {
     ...balanceAppearance.glyphs,

@@ -77,6 +77,12 @@ export function withJoinedServers(self: Process, state: BalancerState): Balancer
   return state.scale.on ? grown : addBootedServers(self, { ...grown, scale: { ...state.scale, starting } });
 }
 
+/** Whether a server gets no new requests, and has answered those that it had. */
+export function isDrained({ servers, open }: BalancerState, node: NodeId): boolean {
+  const known = servers.find(({ server }) => server === node);
+  return !known || (known.active + known.bound === 0 && !open.includes(known.index));
+}
+
 /** Resets the timers after a change of settings. The other settings take effect with the next request. */
 export function reconfigureBalancer(self: Process, state: BalancerState): BalancerState {
   planChecks(self, state.checkedAt, state.servers);
