@@ -217,7 +217,7 @@ test('a Raft store grows from three to five, and serves after two of them are cr
   await part(page, 'db').click();
   await button(page, 'Add a server').dblclick();
   await expect(part(page, 'db')).toContainText('×5', WORK);
-  await goTo(page, '2 s');
+  await goTo(page, '4 s');
   for (const name of [/^Crash .?db-1/, /^Crash .?db-2/]) {
     await page.locator('.partsheet').getByRole('button', { name }).click();
   }

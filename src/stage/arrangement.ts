@@ -210,7 +210,9 @@ export class Arrangement {
       return;
     }
     if (unplaced > 0) {
-      placeInGaps(links, sheet.positions, this.known, BESIDE);
+      const regions = new Map(nodes.map(({ id, region }) => [id, region]));
+      const inRegions = links.filter(({ ends }) => regions.get(ends[0]) === regions.get(ends[1]));
+      placeInGaps(inRegions, sheet.positions, this.known, BESIDE);
       placeBesideNeighbours(
         nodes.map((node) => node.id),
         links,
@@ -252,7 +254,15 @@ export class Arrangement {
   private layLanes(links: readonly LinkSpec[]): boolean {
     const { sheet } = this.parts;
     this.rows = this.lanesModule?.rowsIn(this.parts.frame(), this.parts.chunk(), this.rows) ?? this.rows;
-    const plan = this.lanesModule?.layOutLanes(this.parts.scenario(), this.known, links, this.size, this.rows) ?? null;
+    const plan =
+      this.lanesModule?.layOutLanes(
+        this.parts.scenario(),
+        this.known,
+        links,
+        this.size,
+        this.rows,
+        this.parts.frame(),
+      ) ?? null;
     sheet.lanes = plan;
     this.tellWords();
     for (const [id, point] of plan?.positions ?? []) sheet.positions.set(id, point);

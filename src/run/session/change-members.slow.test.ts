@@ -24,7 +24,12 @@ const shop = (api: JsonObject, more: JsonObject = {}): JsonObject => ({
 const add = (id: string) => copyOf([{ id, label: id }]);
 const remove = (...ids: string[]) => removalOf(ids.map((id) => ({ id, label: id })));
 
-async function change(given: string | JsonObject, action: Intervention, faults: Intervention[] = []) {
+async function change(
+  given: string | JsonObject,
+  action: Intervention,
+  faults: Intervention[] = [],
+  meansDesign = true,
+) {
   const scenario = typeof given === 'string' ? given : expandShort(given, registry).scenario;
   const client = connectToWorker(() => new FakeWorker(createSimulator(catalog)));
   const options = { clock: runningClock(), reducedMotion: () => true, paused: true };
@@ -36,10 +41,11 @@ async function change(given: string | JsonObject, action: Intervention, faults: 
   for (const [order, fault] of faults.entries()) {
     await session.edit({ kind: 'add', at: { time: SECOND, done: 0, order }, do: fault });
   }
+  session.store.setState({ showsWeakSpots: meansDesign });
   await session.act(action);
   const state = session.store.getState();
   const { steps } = (await session.simulator.keySteps(state.info.run, state.branch))!;
-  return { ...scenarioOfBranch(state, state.branch), steps, says: state.problem };
+  return { ...scenarioOfBranch(state, state.branch), steps, says: state.problem, session };
 }
 
 test.each([
@@ -124,4 +130,16 @@ test('a suggestion loses only its entry that names the removed instance', async 
   );
   const { source } = await change(before, remove('api-1'));
   expect(source!.document['suggestion']).toEqual({ do: { crash: 'api-2' }, answer: 'This.' });
+});
+
+test('a join with a later crash of its part outlasts the next action, and is undone in one step', async () => {
+  const design = shop({}, { events: [{ at: '2s', crash: 'api' }] });
+  const { session, interventions } = await change(design, add('api'), [{ kind: 'pause', node: 'api-1' }], false);
+  const present = () => scenarioOfBranch(session.store.getState(), session.store.getState().branch).interventions;
+  expect(interventions.map((each) => each.do)).toContainEqual({ kind: 'crash', node: 'api-4' });
+  await session.act({ kind: 'resume', node: 'api-1' });
+  expect(present()).toHaveLength(interventions.length + 1);
+  session.undo();
+  session.undo();
+  await expect.poll(present).toHaveLength(interventions.length - 2);
 });

@@ -45,12 +45,16 @@ export function layOutLanes(
   links: readonly LinkSpec[],
   size: Size,
   queues: ReadonlyMap<NodeId, number>,
+  frame?: Frame | null,
 ): LaneLayout | null {
   const rows = scenario.processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
     ? planRows(kinds, size)
     : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
-  const columns = planTiers?.(scenario, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
+  // Instances join and leave during a run.
+  const nodes = frame?.nodes.flatMap(({ spec }) => (spec.column === undefined ? [] : spec));
+  const present = nodes?.length ? { ...scenario, topology: { nodes, links } } : scenario;
+  const columns = planTiers?.(present, kinds, size, queues) ?? planLanes(kinds, links, size, null, queues);
   return columns && { ...columns, lanes: lanesOf(columns) };
 }
 

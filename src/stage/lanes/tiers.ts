@@ -110,10 +110,10 @@ function readParts({ topology: { nodes, links }, source }: Scenario) {
   const calls = new Map<string, Call>();
   for (const { ends } of links) {
     const [from = '', to = ''] = ends
-      .map((id) => byId.get(id)!)
+      .flatMap((id) => byId.get(id) ?? [])
       .sort((a, b) => a.column - b.column)
       .map(({ part }) => part);
-    if (from !== to) calls.set(`${from}\n${to}`, { from, to, kind: 'calls' });
+    if (to && from !== to) calls.set(`${from}\n${to}`, { from, to, kind: 'calls' });
   }
   const parts = [...new Set(members.map(({ part }) => part))].map((name) => {
     const regions = members.filter(({ part }) => part === name).map(({ region }) => region);

@@ -1,6 +1,7 @@
 /** A run that begins again with more or fewer members has no action to tell, so its steps follow those members. */
 import type { Setup } from '../../core/kernel/world.ts';
-import { findKind } from '../../core/model/members.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
+import { changesInstances, findKind, memberChangesIn } from '../../core/model/members.ts';
 import { partOfInstance, retargetNode } from '../../core/model/retarget.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Reading } from './happenings.ts';
@@ -38,6 +39,16 @@ export function findChangedMembers(before: Setup, after: Setup): ChangedMembers 
   const peers = now.flatMap(({ id, group }) => (resized.includes(group) ? id : []));
   const known = new Set(old.map(({ id }) => retargetNode(id, [before.scenario, after.scenario])));
   return { added: peers.filter((id) => !known.has(id)), peers };
+}
+
+/** In a system, the requests of all other parts would hide what an instance does that joins or leaves. */
+export function findChangedInstances(action: Intervention, { scenario }: Setup): ChangedMembers | undefined {
+  if (!changesInstances(action, scenario)) return undefined;
+  const changes = memberChangesIn(action);
+  const parts = changes.map(({ member }) => partOfInstance(member, scenario));
+  const others = scenario.topology.nodes.flatMap(({ id }) => (parts.includes(partOfInstance(id, scenario)) ? id : []));
+  const added = changes.flatMap(({ copy }) => copy?.id ?? []);
+  return { added, peers: [...others, ...added] };
 }
 
 /** Keeps the notes that name these nodes, and all actions and checks. */

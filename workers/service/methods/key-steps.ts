@@ -1,5 +1,5 @@
 /** Lists the key steps of a branch, or of two runs side by side. */
-import { findChangedMembers } from '../../analysis/key-steps/changed-members.ts';
+import { findChangedInstances, findChangedMembers } from '../../analysis/key-steps/changed-members.ts';
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
@@ -21,7 +21,8 @@ export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () =>
       if (!areOpen() || !isLatest()) return null;
       const { edit, parent } = branch.info;
       const beginsAgain = edit?.kind === 'draw' && (edit.do.kind === 'source' || memberChangesIn(edit.do).length > 0);
-      const members = beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, branch.tape.setup) : undefined;
+      const instances = edit?.kind === 'add' ? findChangedInstances(edit.do, branch.tape.setup) : undefined;
+      const members = beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, branch.tape.setup) : instances;
       const actedAt = !beside && edit?.kind === 'add' ? edit.at.time : undefined;
       return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, actedAt, members }));
     },

@@ -18,7 +18,7 @@ export const texts = {
   'system.summary.kafka': 'Kafka, {partitions} partitions',
   'system.summary.rabbitmq': 'RabbitMQ',
   'system.summary.mqtt': 'MQTT broker',
-  'system.summary.raft': 'Raft, {count} servers',
+  'system.summary.raft': 'Raft cluster',
   'system.summary.service.steps': '{workers} workers',
   'system.summary.database.steps': 'pool of {connections}',
   'system.summary.clients.users': '{users} users, think {think}',

@@ -21,7 +21,7 @@ export const texts = {
   'system.summary.kafka': 'Kafka，{partitions} 个分区',
   'system.summary.rabbitmq': 'RabbitMQ 集群',
   'system.summary.mqtt': 'MQTT 代理',
-  'system.summary.raft': 'Raft，{count} 台服务器',
+  'system.summary.raft': 'Raft 集群',
   'system.summary.service.steps': '{workers} 个线程',
   'system.summary.database.steps': '{connections} 个连接',
   'system.summary.clients.users': '{users} 个用户，间隔 {think}',
