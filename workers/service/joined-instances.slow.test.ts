@@ -33,7 +33,9 @@ function measure(scenario: Scenario) {
   expect(run.violations).toEqual([]);
   const work = (node: string, from = 0, to = Infinity): number =>
     run.notes('service.work').filter((note) => note['node'] === node && note.second >= from && note.second < to).length;
-  return { ...run, work, failed: run.notes('service.fail').length, world: run.kernel.worldView };
+  const { folds, world } = run.kernel;
+  const bottleneck = folds.system(world, 'recent', folds.report(world)!)!.bottleneck?.reason;
+  return { ...run, work, bottleneck, failed: run.notes('service.fail').length, world: run.kernel.worldView };
 }
 
 async function play(document: JsonObject, ...edits: BranchEdit[]) {
@@ -94,7 +96,7 @@ describe.each<[string, JsonObject, JsonObject, JsonObject?]>([
       new Set(loads.map(({ name, instances, workers }) => [name, instances, workers]));
     expect(new Set(changed.world.links)).toEqual(new Set(designed.world.links));
     expect(sizes(changed)).toEqual(sizes(designed));
-    expect(changed.headline.failed).toBe(0);
+    expect([changed.headline.failed, changed.bottleneck]).toEqual([0, designed.bottleneck]);
     expect(Math.abs(changed.work(`api-${to}`, 10) / designed.work(`api-${to}`, 10) - 1)).toBeLessThan(0.15);
     expect(changed.headline.done / designed.headline.done).toBeCloseTo(1, 1);
   });
@@ -105,6 +107,11 @@ test('a second instance relieves an overloaded one, and the past stays', async (
   const [alone, joined] = [await play(design), await play(design, add('api'))];
   expect([alone.failed > 0, joined.failed]).toEqual([true, 0]);
   expect(joined.work('api', 0, 2)).toBe(alone.work('api', 0, 2));
+});
+
+test('the work of a removed instance still counts for its part', async () => {
+  const { parts, headline } = await play(shop(), remove('api-1', 15));
+  expect(parts[0]!.done / headline.done).toBeCloseTo(1, 1);
 });
 
 test('a Raft store beside Kafka grows to five, replaces a dead server and keeps serving', async () => {

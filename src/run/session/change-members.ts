@@ -135,8 +135,9 @@ async function planInstances({ simulator, store, player }: Session, action: Inte
     kind: 'draw',
     do: { kind: 'source', source, rerun: true, ...(renumbered && { renumbered }) },
   } as const;
-  if (!renumbered)
+  if (!renumbered) {
     return { edit, ...(player.playhead.time > 0 && !store.getState().showsWeakSpots && { says: BEGINS_AGAIN }) };
+  }
   // The selected name may be another instance's now.
   store.setState({ selection: null });
   return { edit, says: tellRemoval(form, renumbered) };

@@ -49,8 +49,9 @@ function tellNewMember({ without, with: { kernel, handled } }: TwoRuns): AnswerS
     return count > 0 ? { key: 'answer.joined.routes', args: { node, count } } : null;
   }
   const own = world.processes.filter((process) => process.node === world.nodeIndices.get(node));
-  if (!own.some(({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer'))
+  if (!own.some(({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer')) {
     return null;
+  }
   const all = [...handled.values()].reduce((sum, count) => sum + count, 0);
   return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0, all } };
 }

@@ -25,7 +25,7 @@ export type StepsRequest = {
   readonly wording: FamilySteps;
   /** The time of the user's last action. Default: that of the latest intervention which the scenario does not have. */
   readonly actedAt?: Nanoseconds | undefined;
-  /** Given if that action began the run again with more or fewer members. */
+  /** Given if that action changed a system's instances, or began the run again with other members. */
   readonly members?: ChangedMembers | undefined;
 };
 
@@ -107,9 +107,9 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = findAnswerLimit(request, actedAt);
   function* byRule(): Pausable<KeySteps> {
-    const { steps, rests, until } = yield* members
+    const { steps, rests, until } = yield* members && request.actedAt === undefined
       ? findByRule(tapes, { from: 0, to }, false, wording, members)
-      : findByRule(tapes, { from, to }, actedAt !== undefined, wording);
+      : findByRule(tapes, { from, to }, actedAt !== undefined, wording, members);
     // The answer to a user's own action is about the end of the run.
     const isOwn = (members ?? actedAt) !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';

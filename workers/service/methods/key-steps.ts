@@ -21,7 +21,7 @@ export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () =>
       if (!areOpen() || !isLatest()) return null;
       const { edit, parent } = branch.info;
       const beginsAgain = edit?.kind === 'draw' && (edit.do.kind === 'source' || memberChangesIn(edit.do).length > 0);
-      const instances = edit?.kind === 'add' ? findChangedInstances(edit.do, branch.tape.setup) : undefined;
+      const instances = !beside && edit?.kind === 'add' ? findChangedInstances(edit.do, branch.tape.setup) : undefined;
       const members = beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, branch.tape.setup) : instances;
       const actedAt = !beside && edit?.kind === 'add' ? edit.at.time : undefined;
       return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, actedAt, members }));

@@ -138,8 +138,9 @@ export function probeInstances(self: Process, last: Control): Control {
   if (control.rollout !== before.rollout) save(self, control);
   instances.forEach((node, index) => {
     const isAtRest = control.watched[index]!.status === 'dead' && !isWanted(self, control, node);
-    if (!isAtRest && !isDismissed(self, node))
+    if (!isAtRest && !isDismissed(self, node)) {
       self.sendInBackground(node, { kind: 'Probe', phase: phaseAt(self, control, index) });
+    }
   });
   self.setTimer('probe', PROBE_INTERVAL, true);
   return tellCallers(self, before, control);

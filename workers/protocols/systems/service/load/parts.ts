@@ -1,5 +1,5 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
-import { tableForEach, tableGet } from '../../../../core/util/table.ts';
+import { tableForEach, tableGet, tableKeys } from '../../../../core/util/table.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -145,6 +145,8 @@ export function measurePart(part: Part, period: Period): PartLoad {
   const up = nodes.filter((node) => isWorking(stateOf(service, worldView, node)));
   const instances = workingInstances(worldView, up);
   const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
+  // The work of an instance that has left still counts.
+  const counted = tableKeys(period.last.nodes).filter((node) => partName(worldView, node) === name);
   const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
   return {
     name,
@@ -154,7 +156,7 @@ export function measurePart(part: Part, period: Period): PartLoad {
     utilisationMax: Math.max(0, ...busy),
     utilisationPeak: Math.max(0, ...busy, ...nodes.map((node) => tableGet(period.last.nodes, node)?.peak ?? 0)),
     waiting: Math.max(queued, backlogOf(part, instances, period.query)),
-    done: countInPeriod(period, nodes, 'done'),
-    failed: countInPeriod(period, nodes, 'failed'),
+    done: countInPeriod(period, counted, 'done'),
+    failed: countInPeriod(period, counted, 'failed'),
   };
 }
