@@ -2,6 +2,7 @@
 import type { SweepMethod } from '../../core/contract/sweep.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Saturation } from '../../core/model/presentation/system.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isWell } from '../../core/model/work/state.ts';
@@ -51,7 +52,7 @@ function inspect({ folds, world }: Kernel, time: Nanoseconds) {
   return {
     headline: report.headline,
     parts,
-    busiest: saturations[0],
+    saturations,
     offered,
     failed,
     queued,
@@ -59,15 +60,19 @@ function inspect({ folds, world }: Kernel, time: Nanoseconds) {
   };
 }
 
+/** A rarely called part may look idle by chance, so its load counts with three standard errors on top. */
+function isMeasured({ load, requests }: Saturation): boolean {
+  return requests >= REQUESTS_AT_BUSIEST || load * (1 + 3 * Math.sqrt(2 / requests)) < BUSY;
+}
+
 function hasSeenEnough(
-  { parts, busiest, offered }: ReturnType<typeof inspect>,
+  { parts, saturations, offered }: ReturnType<typeof inspect>,
   events: number,
   isPilot = false,
 ): boolean {
   if (isPilot) return offered >= PILOT.requests || events >= PILOT.events;
   const seen = parts.filter(({ utilisationMax }) => utilisationMax >= BUSY).map((part) => part.done + part.failed);
-  const isMeasured = !busiest || busiest.load < BUSY || busiest.requests >= REQUESTS_AT_BUSIEST;
-  return (Math.min(offered, ...seen) >= REQUESTS && isMeasured) || events >= EVENTS_MAX;
+  return (Math.min(offered, ...seen) >= REQUESTS && saturations.every(isMeasured)) || events >= EVENTS_MAX;
 }
 
 /** The run's reliability leaves out consumers and async callees, so each group's own is checked too. */
@@ -122,7 +127,7 @@ export class CapacityRun {
    * does.
    */
   judge(time: Nanoseconds) {
-    const { headline, parts, busiest, offered, elsewhere } = inspect(this.#kernel, time);
+    const { headline, parts, saturations, offered, elsewhere } = inspect(this.#kernel, time);
     const isChance = (waiting: number, count: number): boolean => waiting <= 2 * Math.sqrt(count);
     const areQueuesShort =
       parts.every(({ waiting, done }) => isChance(waiting, done + waiting)) &&
@@ -130,7 +135,7 @@ export class CapacityRun {
     return {
       hasKeptUp: !this.#isHopeless && isWell(headline.state) && areQueuesShort,
       isBehind: !areQueuesShort,
-      busiest,
+      busiest: saturations[0],
     };
   }
 }
