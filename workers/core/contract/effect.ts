@@ -24,7 +24,15 @@ export type UnitsRecord = {
   readonly done: Histogram;
   /** How long each of the other units has waited so far. */
   readonly waiting: Histogram;
-  /** Sums over the units that are done: of the delays, their squares, and the squared steps from each to the next. */
+  /** Sums over the units that are done: of the delays, and of their squares. */
+  readonly sum: number;
+  readonly squares: number;
+  readonly batches: Batches;
+};
+
+/** Sums over batches of successive delays: of their means, the squares, and the squared steps from each to the next. */
+export type Batches = {
+  readonly count: number;
   readonly sum: number;
   readonly squares: number;
   readonly steps: number;

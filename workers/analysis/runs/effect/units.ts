@@ -1,9 +1,12 @@
 /** Sums up what became of units of work, in bounded memory. */
-import type { UnitsRecord } from '../../../core/contract/effect.ts';
+import type { Batches, UnitsRecord } from '../../../core/contract/effect.ts';
 import { emptyHistogram, mergedHistograms, withSample } from '../../../core/model/histogram.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { UnitsFate } from '../../../core/model/work/account.ts';
 import type { Mutable } from '../../../core/util/json.ts';
+
+/** Each unit's own work hides how alike neighbours wait, but it evens out in the mean of this many. */
+const BATCH = 10;
 
 export const noUnits: UnitsRecord = {
   failed: 0,
@@ -11,12 +14,13 @@ export const noUnits: UnitsRecord = {
   waiting: emptyHistogram,
   sum: 0,
   squares: 0,
-  steps: 0,
+  batches: { count: 0, sum: 0, squares: 0, steps: 0 },
 };
 
 export class UnitsCounter {
   readonly record: Mutable<UnitsRecord> = { ...noUnits };
-  #lastDelay: Nanoseconds | null = null;
+  #batch: Nanoseconds[] = [];
+  #lastMean: Nanoseconds | null = null;
 
   add({ how, since, time, count }: UnitsFate): void {
     const { record } = this;
@@ -27,9 +31,20 @@ export class UnitsCounter {
     if (how !== 'done') return;
     record.sum += count * delay;
     record.squares += count * delay ** 2;
-    record.steps += (delay - (this.#lastDelay ?? delay)) ** 2;
-    this.#lastDelay = delay;
+    if (this.#batch.push(delay) === BATCH) this.#endBatch();
   }
+
+  #endBatch(): void {
+    const mean = this.#batch.reduce((sum, delay) => sum + delay) / BATCH;
+    const steps = (mean - (this.#lastMean ?? mean)) ** 2;
+    this.record.batches = addBatches(this.record.batches, { count: 1, sum: mean, squares: mean ** 2, steps });
+    this.#lastMean = mean;
+    this.#batch = [];
+  }
+}
+
+function addBatches(a: Batches, b: Batches): Batches {
+  return { count: a.count + b.count, sum: a.sum + b.sum, squares: a.squares + b.squares, steps: a.steps + b.steps };
 }
 
 export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
@@ -39,20 +54,26 @@ export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
     waiting: mergedHistograms(a.waiting, b.waiting),
     sum: a.sum + b.sum,
     squares: a.squares + b.squares,
-    steps: a.steps + b.steps,
+    batches: addBatches(a.batches, b.batches),
   };
 }
 
-/**
- * The variance of the mean delay; NaN with fewer than two delays. Neighbours in a queue wait alike, which makes their
- * mean less certain. Their correlation follows from the steps between them (Durbin and Watson).
- */
-export function varianceOfMean({ done: { count }, sum, squares, steps }: UnitsRecord): number {
-  if (count < 2) return Number.NaN;
+/** The method of batch means. Their correlation follows from the steps between them (Durbin and Watson). */
+function varianceByBatches({ count, sum, squares, steps }: Batches): number {
   const spread = squares - sum ** 2 / count;
   if (steps === 0 || spread <= 0) return 0;
   const correlation = Math.max(0, 1 - steps / (2 * spread));
   const independent = (count * (1 - correlation)) / (1 + correlation);
+  return spread / (count - 1) / independent;
+}
+
+/**
+ * The variance of the mean delay; NaN with fewer than two delays. Neighbours in a queue wait alike, which makes their
+ * mean less certain than that of independent delays.
+ */
+export function varianceOfMean({ done: { count }, sum, squares, batches }: UnitsRecord): number {
+  if (count < 2) return Number.NaN;
+  const variance = Math.max(0, squares - sum ** 2 / count) / (count - 1);
   // A queue that only grows has a correlation near 1, and is still more than one sample.
-  return spread / (count - 1) / Math.max(independent, Math.sqrt(count));
+  return Math.min(variance / Math.sqrt(count), Math.max(variance / count, varianceByBatches(batches)));
 }
