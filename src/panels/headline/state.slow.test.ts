@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgedBy } from '../../../workers/core/model/headline.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
@@ -10,9 +12,9 @@ import { figuresOf } from './figures.ts';
 import { stateDetail } from './state.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
-function verdictAt(id: string, seconds: number, computed = seconds): string {
+function verdictAt(id: string | Scenario, seconds: number, computed = seconds): string {
   const { kernel } = run(
-    builtinScenarios.find((scenario) => scenario.id === id)!,
+    typeof id === 'string' ? builtinScenarios.find((scenario) => scenario.id === id)! : id,
     seconds * SECOND,
   );
   const { folds, world } = kernel;
@@ -30,6 +32,12 @@ test('a run in which all is well has no line below its state', () => {
 test('an outage shows from its start, before any of its work has failed or is overdue', () => {
   expect(verdictAt('broker-dead-leader', 4.5)).toBe('healthy: ');
   expect(verdictAt('broker-dead-leader', 4.5, 20)).toBe('stalled: outage since 4.02 s');
+});
+
+test('a backlog that is counted as overdue is not called healthy because it is worked off later', () => {
+  const text =
+    'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
+  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^falling-behind: \d+ overdue$/);
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {

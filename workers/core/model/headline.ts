@@ -11,7 +11,7 @@ import type { NodeId } from './topology.ts';
 import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
 import { joinOutages, type RunOutage } from './work/outages.ts';
 import type { HeadlineFigures, RecentFigures, WorkCounts, WorkSummary } from './work/reading.ts';
-import { stateAt, type Period } from './work/state.ts';
+import { isWell, stateAt, type Period } from './work/state.ts';
 
 export type { HeadlineFigures, RecentFigures, RunOutage, WorkCounts, WorkSummary };
 
@@ -177,7 +177,8 @@ export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: s
 
 /**
  * An earlier report, with its states and outages corrected by hindsight from the whole run: a unit that is going to
- * time out is bad from the start. All counts stay those of the earlier time.
+ * time out is bad from the start. All counts stay those of the earlier time, and so does the state of a backlog that
+ * they show as overdue, even if it is worked off before its deadline.
  */
 export function judgedBy(report: WorkReport, whole: Pick<WorkReport, 'outages' | 'periods'>): WorkReport {
   const { headline, groups } = report;
@@ -187,10 +188,13 @@ export function judgedBy(report: WorkReport, whole: Pick<WorkReport, 'outages' |
     const known = report.outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
     return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: names }, ...known]), ...begun };
   };
+  const corrected = <Then extends WorkSummary>(then: Then, later: Pick<WorkSummary, 'state'>): Then =>
+    then.state === 'falling-behind' && then.overdue > 0 && isWell(later.state) ? then : { ...then, ...later };
   return {
-    headline: { ...headline, ...stateAt(periodsOfGroup(whole, null), headline) },
+    headline: corrected(headline, stateAt(periodsOfGroup(whole, null), headline)),
     groups: groups.map((group) => {
-      return { ...group, state: stateAt(periodsOfGroup(whole, group.name), { time, state: group.state }).state };
+      const { state } = stateAt(periodsOfGroup(whole, group.name), { time, state: group.state });
+      return corrected(group, { state });
     }),
     outages: whole.outages.filter(({ from }) => from <= time).map(soFar),
     periods: whole.periods,
