@@ -18,7 +18,7 @@ const NEWS_BONUS = 40;
 const LOWER_LAYER_PENALTY = 35;
 const ACTIONS_MAX = 3;
 
-type NoteRank = Pick<Candidate, 'isBelow'> & { readonly weight: number };
+type NoteRank = Pick<Candidate, 'isBelow'> & { readonly weight: number; readonly isTransport: boolean };
 
 export type Candidate = {
   readonly happening: Happening;
@@ -108,11 +108,10 @@ function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = 
     entries[scenario.processes.findLastIndex(({ nodes }) => nodes === 'all' || nodes.includes(node))];
   const subjects = [scenario.family, entries.at(-1)?.family, ...followed.map((node) => topAt(node)?.family)];
   return new Map(
-    entries.flatMap(({ family, view }) =>
-      Object.entries(view.notes).map(
-        ([key, { weight }]) => [key, { weight, isBelow: !subjects.includes(family) }] as const,
-      ),
-    ),
+    entries.flatMap(({ family, view, protocol }) => {
+      const layer = { isBelow: !subjects.includes(family), isTransport: !!protocol.isOperatingSystem };
+      return Object.entries(view.notes).map(([key, { weight }]) => [key, { weight, ...layer }] as const);
+    }),
   );
 }
 
@@ -123,6 +122,10 @@ function weigh(happening: Happening, note: NoteRank | undefined, sentences: Sent
   if (!note || Object.values(args).some(isInternal)) return 0;
   return note.isBelow ? note.weight - LOWER_LAYER_PENALTY : note.weight + (isWorded ? IDEA_BONUS : 0);
 }
+
+/** A healthy run also has waiting work, and handshakes below its subject. */
+const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
+  note ? note.isBelow && note.isTransport : source === 'stuck';
 
 /** One happening of each kind: the first that is news, or else the first that shows how the run goes on after the action. */
 export function listCandidates(
@@ -151,7 +154,7 @@ export function listCandidates(
     const isAfter = event.event >= (action?.event.event ?? 0);
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
-    if (source === 'stuck' && news === 0) continue;
+    if (news === 0 && needsNews(happening, note)) continue;
     if (rank <= (best.get(kind)?.rank ?? -1)) continue;
     best.set(kind, {
       happening,

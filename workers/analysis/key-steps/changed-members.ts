@@ -1,10 +1,10 @@
 /** A run that begins again with more or fewer members has no action to tell, so its steps follow those members. */
 import type { Setup } from '../../core/kernel/world.ts';
-import type { Intervention } from '../../core/model/intervention.ts';
+import { isFollowUp, type Intervention } from '../../core/model/intervention.ts';
 import { changesInstances, findKind, memberChangesIn } from '../../core/model/members.ts';
 import { partOfInstance, retargetNode } from '../../core/model/retarget.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import type { Reading } from './happenings.ts';
+import type { Happening, Reading } from './happenings.ts';
 
 /** `peers` are all nodes of the parts or kinds that have grown or shrunk. */
 export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers: readonly NodeId[] };
@@ -49,6 +49,16 @@ export function findChangedInstances(action: Intervention, { scenario }: Setup):
   const others = scenario.topology.nodes.flatMap(({ id }) => (parts.includes(partOfInstance(id, scenario)) ? id : []));
   const added = changes.flatMap(({ copy }) => copy?.id ?? []);
   return { added, peers: [...others, ...added] };
+}
+
+/** Every change of members opens or closes connections, and may adjust settings. Neither tells what the members do. */
+export function withoutSideEffects(run: Reading, { registry }: Setup): Reading {
+  const transports: unknown[] = registry.flatMap(({ protocol }) => (protocol.isOperatingSystem ? protocol.name : []));
+  const isSideEffect = ({ source, key, args, event: { input, process } }: Happening): boolean =>
+    input.kind === 'intervention'
+      ? key === 'action.configure' && isFollowUp(input.intervention)
+      : transports.includes(source === 'note' ? process : args['form']);
+  return { ...run, happenings: run.happenings.filter((each) => !isSideEffect(each)) };
 }
 
 /** Keeps the notes that name these nodes, and all actions and checks. */

@@ -17,7 +17,7 @@ import {
   withLastTurn,
   type Candidate,
 } from './candidates.ts';
-import { narrowTo, type ChangedMembers } from './changed-members.ts';
+import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { changesNothing, isScripted, usuallyAt } from './sentences.ts';
 import { makeSteps } from './step.ts';
@@ -65,7 +65,8 @@ function* readWithAndWithout(tape: Tape, { from, to }: Period, isActed: boolean)
 }
 
 /** What the new members do. Without any, or if they are idle and only repeat one note, what their peers do. */
-function followMembers([run, ...others]: Readings, { added, peers }: ChangedMembers): Readings {
+function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMembers, setup: Setup): Readings {
+  const run = withoutSideEffects(whole, setup);
   const takePart = (nodes: readonly string[]): boolean =>
     new Set(narrowTo(nodes, run).happenings.flatMap(({ source, key }) => (source === 'note' ? key : []))).size > 1;
   const nodes = [added, peers].find(takePart);
@@ -110,7 +111,7 @@ export function* findByRule(
   const readings: Readings[] = [];
   for (const tape of tapes) {
     const whole = yield* readWithAndWithout(tape, period, isActed);
-    readings.push(members ? followMembers(whole, members) : whole);
+    readings.push(members ? followMembers(whole, members, tape.setup) : whole);
   }
   const candidates = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
