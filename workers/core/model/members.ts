@@ -32,6 +32,8 @@ export type Roster = { readonly joined: readonly NodeId[]; readonly dismissed: r
 
 export const emptyRoster: Roster = { joined: [], dismissed: [] };
 
+export const isDismissed = ({ roster = emptyRoster }, node: NodeId): boolean => roster.dismissed.includes(node);
+
 export const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
 /** The kind whose setting lists a node, or else the kind without a setting. */

@@ -2,6 +2,7 @@
  * A client: it retries until the leader answers (dissertation, sections 6.2 and 6.3), and notes each request and its
  * result.
  */
+import { isDismissed } from '../../../core/model/members.ts';
 import { emptyNumberMap, numberMapSet, numberMapValues } from '../../../core/util/number-map.ts';
 import { appended } from '../../../core/util/list.ts';
 import type { Self } from '../../../core/model/protocol.ts';
@@ -109,7 +110,7 @@ function register(self: Process, state: ClientState): ClientState {
     request: 0,
     sequence,
     operation: null,
-    server: state.server,
+    server: isDismissed(self, state.server) ? nextServer(self, state.server) : state.server,
     attempt: 1,
     invokedAt: self.monotonic,
     deadline: 0,
@@ -212,9 +213,13 @@ function overdue(self: Process, state: ClientState): ClientState {
   return after;
 }
 
+function nextServer(self: Process, last: NodeId): NodeId {
+  const servers = self.config.servers.filter((server) => server === last || !isDismissed(self, server));
+  return servers[(servers.indexOf(last) + 1) % servers.length] ?? last;
+}
+
 function askNext(self: Process, state: ClientState, pending: Pending): ClientState {
-  const { servers, timeout } = self.config;
-  const server = servers[(servers.indexOf(pending.server) + 1) % servers.length] ?? pending.server;
+  const server = nextServer(self, pending.server);
   const attempt = pending.attempt + 1;
   self.note('client.retry', {
     node: self.id,
@@ -224,7 +229,7 @@ function askNext(self: Process, state: ClientState, pending: Pending): ClientSta
     was: pending.server,
     attempt,
     attempts: self.config.attempts,
-    timeout: timeout / MILLISECOND,
+    timeout: self.config.timeout / MILLISECOND,
     text: textOf(pending),
   });
   return send(self, { ...state, server }, { ...pending, server, attempt, hinted: false });

@@ -2,6 +2,7 @@
  * The control plane of a part: it probes the instances each second, tells the callers which of them to call, and starts
  * and removes, restarts and replaces instances. It is a node of its own, so it can crash or be cut off.
  */
+import { isDismissed } from '../../../core/model/members.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import {
@@ -15,7 +16,6 @@ import {
 import { advanceRollout, wantedReplicas, withWantedReplicas } from './rollout.ts';
 import type { Config, Control, ControlMessage, Disk, Phase, Process, Watched } from './state.ts';
 import { markDead, supervise } from './supervisor.ts';
-import { isDismissed } from './roster.ts';
 
 type Rules = NonNullable<Config['autoscaling']>;
 

@@ -4,8 +4,6 @@ import { numberMapValues } from '../../../core/util/number-map.ts';
 import { isDrained } from '../../balancing/balancer.ts';
 import type { Process, State } from './state.ts';
 
-export const isDismissed = ({ roster }: Process, node: NodeId): boolean => roster?.dismissed.includes(node) ?? false;
-
 /** Such an instance is called only after its control plane has found it ready. */
 export const isWatched = (self: Process, node: NodeId): boolean => Boolean(self.peerConfig?.(node)?.controlPlane);
 
