@@ -1,5 +1,5 @@
 // Instances join and leave a running system.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Intervention } from '../core/model/intervention.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { SECOND } from '../core/model/time.ts';
@@ -29,7 +29,7 @@ const edit = (document: JsonObject): BranchEdit => ({
 });
 
 function measure(scenario: Scenario) {
-  const run = runOf(scenario, ['service.work', 'service.fail', 'raft.configuration-used'], 'all');
+  const run = runOf(scenario, ['service.work', 'service.fail', 'client.retry', 'raft.configuration-used'], 'all');
   expect(run.violations).toEqual([]);
   const work = (node: string, from = 0, to = Infinity): number =>
     run.notes('service.work').filter((note) => note['node'] === node && note.second >= from && note.second < to).length;
@@ -38,7 +38,7 @@ function measure(scenario: Scenario) {
   return { ...run, work, bottleneck, failed: run.notes('service.fail').length, world: run.kernel.worldView };
 }
 
-async function play(document: JsonObject, ...edits: BranchEdit[]) {
+async function open(document: JsonObject, ...edits: BranchEdit[]) {
   const simulator = createSimulator(catalog);
   let { scenario } = expandShort(document, registry);
   const { run, branches } = valueOf(await simulator.open({ scenario }));
@@ -47,6 +47,12 @@ async function play(document: JsonObject, ...edits: BranchEdit[]) {
     last = valueOf(await simulator.branch(run, last.branch, each));
     scenario = { ...(last.facts?.scenario ?? scenario), interventions: last.interventions };
   }
+  onTestFinished(() => simulator.close(run));
+  return { simulator, run, last, scenario };
+}
+
+async function play(document: JsonObject, ...edits: BranchEdit[]) {
+  const { simulator, run, last, scenario } = await open(document, ...edits);
   await simulator.close(run);
   return { ...measure(scenario), scenario, dropped: keptBy(last.edit)?.dropped };
 }
@@ -107,6 +113,32 @@ test('a second instance relieves an overloaded one, and the past stays', async (
   const [alone, joined] = [await play(design), await play(design, add('api'))];
   expect([alone.failed > 0, joined.failed]).toEqual([true, 0]);
   expect(joined.work('api', 0, 2)).toBe(alone.work('api', 0, 2));
+});
+
+test('a new instance behind a weighted balancer has the weight of the first', async () => {
+  const events = [{ at: '15s', configure: 'lb', set: { weights: [1, 1] } }];
+  const { work } = await play(shop({}, balanced({ policy: 'smooth-wrr', weights: [3, 1] }), { events }), add('api'));
+  expect(work('api-3', 3, 15) / work('api-2', 3, 15)).toBeCloseTo(3, 0);
+});
+
+test.each([
+  ['the design', { is: 'rabbitmq' }, []],
+  ['a join', kafka, [add('api')]],
+  ['a removal', kafka, [remove('api-2')]],
+])('the key steps of %s tell of consumers, not of TCP or settings', async (_title, bus, edits) => {
+  const { simulator, run, last } = await open(shop({ consumes: 'bus' }, queued(bus), { until: '6s' }), ...edits);
+  const { steps } = (await simulator.keySteps(run, last.branch))!;
+  const told = JSON.stringify(steps.map(({ sentence, reason }) => [sentence, reason]));
+  expect(told).toContain('api-');
+  expect(told).not.toMatch(/tcp|settings/i);
+});
+
+test('a caller that looks for the leader of a Raft store passes over a removed server', async () => {
+  const design = shop({ calls: 'db' }, { db: { is: 'raft', count: 5 } }, { until: '8s' });
+  const crashes = ['db-1', 'db-3', 'db-4', 'db-5'].map((node) => at(3, { kind: 'crash', node }));
+  const { notes } = await play(design, remove('db-2'), ...crashes);
+  const asked = notes('client.retry').flatMap(({ second, server }) => (second > 2 ? server : []));
+  expect(new Set(asked)).toEqual(new Set(['db-1', 'db-3', 'db-4', 'db-5']));
 });
 
 test('the work of a removed instance still counts for its part', async () => {
@@ -180,6 +212,7 @@ test.each([
     add('api'),
     'fixed-instances',
   ],
+  ['a service whose next name is a part’s', shop({ calls: 'api-3' }, { 'api-3': 'service' }), add('api'), 'duplicate'],
   ['the last instance', shop({ count: 1 }), remove('api'), 'last-instance'],
 ])('a change of %s is refused', async (_title, design, change, key) => {
   await expect(play(design, change)).rejects.toThrow(key);
@@ -203,6 +236,15 @@ describe('after a join', () => {
   test('a design that has the instance reports the join as left out', async () => {
     const { dropped, world } = await play(design(2, 1), add('api'), edit(design(3, 1)));
     expect([dropped!.length, world.nodes.includes('api-4')]).toEqual([1, false]);
+  });
+
+  test('an edit that leaves the join out is compared with a run that has no trace of it', async () => {
+    const group = (count: number) => shop({ count, consumes: 'bus', work: '100ms' }, queued(kafka), { until: '6s' });
+    const answer = async (...edits: BranchEdit[]) => {
+      const { simulator, run, last } = await open(group(1), ...edits, edit(group(2)));
+      return valueOf(await simulator.answer(run, last.branch, { kind: 'without' }))!.figures;
+    };
+    expect(await answer(add('api'))).toEqual(await answer());
   });
 
   test('other settings link the instance anew, or are refused', async () => {

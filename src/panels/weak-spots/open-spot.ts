@@ -1,3 +1,4 @@
+import { isFollowUp } from '../../../workers/core/model/intervention.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
@@ -19,7 +20,8 @@ async function branchSpot(session: Session, { id }: Spot): Promise<void> {
   if (updated) await addRollingUpdate(session, updated, from);
   const state = session.store.getState();
   const present = updated ? scenarioOfBranch(state, state.branch).interventions : own;
-  for (const later of present.filter(({ at }) => at.time > 0)) await session.edit({ kind: 'remove', id: later.id });
+  const later = present.filter((each) => each.at.time > 0 && !isFollowUp(each));
+  for (const each of later) await session.edit({ kind: 'remove', id: each.id });
   // The failure comes last, because the answer is about the last edit, and the playhead goes there.
   const inOrder = added.toSorted((a, b) => Number(a.at.time === from) - Number(b.at.time === from));
   for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action });

@@ -4,7 +4,7 @@
 import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
-  isSequelOf,
+  isFollowUp,
   type Address,
   type Intervention,
   type NetworkChange,
@@ -108,7 +108,7 @@ export function listedBranches(branches: readonly BranchInfo[], current: BranchI
 /**
  * The branch from which to fork for a new action at the position `at`. Walks up from `branch` to the first branch in
  * which the user has no intervention at or after `at`, so the new branch does not inherit those later interventions.
- * The scenario's scripted interventions are ignored, and so are the sequels of an action.
+ * The scenario's scripted interventions are ignored, and so are the follow-ups of an action.
  * @param staying further interventions to ignore
  */
 export function trunkAt(
@@ -122,10 +122,7 @@ export function trunkAt(
   const root = sourceBranch(branches, branch);
   const own = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
   const trunk = line.find(({ interventions }) =>
-    interventions.every(
-      (each) =>
-        own.has(each.id) || compareAddresses(each.at, at) < 0 || interventions.some(({ id }) => isSequelOf(id, each)),
-    ),
+    interventions.every((each) => own.has(each.id) || compareAddresses(each.at, at) < 0 || isFollowUp(each)),
   );
   return trunk?.branch ?? root?.branch ?? branch;
 }

@@ -3,7 +3,7 @@ import type { Change, Trial } from '../../core/contract/types.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { interventionsAfterEdit, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { copyWorld, type Setup } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Violation } from '../../core/model/invariant.ts';
@@ -38,7 +38,7 @@ export function* trialsOf(
   if (done?.input.kind === 'intervention') {
     const { id, do: action } = done.input.intervention;
     const kernel = yield* tape.kernelAt(done.event);
-    const interventions = tape.setup.interventions.filter((intervention) => intervention.id !== id);
+    const interventions = interventionsAfterEdit(tape.setup.interventions, { kind: 'remove', id }, id);
     if (kernel) {
       trials.push(
         yield* tried(

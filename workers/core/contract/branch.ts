@@ -1,5 +1,5 @@
 /** The user's edits to a run. Each edit forks a new branch from an existing branch. */
-import type { Address, Intervention, Sequel } from '../model/intervention.ts';
+import type { Address, Intervention, FollowUp } from '../model/intervention.ts';
 import type { Drawing } from '../model/placement.ts';
 
 /** A branch's number. Branches are numbered in order of creation; branch 0 is the scenario without edits. */
@@ -17,7 +17,7 @@ export type BranchEdit =
       readonly at: Address;
       readonly do: Intervention;
       readonly continues?: true;
-      readonly sequels?: readonly Sequel[];
+      readonly followUps?: readonly FollowUp[];
     }
   | { readonly kind: 'remove'; readonly id: string }
   | { readonly kind: 'replace'; readonly id: string; readonly do: Intervention }

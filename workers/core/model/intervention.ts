@@ -112,15 +112,14 @@ export function compareAddresses(a: Address, b: Address): number {
 }
 
 /** What an action entails, at once or `at` a later time: a new instance crashes with its region, for example. */
-export type Sequel = { readonly at?: Address; readonly do: Intervention };
+export type FollowUp = { readonly at?: Address; readonly do: Intervention };
 
-export function withSequels({
-  id,
-  at,
-  do: action,
-  sequels = [],
-}: AddressedIntervention & { readonly sequels?: readonly Sequel[] }): AddressedIntervention[] {
-  return [{ id, at, do: action }, ...sequels.map((sequel, index) => ({ id: `${id}+${index + 1}`, at, ...sequel }))];
+export function withFollowUps(action: AddressedIntervention & { readonly followUps?: readonly FollowUp[] }) {
+  const { id, at, followUps = [] } = action;
+  const others = followUps.map((each, index) => ({ id: `${id}+follow-up-${index + 1}`, at, ...each }));
+  return [{ id, at, do: action.do }, ...others];
 }
 
-export const isSequelOf = (action: string, { id }: AddressedIntervention): boolean => id.startsWith(`${action}+`);
+/** The id of the action that a follow-up belongs to, or else the intervention's own. */
+export const actionIdOf = ({ id }: AddressedIntervention): string => id.replace(/\+follow-up-\d+$/, '');
+export const isFollowUp = (each: AddressedIntervention): boolean => actionIdOf(each) !== each.id;

@@ -7,8 +7,8 @@ import type { Check } from '../contract/tape.ts';
 import type { TapeEvent } from '../model/event.ts';
 import {
   compareAddresses,
-  isSequelOf,
-  withSequels,
+  actionIdOf,
+  withFollowUps,
   type Address,
   type AddressedIntervention,
 } from '../model/intervention.ts';
@@ -392,9 +392,9 @@ export function interventionsAfterEdit(
     case 'draw':
       return interventions;
     case 'add':
-      return [...interventions, ...withSequels({ ...edit, id })].sort((a, b) => compareAddresses(a.at, b.at));
+      return [...interventions, ...withFollowUps({ ...edit, id })].sort((a, b) => compareAddresses(a.at, b.at));
     case 'remove':
-      return interventions.filter((intervention) => intervention.id !== edit.id && !isSequelOf(edit.id, intervention));
+      return interventions.filter((each) => each.id !== edit.id && actionIdOf(each) !== edit.id);
     case 'replace':
       return interventions.map((intervention) =>
         intervention.id === edit.id ? { ...intervention, do: edit.do } : intervention,

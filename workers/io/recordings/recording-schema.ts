@@ -3,6 +3,7 @@ import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../../core/model/recordin
 import {
   addressSchema,
   drawingSchema,
+  ENTRIES_MAX,
   interventionSchema,
   interventionsSchema,
   scenarioSchema,
@@ -21,7 +22,9 @@ const edit = v.variant('kind', [
     at: addressSchema,
     do: interventionSchema,
     continues: v.exactOptional(v.literal(true)),
-    sequels: v.exactOptional(v.array(object({ at: v.exactOptional(addressSchema), do: interventionSchema }))),
+    followUps: v.exactOptional(
+      list(object({ at: v.exactOptional(addressSchema), do: interventionSchema }), ENTRIES_MAX),
+    ),
   }),
   object({ kind: v.literal('remove'), id: name }),
   object({ kind: v.literal('replace'), id: name, do: interventionSchema }),

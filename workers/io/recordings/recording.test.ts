@@ -27,6 +27,8 @@ const recording = {
   events: 10,
   digest: 'ab'.repeat(32),
 };
+const crash = (node: string) => ({ kind: 'crash', node });
+const followedBy = (followUps: object[]) => ({ parent: 0, edit: { ...branches[0]!.edit, followUps } });
 const read = (change: object) =>
   readRecording(JSON.parse(JSON.stringify({ ...recording, ...change })) as Json, registry);
 
@@ -41,6 +43,13 @@ test('a branch has what its parents have, edited on the way', () => {
       action.kind === 'crash' && action.node,
     ]);
   expect([0, 1, 2, 3].map(of)).toEqual([[], [['i1', 'n0']], [['i1', 'n1']], []]);
+});
+
+test('a removed action takes its follow-ups along, and no other intervention', () => {
+  const interventions = [{ id: 'i1+1', at, do: crash('n2') }];
+  const edited = read({ interventions, branches: [followedBy([{ do: crash('n1') }]), branches[2]] });
+  expect(interventionsIn(edited, 1, registry)).toHaveLength(3);
+  expect(interventionsIn(edited, 2, registry)).toEqual(interventions);
 });
 
 test('version 1 had one branch and no playhead', () => {
@@ -99,6 +108,14 @@ describe('what is wrong is said in one sentence', () => {
         ],
       },
       'branches[0].edit.at.time is 1000000000000000; a branch leaves at most 1000000000000 ns after the start.',
+    ],
+    [
+      { branches: [followedBy([{ do: crash('q') }])] },
+      'branches[0].edit.followUps[0].do.node is "q", and the scenario has no such thing.',
+    ],
+    [
+      { interventions: [{ id: 'i1+follow-up-1', at, do: crash('n2') }], branches: [followedBy([{ do: crash('n1') }])] },
+      'branches[0].edit.id is "i1+follow-up-1", which is already taken; each needs its own.',
     ],
     [{ branch: 4 }, 'branch is 4; the recording has branches 0 to 3.'],
     [

@@ -1,7 +1,7 @@
 import type { BranchId, RecordedBranch, Recording } from '../../core/contract/types.ts';
 import { keptBy } from '../../core/contract/source-edits.ts';
 import { interventionsAfterEdit } from '../../core/tape/tape.ts';
-import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import { withFollowUps, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { BRANCHES_MAX, EVENTS_MAX, HORIZONS_MAX, RECORDING_VERSION } from '../../core/model/recording.ts';
@@ -179,17 +179,15 @@ function checkBranches(
       return;
     }
     const { id = '' } = edit;
-    const known = before.some((intervention) => intervention.id === id);
+    const ids = new Set(before.map((intervention) => intervention.id));
     const path = `${root}branches[${at}].edit.id`;
-    if (edit.kind === 'add' && known) throw new InputError('scenario.duplicate', { path, found: shown(id) });
-    if (edit.kind !== 'add' && !known) throw new InputError('scenario.reference', { path, found: shown(id) });
+    const taken = edit.kind === 'add' && withFollowUps({ ...edit, id }).find((each) => ids.has(each.id));
+    if (taken) throw new InputError('scenario.duplicate', { path, found: shown(taken.id) });
+    if (edit.kind !== 'add' && !ids.has(id)) throw new InputError('scenario.reference', { path, found: shown(id) });
     const after = interventionsAfterEdit(before, edit, id);
-    if (edit.kind !== 'remove') {
-      checkIntervention(edit.do, namesOf(begun, after, registry), `${root}branches[${at}].edit.do`);
-    }
-    if (edit.kind === 'add' && edit.sequels) {
-      checkInterventions(edit.sequels, namesOf(begun, after, registry), `${root}branches[${at}].edit.sequels`);
-    }
+    const names = namesOf(begun, after, registry);
+    if (edit.kind !== 'remove') checkIntervention(edit.do, names, `${root}branches[${at}].edit.do`);
+    if (edit.kind === 'add') checkInterventions(edit.followUps ?? [], names, `${root}branches[${at}].edit.followUps`);
     lists.push(after);
   });
   if (branch > branches.length) {

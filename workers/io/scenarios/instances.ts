@@ -3,7 +3,7 @@
  * links and the events that it would have in a design with one more.
  */
 import type { Address, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
-import { compareAddresses, isSequelOf, withSequels, type Sequel } from '../../core/model/intervention.ts';
+import { compareAddresses, isFollowUp, withFollowUps, type FollowUp } from '../../core/model/intervention.ts';
 import { changesIn, changesInstances, memberChangesIn, withAdded } from '../../core/model/members.ts';
 import { joinsLive } from '../../core/model/joins-live.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -11,7 +11,7 @@ import { partOfInstance, retargetAmong, retargetNode, retargetPart, type Designs
 import type { Scenario } from '../../core/model/scenario.ts';
 import { otherEnd, type LinkSpec, type NodeId, type NodeSpec } from '../../core/model/topology.ts';
 import { compose } from '../../protocols/systems/parts/compose.ts';
-import { InputError } from '../text/input-error.ts';
+import { InputError, shown } from '../text/input-error.ts';
 import { expandShort } from './short/expand.ts';
 import { isList, objectOf, omitted } from './short/reader.ts';
 import type { Json } from '../../core/util/json.ts';
@@ -23,7 +23,7 @@ type Moment = {
   readonly interventions: Interventions;
   readonly at: Address;
 };
-type Change = { readonly changes: readonly NetworkChange[]; readonly sequels: readonly Sequel[] };
+type Change = { readonly changes: readonly NetworkChange[]; readonly followUps: readonly FollowUp[] };
 
 const listPast = ({ interventions, at }: Moment): Interventions =>
   interventions.filter((each) => compareAddresses(each.at, at) <= 0).sort((a, b) => compareAddresses(a.at, b.at));
@@ -48,7 +48,11 @@ const highestNumber = (instances: readonly NodeSpec[], part: string): number =>
 
 /** The design that has these nodes too, each in a region that its part is in. */
 function grownDesign({ scenario, registry }: Moment, added: readonly NodeSpec[]): Scenario {
-  const { events, ...document } = omitted(scenario.source!.document, ['suggestion', 'opening', 'expect']);
+  // A balancer's weights are one too few now, and place no node.
+  const unweighted = JSON.stringify(scenario.source!.document, (key, value: Json) =>
+    key === 'weights' && isList(value) ? [] : value,
+  );
+  const { events, ...document } = omitted(JSON.parse(unweighted), ['suggestion', 'opening', 'expect']);
   const [parts, regions] = [{ ...objectOf(document['parts']) }, { ...objectOf(document['regions']) }];
   for (const { id } of added) {
     const name = partOfInstance(id, scenario);
@@ -76,7 +80,7 @@ function narrowed(action: Intervention, node: NodeId, links: readonly string[]):
 }
 
 /** A new link is cut while all of its `models` are: the links from the other instances to the same node. */
-function inheritCut(link: LinkSpec, far: NodeId, models: readonly string[], moment: Moment): Sequel[] {
+function inheritCut(link: LinkSpec, far: NodeId, models: readonly string[], moment: Moment): FollowUp[] {
   const past = listPast(moment);
   const on = (ids: readonly string[], { do: action }: AddressedIntervention) =>
     narrowed(action, '', ids).filter(({ kind }) => kind !== 'set-link');
@@ -93,7 +97,7 @@ function inheritCut(link: LinkSpec, far: NodeId, models: readonly string[], mome
 }
 
 /** The later faults of a whole part or region, and all settings of links, as they apply to a new node. */
-function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, moment: Moment): Sequel[] {
+function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, moment: Moment): FollowUp[] {
   const { scenario, interventions } = moment;
   const isInRun = (one: AddressedIntervention) => (each: AddressedIntervention) => each.at.time === one.at.time;
   const scripted = grown.interventions.filter(
@@ -111,7 +115,7 @@ function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, 
     action.kind === 'configure' &&
     isList(action.set['draining']) &&
     (action.set['draining'].includes(node) ? Boolean(draining.add(action.node)) : draining.delete(action.node));
-  return [...scripted, ...others].flatMap(({ at, do: action }): Sequel[] => {
+  return [...scripted, ...others].flatMap(({ at, do: action }): FollowUp[] => {
     const own: Intervention[] = JSON.parse(
       JSON.stringify(drains(action) ? [action] : narrowed(action, node, ids)),
       inRun,
@@ -124,6 +128,7 @@ function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, 
 function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change {
   const { scenario, interventions } = moment;
   const [known, past] = [networkAfter(scenario, interventions), listPast(moment)];
+  if (partOfInstance(id, scenario) === id) throw new InputError('scenario.duplicate', { path: 'id', found: shown(id) });
   const grown = grownDesign(moment, [...known.nodes.slice(scenario.topology.nodes.length), { id, label: id }]);
   const { drawn: _drawn, ...node } = grown.topology.nodes.find((each) => each.id === id)!;
   const ids = [id, ...known.nodes.map((each) => each.id)];
@@ -139,7 +144,7 @@ function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change
   const designed = (sibling: NodeSpec): boolean => scenario.topology.nodes.includes(sibling);
   const like = siblings.filter(designed).sort((a, b) => countSettings(a) - countSettings(b))[0] ?? siblings[0]!;
   const near = siblings.filter(({ region }) => region === node.region);
-  const ofLinks = links.flatMap((link): Sequel[] => {
+  const ofLinks = links.flatMap((link): FollowUp[] => {
     const far = otherEnd(link, id);
     const later = interventions.find(
       (each) => !past.includes(each) && memberChangesIn(each.do).some(({ copy }) => copy?.id === far),
@@ -157,12 +162,12 @@ function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change
   });
   return {
     changes: [{ kind: 'add-node', node, like: like.id }, ...links.map((link) => ({ kind: 'add-link', link }) as const)],
-    sequels: [...ofLinks, ...shareEvents(id, links, grown, moment)],
+    followUps: [...ofLinks, ...shareEvents(id, links, grown, moment)],
   };
 }
 
 /** A consumer keeps as many workers busy as it has partitions, and that depends on the size of its group. */
-function resizeWorkers(before: Moment, after: Moment): Sequel[] {
+function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
   const { scenario, registry } = before;
   const { parts } = expandShort(scenario.source!.document, registry);
   const [old, now] = [before, after].map((moment) => {
@@ -181,7 +186,7 @@ function resizeWorkers(before: Moment, after: Moment): Sequel[] {
     listPast({ ...before, interventions: scenario.interventions }).some(
       ({ do: action }) => action.kind === 'configure' && action.node === node && 'workers' in action.set,
     );
-  return listStaying(after).flatMap(({ id: node }): Sequel[] => {
+  return listStaying(after).flatMap(({ id: node }): FollowUp[] => {
     const part = partOfInstance(node, scenario);
     const workers = now!.get(part);
     return !isSetByEvent(node) && workers && workers !== old!.get(part)
@@ -194,13 +199,13 @@ function resizeWorkers(before: Moment, after: Moment): Sequel[] {
  * Names and links the copies that an action asks for.
  * @throws InputError if a part cannot change its instances during the run, or would have none left
  */
-export function changeInstances(action: Intervention, start: Moment): { do: Intervention; sequels: Sequel[] } {
+export function changeInstances(action: Intervention, start: Moment): { do: Intervention; followUps: FollowUp[] } {
   const { scenario, registry, at } = start;
   const appearanceOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.view;
-  const done = { do: { kind: 'redraw' as const, changes: [] as NetworkChange[] }, sequels: [] as Sequel[] };
+  const done = { do: { kind: 'redraw' as const, changes: [] as NetworkChange[] }, followUps: [] as FollowUp[] };
   const now = (): Moment => ({
     ...start,
-    interventions: [...start.interventions, ...withSequels({ id: '', at, ...done })],
+    interventions: [...start.interventions, ...withFollowUps({ id: '', at, ...done })],
   });
   for (const { member, copy } of memberChangesIn(action)) {
     const part = partOfInstance(member, scenario);
@@ -208,17 +213,17 @@ export function changeInstances(action: Intervention, start: Moment): { do: Inte
     if (!joinsLive(part, scenario, appearanceOf)) throw new InputError('scenario.fixed-instances', { name: part });
     if (siblings.length === 0) throw new InputError('scenario.last-instance', { name: part });
     const used = highestNumber(instancesIn(networkAfter(scenario, now().interventions).nodes, part, scenario), part);
-    const { changes, sequels }: Change = copy
+    const { changes, followUps }: Change = copy
       ? join(`${part}-${Math.max(used + 1, highestNumber([copy], part))}`, siblings, now())
-      : { changes: [{ kind: 'remove-node', node: member, leaves: true }], sequels: [] };
+      : { changes: [{ kind: 'remove-node', node: member, leaves: true }], followUps: [] };
     done.do.changes.push(...changes);
-    done.sequels.push(...sequels);
+    done.followUps.push(...followUps);
   }
-  return { ...done, sequels: [...done.sequels, ...resizeWorkers(start, now())] };
+  return { ...done, followUps: [...done.followUps, ...resizeWorkers(start, now())] };
 }
 
 /**
- * A change of instances with its sequels, as it is in an edited design. Empty if it has no place there.
+ * A change of instances with its follow-ups, as it is in an edited design. Empty if it has no place there.
  * @param interventions those of the new run so far
  */
 export function changeInstancesAgain(
@@ -239,7 +244,7 @@ export function changeInstancesAgain(
   });
   if (!changes.every((change) => change !== null)) return [];
   try {
-    return withSequels({
+    return withFollowUps({
       ...one,
       ...changeInstances({ kind: 'redraw', changes }, { scenario, registry, interventions, at: one.at }),
     });
@@ -255,7 +260,7 @@ export function withInstancesAgain(all: Interventions, designs: Designs, registr
   const moved = all.filter((each) => !isScripted(each) && changesInstances(each.do, designs[0]));
   if (moved.length === 0) return all;
   const interventions = all.filter(isScripted);
-  for (const each of all.filter((one) => !isScripted(one) && !moved.some(({ id }) => isSequelOf(id, one)))) {
+  for (const each of all.filter((one) => !isScripted(one) && !isFollowUp(one))) {
     const again = moved.includes(each) ? changeInstancesAgain(each, interventions, designs, registry) : [each];
     if (again.length === 0) throw new InputError('settings.instances');
     interventions.push(...again);

@@ -1,6 +1,6 @@
 /** Repeats a run after its source was edited, so that a fixed algorithm or design meets the same faults. */
 import type { Setup } from '../../core/kernel/world.ts';
-import { isSequelOf, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
+import { isFollowUp, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Kept } from '../../core/model/placement.ts';
 import { retarget, retargetAmong, type Designs, type Renumbered } from '../../core/model/retarget.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -72,7 +72,7 @@ export function rerun(before: Setup, after: Scenario, registry: Registry, renumb
   const interventions = scriptedEvents(before, [declared, after, renumbered]);
   const dropped: AddressedIntervention[] = [];
   for (const each of added) {
-    if (added.some(({ id }) => isSequelOf(id, each))) continue;
+    if (isFollowUp(each)) continue;
     if (changesInstances(each.do, before.scenario)) {
       const again = changeInstancesAgain(each, interventions, [before.scenario, after, renumbered], registry);
       for (const one of again) if (fits(one, interventions, after, registry)) interventions.push(one);

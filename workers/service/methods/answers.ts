@@ -6,7 +6,7 @@ import { changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
 import { Tape } from '../../core/tape/tape.ts';
-import { compareAddresses } from '../../core/model/intervention.ts';
+import { actionIdOf, compareAddresses } from '../../core/model/intervention.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
 import type { Branch, Run } from '../run.ts';
@@ -40,7 +40,9 @@ function withoutDropped(tape: Tape, { edit, interventions }: BranchInfo): Tape {
     ? tape.setup.interventions.filter(({ id }) => !interventions.some((kept) => kept.id === id))
     : keptBy(edit)?.dropped;
   const dropped = new Set(gone?.map(({ id }) => id));
-  return dropped.size === 0 ? tape : tape.fork(tape.setup.interventions.filter(({ id }) => !dropped.has(id)));
+  return dropped.size === 0
+    ? tape
+    : tape.fork(tape.setup.interventions.filter((each) => !dropped.has(actionIdOf(each))));
 }
 
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
