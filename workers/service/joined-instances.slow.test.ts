@@ -197,6 +197,15 @@ test('a new instance replaces a dead one, without the settings of a slow one', a
   expect(notes('service.fail').filter(({ second }) => second > 4)).toEqual([]);
 });
 
+test('the copy of an instance that is slow for a while recovers with it', async () => {
+  const events = [
+    { at: '1s', configure: 'api-1', set: { work: '60ms' } },
+    { at: '6s', configure: 'api-1', set: { work: '40ms' } },
+  ];
+  const { world } = await play(shop({}, {}, { events }), remove('api-2'), add('api-1', 4));
+  expect(world.config('api-3', 'service')).toMatchObject({ work: 0.04 * SECOND });
+});
+
 test('an instance is linked to one that joins later', async () => {
   const { world } = await play(shop({ calls: 'back' }, { back: 'service' }), add('api', 4), add('back', 2));
   expect(world.links.map(({ id }) => id)).toContain('api-3-back-2');

@@ -125,6 +125,16 @@ function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, 
   });
 }
 
+/** A copy starts with what events have set on its original, so it follows when they set that back. */
+function followSettings(node: NodeId, original: NodeId, moment: Moment): FollowUp[] {
+  const all = moment.interventions.flatMap(({ at, do: action }) =>
+    action.kind === 'configure' && action.node === original ? { at, do: { ...action, node } } : [],
+  );
+  const past = all.filter(({ at }) => compareAddresses(at, moment.at) <= 0);
+  const inherited = past.flatMap((each) => Object.keys(each.do.set));
+  return all.filter((each) => !past.includes(each) && inherited.some((name) => name in each.do.set));
+}
+
 function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change {
   const { scenario, interventions } = moment;
   const [known, past] = [networkAfter(scenario, interventions), listPast(moment)];
@@ -162,7 +172,7 @@ function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change
   });
   return {
     changes: [{ kind: 'add-node', node, like: like.id }, ...links.map((link) => ({ kind: 'add-link', link }) as const)],
-    followUps: [...ofLinks, ...shareEvents(id, links, grown, moment)],
+    followUps: [...ofLinks, ...followSettings(id, like.id, moment), ...shareEvents(id, links, grown, moment)],
   };
 }
 
