@@ -32,6 +32,8 @@ function answerBuiltin(id: string, suggestion: Suggestion) {
   return finish(answerSuggestion({ scenario, registry }));
 }
 
+const start = (text: string) => kernelOf({ scenario: expandShort(parse(text), registry).scenario, registry }, []);
+
 const cuts = (...links: string[]): Suggestion => ({ do: links.map((link) => ({ kind: 'cut', link })) });
 
 describe('any action has an answer', () => {
@@ -141,9 +143,25 @@ describe('any action has an answer', () => {
 
   test('a broker’s first consumer ends the loss of messages, not the messages', () => {
     const file = 'until: 4s\nparts:\n  users: { is: clients, rate: 10/s, publishes: bus }\n  bus: rabbitmq\n';
-    const start = (text: string) => kernelOf({ scenario: expandShort(parse(text), registry).scenario, registry }, []);
     const kernels = [start(file), start(`${file}  mail: { is: service, consumes: bus }`)] as const;
     expect(finish(answerChange(kernels, BEGINNING)).sentences.map(({ key }) => key)).toContain('answer.work.gone');
+  });
+
+  test.each(['users', 'api', 'buy', 'audit', 'mail'])('renaming %s makes no clear difference', (name) => {
+    const file = `until: 3s
+parts:
+  users: { is: clients, rate: 40/s, calls: [api/buy, api/look] }
+  robots: { is: clients, rate: 20/s, calls: api/look }
+  api:
+    is: service
+    endpoints:
+      buy: [{ call: audit, async: true }, { publish: bus }]
+      look: [{ work: 1ms }]
+  audit: service
+  bus: rabbitmq
+  mail: { is: service, consumes: bus }`;
+    const { sentences } = finish(answerChange([start(file), start(file.replaceAll(name, 'other'))], BEGINNING));
+    expect(sentences.filter(({ key }) => key.startsWith('answer.work'))).toMatchObject([{ key: 'answer.work.none' }]);
   });
 
   test('a router that is cut off is found in a large network', () => {

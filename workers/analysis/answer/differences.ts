@@ -4,7 +4,7 @@ import { formatFigure, type AnswerSentence } from '../../core/model/presentation
 import { MILLISECOND } from '../../core/model/time.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { tellResults } from './result.ts';
-import type { TwoRuns } from './two-runs.ts';
+import { readWork, type TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
 const nothing: Told = { sentences: [], figures: [] };
@@ -42,8 +42,8 @@ function tellCost(runs: TwoRuns, { findings }: Effect): Told {
 }
 
 export function tellDifferences(runs: TwoRuns): Told {
-  const changed = runs.with.work.read(runs.until);
-  const effect = findEffect(runs.without.work.read(runs.until), changed);
+  const [without, changed] = readWork(runs);
+  const effect = findEffect(without, changed);
   const cost = tellCost(runs, effect);
   const sentences = [tellChecks(effect, changed), ...tellResults(runs), ...cost.sentences].filter(
     (each) => each !== null,

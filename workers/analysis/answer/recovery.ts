@@ -4,7 +4,7 @@ import { formatFigure, type AnswerSentence } from '../../core/model/presentation
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { countBad, findEffect, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
 import { isOfferedSince, outagesSince, recoveredAt } from '../runs/recovery.ts';
-import type { TwoRuns } from './two-runs.ts';
+import { readWork, type TwoRuns } from './two-runs.ts';
 
 const formatSpan = (from: Nanoseconds, to: Nanoseconds): string => formatFigure('Ms', (to - from) / MILLISECOND);
 
@@ -27,9 +27,9 @@ function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSen
 }
 
 /** The finding about a group in the last stretch of the runs, if it had work there. */
-function judgeTail({ without, with: changed, until }: TwoRuns, { group }: Finding): Finding | undefined {
-  if (!without.tail || !changed.tail) return undefined;
-  const { findings } = findEffect(without.tail.work.read(until), changed.tail.work.read(until));
+function judgeTail(runs: TwoRuns, { group }: Finding): Finding | undefined {
+  if (!runs.without.tail || !runs.with.tail) return undefined;
+  const { findings } = findEffect(...readWork(runs, ({ tail }) => tail!.work));
   return findings.find((each) => isSameGroup(each.group, group) && each.with.judged > 0);
 }
 

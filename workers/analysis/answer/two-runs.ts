@@ -1,8 +1,10 @@
 /** Computes two runs up to the same time, and measures both from the same moment on. */
+import type { RunRecord } from '../../core/contract/effect.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { Address } from '../../core/model/intervention.ts';
+import { retargetGroup } from '../../core/model/retarget.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
@@ -27,6 +29,17 @@ export type TwoRuns = {
   /** The runs were too long, and `until` is before their end. */
   readonly isCutShort: boolean;
 };
+
+/** The work of both runs, with the names that its groups have after the change. */
+export function readWork(
+  runs: TwoRuns,
+  recorderOf = ({ work }: RunWatch) => work,
+): [without: RunRecord, changed: RunRecord] {
+  const designs = [runs.without.kernel.setup.scenario, runs.with.kernel.setup.scenario] as const;
+  const without = recorderOf(runs.without).read(runs.until);
+  const groups = without.groups.map((group) => ({ ...group, name: retargetGroup(group.name, designs) }));
+  return [{ ...without, groups }, recorderOf(runs.with).read(runs.until)];
+}
 
 const nextTimeOf = ({ kernel }: RunWatch): Nanoseconds => (kernel.halt ? null : kernel.nextTime) ?? Infinity;
 

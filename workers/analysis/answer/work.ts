@@ -14,7 +14,7 @@ import { countBad, FEW_UNITS, findGroup, isClear, isNotable, isSameGroup, isUnse
 import { noUnits } from '../runs/effect/units.ts';
 import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
 import { tellRecovery } from './recovery.ts';
-import type { TwoRuns } from './two-runs.ts';
+import { readWork, type TwoRuns } from './two-runs.ts';
 
 export type Told = Pick<RunDifference, 'sentences' | 'figures'>;
 
@@ -121,8 +121,8 @@ function withVerdict(told: readonly Finding[]): readonly Finding[] {
 }
 
 /** A client that waits before it sends again has one late unit in an outage, too few for a finding. */
-function tellLongestWait({ without, with: changed, until }: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
-  const records = [without, changed].map(({ work }) => work.read(until));
+function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
+  const records = readWork(runs);
   const sentences = findings.flatMap(({ group }): AnswerSentence[] => {
     const [before = 0, now = 0] = records.map((record) => {
       const { done, waiting } = findGroup(record, group)?.units ?? noUnits;

@@ -16,13 +16,30 @@ function partsOf({ source }: Scenario) {
   return isObject(parts) ? parts : {};
 }
 
-/** A part's name in the other design. A renamed part has the same definition under a new name. */
-export function retargetPart(name: string, [from, to]: Designs): string | undefined {
-  const [before, after] = [partsOf(from), partsOf(to)];
+/** What is renamed has the same definition under a new name. */
+function findNewName(name: string, before: JsonObject, after: JsonObject): string | undefined {
   if (Object.hasOwn(after, name)) return name;
   return Object.keys(after)
     .sort()
     .find((other) => !Object.hasOwn(before, other) && isSameJson(before[name], after[other]));
+}
+
+/** A part's name in the other design. */
+export function retargetPart(name: string, [from, to]: Designs): string | undefined {
+  return findNewName(name, partsOf(from), partsOf(to));
+}
+
+function endpointsOf(name: string, scenario: Scenario): JsonObject {
+  const part = partsOf(scenario)[name];
+  return isObject(part) && isObject(part['endpoints']) ? part['endpoints'] : {};
+}
+
+/** A group of work is named after a part, or after an endpoint, as in `api/buy`. */
+export function retargetGroup(group: string, designs: Designs): string {
+  const [own = '', ...path] = group.split('/');
+  const [part, endpoint] = [retargetPart(own, designs) ?? own, path.join('/')];
+  if (path.length === 0) return part;
+  return `${part}/${findNewName(endpoint, endpointsOf(own, designs[0]), endpointsOf(part, designs[1])) ?? endpoint}`;
 }
 
 /** The instances of `api` are `api-1`, or `api-1-2` in a shard, and a single one is `api`. */
