@@ -67,8 +67,8 @@ export const keySteps: FamilySteps = {
       '健康的服务器太少，{node} 进入恐慌模式，所有服务器照用。',
     ),
     stuck_balance: say(
-      'A server that does not answer keeps its requests. A policy that counts them avoids it, and one that takes turns does not.',
-      '不应答的服务器会一直占着请求。按负载分配的策略会避开它，轮流分配的不会。',
+      'A request waits until its server answers, or until its timeout, if it has one.',
+      '请求要一直等到服务器应答；设了超时的，最多等到超时。',
     ),
   },
   named: {
