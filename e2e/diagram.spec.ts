@@ -225,6 +225,46 @@ test('a Raft store grows from three to five, and serves after two of them are cr
   await expect(answerCard(page)).toContainText('with 3 of 5 servers', WORK);
 });
 
+test('one instance is added and removed in the card’s menu and in the inspector', async ({ page }) => {
+  await open(page, design);
+  await part(page, 'api').click();
+  await button(page, /^Add an instance/).click();
+  await expect(part(page, 'api')).toContainText('×3', WORK);
+  await expect(page.getByText('at the start of the run')).toBeVisible();
+  await button(page, /^Remove instance .?api-1/).click();
+  await settle(page);
+  await goTo(page, '6 s');
+  await expect(part(page, 'api')).toContainText('×2', WORK);
+  await part(page, 'api').click({ button: 'right' });
+  await expect(page.getByRole('menuitem', { name: 'Remove the whole part' })).toBeVisible();
+  await page.getByRole('menuitem', { name: /^Remove instance .?api-3/ }).click();
+  await settle(page);
+  await goTo(page, '9 s');
+  await expect(part(page, 'api')).not.toContainText('×', WORK);
+});
+
+test('a broker’s menu adds a consumer, whose card has room for the count', async ({ page }) => {
+  await open(
+    page,
+    `${design}  bus: rabbitmq\n  mailer: { is: service, consumes: bus }\n  more: { is: clients, publishes: bus }`,
+  );
+  await part(page, 'bus').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Add a consumer/ }).click();
+  await expect(button(page, 'Add a server')).toContainText('bus');
+  await expect(part(page, 'mailer')).toContainText('×2', WORK);
+  for (let times = 0; times < 3; times++) await button(page, 'Zoom out').click();
+  await expect(part(page, 'mailer').getByText('×2')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a card offers no crash of an instance that has not started', async ({ page }) => {
+  await open(page, autoscaled.replace('min: 2', 'min: 1'));
+  await part(page, 'api').click();
+  const crashOne = page.locator('.partsheet').getByRole('button', { name: /^Crash .?api-/ });
+  await crashOne.click();
+  await expect(part(page, 'api')).toContainText('1 crashed', WORK);
+  await expect(crashOne).toHaveCount(0);
+});
+
 test('parts that are dropped before the first one is drawn all land at the pointer', async ({ page }) => {
   await openGallery(page);
   await page.getByRole('link', { name: 'Build a system' }).click();

@@ -49,11 +49,15 @@ function ForSystem({ session }: Props): ReactNode {
     form.instances.find(({ part }) => kindOf(form.document, part, form.kinds)?.autoscaling) ??
     form.instances.at(-1);
   if (!instance || !withInstance(form, instance.part, 1)) return null;
-  return <CopyButton session={session} find={() => ({ id: instance.part, label: instance.part })} />;
+  return (
+    <CopyButton session={session} part={instance.part} find={() => ({ id: instance.part, label: instance.part })} />
+  );
 }
 
+type CopyProps = Props & { readonly part?: string; readonly find: () => NodeSpec | undefined };
+
 /** @param find asked on use, since the nodes change with the playhead */
-function CopyButton({ session, find }: Props & { readonly find: () => NodeSpec | undefined }): ReactNode {
+function CopyButton({ session, part, find }: CopyProps): ReactNode {
   const text = useText();
   const add = (): void => {
     const original = find();
@@ -63,13 +67,17 @@ function CopyButton({ session, find }: Props & { readonly find: () => NodeSpec |
     <button
       type="button"
       className="btn addserver"
+      title={part && text('members.add.like', { name: part })}
       onPointerEnter={({ currentTarget }) =>
         currentTarget.setAttribute('title', text('members.add.like', { name: find()?.label ?? null }))
       }
       onClick={add}
     >
       <Icon name="plus" />
-      {text('members.add')}
+      <span>
+        {text('members.add')}
+        {part ? <small aria-hidden>{part}</small> : null}
+      </span>
     </button>
   );
 }

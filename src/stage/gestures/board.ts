@@ -16,6 +16,8 @@ export type Board = {
   readonly placeCuts: (links: readonly LinkId[], side: ReadonlySet<NodeId>) => readonly Cut[];
 };
 
+export const isOnStandby = ({ processes }: NodeAt): boolean => processes.some(({ view }) => view.isOnStandby);
+
 export type Modifiers = Pick<MouseEvent, 'shiftKey' | 'ctrlKey' | 'metaKey'>;
 
 export const extendsSelection = ({ shiftKey, ctrlKey, metaKey }: Modifiers): boolean => shiftKey || ctrlKey || metaKey;

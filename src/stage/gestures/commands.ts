@@ -9,7 +9,7 @@ import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { actTogether } from '../../run/state/act-together.ts';
 import type { Session } from '../../run/state/types.ts';
 import { linksBetween } from '../scene/cuts.ts';
-import type { Board } from './board.ts';
+import { isOnStandby, type Board } from './board.ts';
 
 type Command = MenuItem & { readonly icon: IconName };
 
@@ -38,9 +38,10 @@ export function listFaults({ session, nodesOf, placeCuts }: Board, ids: readonly
   const crash = command(hasInstances ? 'crash-all' : 'crash', 'crash', restarts.length > 0 ? '' : 'K', () =>
     actTogether(session, crashes),
   );
-  const crashOne = crashes.slice(0, 1).map((first) => ({
-    ...command('crash', 'crash', '', () => session.act(first)),
-    name: translate('action.crash', { node: first.node }),
+  const running = nodes.filter((node) => node.up && !isOnStandby(node));
+  const crashOne = running.slice(0, 1).map(({ spec: { id: node } }) => ({
+    ...command('crash', 'crash', '', () => session.act({ kind: 'crash', node })),
+    name: translate('action.crash', { node }),
   }));
   return [
     ...(hasInstances && ids.length === 1 ? crashOne : []),

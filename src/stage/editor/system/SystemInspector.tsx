@@ -27,6 +27,7 @@ import {
   withValue,
 } from './document.ts';
 import { editingOf, type Editing } from './editing.ts';
+import { listAdditions, listRemovals } from './menus.ts';
 import { kindName } from './names.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { SettingFields } from './SettingFields.tsx';
@@ -161,7 +162,10 @@ function PartSections({ editing, form, names }: SelectionProps): ReactNode {
   return (
     <>
       {listed.length > 0 ? (
-        <Section title={text('system.settings')} aside={mixed.length > 0 ? text('system.settings.mixed') : undefined}>
+        <Section
+          title={text('system.settings')}
+          aside={text(`system.settings.${mixed.length > 0 ? 'mixed' : 'initial'}`)}
+        >
           <SettingFields replaced={replaced} mixed={mixed} settings={settings} values={values} change={change} />
         </Section>
       ) : null}
@@ -230,6 +234,8 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
     editing.change((before) => ({ ...before, events: [...listOf(before['events']), event] }));
   };
   if (nodes.length === 0) return null;
+  const additions = names.length === 1 ? listAdditions(editing, names[0]!) : [];
+  const removals = names.flatMap((name) => listRemovals(editing, name));
   return (
     <Section title={text('system.instances')}>
       {nodes.map(({ spec: { id, name }, up }) => (
@@ -237,6 +243,11 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
           <button type="button" className="inlineb" onClick={() => session.select({ kind: 'node', id })}>
             {name ?? id}
           </button>
+          {removals
+            .filter((each) => each.id === `remove ${id}`)
+            .map((removal) => (
+              <IconButton key={id} icon="minus" className="handtext" name={removal.name} onClick={removal.onSelect} />
+            ))}
           <IconButton
             icon={up ? 'crash' : 'restart'}
             className="handtext"
@@ -245,21 +256,28 @@ function Instances({ editing, form, names }: SelectionProps): ReactNode {
           />
         </div>
       ))}
-      {nodes.length > 1 ? (
-        <div className="acts">
-          {names.every((name) => kindOf(form.document, name, form.kinds)?.autoscaling) ? (
-            <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-update': names })}>
-              {text('system.rolling-update')}
+      <div className="acts">
+        {additions.map(({ id, name, onSelect }) => (
+          <button key={id} type="button" className="act-b" onClick={onSelect}>
+            {name}
+          </button>
+        ))}
+        {nodes.length > 1 ? (
+          <>
+            {names.every((name) => kindOf(form.document, name, form.kinds)?.autoscaling) ? (
+              <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-update': names })}>
+                {text('system.rolling-update')}
+              </button>
+            ) : null}
+            <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names, drain: '2s' })}>
+              {text('system.rolling-restart')}
             </button>
-          ) : null}
-          <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names, drain: '2s' })}>
-            {text('system.rolling-restart')}
-          </button>
-          <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names })}>
-            {text('system.rolling-restart.abrupt')}
-          </button>
-        </div>
-      ) : null}
+            <button type="button" className="act-b" onClick={() => addEvent({ 'rolling-restart': names })}>
+              {text('system.rolling-restart.abrupt')}
+            </button>
+          </>
+        ) : null}
+      </div>
     </Section>
   );
 }

@@ -128,7 +128,7 @@ function surfaceOf(root: HTMLElement, sheet: () => Sheet, show: (menu: OpenMenu)
   const centreOf = ({ x, y, width, height }: Card) => project(sheet().camera, { x: x + width / 2, y: y + height / 2 });
   const centres = () => sheet().cards.map((card) => [card.part || card.region!, centreOf(card)] as const);
   function menuOf(hit: Hit, point: Point) {
-    if (typeof hit === 'string') return partMenu(board, hit, () => openNameField(root, editing, hit));
+    if (typeof hit === 'string') return partMenu(editing, hit, () => openNameField(root, editing, hit));
     return hit ? arrowMenu(editing, hit) : backgroundMenu(editing, { on: findAt(sheet().cards, point).region, point });
   }
   function openMenu(hit: Hit, at: Point): void {

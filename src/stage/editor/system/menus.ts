@@ -2,9 +2,11 @@
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import type { MenuItem, MenuProps } from '../../../base/ui/MenuList.tsx';
-import { groupOf, type Board } from '../../gestures/board.ts';
+import { copyOf, removalOf } from '../../../run/actions/actions.ts';
+import { withInstance } from '../../../run/actions/instances.ts';
+import { groupOf, isOnStandby } from '../../gestures/board.ts';
 import { listBackgroundCommands, listEdits, listFaults } from '../../gestures/commands.ts';
-import { disconnected } from './document.ts';
+import { arrowsOf, disconnected, partOfEnd, partsOf } from './document.ts';
 import type { Editing } from './editing.ts';
 import { cutOrRestore, isCut, listLinks } from './faults.ts';
 import { kindName } from './names.ts';
@@ -13,9 +15,48 @@ import { partsBoard } from './parts-board.ts';
 
 type Content = Pick<MenuProps, 'title' | 'items'>;
 
-export function partMenu(board: Board, part: string, rename: () => void): Content {
+/** One more instance of a part, or of a part that consumes its messages. */
+export function listAdditions({ session, store }: Editing, name: string): MenuItem[] {
+  const form = store.getState().form!;
+  const consumers = arrowsOf(form.document, form.kinds)
+    .filter(({ kind, end }) => kind === 'consumes' && partOfEnd(end) === name)
+    .map(({ part }) => part);
+  return [...new Set([name, ...consumers])]
+    .filter((part) => withInstance(form, part, 1))
+    .map((part) => ({
+      id: `add ${part}`,
+      name: translate(part === name ? 'system.add-instance' : 'system.add-consumer', { part }),
+      icon: 'plus',
+      isIntervention: true,
+      onSelect: () => void session.act(copyOf([{ id: part, label: part }])),
+    }));
+}
+
+/** Each instance can be removed, while its part has another. */
+export function listRemovals(editing: Editing, part: string): MenuItem[] {
+  const nodes = partsBoard(editing)
+    .nodesOf([part])
+    .filter((node) => !isOnStandby(node));
+  return (nodes.length > 1 ? nodes : []).map(({ spec }) => ({
+    id: `remove ${spec.id}`,
+    name: translate('system.remove-instance', { name: spec.id }),
+    icon: 'minus',
+    isIntervention: true,
+    onSelect: () => void editing.session.act(removalOf([spec])),
+  }));
+}
+
+export function partMenu(editing: Editing, part: string, rename: () => void): Content {
+  const board = partsBoard(editing);
   const group = groupOf(board, part);
-  const items = [...listFaults(board, group), ...listEdits(board, group)];
+  const isOnePart = group.length === 1 && partsOf(editing.store.getState().form!.document).has(part);
+  const items = [
+    ...listFaults(board, group),
+    ...(isOnePart ? [...listAdditions(editing, part), ...listRemovals(editing, part).slice(-1)] : []),
+    ...listEdits(board, group).map((edit) =>
+      isOnePart && edit.id === 'remove' ? { ...edit, name: translate('system.remove-part') } : edit,
+    ),
+  ];
   if (group.length > 1) return { title: translate('selection.count', { count: group.length }), items };
   const name = translate('stage.menu.rename');
   return { title: part, items: [...items, { id: 'rename', name, icon: 'pen', shortcut: 'F2', onSelect: rename }] };

@@ -43,6 +43,8 @@ export type View = {
   readonly choice?: LaneChoice;
   /** A short status text drawn below the node's role, such as the number of votes still needed. */
   readonly says?: TextRef;
+  /** A spare instance that has not been started. */
+  readonly isOnStandby?: true;
   /** The one server to which a client is connected; null: none. Its link stands out among the client's links. */
   readonly connectedTo?: NodeId | null;
   /** The cluster's voting members, as far as this process knows. */

@@ -60,6 +60,7 @@ function viewOf(state: InstanceState): View {
     glyph: role,
     queues: [queueOf(state)],
     numbers: { waiting: waiting.size, serving: busy.size, served: done, refused: failed },
+    ...(state.phase === 'standby' && { isOnStandby: true }),
   };
 }
 
