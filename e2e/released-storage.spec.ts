@@ -75,6 +75,19 @@ async function expectAllKept(page: Page, snapshot: Snapshot): Promise<void> {
   }
 }
 
+test('1.1.0: dragged parts, a crash that was kept through an edit, and an added server open as they were left', async ({
+  page,
+}) => {
+  await expectAllKept(page, snapshotsOf('1.1.0')[0]!);
+  const [users, api] = [page.locator('[data-part=users]'), page.locator('[data-part=api]')];
+  await expect(api).toContainText('2 crashed');
+  const { y, height } = (await users.boundingBox())!;
+  expect((await api.boundingBox())!.y).toBeGreaterThan(y + height);
+  await page.goto('./#/');
+  await page.getByRole('region', { name: 'Recent' }).getByRole('link').filter({ hasText: 'Raft' }).click();
+  await expect(node(page, 'S4')).toBeVisible(WORK);
+});
+
 for (const release of ['82bbd4d8', 'ef13a826']) {
   test(`${release}: two runs and a system from a file are in the gallery, and open as they were left`, async ({
     page,

@@ -1,5 +1,5 @@
 // What the releases saved keeps opening. The fixtures were written by the releases themselves and are never written
-// again. In each of their runs, with seed 7, a link was cut and then a node crashed.
+// again. In each run of a `links.txt`, with seed 7, a link was cut and then a node crashed.
 import { describe, expect, test } from 'vitest';
 import { withoutSuggestion, type Scenario } from '../core/model/scenario.ts';
 import { catalog, registry } from '../protocols/registry.ts';
@@ -16,6 +16,19 @@ function withoutWording(scenario: Scenario) {
   const { text: _text, source, ...rest } = withoutSuggestion(scenario);
   const { title: _title, watch: _watch, try: _try, ...document } = source?.document ?? {};
   return { ...rest, source: source && { ...source, document } };
+}
+
+/** Opens a link, and expects the recorded events unless a protocol has changed. */
+async function replayed(link: string) {
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.openLink(link);
+  if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
+  const { run, recorded } = opened.value;
+  const { branch, events, digest, changed } = recorded!;
+  const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
+  await simulator.close(run);
+  expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
+  return opened.value;
 }
 
 const ofTwelveFamilies = [
@@ -54,6 +67,7 @@ const releases = [
   { folder: 'release-0.3', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-0.4', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-1.0', revision: expect.any(Number), saved: ofTwelveFamilies },
+  { folder: 'release-1.1', revision: expect.any(Number), saved: ofTwelveFamilies },
 ];
 
 describe.each(releases)('$folder', ({ folder, revision, saved }) => {
@@ -66,15 +80,7 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
   test.each([...links])(
     'a link to %s opens with its branches, and has the same events unless a protocol has changed',
     async (id, link) => {
-      const simulator = createSimulator(catalog);
-      const opened = await simulator.openLink(link);
-      if (!opened.ok) throw new Error(JSON.stringify(opened.problem));
-      expect(opened.value).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
-      const { run, recorded } = opened.value;
-      const { branch, events, digest, changed } = recorded!;
-      const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
-      await simulator.close(run);
-      expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
+      expect(await replayed(link)).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
     },
   );
 
@@ -109,4 +115,25 @@ test('a link to two runs keeps both, with the comment and the moved nodes', asyn
     scenario: { id: 'balance', revision: 2 },
     beside: { branch: 2, scenario: { revision: 2, processes: [{ config: { policy: 'least-connections' } }] } },
   });
+});
+
+test.each([
+  ['added-server', { branches: [{ edit: { at: { time: 500_000_000 }, do: { kind: 'redraw' } } }] }],
+  ['joined-instance', { branches: [{ edit: { followUps: [{ do: { kind: 'crash', node: 'api-3' } }] } }] }],
+  [
+    'edited-system',
+    {
+      interventions: [{ do: { kind: 'crash', node: 'api-1' } }, { do: { kind: 'crash', node: 'api-2' } }],
+      partPositions: { api: { length: 2 }, cache: { length: 2 }, users: { length: 2 } },
+    },
+  ],
+])('%s of 1.1.0 keeps its edits, as a file and as a link', async (name, edits) => {
+  const [file, link] = [`release-1.1/${name}.json`, textOf(`release-1.1/${name}.link`)];
+  const { netsplit: _version, ...written } = JSON.parse(textOf(file));
+  const recording = openRecording(name, fixture(file), registry);
+  expect(recording).toMatchObject(written);
+  const linked = await read(link);
+  expect(linked).toMatchObject(edits);
+  expect([linked.branches, linked.partPositions]).toEqual([recording.branches, recording.partPositions]);
+  await replayed(link);
 });
