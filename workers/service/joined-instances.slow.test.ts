@@ -133,6 +133,13 @@ test.each([
   expect(told).not.toMatch(/tcp|settings/i);
 });
 
+test('the key steps of a healthy system do not tell that a connection is ready', async () => {
+  const { simulator, run, last } = await open(shop({ count: { min: 1, max: 3 } }, {}, { until: '6s' }));
+  const { steps } = (await simulator.keySteps(run, last.branch))!;
+  expect(steps).not.toEqual([]);
+  expect(JSON.stringify(steps.map(({ sentence }) => sentence))).not.toMatch(/connection/);
+});
+
 test('a caller that looks for the leader of a Raft store passes over a removed server', async () => {
   const design = shop({ calls: 'db' }, { db: { is: 'raft', count: 5 } }, { until: '8s' });
   const crashes = ['db-1', 'db-3', 'db-4', 'db-5'].map((node) => at(3, { kind: 'crash', node }));

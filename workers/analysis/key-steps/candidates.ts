@@ -109,8 +109,12 @@ function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = 
   const subjects = [scenario.family, entries.at(-1)?.family, ...followed.map((node) => topAt(node)?.family)];
   return new Map(
     entries.flatMap(({ family, view, protocol }) => {
-      const layer = { isBelow: !subjects.includes(family), isTransport: !!protocol.isOperatingSystem };
-      return Object.entries(view.notes).map(([key, { weight }]) => [key, { weight, ...layer }] as const);
+      const isBelow = !subjects.includes(family);
+      return Object.entries(view.notes).map(([key, { weight }]) => {
+        // Without TCP, the kernel's own connections carry the messages.
+        const isTransport = (isBelow && !!protocol.isOperatingSystem) || key.startsWith('connection.');
+        return [key, { weight, isBelow, isTransport }] as const;
+      });
     }),
   );
 }
@@ -125,7 +129,7 @@ function weigh(happening: Happening, note: NoteRank | undefined, sentences: Sent
 
 /** A healthy run also has waiting work, and handshakes below its subject. */
 const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
-  note ? note.isBelow && note.isTransport : source === 'stuck';
+  note ? note.isTransport : source === 'stuck';
 
 /** One happening of each kind: the first that is news, or else the first that shows how the run goes on after the action. */
 export function listCandidates(

@@ -96,7 +96,7 @@ function staysWritten(
 ): Invariant {
   const isJudged = (event: TapeEvent, worldView: WorldView): boolean =>
     isEventOf(kafka, event) &&
-    notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node!, partition));
+    notesOf(event, 'kafka.lead').some(({ partition }) => !mayElectUncleanly(worldView, event.node, partition));
   return triedBy<Marks>(isJudged, {
     name,
     source,
