@@ -256,6 +256,15 @@ test('a broker’s menu adds a consumer, whose card has room for the count', asy
   await expect(part(page, 'mailer').getByText('×2')).toBeInViewport({ ratio: 0.99 });
 });
 
+test('an answer leaves room for the settings of the selected part in a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, design);
+  await part(page, 'api').click();
+  await button(page, 'Add a server').click();
+  await expect(page.locator('.answercard')).toContainText('api runs on', WORK);
+  await expect(page.getByRole('textbox', { name: 'Instances' })).toBeInViewport({ ratio: 1 });
+});
+
 test('a card offers no crash of an instance that has not started', async ({ page }) => {
   await open(page, autoscaled.replace('min: 2', 'min: 1'));
   await part(page, 'api').click();

@@ -44,7 +44,7 @@ export function GoTo({ session, close }: { readonly session: Session; readonly c
         <button type="submit" className="btn primary">
           {text('timeline.go-to.go')}
         </button>
-        {session.store.getState().hidden?.length ? (
+        {session.store.getState().hidden?.length && session.player.playhead.event >= 0 ? (
           <small>{text('timeline.go-to.all-layers', { step: formatCount(session.player.playhead.event) })}</small>
         ) : null}
         {wrong ? (
