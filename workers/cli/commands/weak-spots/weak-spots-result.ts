@@ -169,7 +169,7 @@ function describeFixes(spot: Spot, sentences: Sentences, { item, code }: Layout)
 function describeRow({ worst, others }: Row, sentences: Sentences, layout: Layout): string[] {
   const brief = (each: Spot): string => {
     const figure = [
-      each.failedShare > 0 ? formatShare(each.failedShare) : sentences.figure(each),
+      each.failedShare > 0 && formatShare(each.failedShare),
       ...each.missed.filter((missed) => !worst.missed.includes(missed)).map((missed) => `misses ${missed}`),
     ];
     return `${sentences.failure(each)} (${figure.filter(Boolean).join('; ') || sentences.effect(each)})`;
