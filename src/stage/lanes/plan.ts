@@ -61,7 +61,10 @@ const BOX_BESIDE_FRAMES = 52;
 /** From this many boxes on, a half-height stage is filled to its edges. */
 const CROWD = 6;
 
-function groundOf({ width, height }: Size, boxes: number): Ground {
+/** The height that each box needs for all to stand below the tools, and the stage's margins then (px). */
+const BELOW_TOOLS = { box: 32, margins: 100 };
+
+function groundOf({ width, height }: Size, boxes: number, hasFrames: boolean): Ground {
   if (width < NARROW) {
     return {
       narrow: true,
@@ -75,6 +78,7 @@ function groundOf({ width, height }: Size, boxes: number): Ground {
       bottom: height < 200 && boxes > CROWD ? 16 : 28,
     };
   }
+  const clearsTools = height >= LOW || (!hasFrames && height >= BELOW_TOOLS.margins + boxes * BELOW_TOOLS.box);
   return {
     narrow: false,
     first: 84,
@@ -83,7 +87,7 @@ function groundOf({ width, height }: Size, boxes: number): Ground {
     right: 112,
     boxWidth: 92,
     reach: 112,
-    top: height >= LOW ? 88 : boxes > CROWD ? 42 : 48,
+    top: clearsTools ? 88 : boxes > CROWD ? 42 : 48,
     bottom: height >= LOW ? 52 : boxes > CROWD ? 34 : 44,
   };
 }
@@ -177,13 +181,13 @@ export function planLanes(
   ) {
     return null;
   }
-  const ground = given ?? groundOf(size, last.nodes.length);
+  const hasFrames = columns.some(({ shape }) => shape === 'frame');
+  const ground = given ?? groundOf(size, last.nodes.length, hasFrames);
   const room = Math.max(40, size.height - ground.top - ground.bottom);
   const middle = ground.top + room / 2;
   const discs = ground.narrow ? narrowDiscs : wideDiscs;
   // All columns share one vertical centre, whatever their bottom margins.
   const roomFor = ({ top, bottom }: Discs): number => 2 * Math.min(middle - top, size.height - bottom - middle);
-  const hasFrames = columns.some(({ shape }) => shape === 'frame');
   const pitchOf = ({ shape, nodes: { length } }: Column): number => {
     if (shape === 'frame') return room / length;
     if (shape !== 'box') return pitchOfDiscs(length, roomFor(discs[shape]), discs[shape]);
