@@ -46,12 +46,15 @@ async function switchLanguage(page: Page): Promise<void> {
   await expect(root).not.toHaveAttribute('lang', before!);
 }
 
-/** What cannot be read at each of these sizes, in both languages. */
+/** What cannot be read at each of these sizes, in both languages. A screen with a fault leaves a picture. */
 async function faultsAt(page: Page, windows: readonly ViewportSize[], moment: string): Promise<readonly string[]> {
   const faults: string[] = [];
   const look = async (width: number): Promise<void> => {
     await untilRedrawn(page);
-    faults.push(...(await readScreen(page)).faults.map((fault) => `${moment}, ${width} px: ${fault}`));
+    const screen = `${moment}, ${width} px, ${await page.locator('html').getAttribute('lang')}`;
+    const found = (await readScreen(page)).faults;
+    if (found.length > 0) await page.screenshot({ path: test.info().outputPath(`${screen}.png`) });
+    faults.push(...found.map((fault) => `${screen}: ${fault}`));
   };
   for (const size of windows) {
     await page.setViewportSize(size);
@@ -70,13 +73,13 @@ async function faultsOf(page: Page, id: string): Promise<readonly string[]> {
   const { text } = await readScreen(page);
   const { words, numbers } = countWordsAndNumbers(text);
   const isTooMuch = words > WORDS_MAX || numbers > NUMBERS_MAX;
-  const atOpening = await faultsAt(page, sizes, 'as it opens');
+  const atOpening = await faultsAt(page, sizes, `${id} as it opens`);
 
   const bar = (await page.getByRole('slider', { name: /Playhead|播放头/ }).boundingBox())!;
   await clickAt(page, { x: bar.x + 0.6 * bar.width, y: bar.y + bar.height / 2 });
   await page.mouse.move(0, 0);
-  const later = await faultsAt(page, sizes.toReversed(), 'at 60%');
-  return [...(isTooMuch ? [`${words} words and ${numbers} numbers: ${text}`] : []), ...atOpening, ...later];
+  const later = await faultsAt(page, sizes.toReversed(), `${id} at 60%`);
+  return [...(isTooMuch ? [`${id}: ${words} words and ${numbers} numbers: ${text}`] : []), ...atOpening, ...later];
 }
 
 const ids = chosenIds(process.env['NETSPLIT_SCREENS']);
@@ -85,7 +88,7 @@ for (let first = 0; first < ids.length; first += SCENARIOS_A_PAGE) {
   test(`few words and numbers, and no text cut off, covered or on another: ${batch.join(', ')}`, async ({ page }) => {
     test.slow();
     const faults: string[] = [];
-    for (const id of batch) faults.push(...(await faultsOf(page, id)).map((fault) => `${id}, ${fault}`));
+    for (const id of batch) faults.push(...(await faultsOf(page, id)));
     expect(faults).toEqual([]);
   });
 }
