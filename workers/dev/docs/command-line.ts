@@ -40,7 +40,7 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 
 | command | after Ctrl+C |
 | --- | --- |
-| \`hunt\` | prints the seeds tried so far, and writes the first failure among them to \`--out\`, without shrinking it. \`--merge\` takes such a result, and is then partial too |
+| \`hunt\` | prints the seeds tried so far, and writes the first failure among them to \`--out\`, without shrinking it. Merged results stay partial |
 | \`sweep\` | prints the finished runs, and writes them to \`--csv\` and \`--svg\`. \`--merge\` takes such a result too |
 | \`weak-spots\` | prints the failures tried so far; \`report\` writes no file |
 | \`maelstrom\` | prints the seeds tried so far and the first failure among them, without shrinking it; a single test has the verdict \`unknown\` |
@@ -50,7 +50,7 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 
 const commandLineOutputs = `## What \`--json\` prints
 
-One JSON document and nothing else. Virtual times are whole numbers of nanoseconds.
+One JSON document. Virtual times are whole nanoseconds. \`--merge\` warns if shards name different \`versions\` of Netsplit.
 
 | command | fields |
 | --- | --- |

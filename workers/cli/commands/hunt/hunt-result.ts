@@ -6,7 +6,8 @@ import { parseJson } from '../../../io/text/json-text.ts';
 import { loadRecording } from '../../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../../io/text/validate.ts';
 import { inFileError, readFile } from '../../system/input.ts';
-import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 
 const names = list(name, 100);
@@ -14,6 +15,7 @@ const names = list(name, 100);
 const schema = object({
   /** The version of this document. */
   hunt: v.literal(1),
+  versions: versionsSchema,
   scenario: name,
   /** SHA-256 of the scenario as it ran, with its settings: only shards of one hunt are merged. */
   of: name,
@@ -76,8 +78,11 @@ export async function readResult(file: string, catalog: Catalog): Promise<HuntRe
  * @param results by the files that they come from
  * @throws CommandError where they belong to different hunts, or a shard is repeated
  */
-export function merged(results: readonly (readonly [file: string, result: HuntResult])[]): HuntResult {
-  const shards = mergedShards(results, 'hunts', [
+export function merged(
+  results: readonly (readonly [file: string, result: HuntResult])[],
+  terminal: Terminal,
+): HuntResult {
+  const { shards, versions } = mergedShards(results, terminal, 'hunts', [
     ['of', 'the scenario with its settings'],
     ['faults', 'the list of faults'],
     ['effort', 'the effort'],
@@ -97,6 +102,7 @@ export function merged(results: readonly (readonly [file: string, result: HuntRe
     ...(lowest?.result ?? all[0]!),
     ...(sometimes && { sometimes: Object.fromEntries(Object.keys(sometimes).map((key) => [key, reached(key)])) }),
     shards,
+    versions,
     ...(all.some((result) => result.interrupted) && { interrupted: true }),
     tried: sum('tried'),
     fine: sum('fine'),

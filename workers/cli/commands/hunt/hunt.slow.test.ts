@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { version } from '../../../../package.json';
 import type { HuntResult } from './hunt-result.ts';
 import { say, temporaryFile, temporaryFolder } from '../../testing/terminal.ts';
 
@@ -68,6 +69,7 @@ describe('--json', () => {
     const said = await result('routing-ring', '--seeds', '4', '--faults', 'none');
     expect(said).toEqual({
       hunt: 1,
+      versions: [version],
       scenario: 'routing-ring',
       of: expect.stringMatching(/^[0-9a-f]{64}$/),
       bugs: [],

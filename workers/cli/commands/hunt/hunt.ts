@@ -1,3 +1,4 @@
+import { version } from '../../../../package.json';
 import { isOfRealProcesses } from '../../../core/kernel/protocols.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import type { HuntOutcome, Recording } from '../../../service/contract.ts';
@@ -141,6 +142,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {
     hunt: 1,
+    versions: [version],
     scenario: scenario.id,
     of: fingerprintOf(scenario),
     bugs: scenario.bugs.slice(),
@@ -231,10 +233,10 @@ function countText(violations: HuntResult['violations']): string {
     : '0';
 }
 
-async function mergedFiles(files: readonly string[], catalog: Catalog): Promise<HuntResult> {
+async function mergedFiles(files: readonly string[], catalog: Catalog, terminal: Terminal): Promise<HuntResult> {
   const results = [];
   for (const file of files) results.push([file, await readResult(file, catalog)] as const);
-  return merged(results);
+  return merged(results, terminal);
 }
 
 /** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
@@ -249,7 +251,7 @@ export async function hunt(
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const context = createContext(terminal, newWorkerPool);
   const result = options.merge
-    ? await mergedFiles(options.merge, catalog)
+    ? await mergedFiles(options.merge, catalog, terminal)
     : await hunted(name ?? '', options, catalog, context);
   try {
     if (options.out !== undefined && result.recording) {

@@ -1,8 +1,10 @@
 /** Common to `hunt` and `sweep`: seed ranges, sharding across machines, and the threads of one machine. */
 import { createHash } from 'node:crypto';
+import * as v from 'valibot';
 import { shown } from '../../../io/text/input-error.ts';
+import { list, name as nameSchema } from '../../../io/text/validate.ts';
 import { unlessInterrupted } from '../../system/interrupt.ts';
-import { CommandError, type Terminal } from '../../system/terminal.ts';
+import { CommandError, oneLine, type Terminal } from '../../system/terminal.ts';
 import type { WorkerPool } from './worker-pool.ts';
 
 /** The most seeds in one result. */
@@ -106,22 +108,45 @@ export function checkScenarioOrMerge(name: string | undefined, merge: readonly s
   if (!merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
 }
 
-type Sharded = { readonly shards: readonly number[]; readonly shardCount: number };
+/** The versions of Netsplit that made a result: several, if it was merged from theirs. */
+export const versionsSchema = v.optional(list(nameSchema, 100), ['1.0.0 or earlier']);
+
+type Sharded = {
+  readonly shards: readonly number[];
+  readonly shardCount: number;
+  readonly versions: readonly string[];
+};
+
+function mergeVersions(results: readonly (readonly [file: string, result: Sharded])[], terminal: Terminal): string[] {
+  const versions = [...new Set(results.flatMap(([, result]) => result.versions))].sort();
+  if (versions.length > 1) {
+    const filesOf = (version: string) =>
+      results.flatMap(([file, result]) => (result.versions.includes(version) ? file : []));
+    const files = oneLine(versions.map((version) => `${filesOf(version).join(', ')} (${version})`).join('; '));
+    terminal.fail(
+      `netsplit: These files come from different versions of Netsplit, whose results can differ: ${files}.`,
+    );
+  }
+  return versions;
+}
 
 /**
- * The shards that these results hold, in ascending order.
+ * The shards that these results hold, in ascending order, and their versions, with a warning if those differ.
  * @param results by the files that they come from
  * @param same the parts in which all must agree, with their names
  * @throws CommandError where they belong to different jobs, or a shard is repeated
  */
 export function mergedShards<Result extends Sharded>(
   results: readonly (readonly [file: string, result: Result])[],
+  terminal: Terminal,
   kind: 'hunts' | 'sweeps' | 'searches',
   same: readonly (readonly [part: keyof Result, name: string])[],
-): number[] {
+): { shards: number[]; versions: string[] } {
   const [first] = results;
   if (!first) throw new CommandError('--merge expects files');
   const [firstFile, one] = first;
+  // Before any refusal, since another version may be why the same scenario has another fingerprint.
+  const versions = mergeVersions(results, terminal);
   const parts: typeof same = [['shardCount', 'the number of shares']];
   const seen = new Map<number, string>();
   for (const [file, result] of results) {
@@ -139,5 +164,5 @@ export function mergedShards<Result extends Sharded>(
       seen.set(shard, file);
     }
   }
-  return [...seen.keys()].sort((a, b) => a - b);
+  return { shards: [...seen.keys()].sort((a, b) => a - b), versions };
 }

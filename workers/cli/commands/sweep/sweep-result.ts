@@ -22,8 +22,8 @@ import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
 import { amount, json, list, name, object, probability, time, validated, whole } from '../../../io/text/validate.ts';
 import { readFile } from '../../system/input.ts';
-import { table } from '../../system/terminal.ts';
-import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+import { table, type Terminal } from '../../system/terminal.ts';
+import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 import { predictionLines } from '../shared/prediction.ts';
 
 const axis = object({
@@ -48,6 +48,7 @@ const run = object({
 const schema = object({
   /** The version of this document. */
   sweep: v.literal(1),
+  versions: versionsSchema,
   scenario: name,
   /** SHA-256 of the scenario with the settings that are not varied. */
   of: name,
@@ -81,11 +82,11 @@ export type SweepResult = Omit<Document, 'points' | 'expectations' | 'axes' | 'r
 };
 
 /** @throws CommandError where a file is no result, or the results are not shards of one sweep */
-export function mergedFiles(files: readonly string[]): SweepResult {
+export function mergedFiles(files: readonly string[], terminal: Terminal): SweepResult {
   const read = (_name: string, bytes: Uint8Array): SweepResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a sweep');
   const results = files.map((file) => [file, readFile(file, read)] as const);
-  const shards = mergedShards(results, 'sweeps', [
+  const { shards, versions } = mergedShards(results, terminal, 'sweeps', [
     ['of', 'the scenario with its settings'],
     ['axes', 'what is varied'],
     ['metrics', 'the list of metrics'],
@@ -98,6 +99,7 @@ export function mergedFiles(files: readonly string[]): SweepResult {
   return {
     ...all[0]!,
     shards,
+    versions,
     ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
     seconds: Math.max(...all.map(({ seconds }) => seconds)),
     runs: all.flatMap(({ runs }) => runs),

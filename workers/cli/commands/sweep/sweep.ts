@@ -1,3 +1,4 @@
+import { version } from '../../../../package.json';
 import { splitIntoClusters } from '../../../core/kernel/clusters.ts';
 import { labelValue, LimitSearch, usualExpectations, type MeasureSeeds } from '../../../analysis/sweep/report/limit.ts';
 import { findLimited, readAxes, readUntil, readWarmUp, seedsAlone } from '../../../analysis/sweep/plan.ts';
@@ -152,6 +153,7 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
   });
   return {
     sweep: 1,
+    versions: [version],
     scenario: id,
     of,
     axes,
@@ -220,6 +222,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   const { axes, runs, limit } = search.summarise();
   return {
     sweep: 1,
+    versions: [version],
     scenario: scenario.id,
     of: fingerprintOf(scenario),
     ...(context.signal?.aborted ? { interrupted: true } : { limit }),
@@ -277,7 +280,7 @@ export async function sweep(
   checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
   const context = createContext(terminal, newWorkerPool);
   const found = options.merge
-    ? mergedFiles(options.merge)
+    ? mergedFiles(options.merge, terminal)
     : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, context);
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The caveats of one shard do not apply to the merged result.

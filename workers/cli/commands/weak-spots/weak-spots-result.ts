@@ -15,11 +15,13 @@ import { parseJson } from '../../../io/text/json-text.ts';
 import { amount, list, name, object, probability, validated, whole } from '../../../io/text/validate.ts';
 import { readFile } from '../../system/input.ts';
 import type { Layout } from '../../system/layout.ts';
-import { mergedShards, SEEDS_MAX } from '../shared/shards.ts';
+import type { Terminal } from '../../system/terminal.ts';
+import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 
 export type WeakSpotsResult = WeakSpots & {
   /** The version of this document. */
   readonly weakSpots: 1;
+  readonly versions: readonly string[];
   readonly scenario: string;
   /** SHA-256 of the scenario with its settings, the faults and their duration. */
   readonly of: string;
@@ -101,6 +103,7 @@ const spotSchema = object({
 
 const schema = object({
   weakSpots: v.literal(1),
+  versions: versionsSchema,
   scenario: name,
   of: name,
   seeds: object({ first: whole, last: whole }),
@@ -126,11 +129,11 @@ const schema = object({
 });
 
 /** @throws CommandError where a file is no result, or the results are not shards of one search */
-export function mergeWeakSpots(files: readonly string[]): WeakSpotsResult {
+export function mergeWeakSpots(files: readonly string[], terminal: Terminal): WeakSpotsResult {
   const read = (_name: string, bytes: Uint8Array): WeakSpotsResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of weak-spots');
   const results = files.map((file) => [file, readFile(file, read)] as const);
-  const shards = mergedShards(results, 'searches', [
+  const { shards, versions } = mergedShards(results, terminal, 'searches', [
     ['of', 'the scenario with its settings and faults'],
     ['seeds', 'the range of seeds'],
   ]);
@@ -138,6 +141,7 @@ export function mergeWeakSpots(files: readonly string[]): WeakSpotsResult {
   return {
     ...all[0]!,
     shards,
+    versions,
     ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
     tried: all.reduce((sum, { tried }) => sum + tried, 0),
     spots: rankSpots(all.flatMap(({ spots }) => spots)),

@@ -1,3 +1,4 @@
+import { version } from '../../../../package.json';
 import { DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
 import {
   compareTrials,
@@ -159,6 +160,7 @@ export async function findWeakSpots(
   const finished = options.fixes ? await withFixes(ranked, scenario, method, options.json ?? false, context) : ranked;
   return {
     weakSpots: 1,
+    versions: [version],
     scenario: scenario.id,
     of: fingerprintOf({ scenario, method }),
     seeds,
@@ -185,7 +187,7 @@ export async function weakSpots(
   const layout = readLayout(options);
   const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
   const context = createContext(terminal, newWorkerPool);
-  const result = loaded ? await findWeakSpots(loaded, options, context) : mergeWeakSpots(options.merge!);
+  const result = loaded ? await findWeakSpots(loaded, options, context) : mergeWeakSpots(options.merge!, terminal);
   await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
   const { shards, shardCount, interrupted } = result;
   if (!loaded && shards.length < shardCount) {
