@@ -103,3 +103,10 @@ expect: [reliability >= 99%]`;
   expect(mended.html).toContain('holds through every failure that is not accepted');
   expect(mended.status).toBe(0);
 });
+
+test('report names its file on standard error only', async () => {
+  const file = path.join(temporaryFolder(), 'report.html');
+  const { out, error } = await say(['report', 'routing-two-ways', '--faults', 'crash', '--out', file]);
+  expect(error).toBe(`netsplit: wrote ${file}\n`);
+  expect(out).not.toContain(file);
+});

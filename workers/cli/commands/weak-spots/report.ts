@@ -20,7 +20,7 @@ import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { findScenario, inputsOf } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../../system/output.ts';
-import { CommandError, table, type Terminal } from '../../system/terminal.ts';
+import { CommandError, oneLine, table, type Terminal } from '../../system/terminal.ts';
 import { prepared } from '../shared/prepare.ts';
 import { createContext, withWorkerPool, type Context } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
@@ -81,5 +81,6 @@ export async function report(
   const verdict = new Sentences(weakSpots.baseline, language).verdict(weakSpots.spots);
   const lines = [...(capacity ? [describeCapacity(capacity, language)] : []), verdict];
   await terminal.write(lines.map((line) => table([line], [])).join(''));
+  terminal.fail(`netsplit: wrote ${oneLine(out)}`);
   return isBroken(weakSpots) ? 1 : 0;
 }
