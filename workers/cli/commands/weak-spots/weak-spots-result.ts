@@ -193,10 +193,12 @@ export function describeWeakSpots({ baseline, spots, tried, total }: WeakSpotsRe
   const repeat = (each: Spot): string => `${each.events}  # --seed ${each.seed} --until ${each.untilMs / 1000}s`;
   const names = (some: readonly Spot[]): string => some.map((each) => sentences.failure(each)).join(', ');
   const foldedLines = sentences.folded(spots).map(([heading, folded]) => item(`${heading}: ${names(folded)}`, 0));
+  const faults = allSingleFaults.filter((fault) => spots.some((spot) => spot.fault === fault));
+  const scope = faults.length > 0 ? [`Faults tried: ${faults.join(', ')}. The page uses --faults all.`] : [];
   return [
     line(tried < total ? `Only ${tried} of ${total} failures were tried.` : sentences.verdict(spots)),
     rows.flatMap((row) => describeRow(row, sentences, layout)).join('') + foldedLines.join(''),
-    sentences.notes(spots).map(line).join(''),
+    [...scope, ...sentences.notes(spots)].map(line).join(''),
     rows.length > 0 &&
       line('To see a failure again, put its line in the place of the scenario’s events, and give "run" the options:') +
         code(rows.flatMap((row) => [row.worst, ...row.others]).map(repeat), 'yaml', 0),
