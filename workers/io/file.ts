@@ -175,11 +175,6 @@ export function savedFile(document: Json, registry: Registry, second?: Registry)
 }
 
 /** @throws InputError when the file holds something else */
-export function openGraph(fileName: string, bytes: Uint8Array, registry: Registry): Graph {
-  return asGraph(openFile(fileName, bytes, registry));
-}
-
-/** @throws InputError when the file holds something else */
 export function asGraph(opened: Opened): Graph {
   if (opened.kind === 'graph') return opened.graph;
   throw fileError('file.no-graph', { kind: opened.kind });

@@ -5,13 +5,13 @@ import type { Json } from '../core/util/json.ts';
 import { registry as protocols } from '../protocols/registry.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
 import { decodeText } from './text/decode.ts';
-import { openFile, openGraph } from './file.ts';
+import { openFile } from './file.ts';
 import { scenarioOf } from './scenarios/graph-scenario.ts';
 import { parseJson } from './text/json-text.ts';
 import { graphProtocolsOf } from './scenarios/offers.ts';
 import { readInterventions } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
-import { bytesOf, complaint, fixture } from './testing/read.ts';
+import { bytesOf, complaint, fixture, openGraph } from './testing/read.ts';
 
 // Many runs: a busy machine takes its time.
 vi.setConfig({ testTimeout: 60_000 });

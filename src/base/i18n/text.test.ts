@@ -6,7 +6,6 @@ import {
   followLanguage,
   hasText,
   onLanguage,
-  plainOf,
   setLanguage,
   translate,
   loadProtocols,
@@ -39,12 +38,10 @@ describe('a text', () => {
   });
 
   test('has words that agree with a number or with the length of a list', () => {
-    const sizes = [0, 1, 2, '1', '1,000'].map((bytes) =>
-      plainOf('<b>{bytes}</b> {bytes:byte|bytes}', { bytes }, names),
-    );
-    expect(sizes).toEqual(['0 bytes', '1 byte', '2 bytes', '1 byte', '1,000 bytes']);
-    const lists = [[], ['n1'], ['n1', 'n2']].map((nodes) => plainOf('{nodes:voter|voters}: {nodes}', { nodes }, names));
-    expect(lists).toEqual(['voters: –', 'voter: DNVR', 'voters: DNVR, KSCY']);
+    const links = [0, 1, 2, '1', '1,000'].map((count) => translate('palette.links', { count }));
+    expect(links).toEqual(['0 links', '1 link', '2 links', '1 link', '1,000 links']);
+    const lists = [[], ['n1'], ['n1', 'n2']].map((nodes) => translate('consequence.unnoticed.cut', { nodes }, names));
+    expect(lists).toEqual(['– have', 'DNVR has', 'DNVR, KSCY have'].map((start) => `${start} not noticed the cut yet`));
   });
 
   test('has a singular of its own in English, and none in Chinese, which the document says when it is there', async () => {

@@ -167,11 +167,6 @@ export function translateOr(key: string, fallback: string): string {
   return hasText(key) ? translate(key) : fallback;
 }
 
-/** A template as plain text. */
-export function plainOf(text: string, args: NoteArgs, names: DisplayNames): string {
-  return plain(parseTemplate(text), args, names, false);
-}
-
 function plain(pieces: readonly TemplatePiece[], args: NoteArgs, names: DisplayNames, insideNode: boolean): string {
   let text = '';
   let isAfterVariable = false;

@@ -1,7 +1,7 @@
 /** Link-State in large networks: from cold until all routers agree, and after a cut. */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { openGraph } from '../../io/file.ts';
+import { asGraph, openFile } from '../../io/file.ts';
 import { scenarioOf } from '../../io/scenarios/graph-scenario.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -75,7 +75,11 @@ export function benchRouting(): string {
     ? [
         row(
           'Kdl',
-          scenarioOf(openGraph('Kdl.graphml', readFileSync(KDL), registry), { protocol: 'link-state' }, registry),
+          scenarioOf(
+            asGraph(openFile('Kdl.graphml', readFileSync(KDL), registry)),
+            { protocol: 'link-state' },
+            registry,
+          ),
         ),
       ]
     : [];

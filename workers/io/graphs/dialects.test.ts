@@ -1,8 +1,7 @@
 // Graphs as JSON in the dialects of the tools that write it: each a few bytes with what is particular to it.
 import { describe, expect, test } from 'vitest';
-import { openGraph } from '../file.ts';
 import { findNode } from '../scenarios/graph-scenario.ts';
-import { bytesOf, complaint } from '../testing/read.ts';
+import { bytesOf, complaint, openGraph } from '../testing/read.ts';
 
 const open = (document: unknown) => openGraph('net.json', bytesOf(JSON.stringify(document)), []);
 const names = ['a', 'b'];

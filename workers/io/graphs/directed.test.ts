@@ -1,9 +1,8 @@
 // Directed edges: two that lead there and back are one link with a cost each way.
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../protocols/registry.ts';
-import { openGraph } from '../file.ts';
 import { scenarioOf } from '../scenarios/graph-scenario.ts';
-import { bytesOf } from '../testing/read.ts';
+import { bytesOf, openGraph } from '../testing/read.ts';
 
 type Edge = readonly [string, string, number?];
 

@@ -1,7 +1,6 @@
 // GEXF as Gephi writes it (gexf.net, versions 1.2 and 1.3).
 import { expect, test } from 'vitest';
-import { openGraph } from '../file.ts';
-import { bytesOf, complaint } from '../testing/read.ts';
+import { bytesOf, complaint, openGraph } from '../testing/read.ts';
 
 const gexf = (graph: string): Uint8Array =>
   bytesOf(

@@ -1,7 +1,6 @@
 // GML as the tools write it: Himsolt's grammar, and what each of them adds.
 import { describe, expect, test } from 'vitest';
-import { openGraph } from '../file.ts';
-import { bytesOf, complaint } from '../testing/read.ts';
+import { bytesOf, complaint, openGraph } from '../testing/read.ts';
 
 const open = (text: string) => openGraph('net.gml', bytesOf(text), []);
 const graph = (inside: string, before = ''): string => `${before}\ngraph [\n  ${inside}\n]\n`;

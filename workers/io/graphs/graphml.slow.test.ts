@@ -1,8 +1,7 @@
 // GraphML as found in the wild, and as the GraphML Primer has it.
 import { describe, expect, test } from 'vitest';
 import { golden, hasZoo, NEEDS_ZOO, zooFile } from '../../dev/testing/zoo.ts';
-import { openGraph } from '../file.ts';
-import { bytesOf, complaint, fixture } from '../testing/read.ts';
+import { bytesOf, complaint, fixture, openGraph } from '../testing/read.ts';
 
 const files = Object.keys(golden);
 

@@ -1,7 +1,6 @@
 // Node-link JSON as NetworkX's node_link_data and TopoHub write it.
 import { describe, expect, test } from 'vitest';
-import { openGraph } from '../file.ts';
-import { bytesOf, complaint, fixture } from '../testing/read.ts';
+import { bytesOf, complaint, fixture, openGraph } from '../testing/read.ts';
 
 const open = (text: string) => openGraph('net.json', bytesOf(text), []);
 

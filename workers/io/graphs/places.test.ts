@@ -1,9 +1,8 @@
 // Where nodes are: on Earth, or on a drawing, the right way up for the tool that wrote the file.
 import { describe, expect, test } from 'vitest';
 import { registry } from '../../protocols/registry.ts';
-import { openGraph } from '../file.ts';
 import { scenarioOf } from '../scenarios/graph-scenario.ts';
-import { bytesOf } from '../testing/read.ts';
+import { bytesOf, openGraph } from '../testing/read.ts';
 
 function placesIn(nodes: readonly object[], others: object = {}): unknown[] {
   const document = { ...others, nodes: nodes.map((node, id) => ({ id, ...node })), links: [] };

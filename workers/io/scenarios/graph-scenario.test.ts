@@ -3,10 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { registry } from '../../protocols/registry.ts';
 import { divisorFor } from '../graphs/costs.ts';
 import { drawn } from './drawn.ts';
-import { openGraph } from '../file.ts';
 import { findNode, latencyBetween, scenarioOf } from './graph-scenario.ts';
 import { applySettings } from './settings.ts';
-import { bytesOf, complaint, fixture } from '../testing/read.ts';
+import { bytesOf, complaint, fixture, openGraph } from '../testing/read.ts';
 
 const costs = openGraph('costs.graphml', fixture('costs.graphml'), []);
 const labels = openGraph(

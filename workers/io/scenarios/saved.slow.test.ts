@@ -16,11 +16,11 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { BYTES_MAX } from '../text/decode.ts';
-import { openFile, openGraph, savedFile } from '../file.ts';
+import { openFile, savedFile } from '../file.ts';
 import { scenarioOf } from './graph-scenario.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import { applySettings } from './settings.ts';
-import { openRecording, openScenario, bytesOf, complaint } from '../testing/read.ts';
+import { bytesOf, complaint, openGraph, openRecording, openScenario } from '../testing/read.ts';
 import { readTrace } from './trace.ts';
 
 const builtin = (id: string): Scenario => builtinScenarios.find((scenario) => scenario.id === id)!;

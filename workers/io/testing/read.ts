@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InputError } from '../text/input-error.ts';
-import { asRecording, asScenario, openFile } from '../file.ts';
+import { asGraph, asRecording, asScenario, openFile } from '../file.ts';
 
 /** A file of `fixtures`, as bytes. */
 export function fixture(name: string): Uint8Array {
@@ -21,6 +21,8 @@ export function complaint(read: () => unknown): string {
   }
   return 'no complaint';
 }
+
+export const openGraph = (...file: Parameters<typeof openFile>) => asGraph(openFile(...file));
 
 export const openScenario = (...file: Parameters<typeof openFile>) => asScenario(openFile(...file));
 

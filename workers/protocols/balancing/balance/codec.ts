@@ -109,11 +109,6 @@ export function httpHead(message: Message): Head {
   }
 }
 
-/** Bytes of the body. */
-export function httpBodyLength(message: Message): number {
-  return message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
-}
-
 /**
  * The length of a value as text. An integer's digits are counted arithmetically, because converting it is slow and this
  * runs for every message.

@@ -1,10 +1,11 @@
 // A client, with the servers played by the test (dissertation, sections 6.2 and 6.3).
 import { describe, expect, test } from 'vitest';
+import { defaultsOf } from '../../../core/model/setting.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { Recorder } from '../../routing/testing/recorder.ts';
 import { kv } from './protocol.ts';
-import { kvDefaults } from './settings.ts';
+import { kvSettings } from './settings.ts';
 import type { ClientState, Config, Message, Operation, State, Timer } from './state.ts';
 
 const TIMEOUT = 100 * MILLISECOND;
@@ -17,7 +18,7 @@ class Client extends Recorder<Config, Message, Timer> {
 
   constructor(config: Partial<Config> = {}, disk?: { readonly requests: number }) {
     super('C1', {
-      ...kvDefaults,
+      ...defaultsOf(kvSettings),
       servers: ['S1', 'S2', 'S3'],
       keys: [],
       timeout: TIMEOUT,

@@ -1,10 +1,11 @@
 // The store on a server, with Raft played by the test (dissertation, chapter 6).
 import { beforeEach, describe, expect, test } from 'vitest';
+import { defaultsOf } from '../../../core/model/setting.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { Recorder } from '../../routing/testing/recorder.ts';
 import type { LogNotification } from '../../shared/layers/replicated-log.ts';
 import { kv } from './protocol.ts';
-import { kvDefaults } from './settings.ts';
+import { kvSettings } from './settings.ts';
 import type { Command, Config, Message, Operation, State, Timer } from './state.ts';
 
 class Server extends Recorder<Config, Message, Timer> {
@@ -12,7 +13,7 @@ class Server extends Recorder<Config, Message, Timer> {
   asked: Json[] = [];
 
   constructor(config: Partial<Config> = {}) {
-    super('S1', { ...kvDefaults, servers: ['S1', 'S2'], ...config });
+    super('S1', { ...defaultsOf(kvSettings), servers: ['S1', 'S2'], ...config });
     this.state = kv.start(this, this.config);
   }
 

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../core/util/json.ts';
-import { defaultsOf, type Bounds, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { type Bounds, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MICROSECOND, MILLISECOND } from '../../../core/model/time.ts';
 
 /** An endless open loop needs a minimum interval, because nothing else separates its requests in time. */
@@ -40,8 +40,6 @@ export const kvSettings = {
   timeout: { type: 'duration', default: 250 * MILLISECOND, minimum: MILLISECOND, maximum: DAY },
   attempts: { type: 'integer', default: 8, minimum: 1, maximum: 1_000_000 },
 } as const satisfies Settings;
-
-export const kvDefaults = defaultsOf(kvSettings);
 
 /** The requests that a user can make of a client. A compare-and-set succeeds only if the key holds `expected`. */
 export const kvRequests = {

@@ -1,4 +1,4 @@
-import { defaultsOf, validateValue, type Fields, type Requests, type Settings } from '../../../core/model/setting.ts';
+import { validateValue, type Fields, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isObject, type JsonObject } from '../../../core/util/json.ts';
 import { electionTiming, halfIfBelow } from '../../shared/scenarios/election-timing.ts';
@@ -114,8 +114,6 @@ export const raftSettings = {
   /** The same for all servers at once, each as `initial` or as the terms of its log: `{ s1: [1, 2, 2], s2: [1] }`. */
   logs: { type: 'json', misfit: misfitOfLogs, default: null, fixed: true, isAdded: true },
 } as const satisfies Settings;
-
-export const raftDefaults = defaultsOf(raftSettings);
 
 /**
  * The requests that a server takes from a user, a scenario or its state machine. `ref` is a correlation id that is

@@ -2,12 +2,12 @@
 import { decode as decodeFields, encode as encodeFields } from '../../../../wire/codec.ts';
 import { http1 } from '../../../../wire/codecs/web/http1.ts';
 import { valuesOf } from '../../../../wire/field.ts';
-import { httpBodyLength, httpFields, type Message } from '../codec.ts';
+import { httpFields, type Message } from '../codec.ts';
 import type { Status } from '../state.ts';
 
 /** Encodes a message, with a filler body of the stated length. */
 export function encodeHttp(message: Message): Uint8Array {
-  const body = httpBodyLength(message);
+  const body = message.kind === 'Request' || message.kind === 'Response' ? message.bytes : 0;
   return encodeFields(http1, { ...httpFields(message), ...(body > 0 && { body: 'x'.repeat(body) }) }, 'client').bytes;
 }
 

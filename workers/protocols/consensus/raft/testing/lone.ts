@@ -1,9 +1,10 @@
 /** A single server, `S1`, in a cluster of five: the test plays the other four. */
+import { defaultsOf } from '../../../../core/model/setting.ts';
 import type { NoteArgs } from '../../../../core/model/event.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { entryAt } from '../log.ts';
-import { raftDefaults } from '../settings.ts';
+import { raftSettings } from '../settings.ts';
 import type { Config, Entry, Message, Request, State, Timer } from '../state.ts';
 import { texts } from '../text.en.ts';
 import { Cluster } from './cluster.ts';
@@ -24,7 +25,7 @@ export class Lone {
     for (const bug of bugs) this.cluster.bugs.add(bug);
     const commands = terms.map((_term, at) => `c${at + 1}`);
     this.cluster.add(['S1', 'S2', 'S3', 'S4', 'S5'], () => ({
-      ...raftDefaults,
+      ...defaultsOf(raftSettings),
       noOp: false,
       stateMachine: 'kv',
       initial: { currentTerm, votedFor, terms, commands },

@@ -2,10 +2,11 @@
  * Golden transcripts, in the manner of etcd/raft's datadriven tests: a file of commands, each followed by `----` and
  * its output. A blank line ends the output; `#` begins a comment.
  */
+import { defaultsOf } from '../../../../core/model/setting.ts';
 import type { Json } from '../../../../core/util/json.ts';
 import { MILLISECOND, parseDuration } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { raftDefaults } from '../settings.ts';
+import { raftSettings } from '../settings.ts';
 import type { Config, Request, Timer } from '../state.ts';
 import { Cluster, type Flying, type Outcome } from './cluster.ts';
 import { printLog, printMessage, printOutcomes, printServer } from './print.ts';
@@ -112,7 +113,7 @@ class Script {
   }
 
   #add(ids: readonly NodeId[], settings: Settings): string[] {
-    const all = { ...raftDefaults, ...this.#settings, ...settings } as Config;
+    const all = { ...defaultsOf(raftSettings), ...this.#settings, ...settings } as Config;
     this.#cluster.add(ids, () => all);
     return [];
   }
