@@ -8,20 +8,20 @@ import { readWork, workRange } from './part-values.ts';
 import { itemsOf, omitted, Reader } from './reader.ts';
 import { readNumber } from './values.ts';
 
-type Steps = readonly JsonObject[];
+type WrittenSteps = readonly JsonObject[];
 
 export const STEP_SETTINGS = ['work', 'distribution', 'parallel', 'callShares'];
 
 export const hasSteps = (part: JsonObject): boolean => 'endpoints' in part || 'steps' in part;
 
-const listSteps = (written: Json | undefined): Steps =>
+const listSteps = (written: Json | undefined): WrittenSteps =>
   itemsOf(written, []).map(([step]) => (isObject(step) ? step : { call: step }));
 
-function listEndpoints({ endpoints, steps }: JsonObject): readonly Steps[] {
+function listEndpoints({ endpoints, steps }: JsonObject): readonly WrittenSteps[] {
   return (isObject(endpoints) ? Object.values(endpoints) : [steps]).map(listSteps);
 }
 
-function mapEndpoints(part: JsonObject, change: (steps: Steps) => Steps): JsonObject {
+function mapEndpoints(part: JsonObject, change: (steps: WrittenSteps) => WrittenSteps): JsonObject {
   const changed = listEndpoints(part).map(change);
   if (!isObject(part['endpoints'])) return { ...part, steps: changed[0]! };
   const names = Object.keys(part['endpoints']);
@@ -30,7 +30,7 @@ function mapEndpoints(part: JsonObject, change: (steps: Steps) => Steps): JsonOb
 
 const meanOf = (work: Json = 0): number => Number(readWork(new Reader(), work, [])['work'] ?? 0);
 
-const sumWork = (steps: Steps): number => steps.reduce((sum, step) => sum + meanOf(step['work']), 0);
+const sumWork = (steps: WrittenSteps): number => steps.reduce((sum, step) => sum + meanOf(step['work']), 0);
 
 /** The time for which an endpoint works, on average over the part's endpoints. */
 export function meanWorkOfSteps(part: JsonObject): number {
@@ -54,7 +54,7 @@ function scaledWork(work: Json, factor: number): Json {
 }
 
 /** Sets the steps' total work time. A mean keeps their proportions and the shape of measured times. */
-function withWork(steps: Steps, work: Json): Steps {
+function withWork(steps: WrittenSteps, work: Json): WrittenSteps {
   const before = sumWork(steps);
   const factor = isObject(work) || before === 0 ? 0 : meanOf(work) / before;
   const first = steps.findIndex((step) => 'work' in step);
@@ -66,12 +66,12 @@ function withWork(steps: Steps, work: Json): Steps {
 }
 
 /** Measured times become their means, around which the part's `distribution` draws. */
-const withMeans = (steps: Steps): Steps =>
+const withMeans = (steps: WrittenSteps): WrittenSteps =>
   steps.map((step) => (isObject(step['work']) ? { ...step, work: writeDuration(meanOf(step['work'])) } : step));
 
-const callsIn = (step: JsonObject): Steps => ('call' in step ? [step] : listSteps(step['parallel']));
+const callsIn = (step: JsonObject): WrittenSteps => ('call' in step ? [step] : listSteps(step['parallel']));
 
-function withParallel(steps: Steps, isParallel: Json): Steps {
+function withParallel(steps: WrittenSteps, isParallel: Json): WrittenSteps {
   if (isParallel !== true) return steps.flatMap((step) => ('parallel' in step ? callsIn(step) : [step]));
   const first = steps.findIndex((step) => callsIn(step).length > 0);
   const others = steps.filter((step) => callsIn(step).length === 0);
@@ -79,7 +79,7 @@ function withParallel(steps: Steps, isParallel: Json): Steps {
 }
 
 /** `db 2` for an endpoint's second call to `db`. */
-function nameCalls(steps: Steps): readonly string[] {
+function nameCalls(steps: WrittenSteps): readonly string[] {
   const callees = steps.flatMap(callsIn).map(({ call }) => endOf(new Reader().name(call, []) ?? '').part);
   return callees.map(
     (callee, at) => `${callee} ${callees.slice(0, at + 1).filter((other) => other === callee).length}`,

@@ -10,7 +10,7 @@ import { CACHE_GET } from './cache.ts';
 import { workingInstances } from './load/parts.ts';
 import { serviceSettings } from './settings.ts';
 import type { Config, Step } from './state.ts';
-import { listWaysToCache } from './ways-to-cache.ts';
+import { listPathsToCache } from './paths-to-cache.ts';
 
 function withLongerWork(step: Step, factor: number): Step {
   const { work, percentiles } = step;
@@ -69,7 +69,7 @@ function listRequests(cache: string, configs: ReadonlyMap<NodeId, Config>, pilot
     const rate = hasOwnRate ? peakRate(config) : (loadOf(part, pilot)?.rate ?? 1);
     // A message is a write, and may keep the key of its producer.
     const [writes, keyed] = config.consumes ? [1, config.keys > 0 ? config : producer] : [config.writes, config];
-    return listWaysToCache(cache, node, configs).flatMap(({ share, sets }) => {
+    return listPathsToCache(cache, node, configs).flatMap(({ share, sets }) => {
       const [prefix, { keys = 0, skew = 0 } = {}] = sets.keys === undefined ? ['user', keyed] : ['key', sets];
       return keys > 0 ? { prefix, keys, skew, rate: share * rate, writes: Number(sets.write ?? writes) } : [];
     });

@@ -8,7 +8,7 @@ import { namesIn, partNamed, type Edge, type TypedPart } from './typed-parts.ts'
 import { arrowWords, isWordFor, meanings } from './words.ts';
 
 /** Steps have no work unless they say so. */
-const USUAL_WORK = '10ms';
+const DEFAULT_WORK = '10ms';
 
 const canGetSteps = (part?: TypedPart): boolean =>
   part?.is === 'service' && !part.entries.some(({ key }) => key === 'steps' || key === 'endpoints');
@@ -44,7 +44,7 @@ export function withSteps(
 ): JsonObject {
   if (fallbackOfCache(part.name, parts, edges) === plain['calls']) return omitted(plain, ['calls']);
   if (!canGetSteps(part)) return plain;
-  const { work = USUAL_WORK, calls = [], publishes = [], ...others } = plain;
+  const { work = DEFAULT_WORK, calls = [], publishes = [], ...others } = plain;
   const own = fallbackIn(part.entries);
   const steps = namesIn(calls)
     .filter((call) => call !== own)

@@ -13,7 +13,7 @@ import { subscriptionOf } from '../topics.ts';
 import { JOINS, LEAVES, LEAVES_FOR_NOW, type ErrorName, type RequestBody, type ResponseBody } from '../messages.ts';
 import type { ClientState, Process } from '../state.ts';
 
-type Answer<Kind extends ResponseBody['kind']> = Extract<ResponseBody, { kind: Kind }>;
+type ResponseOf<Kind extends ResponseBody['kind']> = Extract<ResponseBody, { kind: Kind }>;
 
 /** Requests whose answers make the consumer a member. */
 const joining: readonly RequestBody['kind'][] = ['JoinGroup', 'SyncGroup', 'ConsumerGroupHeartbeat'];
@@ -134,7 +134,7 @@ export function joined(
   self: Process,
   state: ClientState,
   coordinator: NodeId,
-  { error, member, generation, leader, members, strategy, partitions: all }: Answer<'JoinGroupResponse'>,
+  { error, member, generation, leader, members, strategy, partitions: all }: ResponseOf<'JoinGroupResponse'>,
 ): ClientState {
   if (error === 'MEMBER_ID_REQUIRED') return withConsumer(state, { member });
   if (error !== 'NONE') return refused(self, state, error);
@@ -157,7 +157,7 @@ export function joined(
 export function synced(
   self: Process,
   state: ClientState,
-  { error, partitions }: Answer<'SyncGroupResponse'>,
+  { error, partitions }: ResponseOf<'SyncGroupResponse'>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
   return withConsumer(state, { phase: 'stable', rejoins: false, assigned: partitions, reconciles: true });
@@ -166,7 +166,7 @@ export function synced(
 export function assignedByHeartbeat(
   self: Process,
   state: ClientState,
-  { error, generation, interval, partitions }: Answer<'ConsumerGroupHeartbeatResponse'>,
+  { error, generation, interval, partitions }: ResponseOf<'ConsumerGroupHeartbeatResponse'>,
 ): ClientState {
   const { assigned, reconciles, phase } = state.consumes!;
   if (phase === 'left' || phase === 'unjoined') return state;
@@ -185,7 +185,7 @@ export function assignedByHeartbeat(
 export function offsetsKnown(
   self: Process,
   state: ClientState,
-  { error, offsets }: Answer<'OffsetFetchResponse'>,
+  { error, offsets }: ResponseOf<'OffsetFetchResponse'>,
 ): ClientState {
   if (error !== 'NONE') return refused(self, state, error);
   for (const { partition, offset } of offsets) {
