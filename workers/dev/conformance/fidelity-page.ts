@@ -132,7 +132,8 @@ Neither the models nor the rules are tuned to its measurements. Its load is ligh
 
 ${summaryOf(results, 'faults-orders')}
 
-A restart takes no time in these models. RabbitMQ needs about 4 s, and the consumer 0.2 s, which makes more of its backlog late.
+A restart takes no time in these models. The consumer needs 0.2 s, which makes more of its backlog late. RabbitMQ needs about 4 s; with slow name look-ups it needs 14 s, and the case ends before it recovers.
+Real recovery varies: cut billing–bus agrees at the recorded 4.2 s, but has also taken 4.6 s, too far from Netsplit's 3.0 s.
 
 ## Predictions from a trace
 
@@ -178,11 +179,19 @@ Only HotROD's are replayed by tests, and only the first three have a known limit
 | --- | --- |
 | A larger shop in Node, with Redis and two pools; it saturates at 16.3 requests a second | The right pool. 16.3 from 1,509 traces at a low load and the sizes of the pools; 14.5 (−11%) from 280 traces at a high load alone, with a p99 of its busiest query more than twice the recorded one |
 | A lending library of four gunicorn services, to which the fitting is not tuned, in two deployments that saturate at 13.2 and 12.5 requests a second | The right pool and the right threads, and p99 at 75% within 18%. Saturation is 13% to 21% too high: the mix of requests and the speed of the machine differed between the runs. From traces of the saturated runs it is 2% too high |
-| Jaeger's HotROD 1.31. It saturates at 3.30 at the lock of its database, and with \`-M\` or \`-D 100ms\` at 5.82 and 5.78 at its pool for \`route\` | The right limit each time: 3.34, 5.78 and 5.83 from traces at about 30%, and 3.37, 6.02 and 5.91 at about 70%. The entry point's p50 is within 6% and its p99 within 20%. Five of the six models warn of an inner endpoint that is off by up to 35%: exactly every fifth call to Redis fails, and requests take turns at the pool. The fitting is tuned to these traces |
+| Jaeger's HotROD 1.31, to which the fitting is tuned | The right limits (below). The entry point's p50 is within 6% and its p99 within 20% |
 | DeathStarBench's hotel reservation, 1,000 files of the TraceWeaver project | All 6 endpoints match. No limit shows |
 | DeathStarBench's media service, from the same project | The entry point matches. 10 of 12 endpoints miss, some by about 1 ms in 2 to 4 ms; the model warns |
 | The OpenTelemetry demo: an excerpt with 17 requests, from the tests of otlp2parquet | 5 of 15 endpoints miss, with a warning. It is too short to show a true limit |
 | Ten files of Zipkin's \`zipkin-lens/testdata\`, of one to five requests | Six models match. Four are too slow at half of their endpoints or more, and warn |
+
+| HotROD's limit, in requests a second | Real | From traces at about 30% | At about 70% |
+| --- | --- | --- | --- |
+| the database's lock | 3.30 | 3.34 | 3.37 |
+| the pool for \`route\`, with \`-M\` | 5.82 | 5.78 | 6.02 |
+| the same, with \`-D 100ms\` | 5.78 | 5.83 | 5.91 |
+
+Five of these six models warn of an inner endpoint, off by up to 35%: exactly every fifth call to Redis fails, and requests take turns at the pool.
 
 ## Kafka
 

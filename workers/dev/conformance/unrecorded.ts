@@ -45,12 +45,4 @@ export const unrecorded: { readonly [suite: string]: Unrecorded } = {
     differing: 2,
     differences: ['1 case: the length of a queue after a crash', '1 case: the order in a queue that gets dead letters'],
   },
-  // Seeds 0 to 35, as in the fixture, with a RabbitMQ that took 14 s to start.
-  'faults-orders': {
-    cases: 36,
-    differing: 4,
-    differences: [
-      '4 cases of another run of the same failures: the three crashes [below](#single-failures), and a recovery from a cut that took 4.6 s for Netsplit’s 3.0 s',
-    ],
-  },
 };
