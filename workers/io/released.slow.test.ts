@@ -65,6 +65,7 @@ const releases = [
     ],
   },
   { folder: 'release-0.3', revision: expect.any(Number), saved: ofTwelveFamilies },
+  // Written by ef13a826, which was released shortly before the version became 0.4.0.
   { folder: 'release-0.4', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-1.0', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-1.1', revision: expect.any(Number), saved: ofTwelveFamilies },
