@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { sampleScenarios } from '../../dev/testing/scenarios.ts';
+import { testedScenarios } from '../../dev/testing/scenarios.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { registry } from '../../protocols/registry.ts';
 import { summaryOf } from '../run-to-end.ts';
@@ -29,7 +29,7 @@ function prepare(whole: Scenario) {
   return { scenario, nodes: [...kinds.values()], hasWork: kernel.folds.subject.unit !== 'packets' };
 }
 
-test.each(sampleScenarios)('$id: the answer to the crash of each kind of node agrees with the run', (whole) => {
+test.each(testedScenarios)('$id: the answer to the crash of each kind of node agrees with the run', (whole) => {
   const { scenario, nodes, hasWork } = prepare(whole);
   const time = Math.floor(scenario.horizon / 3);
   for (const node of nodes) {

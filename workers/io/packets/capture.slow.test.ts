@@ -6,7 +6,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { sampleScenarios } from '../../dev/testing/scenarios.ts';
+import { testedScenarios } from '../../dev/testing/scenarios.ts';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
 import type { Field } from '../../wire/field.ts';
 import { Capture } from './capture.ts';
@@ -79,7 +79,7 @@ const complaints =
 const undeserved = `(${complaints}) && !(${deserved} || ${unknown})`;
 
 /** Dijkstra's sends nothing, and algorithms in code have no wire format. */
-const captured = sampleScenarios.filter(
+const captured = testedScenarios.filter(
   ({ id, processes }) => !id.startsWith('algorithm-') && processes.some(({ protocol }) => protocol !== 'dijkstra'),
 );
 

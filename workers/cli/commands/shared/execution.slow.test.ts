@@ -1,13 +1,11 @@
 import { expect, test } from 'vitest';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import { BLOCK_EVENTS, Digest } from '../../../core/tape/digest.ts';
-import { builtinScenarios, families, registry } from '../../../protocols/registry.ts';
+import { testedScenarios } from '../../../dev/testing/scenarios.ts';
+import { registry } from '../../../protocols/registry.ts';
 import { kernelOf, nativeDigest } from './execution.ts';
 
-const firstOfEachFamily = families.map(({ scenarios }) => scenarios[0]!.id);
-
-test.each(firstOfEachFamily)('%s has the digest, metrics and violations that it has on the page', (id) => {
-  const scenario = builtinScenarios.find((each) => each.id === id)!;
+test.each(testedScenarios)('$id has the digest, metrics and violations that it has on the page', (scenario) => {
   const ours = kernelOf(scenario, scenario.interventions, registry);
   const resultOf = (kernel: Kernel, digest: Digest) => {
     for (let event = kernel.step(); event && event.event < 1.5 * BLOCK_EVENTS; event = kernel.step()) digest.add(event);
