@@ -61,7 +61,7 @@ export type SweepOptions = {
   readonly json?: true;
 };
 
-const USUAL_SEEDS = '1..5';
+const DEFAULT_SEEDS = '1..5';
 
 export const describeTrying = (what: string, estimate?: number): string =>
   `${estimate === undefined ? '' : `roughly ${estimate} requests a second; `}trying ${what}`;
@@ -105,7 +105,7 @@ async function planned(name: string, options: SweepOptions, catalog: Catalog, te
   const loaded = await findScenario(name, catalog, { terminal });
   const { scenario, registry } = loaded;
   const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
-  const seeds = seedsOf(options.seeds ?? USUAL_SEEDS);
+  const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
   const axes = options.vary
     ? readAxes(scenario, variedOf(options.vary), seeds.last - seeds.first + 1, registry)
     : seedsAlone(scenario, seeds.last - seeds.first + 1);
@@ -182,7 +182,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
   const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
   const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
   const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
-  const seeds = seedsOf(options.seeds ?? USUAL_SEEDS);
+  const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
   const method = {
     until: options.until === undefined ? null : readUntil(options.until),
     warmUp: readWarmUp(options.warmUp),
