@@ -122,3 +122,14 @@ test('of two questions about a run the later is answered, also if the earlier ta
   ]);
   expect(answers.map(valueOf)).toMatchObject([null, { without: null }]);
 });
+
+test('a change of the mean delay that is within chance is not among the figures', async () => {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'system-checkout' }));
+  const at = { time: 8000 * MILLISECOND, done: 0, order: 0 };
+  const join = { kind: 'add-node', node: { id: 'api', label: 'api' }, like: 'api' } as const;
+  const { branch } = valueOf(await simulator.branch(run, 0, { kind: 'add', at, do: join }));
+  const { sentences, figures } = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
+  await simulator.close(run);
+  expect([sentences.at(-1)!.key, figures]).toEqual(['answer.work.none', []]);
+});

@@ -85,8 +85,8 @@ function chooseUnclear(findings: readonly Finding[]): Finding[] {
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
 
-/** The delay of the few units that get through an outage says nothing, so no mean stands beside bad work. */
-function listFigures({ kind, size, without, with: now }: Finding): ComparedFigure[] {
+/** A mean delay says nothing if it was found to be chance, or is that of the few units that get through an outage. */
+function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
@@ -100,7 +100,8 @@ function listFigures({ kind, size, without, with: now }: Finding): ComparedFigur
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
   const showsDelay =
-    kind === 'slower' || (size === 0 && !!delay.without && !!delay.with && isNotable(delay.without, delay.with));
+    kind === 'slower' ||
+    (kind === 'not-tested' && !!delay.without && !!delay.with && isNotable(delay.without, delay.with));
   return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 
