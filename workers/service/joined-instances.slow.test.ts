@@ -179,6 +179,40 @@ test.each([
   expect(world.isUp('api-3')).toBe(isUp);
 });
 
+test.each([
+  ['its region is down', [{ crash: 'eu' }], false],
+  ['its region is back', [{ crash: 'eu' }, { at: '1.5s', restart: 'eu' }], true],
+  ['a server of its region is back', [{ crash: 'eu' }, { at: '1.5s', restart: 'db' }], true],
+  ['another region is down', [{ crash: 'us' }], true],
+  ['its part is down', [{ crash: 'api' }], true],
+])('an instance that joins while %s (%j) is up: %s', async (_title, faults, isUp) => {
+  const events = faults.map((fault) => ({ at: '1s', ...fault }));
+  const db = { is: 'database', region: 'eu' };
+  const { world } = await play(
+    shop({ region: ['eu', 'us'], calls: 'db' }, { db }, { events, until: '3s' }),
+    add('api'),
+  );
+  expect(world.isUp('api-3')).toBe(isUp);
+});
+
+test('an instance that joins a region that the user has crashed is down', async () => {
+  const crashes = ['api-1', 'api-3'].map((node) => at(1, { kind: 'crash', node }));
+  const { world } = await play(shop({ count: 4, region: ['eu', 'us'] }, {}, { until: '3s' }), ...crashes, add('api'));
+  expect(world.isUp('api-5')).toBe(false);
+});
+
+test('instances that join a crashed region begin their work when it restarts', async () => {
+  const events = [
+    { at: '1s', crash: 'eu' },
+    { at: '4s', restart: 'eu' },
+  ];
+  const db = { is: 'raft', region: ['eu', 'us', 'asia'] };
+  const design = shop({ region: ['eu', 'us'], calls: 'db' }, { db }, { events, until: '8s' });
+  const { work, notes } = await play(design, add('api'), add('db'));
+  expect([work('api-3', 0, 4), work('api-3', 4) > 0]).toEqual([0, true]);
+  expect(notes('raft.configuration-used').at(-1)!['voters']).toContain('db-4');
+});
+
 test('an instance that joins a part that is cut off is cut off until the cut heals', async () => {
   const events = [
     { at: '1s', partition: 'api' },

@@ -11,7 +11,7 @@ export type Renumbered = { readonly [id: string]: string };
 
 export type Designs = readonly [from: Scenario, to: Scenario, renumbered?: Renumbered | undefined];
 
-function partsOf({ source }: Scenario) {
+function partsOf({ source }: Pick<Scenario, 'source'>) {
   const parts = source?.document['parts'];
   return isObject(parts) ? parts : {};
 }
@@ -43,7 +43,7 @@ export function retargetGroup(group: string, designs: Designs): string {
 }
 
 /** The instances of `api` are `api-1`, or `api-1-2` in a shard, and a single one is `api`. */
-export function partOfInstance(node: NodeId, scenario: Scenario): string {
+export function partOfInstance(node: NodeId, scenario: Pick<Scenario, 'source'>): string {
   const parts = partsOf(scenario);
   const names = [node, node.replace(/-\d+$/, ''), node.replace(/-\d+-\d+$/, '')];
   return names.find((name) => Object.hasOwn(parts, name)) ?? node;
@@ -120,7 +120,7 @@ export function retarget(action: Intervention, designs: Designs): Intervention {
   return { ...action, links: retargetCuts(cuts, designs).map(({ link }) => link) };
 }
 
-function serversIn(region: string, scenario: Scenario): NodeId[] {
+export function serversIn(region: string, scenario: Scenario): NodeId[] {
   return scenario.topology.nodes.flatMap((node) => {
     const part = partsOf(scenario)[partOfInstance(node.id, scenario)];
     return node.region === region && (isObject(part) ? part['is'] : part) !== 'clients' ? node.id : [];

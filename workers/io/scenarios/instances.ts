@@ -7,7 +7,14 @@ import { compareAddresses, isFollowUp, withFollowUps, type FollowUp } from '../.
 import { changesIn, changesInstances, memberChangesIn, withAdded } from '../../core/model/members.ts';
 import { joinsLive } from '../../core/model/joins-live.ts';
 import type { Registry } from '../../core/model/protocol.ts';
-import { partOfInstance, retargetAmong, retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';
+import {
+  partOfInstance,
+  retargetAmong,
+  retargetNode,
+  retargetPart,
+  serversIn,
+  type Designs,
+} from '../../core/model/retarget.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { otherEnd, type LinkSpec, type NodeId, type NodeSpec } from '../../core/model/topology.ts';
 import { compose } from '../../protocols/systems/parts/compose.ts';
@@ -96,8 +103,21 @@ function inheritCut(link: LinkSpec, far: NodeId, models: readonly string[], mome
   ];
 }
 
-/** The later faults of a whole part or region, and all settings of links, as they apply to a new node. */
-function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, moment: Moment): FollowUp[] {
+/** The crash from which a node has not restarted yet. */
+function lastingCrash(node: NodeId, moment: Moment): Intervention | undefined {
+  const last = listPast(moment)
+    .flatMap((each) => narrowed(each.do, node, []))
+    .findLast(({ kind }) => kind === 'crash' || kind === 'restart');
+  return last?.kind === 'crash' ? last : undefined;
+}
+
+/** The later faults of a whole part or region, its region's crash, and all settings of links, for a new node. */
+function shareEvents(
+  { id: node, region = '' }: NodeSpec,
+  links: readonly LinkSpec[],
+  grown: Scenario,
+  moment: Moment,
+): FollowUp[] {
   const { scenario, interventions } = moment;
   const isInRun = (one: AddressedIntervention) => (each: AddressedIntervention) => each.at.time === one.at.time;
   const scripted = grown.interventions.filter(
@@ -115,13 +135,18 @@ function shareEvents(node: NodeId, links: readonly LinkSpec[], grown: Scenario, 
     action.kind === 'configure' &&
     isList(action.set['draining']) &&
     (action.set['draining'].includes(node) ? Boolean(draining.add(action.node)) : draining.delete(action.node));
-  return [...scripted, ...others].flatMap(({ at, do: action }): FollowUp[] => {
+  const all = [...scripted, ...others];
+  // A new instance can replace the crashed ones of its part, but only where its region still runs.
+  const servers = serversIn(region, scenario);
+  const isRegionDown = servers.length > 0 && servers.every((server) => lastingCrash(server, moment));
+  const crash = isRegionDown && lastingCrash(node, { ...moment, interventions: all });
+  return all.flatMap(({ at, do: action }): FollowUp[] => {
     const own: Intervention[] = JSON.parse(
       JSON.stringify(drains(action) ? [action] : narrowed(action, node, ids)),
       inRun,
     );
     if (compareAddresses(at, moment.at) > 0) return own.map((each) => ({ at, do: each }));
-    return action.kind === 'set-link' ? own.map((each) => ({ do: each })) : [];
+    return action.kind === 'set-link' || action === crash ? own.map((each) => ({ do: each })) : [];
   });
 }
 
@@ -172,7 +197,7 @@ function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change
   });
   return {
     changes: [{ kind: 'add-node', node, like: like.id }, ...links.map((link) => ({ kind: 'add-link', link }) as const)],
-    followUps: [...ofLinks, ...followSettings(id, like.id, moment), ...shareEvents(id, links, grown, moment)],
+    followUps: [...ofLinks, ...followSettings(id, like.id, moment), ...shareEvents(node, links, grown, moment)],
   };
 }
 
