@@ -1,5 +1,6 @@
 /** The nodes and links that a card or an arrow stands for, and the faults that it offers. */
 import type { Call, Card } from '../../../../workers/analysis/diagram/layout.ts';
+import { partOfInstance } from '../../../../workers/core/model/retarget.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
 
@@ -7,7 +8,7 @@ import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts
 export function withJoined(form: ShortForm, frame: Frame | null): ShortForm {
   const designed = new Set(form.instances.map(({ id }) => id));
   const joined = (frame?.nodes ?? []).flatMap(({ spec: { id, region = null } }) =>
-    designed.has(id) ? [] : { id, part: id.replace(/-\d+$/, ''), region },
+    designed.has(id) ? [] : { id, part: partOfInstance(id, { source: form }), region },
   );
   return { ...form, instances: [...form.instances, ...joined] };
 }
