@@ -356,3 +356,14 @@ test('a switch forwards without a word of the TTL', () => {
   expect(at('segment')).toMatchObject({ sentence: { key: 'link-state.hop.segment' }, why: null });
   expect(at('router').why?.key).toBe('caption.hop.why');
 });
+
+test.each<[Intervention, string]>([
+  [{ kind: 'add-node', node: { id: 'c', label: 'c' }, like: 'b' }, 'a learns of the change “Add c”'],
+  [{ kind: 'remove-node', node: 'b', leaves: true }, 'a learns of the change “Remove b”'],
+  [actions.configure, 'a is given new settings'],
+])('a node that is told of %j has the caption: %s', (action, words) => {
+  const after = { ...scene, chunk: { ...chunk, events: [event(0, intervention(action))] } };
+  const told = event(1, inputs.told[0]!, { cause: 0 });
+  expect(scene.label(describe(told, after).sentence)).toContain(words);
+  expect(scene.label(describeNext(told, after))).toBe(words);
+});

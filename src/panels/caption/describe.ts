@@ -1,6 +1,7 @@
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import { shownArgs, type NoteArgs, type TapeEvent } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
+import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { timeAtPosition } from '../../../workers/core/model/packet.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
@@ -71,8 +72,19 @@ export function describeNext(next: TapeEvent, scene: CaptionContext): Sentence {
   if (input.kind === 'intervention') {
     return { key: 'caption.next.intervention', args: { action: scene.label(actionLabel(input.intervention.do)) } };
   }
-  const kind = input.kind === 'told' && input.layer === 'config' ? 'told.config' : input.kind;
-  return { key: `caption.next.${kind}`, args: { node: next.node, ...inputArgs(next, scene) } };
+  const args = { node: next.node, ...inputArgs(next, scene) };
+  const kind = input.kind === 'told' ? kindOfTold(input.layer, args) : input.kind;
+  return { key: `caption.next.${kind}`, args };
+}
+
+const kindOfTold = (layer: string, { action }: NoteArgs) =>
+  layer !== 'config' ? 'told' : action ? 'told.members' : 'told.config';
+
+/** The kernel tells of a node that joins or leaves as it tells of settings, so only the cause shows which it is. */
+function changeOfMembers(cause: number | null, scene: CaptionContext): string | null {
+  const input = eventAt(cause, scene)?.input;
+  const action = input?.kind === 'intervention' && input.intervention.do;
+  return action && memberChangesIn(action).length > 0 ? scene.label(actionLabel(action)) : null;
 }
 
 type Said = Omit<EventDescription, 'weight'>;
@@ -119,7 +131,7 @@ function describeInput(event: TapeEvent, scene: CaptionContext): Said {
     case 'request':
       return { sentence: { key: 'caption.request', args }, why: null };
     case 'told':
-      return { sentence: { key: input.layer === 'config' ? 'caption.told.config' : 'caption.told', args }, why: null };
+      return { sentence: { key: `caption.${kindOfTold(input.layer, args)}`, args }, why: null };
     case 'link':
       return carrier(event, args, scene);
     case 'hop':
@@ -149,7 +161,7 @@ function forwarded({ node }: TapeEvent, args: NoteArgs, { frame, chunk }: Captio
 }
 
 /** The slot values for sentences about an input. */
-function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteArgs {
+function inputArgs({ process, input, cause }: TapeEvent, scene: CaptionContext): NoteArgs {
   const named = layerName(process ?? '');
   switch (input.kind) {
     case 'start':
@@ -161,7 +173,7 @@ function inputArgs({ process, input }: TapeEvent, scene: CaptionContext): NoteAr
     case 'request':
       return { process: named, request: short(input.request) };
     case 'told':
-      return { process: named, layer: layerName(input.layer) };
+      return { process: named, layer: layerName(input.layer), action: changeOfMembers(cause, scene) };
     case 'link':
       return { link: input.link, cost: input.cost };
     case 'hop':
