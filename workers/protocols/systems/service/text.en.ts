@@ -229,7 +229,7 @@ export const texts = {
   'metric.deadLetters': 'Messages dead-lettered after an error',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Busiest node (%)',
+  'metric.bottleneckPercent': 'Busiest node, last 60 s (%)',
   'metric.bottleneckPercent.how': 'The utilisation of the busiest running node, over the last 60 s at most. ',
 } as const satisfies Captions<'connection' | 'service'>;
 
