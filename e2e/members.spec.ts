@@ -130,6 +130,21 @@ test('in a system, instances join and leave at the playhead, and stay so when a 
   await expect(node(page, 'billing-3')).toBeVisible();
 });
 
+test('beside the run without a join, only the new instance is removed, and the next joins both runs', async ({
+  page,
+}) => {
+  await openScenario(page, 'system-checkout', '1s');
+  await press(page, 'Add a server');
+  await press(page, 'See both side by side');
+  await goTo(page, '2s');
+  await pressFor(page, 'api-4', 'Remove');
+  await goTo(page, '3s');
+  await expect(node(page, 'api-4')).toHaveCount(0);
+  await press(page, 'Add a server');
+  for (const id of ['api-4', 'api-5']) await expect(node(page, id)).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Busiest node, last 60 s');
+});
+
 test('a consumer stands with the others, and takes its share of the messages', async ({ page }) => {
   await openScenario(page, 'broker-partitions', '1s');
   await press(page, 'Add a server');

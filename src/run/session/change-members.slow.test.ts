@@ -1,6 +1,7 @@
 // A run that begins again with one member more or fewer.
 import { expect, onTestFinished, test } from 'vitest';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { changesIn } from '../../../workers/core/model/members.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { expandShort } from '../../../workers/io/scenarios/short/describe.ts';
@@ -13,6 +14,7 @@ import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import { connectToWorker } from '../worker/client.ts';
 import { createSession } from './create-session.ts';
+import { createPair } from './pair.ts';
 
 await loadAppearances(registry.map(({ protocol }) => protocol.name));
 
@@ -142,4 +144,27 @@ test('a join with a later crash of its part outlasts the next action, and is und
   session.undo();
   session.undo();
   await expect.poll(present).toHaveLength(interventions.length - 2);
+});
+
+test.each<[string, number, Intervention[], JsonObject[]]>([
+  ['skips the removal of an instance that it lacks', 2, [remove('api-3')], []],
+  ['removes those of the instances that it has', 2, [remove('api-2', 'api-3')], [{ node: 'api-2' }]],
+  ['removes its first instance under its own name', 1, [add('api'), remove('api-1')], [{ node: 'api' }]],
+  ['skips the crash of a new instance that it lacks', 2, [add('api'), { kind: 'crash', node: 'api-4' }], []],
+  [
+    'shares the crash of an instance that it has gained',
+    2,
+    [add('api'), { kind: 'crash', node: 'api-3' }],
+    [{ node: 'api-3' }],
+  ],
+])('side by side, the run with fewer instances %s', async (_title, count, actions, expected) => {
+  const pause = { kind: 'pause', node: 'users' } as const;
+  const { session } = await change(shop({}), { ...pause, kind: 'resume' }, [pause], false);
+  const pair = await createPair(session, { set: { 'api.count': count } });
+  if (!pair.ok) throw new Error(pair.problem.key);
+  for (const action of actions) await session.act(action);
+  const state = pair.value.runs[1].store.getState();
+  const done = scenarioOfBranch(state, state.branch).interventions.flatMap((each) => changesIn(each.do));
+  expect(state.problem).toBeNull();
+  expect(done.filter(({ kind }) => kind === 'crash' || kind === 'remove-node')).toMatchObject(expected);
 });

@@ -1,5 +1,5 @@
 /** Finds the target of an action or a selection in the other of two side-by-side runs. */
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { retarget, retargetNode } from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -7,9 +7,11 @@ import type { Frame, Selection, Session } from '../state/types.ts';
 
 export const scenarioOf = ({ store }: Session): Scenario => store.getState().info.scenario;
 
-/** Whether a node or a link is part of this run's design, and not of the other's. */
+/** Whether a node or a link is in this run, by design or added by now, and not in the other. */
 function isOnlyIn(run: Session, other: Session, kind: 'nodes' | 'links', id: unknown): boolean {
-  const has = (session: Session): boolean => scenarioOf(session).topology[kind].some((each) => each.id === id);
+  const has = (session: Session): boolean =>
+    scenarioOf(session).topology[kind].some((each) => each.id === id) ||
+    !!session.player.frame()?.[kind].some(({ spec }) => spec.id === id);
   return has(run) && !has(other);
 }
 
@@ -18,6 +20,10 @@ export function counterpartAction(action: Intervention, run: Session, other: Ses
   if ('packet' in action) {
     const packet = counterpartPacket(action.packet, run.player.frame(), other.player.frame());
     return packet === null ? null : { ...action, packet };
+  }
+  if (action.kind === 'redraw') {
+    const changes = action.changes.flatMap((change) => counterpartAction(change, run, other) ?? []);
+    return changes.length > 0 ? { ...action, changes: changes as NetworkChange[] } : null;
   }
   const moved = retarget(action, [scenarioOf(run), scenarioOf(other)]);
   if ('node' in moved && isOnlyIn(run, other, 'nodes', moved.node)) return null;

@@ -304,3 +304,11 @@ test('a second run of an edited design has each of its faults once', async () =>
   const faults = [{ kind: 'crash', node: 'api-1' }];
   expect(made.ok && made.value.runs.map(done)).toEqual([faults, faults]);
 });
+
+test('a run that is shown without an action stays so when only the other run is changed', async () => {
+  await a.act(crash);
+  await idle();
+  a.history.undo();
+  await b.act(policy('random'));
+  expect([done(a), done(b)]).toEqual([[], [crash, policy('random')]]);
+});

@@ -234,6 +234,8 @@ export class Pair implements PairDelegate {
 
   private async perform(lead: OpenSession, work: (run: OpenSession) => Promise<Stop | null> | null): Promise<void> {
     const number = ++this.actions;
+    const shared = (): string => this.common(lead, lead.store.getState().branch);
+    const before = shared();
     const turned = await Promise.all(this.runs.map(async (run): Promise<Turned> => [run, await work(run)]));
     for (const [run, stop] of turned) {
       if (stop) this.made.get(run)?.set(stop.branch, number);
@@ -242,7 +244,7 @@ export class Pair implements PairDelegate {
     this.store.setState({ actions: number });
     // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
     // applied to only one run, the other run must switch to a branch without those later actions too.
-    this.go(turned.map((each) => (each[1] ? each : this.follow(lead))));
+    this.go(turned.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
   }
 
   /**
