@@ -5,7 +5,7 @@ import { Arrangement } from './arrangement.ts';
 import type { StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
 import { mountFocus } from './input/focus.ts';
-import type { Point, Size } from './layout/geometry.ts';
+import type { Box, Point, Size } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
 import type { contextOf } from './input/make-context.ts';
@@ -33,8 +33,8 @@ export type MountedStage = {
   redraw(): void;
   /** Previews the links that an action would cut. */
   preview(links: readonly LinkId[]): void;
-  /** Reports the extent of the run's name and chips from the upper left corner, for labels to avoid. */
-  headed(size: Size): void;
+  /** Reports the areas of the run's name, the chips and the tools, for labels to avoid. */
+  setControls(boxes: readonly Box[]): void;
   /** Reports the legend's extent from the lower left corner, for labels to avoid. */
   keyed(size: Size): void;
   readonly scene: Scene;
@@ -129,8 +129,8 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       picture.preview = new Set(list);
       redraw();
     },
-    headed(size) {
-      picture.head = size;
+    setControls(boxes) {
+      picture.controls = boxes;
       redraw();
     },
     keyed(size) {

@@ -17,8 +17,8 @@ import type { CutGroup } from './scene/cuts.ts';
 import { labelsAll, NAMED_MAX } from './layout/detail.ts';
 import { describer, type StageDescription } from './scene/description.ts';
 import type { Focus } from './input/focus.ts';
-import { cornerOf, type Point, type Size } from './layout/geometry.ts';
-import { coveredBy, coveredByHead, type Layers } from './paint/layers.ts';
+import { cornerOf, type Box, type Point, type Size } from './layout/geometry.ts';
+import type { Layers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
 import type { ClientTags } from './overlays/clients/clients.ts';
 import { labelPlacer, type Labels } from './paint/label-placer.ts';
@@ -63,12 +63,12 @@ export class StagePicture {
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
   splits = unsplit;
-  /** What the last draw has covered. */
-  obstacles: Labels['obstacles'] | null = null;
+  /** The labels of the last draw. */
+  labels: Labels | null = null;
   /** The legend's extent from the lower left corner. */
   key: Size = { width: 0, height: 0 };
-  /** How far the run's name and the chips reach from the upper left corner. */
-  head: Size = { width: 0, height: 0 };
+  /** The areas of the run's name, the chips and the tools. */
+  controls: readonly Box[] = [];
   private readonly parts: PictureParts;
   private readonly groups;
   private readonly dragLayers;
@@ -78,7 +78,6 @@ export class StagePicture {
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
-  private labelPlaces: Labels['places'] = new Map();
   private carried: NodeMark | null = null;
   private lifted: ReadonlySet<LinkId> = new Set();
   private cuts: Cuts | null = null;
@@ -95,7 +94,7 @@ export class StagePicture {
   private readonly arrows;
   private readonly regions;
   private readonly clients;
-  private readonly clientTags: ClientTags = { workload: [], entries: [], covered: [] };
+  private readonly clientTags: ClientTags = { workload: [], entries: [], controls: [], covered: [] };
 
   constructor(parts: PictureParts) {
     const { root, layers } = parts;
@@ -109,7 +108,7 @@ export class StagePicture {
     );
     this.gossip = new LazyLayer(
       ({ gossip }) => gossip !== undefined,
-      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
+      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links, () => this.labels!),
       parts.redraw,
     );
     this.arrows = new LazyLayer(
@@ -120,7 +119,7 @@ export class StagePicture {
     );
     this.regions = new LazyLayer(
       (_view, { region }) => region !== undefined,
-      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labelPlaces),
+      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labels!),
       parts.redraw,
     );
     this.clients = new LazyLayer(
@@ -286,15 +285,11 @@ export class StagePicture {
     const isApart = appearance.apart || this.wasApart;
     this.wasApart = appearance.apart;
     this.splits = splits;
-    const covered = [
-      ...coveredBy(size, scene.detail),
-      ...coveredByHead(this.head, size),
-      cornerOf(this.key, size),
-      ...(lanes?.covered(scene) ?? []),
-    ];
+    const covered = [...this.controls, cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
     const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
     this.clientTags.workload = state.info.scenario.workload;
     this.clientTags.entries = state.markedEntries ?? [];
+    this.clientTags.controls = this.controls;
     this.clients.draw(scene, frame);
     const labels = this.placeLabels(
       scene,
@@ -325,20 +320,18 @@ export class StagePicture {
     );
     if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     this.links.drawTexts(labels.costs);
+    this.labels = labels;
     this.gossip.draw(scene, frame);
     this.arrows.draw(scene, frame);
-    this.obstacles = labels.obstacles;
-    this.labelPlaces = labels.places;
     this.regions.draw(scene, frame);
     this.drawPackets(frame, state, scene, labels);
     if (!isApart) return;
     const onCrack = this.over.drawPills(pills, labels.obstacles);
-    const words = [...this.labelPlaces.values()].flatMap(({ box }) => box ?? []);
-    cuts?.drawIslands(
-      this.over.islands,
-      cuts.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, words),
-      scene.detail !== 'full',
-    );
+    const words = [...labels.places.values()].flatMap(({ box }) => box ?? []);
+    const notes =
+      cuts?.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, [...words, ...this.controls]) ??
+      [];
+    cuts?.drawIslands(this.over.islands, notes, scene.detail !== 'full');
   }
 
   private drawPackets(frame: Frame, state: SessionState, scene: Scene, labels: Labels): void {

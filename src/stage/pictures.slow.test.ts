@@ -14,7 +14,7 @@ import { findAreas } from './overlays/regions/areas.ts';
 import { blockPainter } from './paint/block.ts';
 import { createCamera } from './paint/camera.ts';
 import { labelPlacer } from './paint/label-placer.ts';
-import { coveredBy, type Layers } from './paint/layers.ts';
+import type { Layers } from './paint/layers.ts';
 import { Appearance } from './scene/appearance.ts';
 import type { NodeMark } from './scene/scene.ts';
 import { layOutStrip } from './scene/strip.ts';
@@ -92,7 +92,9 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
   appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
-  const covered = [...coveredBy(size, scene.detail), ...(lanes?.covered(scene) ?? [])];
+  const chips = { x: 80, y: 24, halfWidth: 72, halfHeight: 15 };
+  const tools = { x: size.width - 96, y: 30, halfWidth: 88, halfHeight: 22 };
+  const covered = [chips, tools, ...(lanes?.covered(scene) ?? [])];
   return { scene, named: appearance.named, labels: labelPlacer(appearance)(scene, 0, size, covered, []) };
 }
 

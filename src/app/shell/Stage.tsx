@@ -9,6 +9,7 @@ import type { Point, Size } from '../../stage/layout/geometry.ts';
 import type { StageMenu } from '../../stage/input/menu.ts';
 import type { StageDescription } from '../../stage/scene/description.ts';
 import { mountStage, type MountedStage } from '../../stage/mount.ts';
+import { watchControls } from '../../stage/paint/controls.ts';
 import '../../stage/stage.css';
 
 // Loaded lazily, since few runs show a search step by step.
@@ -57,17 +58,6 @@ type Props = {
   readonly children?: ReactNode;
 };
 
-/** Reports how far the chips reach into the drawing, until the returned function is called. */
-function watchHead(head: HTMLElement, drawing: HTMLElement, measured: (size: Size) => void): () => void {
-  const observer = new ResizeObserver(() => {
-    const [chips, sheet] = [head.getBoundingClientRect(), drawing.getBoundingClientRect()];
-    const isBelow = chips.bottom > sheet.bottom;
-    measured(isBelow ? { width: 0, height: 0 } : { width: chips.right - sheet.left, height: chips.bottom - sheet.top });
-  });
-  observer.observe(head);
-  return () => observer.disconnect();
-}
-
 /** The network of a run, and the few controls over it. The drawing itself is made outside React. */
 export function Stage({
   session,
@@ -76,7 +66,7 @@ export function Stage({
 }: Props): ReactNode {
   const language = useLanguage();
   const element = useRef<HTMLDivElement>(null);
-  const head = useRef<HTMLDivElement>(null);
+  const controls = useRef<HTMLDivElement>(null);
   const stage = useRef<MountedStage | null>(null);
   const [opened, setOpened] = useState<OpenMenu | null>(null);
   const [description, setDescription] = useState(unknown);
@@ -104,7 +94,10 @@ export function Stage({
   }, [session]);
   useEffect(() => (stage.current ? mountInput(stage.current) : undefined), [session, mountInput]);
   useEffect(() => stage.current?.keyed(key), [session, key]);
-  useEffect(() => watchHead(head.current!, element.current!, (size) => stage.current?.headed(size)), [session]);
+  useEffect(
+    () => watchControls(controls.current!, element.current!, (boxes) => stage.current?.setControls(boxes)),
+    [session],
+  );
   useEffect(() => {
     if (language) stage.current?.redraw();
   }, [language]);
@@ -124,8 +117,8 @@ export function Stage({
       {session.store.getState().info.loads ? <StageLoads session={session} stage={element} /> : null}
       {showsRoute ? <StageRoute session={session} stage={element} /> : null}
       {asks ? <StageWay session={session} stage={element} /> : null}
-      <div className="stagetop">
-        <div ref={head} className="stagestate">
+      <div ref={controls} className="stagetop">
+        <div className="stagestate">
           {children}
           <StageChips session={session} agreement={() => stage.current?.agreement() ?? null} />
           <BrokenRoutes session={session} stage={element} />

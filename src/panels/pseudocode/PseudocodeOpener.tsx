@@ -15,7 +15,7 @@ export function PseudocodeOpener({ session }: { readonly session: Session }): Re
   return (
     <button
       type="button"
-      className="chip only-desk"
+      className="chip pseudocodechip only-desk"
       title={`${text('command.pseudocode')} (A)`}
       aria-label={text('drawer.name.pseudocode')}
       aria-expanded={isOpen}

@@ -62,7 +62,7 @@ const BOX_BESIDE_FRAMES = 52;
 const CROWD = 6;
 
 /** The height that each box needs for all to stand below the tools, and the stage's margins then (px). */
-const BELOW_TOOLS = { box: 32, margins: 100 };
+const BELOW_TOOLS = { box: 20, margins: 100 };
 
 function groundOf({ width, height }: Size, boxes: number, hasFrames: boolean): Ground {
   if (width < NARROW) {

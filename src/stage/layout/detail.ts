@@ -46,6 +46,3 @@ export function glyphRadius(detail: Detail): number {
   if (detail === 'full') return 8.5;
   return detail === 'dot' ? 4.5 : 6;
 }
-
-/** A stage's name and chips take one row of this height (px), unless they wrap. */
-export const HEAD_ROW = 50;

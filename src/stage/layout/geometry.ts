@@ -286,7 +286,7 @@ export function textWidth(text: string, size: number, bold = false): number {
   let units = 0;
   for (const character of text) {
     if (character > '⺀') units += 1;
-    else if (/[mwMW←→]/.test(character)) units += 0.87;
+    else if (/[mwMW←→…]/.test(character)) units += 0.87;
     else if (character >= 'A' && character <= 'Z') units += 0.68;
     else if (/[il.,:;|' ]/.test(character)) units += 0.3;
     else units += 0.57;

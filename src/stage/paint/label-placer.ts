@@ -1,8 +1,16 @@
 import { defaultDirection, type LinkDirection, type NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, wordDetailFor } from '../layout/detail.ts';
-import { chords, lengthOf, pointAt, textWidth, type Box, type Point, type LabelOffset } from '../layout/geometry.ts';
+import {
+  chords,
+  lengthOf,
+  pointAt,
+  textWidth,
+  type Box,
+  type Point,
+  type LabelOffset,
+  type Size,
+} from '../layout/geometry.ts';
 import { isAstray, placeBeside, placeOn, type Obstacles } from './labels.ts';
-import { coveredBy } from './layers.ts';
 import { isLegible, shortenAll } from './shortening.ts';
 import { crackScale, type LinkText } from './links.ts';
 import { costText } from '../scene/link-appearance.ts';
@@ -28,19 +36,16 @@ export type Labels = {
   readonly shortened: ReadonlyMap<NodeId, number>;
   readonly costs: readonly LinkText[];
   /** The areas occupied by nodes, texts and cracks. */
-  readonly obstacles: Obstacles;
+  readonly obstacles: Obstacles & Room;
 };
 
-/** Places the labels again when they or their marks have changed. They avoid the `taken` and the `cracked` areas. */
+/** The stage's size, and the areas in which no text can be read. */
+type Room = Size & { readonly taken: readonly Box[] };
+
+/** Places the labels again when they or their marks have changed: never in `taken` areas, and in `cracked` ones last. */
 export function labelPlacer(
   appearance: Appearance,
-): (
-  scene: Scene,
-  version: number,
-  size: { readonly width: number; readonly height: number },
-  taken: readonly Box[],
-  cracked: readonly Box[],
-) => Labels {
+): (scene: Scene, version: number, size: Size, taken: readonly Box[], cracked: readonly Box[]) => Labels {
   let key = '';
   let lettering: Labels | null = null;
   const spoken = new AccessibleNames(appearance);
@@ -56,7 +61,7 @@ export function labelPlacer(
     const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(block.painter.measure(text, block)).join()}:${Math.ceil(block.painter.measure(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${placesKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words: shortenAll(scene, words, lettering.shortened) };
     key = nextKey;
-    lettering = write(scene, appearance, words, priced, { ...size, taken: [...taken, ...cracked] });
+    lettering = write(scene, appearance, words, priced, { ...size, taken }, cracked);
     return lettering;
   };
 }
@@ -132,7 +137,8 @@ function write(
   appearance: Appearance,
   words: ReadonlyMap<NodeId, NodeWords>,
   priced: readonly Price[],
-  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
+  room: Room,
+  cracked: readonly Box[],
 ): Labels {
   if (!labelsAll(scene.detail)) return writeFew(scene, words, room);
   const segments = scene.links.flatMap(segmentsOf);
@@ -140,6 +146,7 @@ function write(
     ...scene.nodes.map((node) => padded(node.box, 3)),
     ...scene.nodes.flatMap((node) => placesOf(node, appearance)),
     ...cracks(scene, appearance),
+    ...cracked,
     ...room.taken,
   ];
   const place = (first: readonly string[]) =>
@@ -163,7 +170,7 @@ function write(
   );
   // A cost that does not fit is omitted: the link's accessible name and the inspector have it.
   const costs = priced.flatMap((price, at) =>
-    isLegible(spots[at]!, scene, [...written, ...spots.slice(0, at)], room)
+    isLegible(spots[at]!, scene, [...room.taken, ...written, ...spots.slice(0, at)], room)
       ? [{ ...price, size, place: spots[at]! }]
       : [],
   );
@@ -180,7 +187,7 @@ function write(
 const ROUNDS_MAX = 8;
 
 /**
- * Places the labels beside their nodes, and repeats with shorter ones while any overlaps a node or another label.
+ * Places the labels beside their nodes, and repeats with shorter ones while any overlaps a node, a control or another label.
  * @param first nodes that are placed first, such as the selected one, and that always keep their labels
  */
 function placeWords(
@@ -188,7 +195,7 @@ function placeWords(
   words: ReadonlyMap<NodeId, NodeWords>,
   first: readonly string[],
   selected: NodeId | null,
-  obstacles: Obstacles,
+  obstacles: Obstacles & Room,
 ) {
   const shortened = new Map<NodeId, number>();
   const rank = (id: NodeId): number => Number(id === selected || first.includes(id));
@@ -211,8 +218,7 @@ function placeWords(
     const crowded = spoken.filter(([id, { block, value }], at) => {
       if (first.includes(id) && !scene.node(id)!.inside && value === '') return false;
       if (block?.table && isAstray(written[at]!, scene.node(id)!.box, nodes)) return true;
-      const others = [...written.slice(0, at), ...(block?.table ? coveredBy(obstacles, scene.detail) : [])];
-      return !isLegible(written[at]!, scene, others, obstacles);
+      return !isLegible(written[at]!, scene, [...obstacles.taken, ...written.slice(0, at)], obstacles);
     });
     if (crowded.length === 0 || round === ROUNDS_MAX) {
       return { places: new Map(spoken.map(([id], at) => [id, beside[at]!])), shortened };
@@ -237,11 +243,7 @@ function outward(node: NodeMark, { nodes }: Scene): 'left' | 'right' {
 }
 
 /** Labels only the hovered, focused or selected nodes and those of the step: above them, ignoring overlaps. */
-function writeFew(
-  scene: Scene,
-  words: ReadonlyMap<NodeId, NodeWords>,
-  room: { readonly width: number; readonly height: number; readonly taken: readonly Box[] },
-): Labels {
+function writeFew(scene: Scene, words: ReadonlyMap<NodeId, NodeWords>, room: Room): Labels {
   const places = new Map<NodeId, LabelOffset>();
   for (const id of words.keys()) {
     const box = scene.node(id)?.box;

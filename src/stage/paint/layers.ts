@@ -1,6 +1,3 @@
-import type { Box, Size } from '../layout/geometry.ts';
-import { HEAD_ROW, type Detail } from '../layout/detail.ts';
-
 export type Layers = {
   /** The container of all layers, moved as a whole while the camera moves. */
   readonly all: HTMLElement;
@@ -56,27 +53,4 @@ function ground(): SVGRectElement {
   }
   rect.setAttribute('fill', 'none');
   return rect;
-}
-
-/** The areas covered by the tools, and by the head if it takes more than the one row that `coveredBy` allows for. */
-export function coveredByHead({ width, height }: Size, stage: Size): readonly Box[] {
-  const tools = { x: (width + stage.width) / 2, y: 28, halfWidth: (stage.width - width) / 2, halfHeight: 24 };
-  const head = { x: width / 2, y: height / 2, halfWidth: width / 2, halfHeight: height / 2 };
-  return [...(width > 0 && width < stage.width ? [tools] : []), ...(height > HEAD_ROW ? [head] : [])];
-}
-
-/** The areas that chips and tools cover, which labels avoid. */
-export function coveredBy({ width, height }: Size, detail: Detail): readonly Box[] {
-  // Each of two stacked runs has its name before its chips, which then fill the row.
-  if (width > 4 * height) return [{ x: width / 2, y: 22, halfWidth: width / 2, halfHeight: 16 }];
-  if (detail === 'full') {
-    return [
-      { x: 160, y: 24, halfWidth: 160, halfHeight: 20 },
-      { x: width - 90, y: 28, halfWidth: 90, halfHeight: 24 },
-    ];
-  }
-  return [
-    { x: 75, y: 24, halfWidth: 75, halfHeight: 18 },
-    { x: width - 78, y: 30, halfWidth: 78, halfHeight: 24 },
-  ];
 }

@@ -1,4 +1,3 @@
-import { HEAD_ROW } from '../layout/detail.ts';
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { boxesAlong, crackOn, sheetCrack, type SheetCrack } from './crack.ts';
@@ -262,7 +261,7 @@ function areTold({ list }: Islands, { nodes }: Scene): boolean {
 
 /**
  * Places the islands' notes: two on either side of the crack between them, or more below their nodes.
- * @param labels the text beside the nodes
+ * @param labels the text beside the nodes, and the controls
  */
 export function islandNotes(
   islands: Islands | null,
@@ -301,8 +300,7 @@ export function islandNotes(
       const leftmost = foot.y + 32 > height - key.height ? key.width + roomOf(count) / 2 : 0;
       return note(count, Math.max(foot.x, leftmost), foot.y + 22, 'middle');
     });
-    // Name, chips and tools fill the first row of a small stage, so a note that fits only there is omitted.
-    return sideBySide(below, roomOf, width).filter(({ y }) => !short || y > HEAD_ROW);
+    return sideBySide(below, roomOf, width);
   }
   const upright = isUpright(crack);
   const [before, after] =

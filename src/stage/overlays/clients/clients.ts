@@ -1,7 +1,7 @@
 /**
  * Clients that exist only as a scenario's workload: a tag on the server to which each writes. It quotes the latest write
  * only if that server leads and has appended it, so a refused write never looks accepted. The log entry that the
- * question is about has such a tag too, below the client's.
+ * question is about has such a tag too, nearer to the server.
  */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
@@ -11,14 +11,20 @@ import { translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import { weakCache } from '../../../base/util/weak-cache.ts';
 import type { MarkedEntry } from '../../../run/state/types.ts';
-import { textWidth, type Box } from '../../layout/geometry.ts';
+import { overlap, textWidth, type Box } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import type { NodeMark } from '../../scene/scene.ts';
 import './clients.css';
 
 type Workload = Scenario['workload'];
 
-/** The stage sets `workload` and `entries` before it draws, and then keeps labels clear of the `covered` areas. */
-export type ClientTags = { workload: Workload; entries: readonly MarkedEntry[]; covered: readonly Box[] };
+/** The stage sets all else before it draws, and then keeps labels clear of the `covered` areas. */
+export type ClientTags = {
+  workload: Workload;
+  entries: readonly MarkedEntry[];
+  controls: readonly Box[];
+  covered: readonly Box[];
+};
 
 type Write = { readonly time: Nanoseconds; readonly data: string };
 
@@ -44,12 +50,30 @@ function writesOf(workload: Workload): ReadonlyMap<NodeId, readonly Write[]> {
   return writes;
 }
 
+/** Stacks a node's own tags above it, or below it if a control is in the way. */
+function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, controls: readonly Box[]) {
+  const own = tags.filter(({ node }) => node === spec.id);
+  const stack = (side: -1 | 1) =>
+    own.map((tag, at) => ({
+      ...tag,
+      side,
+      x: box.x,
+      y: box.y + side * (disc + TIP + HALF_HEIGHT + at * (TIP + 2 * HALF_HEIGHT)),
+      halfWidth: textWidth(tag.text, 11) / 2 + HALF_HEIGHT,
+      halfHeight: HALF_HEIGHT,
+    }));
+  const above = stack(-1);
+  return above.some((tag) => controls.some((control) => overlap(tag, control) > 0)) ? stack(1) : above;
+}
+
 export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer {
   const layer = select(svg).append('g').attr('class', 'clients').attr('aria-hidden', 'true');
   let written = '[]';
   return {
     draw(scene, { playhead, nodes }) {
-      const { workload, entries } = shared;
+      const { workload, controls } = shared;
+      // Among small nodes a tag on each would hide the others, and the view of the logs has the same.
+      const entries = scene.detail === 'full' ? shared.entries : [];
       const clients = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
         const latest = writes.findLast(({ time }) => time <= playhead.time);
         const server = nodes.find(({ spec }) => spec.id === id);
@@ -63,25 +87,19 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
         const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
         return [{ node: id, text, className: '' }];
       });
-      const tags = [...entries, ...clients].flatMap((tag, at, all) => {
-        const below = all.slice(0, at).filter((other) => other.node === tag.node).length;
-        const lift = TIP + HALF_HEIGHT + below * (TIP + 2 * HALF_HEIGHT);
-        const node = scene.node(tag.node);
-        return node?.inside ? [{ ...tag, x: node.box.x, y: node.box.y - node.disc - lift }] : [];
-      });
+      const all = [...entries, ...clients];
+      const tags = scene.nodes.flatMap((node) => (node.inside ? stackTags(all, node, controls) : []));
       const next = JSON.stringify(tags);
       if (next === written) return;
       written = next;
-      shared.covered = tags.map(({ text, x, y }) => ({
-        x,
-        y,
-        halfWidth: textWidth(text, 11) / 2 + HALF_HEIGHT,
-        halfHeight: HALF_HEIGHT,
-      }));
+      shared.covered = tags;
       layer.selectChildren().remove();
-      for (const { text, className, x, y } of tags) {
+      for (const { text, className, x, y, halfWidth, side } of tags) {
         const tag = layer.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
-        tag.append('path').attr('d', outlineOf(textWidth(text, 11) / 2));
+        tag
+          .append('path')
+          .attr('d', outlineOf(halfWidth - HALF_HEIGHT))
+          .attr('transform', `scale(1 ${-side})`);
         tag.append('text').attr('y', 4).text(text);
       }
     },

@@ -7,8 +7,11 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
-import { rimPoint } from '../../layout/geometry.ts';
+import { rimPoint, textWidth } from '../../layout/geometry.ts';
+import type { Labels } from '../../paint/label-placer.ts';
+import { placeBeside } from '../../paint/labels.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import { isLegible } from '../../paint/shortening.ts';
 import type { Scene } from '../../scene/scene.ts';
 import './gossip.css';
 
@@ -75,12 +78,31 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
   });
 }
 
+/** The rings' counts in words, the largest first, as far as there is room. */
+function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene: Scene, { places, obstacles }: Labels) {
+  const others = scene.nodes.map(({ box }) => box);
+  const counts = rings
+    .filter(({ node, from }) => from === 0 && scene.node(node)!.outline !== 'frame')
+    .toSorted((a, b) => b.part - a.part)
+    .map(({ node, status }) => {
+      const count = holders.filter(({ gossip }) => gossip[status]?.includes(node)).length;
+      const text = translate(`gossip.by.${status}`, { count });
+      return { text, node: scene.node(node)!.box, width: textWidth(text, 12), others };
+    });
+  const taken = [...obstacles.taken, ...[...places.values()].flatMap(({ box }) => box ?? [])];
+  const boxes = placeBeside(counts, { ...obstacles, boxes: [...others, ...taken] }).map(({ box }) => box);
+  return boxes
+    .map((box, at) => ({ ...box, text: counts[at]!.text }))
+    .filter((box, at) => isLegible(box, scene, [...taken, ...boxes.slice(0, at)], obstacles));
+}
+
 /** Mounts the gossip overlay above the links. */
-export function mountGossip(svg: SVGSVGElement): DrawnLayer {
+export function mountGossip(svg: SVGSVGElement, labels: () => Labels): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
   const rings = group.append('g');
   let written = '';
+  let avoided: Labels['places'] | undefined;
   return {
     draw(scene, frame) {
       const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
@@ -94,8 +116,9 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
       });
       const around = ringsOf(scene, holders);
       const next = JSON.stringify([told, around, currentLanguage()]);
-      if (next === written) return;
+      if (next === written && labels().places === avoided) return;
       written = next;
+      avoided = labels().places;
       arrows
         .selectAll<SVGPathElement, Told>('path')
         .data(told, ({ node }) => node)
@@ -111,21 +134,13 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         .attr('transform', ({ x, y, from }) => `translate(${x} ${y}) rotate(${3.6 * from - 90})`)
         .attr('r', ({ radius }) => radius);
       rings
-        .selectAll<SVGTextElement, Ring>('text')
-        .data(
-          around.filter(
-            ({ node, from }) => from === 0 && scene.node(node)!.outline !== 'frame' && labelsAll(scene.detail),
-          ),
-        )
+        .selectAll('text')
+        .data(labelsAll(scene.detail) ? countsBeside(around, holders, scene, labels()) : [])
         .join('text')
         .attr('class', 'halo')
         .attr('x', ({ x }) => x)
-        .attr('y', ({ y, radius }) => y - radius - GAP)
-        .text(({ node, status }) =>
-          translate(`gossip.by.${status}`, {
-            count: holders.filter(({ gossip }) => gossip[status]?.includes(node)).length,
-          }),
-        );
+        .attr('y', ({ y }) => y)
+        .text(({ text }) => text);
     },
   };
 }

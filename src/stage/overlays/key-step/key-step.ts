@@ -7,7 +7,7 @@ import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
 import { isAstray, type Obstacles } from '../../paint/labels.ts';
-import { coveredBy, type Layers } from '../../paint/layers.ts';
+import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
@@ -20,7 +20,7 @@ const NAMED_MAX = 24;
 /** A flood repeats its name only so often. */
 const REPEATS_MAX = 4;
 /** The places that a name tries, as fractions of its message's way. */
-const PLACES = [0.5, 0.35, 0.65, 0.2, 0.8];
+const FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
 /** On a short link, a name moves up or down by this much (px). */
 const SHIFTS = [0, -22, 22, -40, 40];
 /** The distances that a node's label tries from its outline (px). */
@@ -75,7 +75,7 @@ function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken
   const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
   const name = messageLabel(message, process);
   const size = sizeOf(name, scene);
-  const points = PLACES.map((part) => pointAt(curve, along(part)));
+  const points = FRACTIONS.map((part) => pointAt(curve, along(part)));
   const boxes = SHIFTS.flatMap((shift) => points.map(({ x, y }) => ({ x, y: y + shift, ...size })));
   const box = takeBox(name, boxes, taken, room);
   const { x, y } = pointAt(curve, along(1));
@@ -115,9 +115,9 @@ function letterBox(element: Element): Box {
 }
 
 /** Where a stage has no room for both, a text gives way to the step's: half of it could be misread. */
-function hideCovered({ links, nodes }: Layers, group: SVGGElement): void {
+function hideCovered({ all }: Layers, group: SVGGElement): void {
   const boxes = [...group.children].map(letterBox);
-  const texts = [...links.querySelectorAll('text'), ...nodes.querySelectorAll('text')];
+  const texts = [...all.querySelectorAll(':is(.links, .nodes) text, .islandnote')];
   const covered = new Set(texts.filter((text) => boxes.some((box) => overlap(box, letterBox(text)) > 0)));
   for (const text of texts) text.toggleAttribute('data-covered', covered.has(text));
 }
@@ -139,7 +139,7 @@ export function mountKeyStep(
   root: HTMLElement,
   layers: Layers,
   { store, player }: Session,
-  picture: Pick<StagePicture, 'obstacles'>,
+  picture: Pick<StagePicture, 'labels' | 'controls'>,
 ): DrawnLayer {
   // The arrows pass below all labels, and the names lie above the packets.
   const ways = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages').node()!;
@@ -149,16 +149,21 @@ export function mountKeyStep(
     .attr('aria-hidden', 'true')
     .style('pointer-events', 'none');
   const group = svg.append('g').attr('class', 'stepmessages').node()!;
-  let drawn = { step: null as KeyStep | null, scene: null as Scene | null, shapes: '', obstacles: picture.obstacles };
+  let drawn = {
+    step: null as KeyStep | null,
+    scene: null as Scene | null,
+    shapes: '',
+    obstacles: picture.labels?.obstacles,
+  };
   return {
     draw(scene, { playhead }) {
       const { litStep: step = null, hidden } = store.getState();
-      const { obstacles } = picture;
+      const obstacles = picture.labels?.obstacles;
       if (!obstacles || (!step && !drawn.step)) return;
       if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
       root.classList.toggle('atstep', step !== null);
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
-      const taken = [...scene.nodes.map(({ box }) => box), ...coveredBy(obstacles, scene.detail)];
+      const taken = [...scene.nodes.map(({ box }) => box), ...picture.controls];
       const labels = step?.labels.filter(({ node, event }) => event <= playhead.event && scene.node(node));
       const texts = new Map(labels?.map(({ node, text }) => [node, text[currentLanguage()]]));
       const shapes = [

@@ -1,6 +1,6 @@
 /** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import { anyOverlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
+import { anyOverlap, overlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
 import { outlineAround } from '../../paint/groups.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
@@ -28,11 +28,25 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
   return { x: (left + right) / 2, y: (top + bottom) / 2, halfWidth, halfHeight: (bottom - top) / 2 };
 }
 
+/** In the upper left corner, or in the right one if a text is in the way. */
+function placeName(region: string, area: Box, texts: readonly Box[]): Point {
+  const size = { halfWidth: textWidth(region, 12, true) / 2, halfHeight: REGION_HEAD / 2 };
+  const aside = area.halfWidth - CORNER - size.halfWidth;
+  const top = area.y - area.halfHeight;
+  const isTaken = texts.some((text) => overlap(text, { x: area.x - aside, y: top + size.halfHeight, ...size }) > 0);
+  return { x: area.x + (isTaken ? aside : -aside) - size.halfWidth, y: top + REGION_HEAD - 3 };
+}
+
 /**
  * The areas are rectangles, which include their nodes' labels if there is room. If rectangles would overlap, as after a
  * node was dragged, each area closely follows its nodes instead.
+ * @param texts the labels on links, which the names avoid
  */
-export function findAreas(nodes: readonly Member[], wordsAt?: (node: NodeId) => Box | undefined): readonly Area[] {
+export function findAreas(
+  nodes: readonly Member[],
+  wordsAt?: (node: NodeId) => Box | undefined,
+  texts: readonly Box[] = [],
+): readonly Area[] {
   const regions = [...new Set(nodes.flatMap(({ region }) => region ?? []))];
   const members = regions.map((region) => nodes.filter((node) => node.region === region));
   const outside = nodes.filter(({ region }) => region === undefined).map(({ box }) => box);
@@ -45,7 +59,7 @@ export function findAreas(nodes: readonly Member[], wordsAt?: (node: NodeId) => 
         region: regions[at]!,
         path: outlineAround(cornersOf(box, CORNER), CORNER),
         box,
-        name: { x: box.x - box.halfWidth + CORNER, y: box.y - box.halfHeight + REGION_HEAD - 3 },
+        name: placeName(regions[at]!, box, texts),
       }));
     }
   }

@@ -5,17 +5,22 @@ import { findAreas } from './areas.ts';
 import './regions.css';
 
 /** Draws the regions under the links, and their names over them. */
-export function mountRegions(svg: SVGSVGElement, labels: () => Labels['places']): DrawnLayer {
+export function mountRegions(svg: SVGSVGElement, labels: () => Labels): DrawnLayer {
   const areas = select(svg).insert('g', 'g').attr('aria-hidden', 'true');
   const names = select(svg).append('g').attr('aria-hidden', 'true');
   let drawn: readonly unknown[] = [];
   return {
     draw({ nodes }) {
-      const inputs = [labels(), ...nodes.map(({ box }) => box)];
+      const { places, costs } = labels();
+      const inputs = [places, ...nodes.map(({ box }) => box)];
       if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at])) return;
       drawn = inputs;
       const members = nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }));
-      const found = findAreas(members, (id) => labels().get(id)?.box);
+      const found = findAreas(
+        members,
+        (id) => places.get(id)?.box,
+        costs.map(({ place }) => place),
+      );
       areas
         .selectAll('path')
         .data(found)

@@ -11,7 +11,7 @@ export const lostHello = routingScenario({
     en: {
       title: 'OSPF: Hellos and a silent failure',
       watch:
-        'Routers send a Hello at fixed intervals, and give up on a neighbour after four missing ones. One Hello is lost at 20 s, and C–B is cut at 32 s.',
+        'Routers send periodic Hellos, and drop a neighbour after four missing ones. One Hello is lost at 20 s, and C–B is cut at 32 s.',
       try: 'A link fails silently. Which loses fewer probes: a Hello every 10 s, or every second?',
     },
     zh: {
