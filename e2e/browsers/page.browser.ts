@@ -4,20 +4,21 @@ import type { Browser } from './browser.ts';
 import { clickButton, cutLinks, freeLink, load, nodes, playhead, settle, share, standsAt } from './person.ts';
 import { expect, test } from './test.ts';
 
-/** A step may pass several events, where a layer is hidden, and a pause may fall between two steps. */
+/** Does something that moves the playhead forward. */
+async function advance(tab: Browser, act: () => Promise<void>): Promise<void> {
+  const before = await playhead(tab);
+  await act();
+  await expect.poll(async () => playhead(tab)).toBeGreaterThan(before);
+  await settle(tab);
+}
+
+/** A step may pass several events, where a layer is hidden, and a run may open between two steps. */
 async function step(tab: Browser): Promise<void> {
-  await clickButton(tab, 'Pause');
-  await settle(tab);
-  const paused = await playhead(tab);
+  await advance(tab, async () => tab.press('ArrowRight'));
+  const first = await playhead(tab);
+  await advance(tab, async () => tab.press('ArrowRight'));
   await tab.press('ArrowLeft');
-  await expect.poll(async () => playhead(tab)).toBeLessThan(paused);
-  await settle(tab);
-  const back = await playhead(tab);
-  await tab.press('ArrowRight');
-  await expect.poll(async () => playhead(tab)).toBeGreaterThan(back);
-  await settle(tab);
-  await tab.press('ArrowLeft');
-  await standsAt(tab, back);
+  await standsAt(tab, first);
 }
 
 async function drag(tab: Browser): Promise<void> {
@@ -56,9 +57,9 @@ async function scene(tab: Browser) {
 }
 
 for (const { name, scenarios } of families) {
-  test(`${name.en}: step, drag, cut, share and reload`, async ({ tab, site }) => {
-    await load(tab, `${site}#/${scenarios[0]!.id}`);
-    await expect.poll(async () => playhead(tab)).toBeGreaterThan(1);
+  test(`${name.en}: step, drag, cut, share, reload and play`, async ({ tab, site }) => {
+    // A short run that plays could end before the first click.
+    await load(tab, `${site}#/${scenarios[0]!.id}?paused`);
     await test.step('step', async () => step(tab));
     await test.step('drag', async () => drag(tab));
     await test.step('cut', async () => cut(tab));
@@ -73,5 +74,6 @@ for (const { name, scenarios } of families) {
     // Another origin has other storage: only the link can bring the run there.
     await load(tab, link.replace('127.0.0.1', 'localhost'));
     await expect.poll(async () => scene(tab), 'from the link').toEqual(same);
+    await advance(tab, async () => clickButton(tab, 'Play'));
   });
 }
