@@ -15,6 +15,15 @@ const NUMBERS_MAX = 25;
 
 const SAMPLE = { size: 5, seed: 1 };
 
+/** In every sample: ten lanes beside the tools, labels and tags below them, counts of gossip, and notes of islands. */
+const CROWDED = [
+  'balance-two-choices',
+  'paxos-back-off',
+  'message-raft-over-tcp',
+  'coordination-false-suspicion',
+  'raft-bug-2015',
+];
+
 /** Loading the page costs as much as reading a scenario. */
 const SCENARIOS_A_PAGE = 10;
 
@@ -29,7 +38,8 @@ function chosenIds(wanted: string | undefined): readonly string[] {
   if (wanted === 'all') return ids;
   if (wanted) return ids.filter((id) => wanted.split(',').some((prefix) => id.startsWith(prefix)));
   const lot = (id: string): string => createHash('sha1').update(`${SAMPLE.seed} ${id}`).digest('hex');
-  return ids.toSorted((a, b) => lot(a).localeCompare(lot(b))).slice(0, SAMPLE.size);
+  const drawn = ids.toSorted((a, b) => lot(a).localeCompare(lot(b))).slice(0, SAMPLE.size);
+  return [...drawn, ...CROWDED];
 }
 
 /** The page measures its boxes in one frame, and draws into them in the next. */

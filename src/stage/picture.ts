@@ -29,7 +29,7 @@ import { Appearance } from './scene/appearance.ts';
 import { VersionSpread } from './scene/version-spread.ts';
 import { NodeAppearances } from './scene/node-appearance.ts';
 import { mountNodes } from './paint/nodes.ts';
-import { mountOverlay } from './paint/overlay.ts';
+import { mountOverlay, type Pill } from './paint/overlay.ts';
 import { mountPackets } from './paint/packets.ts';
 import type { NodeMark, Scene } from './scene/scene.ts';
 import type { Splits } from './scene/split.ts';
@@ -65,6 +65,7 @@ export class StagePicture {
   splits = unsplit;
   /** The labels of the last draw. */
   labels: Labels | null = null;
+  cutLabels: readonly Box[] = [];
   /** The legend's extent from the lower left corner. */
   key: Size = { width: 0, height: 0 };
   /** The areas of the run's name, the chips and the tools. */
@@ -108,7 +109,7 @@ export class StagePicture {
     );
     this.gossip = new LazyLayer(
       ({ gossip }) => gossip !== undefined,
-      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links, () => this.labels!),
+      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links, this),
       parts.redraw,
     );
     this.arrows = new LazyLayer(
@@ -321,17 +322,21 @@ export class StagePicture {
     if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     this.links.drawTexts(labels.costs);
     this.labels = labels;
+    if (cuts && isApart) this.cutLabels = this.drawCutLabels(cuts, pills, frame, arrangement);
     this.gossip.draw(scene, frame);
     this.arrows.draw(scene, frame);
     this.regions.draw(scene, frame);
     this.drawPackets(frame, state, scene, labels);
-    if (!isApart) return;
-    const onCrack = this.over.drawPills(pills, labels.obstacles);
-    const words = [...labels.places.values()].flatMap(({ box }) => box ?? []);
-    const notes =
-      cuts?.notesOf(appearance.islands, frame, splits, scene, size, onCrack, this.key, [...words, ...this.controls]) ??
-      [];
-    cuts?.drawIslands(this.over.islands, notes, scene.detail !== 'full');
+  }
+
+  /** Draws the labels of the cuts and the notes of the islands, and returns their areas. */
+  private drawCutLabels(cuts: Cuts, pills: readonly Pill[], frame: Frame, { scene, size }: Arrangement): Box[] {
+    const { places, obstacles } = this.labels!;
+    const boxes = this.over.drawPills(pills, obstacles);
+    const onCrack = boxes.find((_box, at) => pills[at]!.box) ?? null;
+    const taken = [...[...places.values()].flatMap(({ box }) => box ?? []), ...obstacles.taken, ...boxes];
+    const notes = cuts.notesOf(this.appearance.islands, frame, this.splits, scene, size, onCrack, this.key, taken);
+    return [...boxes, ...cuts.drawNotes(this.over.islands, notes, scene, taken)];
   }
 
   private drawPackets(frame: Frame, state: SessionState, scene: Scene, labels: Labels): void {

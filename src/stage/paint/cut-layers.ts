@@ -1,11 +1,11 @@
 /** The layers that draw cuts. This module loads with the first visible cut. */
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import { mountCracks, type CrackLayer } from './cracks.ts';
-import { pointAt, type Box, type Size } from '../layout/geometry.ts';
+import { overlap, pointAt, type Box, type Size } from '../layout/geometry.ts';
 import { drawIslands } from './island-notes.ts';
 import type { Pill } from './overlay.ts';
 import type { Scene } from '../scene/scene.ts';
-import { islandNotes, ownPart, pillOn, splitter, type Splits } from '../scene/split.ts';
+import { islandNotes, noteBox, ownPart, pillOn, splitter, type IslandNote, type Splits } from '../scene/split.ts';
 import { cutOf } from '../../run/frames/connection.ts';
 
 /** The cuts of one stage: the cracks in the sheet, and their labels. */
@@ -14,11 +14,22 @@ export type Cuts = {
   readonly cracks: CrackLayer;
   readonly pillsOf: typeof pillsOf;
   readonly notesOf: typeof islandNotes;
-  readonly drawIslands: typeof drawIslands;
+  readonly drawNotes: typeof drawNotes;
 };
 
 export function mountCuts(links: SVGSVGElement): Cuts {
-  return { find: splitter(), cracks: mountCracks(links), pillsOf, notesOf: islandNotes, drawIslands };
+  return { find: splitter(), cracks: mountCracks(links), pillsOf, notesOf: islandNotes, drawNotes };
+}
+
+/**
+ * Draws the islands' notes. A small stage omits those that have found no place beside the `taken` areas.
+ * @returns the areas of the drawn notes
+ */
+function drawNotes(parent: HTMLElement, notes: readonly IslandNote[], scene: Scene, taken: readonly Box[]): Box[] {
+  const isSmall = scene.detail !== 'full';
+  const drawn = notes.filter((note) => !isSmall || taken.every((box) => overlap(box, noteBox(note, scene)) === 0));
+  drawIslands(parent, drawn, isSmall);
+  return drawn.map((note) => noteBox(note, scene));
 }
 
 /** The maximum number of labels on cuts; more would hide the cuts themselves. */

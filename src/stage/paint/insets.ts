@@ -92,7 +92,7 @@ function plainInsets(scene: Scene, size: Size): Insets {
   const hasLargeDiscs = discs.length > 0 && !scene.nodes.some(({ kind }) => kind.outline === 'tag');
   if (size.width < ROOMY_WIDTH || isCramped(size)) return tightInsets(size, hasLargeDiscs);
   if (size.height < LOW_HEIGHT) {
-    const [top, bottom] = hasLargeDiscs ? [72, 50] : [58, 54];
+    const [top, bottom] = hasLargeDiscs ? [84, 46] : [58, 54];
     return { top, right: BLOCK_ROOM + 14, bottom, left: BLOCK_ROOM + 14 };
   }
   const clients = scene.nodes.toSorted((a, b) => a.home.x - b.home.x)[0]?.kind.end;

@@ -23,8 +23,8 @@ export type Overlay = {
   readonly packetButton: HTMLButtonElement;
   /** Takes the focus when the user leaves the stage by Esc; Tab goes on from there. */
   readonly exit: HTMLElement;
-  /** @returns the box of the label on a crack of the sheet, if there is one */
-  drawPills(pills: readonly Pill[], obstacles: Obstacles): Box | null;
+  /** @returns the box of each label */
+  drawPills(pills: readonly Pill[], obstacles: Obstacles): readonly Box[];
   /** The container of the notes on each partition's share of the voters. */
   readonly islands: HTMLElement;
   drawPacketButton(place: PacketPlace | null, name: string, focused: boolean): void;
@@ -66,7 +66,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
     drawPills(list, obstacles) {
       const boxes = [...obstacles.boxes];
       const placed = list.map((pill) => {
-        const width = pill.group.time === null ? 84 : 116;
+        const width = pill.group.time === null ? 104 : 128;
         const box = inside(
           pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }),
           obstacles,
@@ -77,7 +77,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
       // Draw a line from each label to its cut, since the label may lie on an intact link.
       pointers.attr('d', placed.map(pointerOf).join(''));
       drawPills(pills.node() as HTMLElement, placed, heal);
-      return placed.find(({ pill }) => pill.box !== null)?.box ?? null;
+      return placed.map(({ box }) => box);
     },
     drawPacketButton(place, name, focused) {
       const element = packetButton.node();

@@ -207,7 +207,7 @@ export function placeOfHop(link: LinkMark, from: NodeId, fraction: number, radiu
 const WAY_STEPS = 40;
 
 /** The path along a link between two fractions of a hop, ending where the packet is drawn. */
-function wayOf(
+function flightPathOf(
   link: LinkMark,
   from: NodeId,
   start: number,
@@ -266,7 +266,12 @@ function drawGlyphs(
       y: onLink.y - Math.sin(angle) * back + Math.cos(angle) * aside,
     };
     if (length > BAR_MIN) {
-      drawBar(context, wayOf(link, from, come.tail, come.head, radius, { x, y }), colours.hues[glyph.hue], radius);
+      drawBar(
+        context,
+        flightPathOf(link, from, come.tail, come.head, radius, { x, y }),
+        colours.hues[glyph.hue],
+        radius,
+      );
     }
     const key = keyOf(glyph, marks, redundant, copy);
     let batch = batches.get(key);
@@ -280,7 +285,7 @@ function drawGlyphs(
       y,
       angle,
       comet,
-      way: still ? [start, ...wayOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null,
+      way: still ? [start, ...flightPathOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null,
     });
     places.push(drawnAt(flight.packet, { x, y }, tail, length));
     if (isHeld(flight.flight, time)) heldAt.push({ x, y });

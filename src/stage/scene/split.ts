@@ -168,7 +168,7 @@ const SIDE = 120;
 const PILL = { halfWidth: 75, halfHeight: 13 };
 /** On a small stage the label is above the islands' notes, and only says how to heal. */
 const FOOT_SMALL = 52;
-const PILL_SMALL = { halfWidth: 42, halfHeight: 13 };
+const PILL_SMALL = { halfWidth: 52, halfHeight: 13 };
 
 /**
  * The position of a cut's label on its crack: at the end, or if that is taken, the nearest position that covers least.
@@ -254,6 +254,16 @@ const RISE = 40;
 const RISE_SHORT = 66;
 const NARROW = 32;
 
+function noteWidth({ island }: IslandCount, { detail }: Scene): number {
+  return detail === 'full' ? NOTE_WIDTH : NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'];
+}
+
+/** The area of a note's letters and dots. */
+export function noteBox(note: IslandNote, scene: Scene): Box {
+  const halfWidth = noteWidth(note, scene) / 2;
+  return { x: note.x + { start: 1, middle: 0, end: -1 }[note.anchor] * halfWidth, y: note.y, halfWidth, halfHeight: 5 };
+}
+
 /** Whether the islands get notes. Frames fill the sheet, and leave no room for notes between them. */
 function areTold({ list }: Islands, { nodes }: Scene): boolean {
   return list.length > 1 && nodes.every(({ outline }) => outline !== 'frame');
@@ -278,8 +288,7 @@ export function islandNotes(
   // The legend would cover the "no" of "no majority".
   const taken = [...scene.nodes.map(({ box }) => box), ...labels, cornerOf(key, { width, height })].concat(pill ?? []);
   const short = scene.detail !== 'full';
-  const roomOf = ({ island }: IslandCount): number =>
-    short ? NOTE_WIDTH_SHORT[island.majority ? 'majority' : 'none'] : NOTE_WIDTH;
+  const roomOf = (count: IslandCount): number => noteWidth(count, scene);
   const note = (count: IslandCount, x: number, y: number, anchor: IslandNote['anchor']): IslandNote => {
     const room = roomOf(count);
     const [left, right] = anchor === 'start' ? [4, room] : anchor === 'end' ? [room, 4] : [room / 2, room / 2];

@@ -68,7 +68,7 @@ export const texts = {
   'setting.attempts': 'maximum attempts',
   'setting.attemptTimeout': 'timeout per attempt',
   'setting.backOff': 'back-off',
-  'setting.retryBudget': 'retry budget (% of requests; 0: none)',
+  'setting.retryBudget': 'retry budget (%; 0: none)',
   'setting.healthInterval': 'health check interval',
   'setting.unhealthyAfter': 'unhealthy threshold (failed checks)',
   'setting.healthyAfter': 'healthy threshold (passed checks)',

@@ -70,7 +70,7 @@ export const texts = {
   'setting.attempts': '最多尝试次数',
   'setting.attemptTimeout': '每次尝试的超时',
   'setting.backOff': '退避时间',
-  'setting.retryBudget': '重试预算（占请求的 %，0：不限）',
+  'setting.retryBudget': '重试预算（%，0：不限）',
   'setting.healthInterval': '健康检查间隔',
   'setting.unhealthyAfter': '不健康阈值（连续失败次数）',
   'setting.healthyAfter': '健康阈值（连续成功次数）',

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
 import { currentLanguage, translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
-import { rimPoint, textWidth } from '../../layout/geometry.ts';
+import { rimPoint, textWidth, type Box } from '../../layout/geometry.ts';
 import type { Labels } from '../../paint/label-placer.ts';
 import { placeBeside } from '../../paint/labels.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -24,6 +24,9 @@ const CORNER = 7;
 type Told = { readonly node: NodeId; readonly path: string };
 type Arc = { readonly node: NodeId; readonly status: 'doubted' | 'gone'; readonly from: number; readonly part: number };
 type Ring = Arc & { readonly x: number; readonly y: number; readonly radius: number };
+
+/** What the stage has written before this overlay. */
+type Picture = { readonly labels: Labels | null; readonly cutLabels: readonly Box[] };
 
 type Holder = { readonly node: NodeId; readonly gossip: GossipState };
 
@@ -79,7 +82,8 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
 }
 
 /** The rings' counts in words, the largest first, as far as there is room. */
-function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene: Scene, { places, obstacles }: Labels) {
+function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene: Scene, picture: Picture) {
+  const { places, obstacles } = picture.labels!;
   const others = scene.nodes.map(({ box }) => box);
   const counts = rings
     .filter(({ node, from }) => from === 0 && scene.node(node)!.outline !== 'frame')
@@ -89,7 +93,7 @@ function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene:
       const text = translate(`gossip.by.${status}`, { count });
       return { text, node: scene.node(node)!.box, width: textWidth(text, 12), others };
     });
-  const taken = [...obstacles.taken, ...[...places.values()].flatMap(({ box }) => box ?? [])];
+  const taken = [...obstacles.taken, ...picture.cutLabels, ...[...places.values()].flatMap(({ box }) => box ?? [])];
   const boxes = placeBeside(counts, { ...obstacles, boxes: [...others, ...taken] }).map(({ box }) => box);
   return boxes
     .map((box, at) => ({ ...box, text: counts[at]!.text }))
@@ -97,7 +101,7 @@ function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene:
 }
 
 /** Mounts the gossip overlay above the links. */
-export function mountGossip(svg: SVGSVGElement, labels: () => Labels): DrawnLayer {
+export function mountGossip(svg: SVGSVGElement, picture: Picture): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
   const rings = group.append('g');
@@ -115,10 +119,10 @@ export function mountGossip(svg: SVGSVGElement, labels: () => Labels): DrawnLaye
         return path === null ? [] : [{ node, path }];
       });
       const around = ringsOf(scene, holders);
-      const next = JSON.stringify([told, around, currentLanguage()]);
-      if (next === written && labels().places === avoided) return;
+      const next = JSON.stringify([told, around, picture.cutLabels, currentLanguage()]);
+      if (next === written && picture.labels?.places === avoided) return;
       written = next;
-      avoided = labels().places;
+      avoided = picture.labels?.places;
       arrows
         .selectAll<SVGPathElement, Told>('path')
         .data(told, ({ node }) => node)
@@ -135,7 +139,7 @@ export function mountGossip(svg: SVGSVGElement, labels: () => Labels): DrawnLaye
         .attr('r', ({ radius }) => radius);
       rings
         .selectAll('text')
-        .data(labelsAll(scene.detail) ? countsBeside(around, holders, scene, labels()) : [])
+        .data(labelsAll(scene.detail) ? countsBeside(around, holders, scene, picture) : [])
         .join('text')
         .attr('class', 'halo')
         .attr('x', ({ x }) => x)

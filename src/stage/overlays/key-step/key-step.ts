@@ -63,7 +63,9 @@ function shapeLabel(name: string, node: Box, scene: Scene, taken: Taken, room: O
   };
   const nodes = scene.nodes.map(({ box }) => box);
   const near = GAPS.flatMap(around).filter((box) => !isAstray(box, node, nodes));
-  const box = takeBox('cause', near, taken, room) ?? takeBox('cause', FAR_GAPS.flatMap(around), taken, room);
+  let box = takeBox('cause', near, taken, room);
+  // The nearest place comes before the emptiest: far away, a label seems to be about another node.
+  for (const gap of FAR_GAPS) box ??= takeBox('cause', around(gap), taken, room);
   return box
     ? [{ name, box, className: 'cause', way: `M${box.x} ${box.y}L${node.x} ${node.y}`, tip: '', tipAt: '' }]
     : [];
@@ -117,7 +119,7 @@ function letterBox(element: Element): Box {
 /** Where a stage has no room for both, a text gives way to the step's: half of it could be misread. */
 function hideCovered({ all }: Layers, group: SVGGElement): void {
   const boxes = [...group.children].map(letterBox);
-  const texts = [...all.querySelectorAll(':is(.links, .nodes) text, .islandnote')];
+  const texts = [...all.querySelectorAll(':is(.links, .nodes) text, .islandnote > *')];
   const covered = new Set(texts.filter((text) => boxes.some((box) => overlap(box, letterBox(text)) > 0)));
   for (const text of texts) text.toggleAttribute('data-covered', covered.has(text));
 }
@@ -139,7 +141,7 @@ export function mountKeyStep(
   root: HTMLElement,
   layers: Layers,
   { store, player }: Session,
-  picture: Pick<StagePicture, 'labels' | 'controls'>,
+  picture: Pick<StagePicture, 'labels' | 'cutLabels' | 'controls'>,
 ): DrawnLayer {
   // The arrows pass below all labels, and the names lie above the packets.
   const ways = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages').node()!;
@@ -164,13 +166,14 @@ export function mountKeyStep(
       root.classList.toggle('atstep', step !== null);
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
       const taken = [...scene.nodes.map(({ box }) => box), ...picture.controls];
+      const room = { ...obstacles, boxes: [...obstacles.boxes, ...picture.cutLabels] };
       const labels = step?.labels.filter(({ node, event }) => event <= playhead.event && scene.node(node));
       const texts = new Map(labels?.map(({ node, text }) => [node, text[currentLanguage()]]));
       const shapes = [
         ...[...texts]
           .slice(0, REPEATS_MAX)
-          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!.box, scene, taken, obstacles)),
-        ...(hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, obstacles))),
+          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!.box, scene, taken, room)),
+        ...(hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, room))),
       ];
       const described = JSON.stringify(shapes);
       if (described !== drawn.shapes) drawShapes(ways, group, shapes, fontSizeIn(scene));
