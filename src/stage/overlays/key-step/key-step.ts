@@ -11,7 +11,7 @@ import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
-import type { Scene } from '../../scene/scene.ts';
+import type { NodeMark, Scene } from '../../scene/scene.ts';
 import { listHops, type Hop } from './hops.ts';
 import './key-step.css';
 
@@ -54,7 +54,7 @@ function takeBox(name: string, boxes: readonly Box[], taken: Taken, room: Obstac
 }
 
 /** A label around its node, with a line to it. */
-function shapeLabel(name: string, node: Box, scene: Scene, taken: Taken, room: Obstacles): Shape[] {
+function shapeLabel(name: string, { spec, box: node }: NodeMark, scene: Scene, taken: Taken, room: Obstacles): Shape[] {
   const size = sizeOf(name, scene);
   const around = (gap: number): Box[] => {
     const [dx, dy] = [node.halfWidth + size.halfWidth + gap, node.halfHeight + size.halfHeight + gap];
@@ -63,9 +63,9 @@ function shapeLabel(name: string, node: Box, scene: Scene, taken: Taken, room: O
   };
   const nodes = scene.nodes.map(({ box }) => box);
   const near = GAPS.flatMap(around).filter((box) => !isAstray(box, node, nodes));
-  let box = takeBox('cause', near, taken, room);
+  let box = takeBox(spec.id, near, taken, room);
   // The nearest place comes before the emptiest: far away, a label seems to be about another node.
-  for (const gap of FAR_GAPS) box ??= takeBox('cause', around(gap), taken, room);
+  for (const gap of FAR_GAPS) box ??= takeBox(spec.id, around(gap), taken, room);
   return box
     ? [{ name, box, className: 'cause', way: `M${box.x} ${box.y}L${node.x} ${node.y}`, tip: '', tipAt: '' }]
     : [];
@@ -172,7 +172,7 @@ export function mountKeyStep(
       const shapes = [
         ...[...texts]
           .slice(0, REPEATS_MAX)
-          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!.box, scene, taken, room)),
+          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!, scene, taken, room)),
         ...(hops.length > NAMED_MAX ? [] : hops.map((hop) => shapeHop(hop, scene, taken, room))),
       ];
       const described = JSON.stringify(shapes);
