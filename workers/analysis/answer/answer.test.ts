@@ -63,6 +63,19 @@ describe('any action has an answer', () => {
     ]);
   });
 
+  test('a stall that has not reached the deadline is told by the work that still waits', () => {
+    const slow =
+      'parts: { users: { is: clients, rate: 10/s, calls: api, timeout: 30s }, api: { is: service, work: 5ms } }';
+    const { sentences } = answerFile(`${slow}\noverdueAfter: 20s\nuntil: 4s\n`, '{ at: 1s, do: { pause: api } }');
+    expect(sentences.map(({ key }) => key)).toEqual([
+      'answer.instances.none',
+      'answer.work.pending',
+      'answer.work.longest',
+    ]);
+    // Ten requests a second have come for 3 s.
+    expect(Number(sentences[1]!.args['now'])).toBeGreaterThan(20);
+  });
+
   test('a balancer in panic mode says so, and not that all servers are in rotation', () => {
     expect(answerBuiltin('message-refused', { at: 2e9, ...cuts('LB-S1') }).sentences[0]!.key).toBe(
       'answer.balancer.panic',

@@ -16,7 +16,8 @@ function summarise(scenario: Scenario, interventions: AddressedIntervention[], u
   while (kernel.step(until));
   const summary = summaryOf(scenario, kernel, null, { until, events: Infinity, atQuiescence: false });
   const groups = [summary.headline, ...Object.values(summary.groups)];
-  return { ...summary, bad: Math.max(...groups.map(({ failed, overdue }) => failed + overdue)) };
+  const bad = Math.max(...groups.map(({ failed, overdue }) => failed + overdue));
+  return { ...summary, bad, hasFailures: groups.some(({ failed }) => failed > 0) };
 }
 
 /** The scenario without its own faults and cut to a few thousand events, and one node of each kind. */
@@ -40,9 +41,11 @@ test.each(testedScenarios)('$id: the answer to the crash of each kind of node ag
     const changed = summarise(scenario, [{ id: 'crash', at: { time, done: 0, order: 0 }, do: crash }], until);
     const says = (pattern: RegExp): boolean => sentences.some(({ key }) => pattern.test(key));
     const isDown = changed.outages.at(-1)?.to === null;
+    // The summary calls a large backlog overdue before its deadline, and the answer calls it waiting.
+    const tellsBad = says(/work\.worse/) || (!changed.hasFailures && says(/work\.pending/));
     const contradictions = {
       hidesViolation: changed.violations.length > 0 && without.violations.length === 0 && !says(/check\.fails/),
-      hidesFailures: hasWork && without.bad === 0 && changed.bad >= 10 && !says(/work\.worse/),
+      hidesFailures: hasWork && without.bad === 0 && changed.bad >= 10 && !tellsBad,
       hidesOutage: isDown && without.outages.length === 0 && says(/work\.|nothing/) && !says(/outage\.lasts/),
       lacksSentence: sentences.some(({ key }) => !(key in texts || `${key}_one` in texts)),
       inventsOutage: says(/outage\.lasts/) && !isDown,

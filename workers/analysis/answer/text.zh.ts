@@ -82,6 +82,7 @@ export const texts = {
   'answer.work.none': '失败率和时延都没有明显差别：{work}有 {now}/{all} {harm}，原来是 {before}/{allBefore}。',
   'answer.work.not-tested': '{work}有 {now}/{all} {harm}，原来是 {before}/{allBefore}；样本太少，不足以下结论。',
   'answer.work.counts': '{work}有 {now}/{all} {harm}，原来是 {before}/{allBefore}。',
+  'answer.work.pending': '{work}仍在等待的数量从 {before} 变为 <b>{now}</b>。',
   'answer.work.others': '{groups} 也受到影响。',
   'answer.work.idle': '此后没有{work}，测不出对它们的影响。',
   'answer.work.gone': '<b>不再有</b>{work}{harm}，原来有 {before} 个。',

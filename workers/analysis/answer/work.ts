@@ -22,6 +22,8 @@ const formatCount = (count: number): string => formatFigure('', count);
 
 const countInTime = (counts: GroupCounts): number => counts.judged - countBad(counts);
 
+const countPending = ({ offered, judged }: GroupCounts): number => offered - judged;
+
 /** @param isStalled an outage or a long wait is told too, so the counts stand without a verdict */
 function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
@@ -44,6 +46,11 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
       key: 'answer.work.offered',
       args: { now: formatCount(changed.offered), before: formatCount(without.offered) },
     };
+  }
+  // Before its deadline, stalled work is in none of the counts below.
+  if (isStalled && countBad(without) + countBad(changed) === 0 && countPending(changed) > countPending(without)) {
+    const args = { now: formatCount(countPending(changed)), before: formatCount(countPending(without)) };
+    return { key: 'answer.work.pending', args };
   }
   const args = {
     now: formatCount(countHarmed(finding, 'with')),

@@ -52,7 +52,7 @@ export function isUnawaited({ kind, unit }: WorkGroup): boolean {
 
 export const losesFailed = (group: WorkGroup): boolean => isUnawaited(group) && !group.hasDeadLetters;
 
-/** Work that the live metrics call overdue is late here too, however slow the median of an overloaded run is. */
+/** Work beyond the deadline of the live metrics is late here too, however slow the median of an overloaded run is. */
 function lateAfter({ units, overdueAfter, isDeadlineStated }: GroupRecord): Nanoseconds {
   if (isDeadlineStated) return overdueAfter;
   const median = percentile(units.done, 50) ?? Infinity;
