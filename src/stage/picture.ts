@@ -336,7 +336,7 @@ export class StagePicture {
     const onCrack = boxes.find((_box, at) => pills[at]!.box) ?? null;
     const taken = [...[...places.values()].flatMap(({ box }) => box ?? []), ...obstacles.taken, ...boxes];
     const notes = cuts.notesOf(this.appearance.islands, frame, this.splits, scene, size, onCrack, this.key, taken);
-    return [...boxes, ...cuts.drawNotes(this.over.islands, notes, scene, taken)];
+    return [...boxes, ...cuts.drawNotes(this.over.islands, notes, scene, taken, size)];
   }
 
   private drawPackets(frame: Frame, state: SessionState, scene: Scene, labels: Labels): void {

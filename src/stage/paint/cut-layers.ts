@@ -1,9 +1,10 @@
 /** The layers that draw cuts. This module loads with the first visible cut. */
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import { mountCracks, type CrackLayer } from './cracks.ts';
-import { overlap, pointAt, type Box, type Size } from '../layout/geometry.ts';
+import { pointAt, type Box, type Size } from '../layout/geometry.ts';
 import { drawIslands } from './island-notes.ts';
 import type { Pill } from './overlay.ts';
+import { isLegible } from './shortening.ts';
 import type { Scene } from '../scene/scene.ts';
 import { islandNotes, noteBox, ownPart, pillOn, splitter, type IslandNote, type Splits } from '../scene/split.ts';
 import { cutOf } from '../../run/frames/connection.ts';
@@ -22,12 +23,18 @@ export function mountCuts(links: SVGSVGElement): Cuts {
 }
 
 /**
- * Draws the islands' notes. A small stage omits those that have found no place beside the `taken` areas.
+ * Draws the islands' notes. A small stage omits those that have found no place beside the nodes and the `taken` areas.
  * @returns the areas of the drawn notes
  */
-function drawNotes(parent: HTMLElement, notes: readonly IslandNote[], scene: Scene, taken: readonly Box[]): Box[] {
+function drawNotes(
+  parent: HTMLElement,
+  notes: readonly IslandNote[],
+  scene: Scene,
+  taken: readonly Box[],
+  size: Size,
+): Box[] {
   const isSmall = scene.detail !== 'full';
-  const drawn = notes.filter((note) => !isSmall || taken.every((box) => overlap(box, noteBox(note, scene)) === 0));
+  const drawn = notes.filter((note) => !isSmall || isLegible(noteBox(note, scene), scene, taken, size));
   drawIslands(parent, drawn, isSmall);
   return drawn.map((note) => noteBox(note, scene));
 }

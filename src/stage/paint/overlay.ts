@@ -66,7 +66,7 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
     drawPills(list, obstacles) {
       const boxes = [...obstacles.boxes];
       const placed = list.map((pill) => {
-        const width = pill.group.time === null ? 104 : 128;
+        const width = pill.group.time === null ? 72 : 128;
         const box = inside(
           pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }),
           obstacles,

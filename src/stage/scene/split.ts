@@ -168,7 +168,7 @@ const SIDE = 120;
 const PILL = { halfWidth: 75, halfHeight: 13 };
 /** On a small stage the label is above the islands' notes, and only says how to heal. */
 const FOOT_SMALL = 52;
-const PILL_SMALL = { halfWidth: 52, halfHeight: 13 };
+const PILL_SMALL = { halfWidth: 36, halfHeight: 13 };
 
 /**
  * The position of a cut's label on its crack: at the end, or if that is taken, the nearest position that covers least.
@@ -261,7 +261,7 @@ function noteWidth({ island }: IslandCount, { detail }: Scene): number {
 /** The area of a note's letters and dots. */
 export function noteBox(note: IslandNote, scene: Scene): Box {
   const halfWidth = noteWidth(note, scene) / 2;
-  return { x: note.x + { start: 1, middle: 0, end: -1 }[note.anchor] * halfWidth, y: note.y, halfWidth, halfHeight: 5 };
+  return { x: note.x + { start: 1, middle: 0, end: -1 }[note.anchor] * halfWidth, y: note.y, halfWidth, halfHeight: 7 };
 }
 
 /** Whether the islands get notes. Frames fill the sheet, and leave no room for notes between them. */

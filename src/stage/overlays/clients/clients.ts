@@ -50,8 +50,8 @@ function writesOf(workload: Workload): ReadonlyMap<NodeId, readonly Write[]> {
   return writes;
 }
 
-/** Stacks a node's own tags above it, or below it if a control is in the way. */
-function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, controls: readonly Box[]) {
+/** Stacks a node's own tags above it, or below it if they cover less there. */
+function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, taken: readonly Box[]) {
   const own = tags.filter(({ node }) => node === spec.id);
   const stack = (side: -1 | 1) =>
     own.map((tag, at) => ({
@@ -62,8 +62,9 @@ function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, 
       halfWidth: textWidth(tag.text, 11) / 2 + HALF_HEIGHT,
       halfHeight: HALF_HEIGHT,
     }));
-  const above = stack(-1);
-  return above.some((tag) => controls.some((control) => overlap(tag, control) > 0)) ? stack(1) : above;
+  const covered = (side: -1 | 1): number =>
+    stack(side).reduce((sum, tag) => taken.reduce((area, other) => area + overlap(tag, other), sum), 0);
+  return stack(covered(1) < covered(-1) ? 1 : -1);
 }
 
 export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer {
@@ -88,7 +89,11 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
         return [{ node: id, text, className: '' }];
       });
       const all = [...entries, ...clients];
-      const tags = scene.nodes.flatMap((node) => (node.inside ? stackTags(all, node, controls) : []));
+      const tags = scene.nodes
+        .filter(({ inside }) => inside)
+        .flatMap((node) =>
+          stackTags(all, node, [...controls, ...scene.nodes.flatMap((other) => (other === node ? [] : other.box))]),
+        );
       const next = JSON.stringify(tags);
       if (next === written) return;
       written = next;
