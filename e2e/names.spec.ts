@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { builtinScenarios, registry, renamed } from './support/bundle.ts';
+import { takesAllScenarios } from './support/kinds.ts';
 import { button, caption, drawer, network, openGallery, settle, untilOpened } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
@@ -78,7 +79,7 @@ const nodeNames = ['__proto__', 'constructor', 'New York', 'toString', '"{node}"
 const ofEachFamily = [...new Map(builtinScenarios.toReversed().map((one) => [one.family, one])).values()];
 const overTcp = builtinScenarios.find(({ id }) => id === 'message-socket')!;
 
-for (const scenario of new Set([...ofEachFamily, overTcp])) {
+for (const scenario of takesAllScenarios ? builtinScenarios : new Set([...ofEachFamily, overTcp])) {
   test(`${scenario.id} with awkward names shows the inspector and every page of the drawer`, async ({ page }) => {
     const ids = scenario.topology.nodes.map(({ id }) => id);
     const awkward = renamed(scenario, registry, (name, named) =>

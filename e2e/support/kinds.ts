@@ -6,10 +6,12 @@ import { families } from './bundle.ts';
 const protocolsOf = ({ processes }: Scenario): string =>
   [...new Set(processes.map(({ protocol }) => protocol))].toSorted().join();
 
-/** The first scenario with each set of protocols, by family. */
+export const takesAllScenarios = process.env['NETSPLIT_SCENARIOS'] === 'all';
+
+/** The first scenario with each set of protocols, or all, by family. */
 export const kinds = families.map(({ name, scenarios }) => ({
   name,
-  scenarios: [
-    ...new Map(scenarios.toReversed().map((scenario) => [protocolsOf(scenario), scenario])).values(),
-  ].toReversed(),
+  scenarios: takesAllScenarios
+    ? scenarios
+    : [...new Map(scenarios.toReversed().map((scenario) => [protocolsOf(scenario), scenario])).values()].toReversed(),
 }));
