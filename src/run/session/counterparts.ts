@@ -27,13 +27,20 @@ export function counterpartAction(action: Intervention, run: Session, other: Ses
   }
   const moved = retarget(action, [scenarioOf(run), scenarioOf(other)]);
   if ('node' in moved && isOnlyIn(run, other, 'nodes', moved.node)) return null;
-  return linksOf(moved).some((link) => isOnlyIn(run, other, 'links', link)) ? null : moved;
+  return onLinks(moved, (link) => !isOnlyIn(run, other, 'links', link));
 }
 
-function linksOf(action: Intervention): readonly unknown[] {
-  if (action.kind === 'partition') return action.cuts.map(({ link }) => link);
-  if (action.kind === 'heal') return action.links;
-  return 'link' in action ? [action.link] : [];
+/** The action on those of its links that both runs have; null if there are none. */
+function onLinks(action: Intervention, isShared: (link: unknown) => boolean): Intervention | null {
+  if (action.kind === 'partition') {
+    const cuts = action.cuts.filter(({ link }) => isShared(link));
+    return cuts.length > 0 ? { ...action, cuts } : null;
+  }
+  if (action.kind === 'heal') {
+    const links = action.links.filter(isShared);
+    return links.length > 0 ? { ...action, links } : null;
+  }
+  return 'link' in action && !isShared(action.link) ? null : action;
 }
 
 export function counterpartSelection(selection: Selection | null, run: Session, other: Session): Selection | null {
