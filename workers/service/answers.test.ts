@@ -123,7 +123,7 @@ test('of two questions about a run the later is answered, also if the earlier ta
   expect(answers.map(valueOf)).toMatchObject([null, { without: null }]);
 });
 
-test('a change of the mean delay that is within chance is not among the figures', async () => {
+test('a change of the mean delay that is within chance is shown, with that doubt', async () => {
   const simulator = createSimulator(catalog);
   const { run } = valueOf(await simulator.open({ scenario: 'system-checkout' }));
   const at = { time: 8000 * MILLISECOND, done: 0, order: 0 };
@@ -131,5 +131,5 @@ test('a change of the mean delay that is within chance is not among the figures'
   const { branch } = valueOf(await simulator.branch(run, 0, { kind: 'add', at, do: join }));
   const { sentences, figures } = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
   await simulator.close(run);
-  expect([sentences.at(-1)!.key, figures]).toEqual(['answer.work.none', []]);
+  expect([sentences.at(-1)!.key, figures]).toMatchObject(['answer.work.chance', [{ name: 'delayMeanMs' }]]);
 });

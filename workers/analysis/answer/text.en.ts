@@ -87,6 +87,7 @@ export const texts = {
     '{now} of {all} {work} {harm}, against {before} of {allBefore}: too few for a clear result.',
   'answer.work.counts': '{now} of {all} {work} {harm}, against {before} of {allBefore}.',
   'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
+  'answer.work.chance': 'The mean delay differs, but in a run this short that may be chance.',
   'answer.work.others': 'Also affected: {groups}.',
   'answer.work.idle': 'There are no {work} from then on, so the effect on them is not tested.',
   'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',

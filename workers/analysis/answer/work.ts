@@ -47,6 +47,11 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
       args: { now: formatCount(changed.offered), before: formatCount(without.offered) },
     };
   }
+  return tellCounts(finding, isStalled);
+}
+
+function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
+  const { kind, size, without, with: changed } = finding;
   // Before its deadline, stalled work is in none of the counts below.
   if (isStalled && countBad(without) + countBad(changed) === 0 && countPending(changed) > countPending(without)) {
     const args = { now: formatCount(countPending(changed)), before: formatCount(countPending(without)) };
@@ -92,8 +97,14 @@ function chooseUnclear(findings: readonly Finding[]): Finding[] {
   return ['none', 'not-tested'].flatMap((kind) => sorted.find((finding) => finding.kind === kind) ?? []);
 }
 
-/** A mean delay says nothing if it was found to be chance, or is that of the few units that get through an outage. */
-function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
+/** The mean delays differ notably, but not beyond chance: the change may be real, and the run too short. */
+function hasUnclearDelay({ size, without: { delayMeanMs: before }, with: { delayMeanMs: now } }: Finding): boolean {
+  return size === 0 && !!before && !!now && isNotable(before, now);
+}
+
+/** The delay of the few units that get through an outage says nothing, so no mean stands beside bad work. */
+function listFigures(finding: Finding): ComparedFigure[] {
+  const { kind, without, with: now } = finding;
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
@@ -106,9 +117,7 @@ function listFigures({ kind, without, with: now }: Finding): ComparedFigure[] {
     },
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
-  const showsDelay =
-    kind === 'slower' ||
-    (kind === 'not-tested' && !!delay.without && !!delay.with && isNotable(delay.without, delay.with));
+  const showsDelay = kind === 'slower' || hasUnclearDelay(finding);
   return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 
@@ -155,8 +164,10 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
     ...sentenceOf(finding, stall.length > 0),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },
   }));
+  const mayBeChance = sentences[0]?.key === 'answer.work.none' && hasUnclearDelay(told[0]!);
+  const doubt = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
   return {
-    sentences: [...sentences, ...stall, ...tellOthers(told, findings)],
+    sentences: [...sentences, ...doubt, ...stall, ...tellOthers(told, findings)],
     figures: told[0] ? listFigures(told[0]) : [],
   };
 }
