@@ -92,7 +92,7 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
   appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
-  const chips = { x: 80, y: 24, halfWidth: 72, halfHeight: 15 };
+  const chips = { x: size.width / 5, y: 24, halfWidth: size.width / 5, halfHeight: 20 };
   const tools = { x: size.width - 96, y: 30, halfWidth: 88, halfHeight: 22 };
   const covered = [chips, tools, ...(lanes?.covered(scene) ?? [])];
   return { scene, named: appearance.named, labels: labelPlacer(appearance)(scene, 0, size, covered, []) };

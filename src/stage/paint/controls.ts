@@ -1,6 +1,6 @@
 import type { Box } from '../layout/geometry.ts';
 
-const CONTROLS = '.tools, .chips > *, .stagestate > :not(.chips)';
+const CONTROLS = '.tools, .chips > :not(dialog), .stagestate > :not(.chips)';
 
 /** Reports the areas of a drawing that the controls in `parent` cover, until the returned function is called. */
 export function watchControls(
@@ -15,11 +15,15 @@ export function watchControls(
       const { x, y, width, height } = control.getBoundingClientRect();
       return { x: x - left + width / 2, y: y - top + height / 2, halfWidth: width / 2, halfHeight: height / 2 };
     };
-    measured(controls().map(boxOf));
+    measured(
+      controls()
+        .map(boxOf)
+        .filter(({ halfWidth }) => halfWidth > 0),
+    );
   });
   const observeAll = (): void => {
     sizes.disconnect();
-    for (const element of [drawing, ...controls()]) sizes.observe(element);
+    for (const element of [drawing, ...parent.children, ...controls()]) sizes.observe(element);
   };
   // Chips come and go as a run plays.
   const children = new MutationObserver(observeAll);

@@ -58,7 +58,7 @@ export function labelPlacer(
     }
     const roomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
     const priced = roomy && scene.links.length <= PRICED_MAX ? pricesOf(scene, appearance) : [];
-    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(block.painter.measure(text, block)).join()}:${Math.ceil(block.painter.measure(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${placesKey(scene, appearance)}|${taken.map(({ x, y }) => `${x} ${y}`).join()}`;
+    const nextKey = `${version}|${appearance.selectedNode ?? ''}|${lettering?.shortened.size ? appearance.named.join() : ''}|${size.width}|${size.height}|${[...words].map(([id, { text, value, block }]) => (block ? `${id}:${Object.values(block.painter.measure(text, block)).join()}:${Math.ceil(block.painter.measure(text, { ...block, isTight: true }).width / 14)}` : `${id}:${text.length}:${value.length}`)).join()}|${priced.map(({ text, strong }) => text + String(strong)).join()}|${cracksKey(scene, appearance)}|${placesKey(scene, appearance)}|${taken.map(({ x, y, halfWidth }) => `${x} ${y} ${halfWidth}`).join()}`;
     if (lettering && nextKey === key) return { ...lettering, words: shortenAll(scene, words, lettering.shortened) };
     key = nextKey;
     lettering = write(scene, appearance, words, priced, { ...size, taken }, cracked);

@@ -1,7 +1,7 @@
 /**
  * Clients that exist only as a scenario's workload: a tag on the server to which each writes. It quotes the latest write
  * only if that server leads and has appended it, so a refused write never looks accepted. The log entry that the
- * question is about has such a tag too, nearer to the server.
+ * question is about has such a tag too, where the nodes have their full size.
  */
 import { select } from 'd3-selection';
 import type { Scenario } from '../../../../workers/core/model/scenario.ts';
@@ -90,7 +90,7 @@ export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer
       });
       const all = [...entries, ...clients];
       const tags = scene.nodes
-        .filter(({ inside }) => inside)
+        .filter(({ inside, spec }) => inside && all.some(({ node }) => node === spec.id))
         .flatMap((node) =>
           stackTags(all, node, [...controls, ...scene.nodes.flatMap((other) => (other === node ? [] : other.box))]),
         );
