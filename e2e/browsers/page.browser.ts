@@ -77,3 +77,10 @@ for (const { name, scenarios } of families) {
     await advance(tab, async () => clickButton(tab, 'Play'));
   });
 }
+
+test('a scenario plays as it opens', async ({ tab, site }) => {
+  await load(tab, `${site}#/raft-election?paused`);
+  const opening = await playhead(tab);
+  await load(tab, `${site}#/raft-election`);
+  await expect.poll(async () => playhead(tab)).toBeGreaterThan(opening);
+});
