@@ -50,7 +50,7 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 
 const commandLineOutputs = `## What \`--json\` prints
 
-One JSON document. Virtual times are whole nanoseconds. \`--merge\` warns if shards name different \`versions\` of Netsplit.
+One JSON document and nothing else. Virtual times are whole nanoseconds. \`--merge\` warns on standard error if shards name different \`versions\` of Netsplit.
 
 | command | fields |
 | --- | --- |

@@ -137,7 +137,8 @@ function shareEvents(
     (action.set['draining'].includes(node) ? Boolean(draining.add(action.node)) : draining.delete(action.node));
   const all = [...scripted, ...others];
   // A new instance can replace the crashed ones of its part, but only where its region still runs.
-  const servers = serversIn(region, scenario);
+  const staying = listStaying(moment).map(({ id }) => id);
+  const servers = serversIn(region, scenario).filter((server) => staying.includes(server));
   const isRegionDown = servers.length > 0 && servers.every((server) => lastingCrash(server, moment));
   const crash = isRegionDown && lastingCrash(node, { ...moment, interventions: all });
   return all.flatMap(({ at, do: action }): FollowUp[] => {

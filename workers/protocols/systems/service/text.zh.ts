@@ -215,6 +215,6 @@ export const texts = {
   'metric.deadLetters': '出错后转入死信队列的消息',
   'metric.messagesSkipped': '出错后跳过的消息',
   'metric.cacheHitRatio': '缓存命中率',
-  'metric.bottleneckPercent': '近 60 秒最忙节点（%）',
+  'metric.bottleneckPercent': '最忙节点 60 秒利用率（%）',
   'metric.bottleneckPercent.how': '运行中最忙节点的利用率，至多统计最近 60 秒。',
 } as const satisfies Translation<typeof english>;
