@@ -82,8 +82,11 @@ const overTcp = builtinScenarios.find(({ id }) => id === 'message-socket')!;
 for (const scenario of takesAllScenarios ? builtinScenarios : new Set([...ofEachFamily, overTcp])) {
   test(`${scenario.id} with awkward names shows the inspector and every page of the drawer`, async ({ page }) => {
     const ids = scenario.topology.nodes.map(({ id }) => id);
+    // The number in a node's name is its place on Chord's ring, which no two may share.
+    const keepsNumber = scenario.processes.some(({ protocol }) => protocol === 'chord');
+    const newNames = nodeNames.map((name, at) => (keepsNumber ? `${name} ${ids[at]}` : name));
     const awkward = renamed(scenario, registry, (name, named) =>
-      named === 'node' ? (nodeNames[ids.indexOf(name)] ?? name) : name,
+      named === 'node' ? (newNames[ids.indexOf(name)] ?? name) : name,
     );
     await openGallery(page);
     const chooser = page.waitForEvent('filechooser');
