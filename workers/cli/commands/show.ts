@@ -57,11 +57,13 @@ export async function show(
   // Parsed again, so that the keys are in the order of the schema.
   const scenario = readScenario(deployment ? withDeployment(fitted, deployment, registry) : fitted, registry);
   const limits = deployment ? warningsOf(deployment, registry).filter(({ key }) => key === 'warning.import-limit') : [];
+  // Before any output, since the warnings run the scenario's code, which may fail.
+  const warnings = [...warningsOf(scenario, registry), ...limits];
   const source = short && shortened(scenario, registry);
   const yaml = source && !json && writeShort(source);
   // Escaping would change an unquoted YAML string, so such output is JSON, which is valid YAML too.
   await terminal.write(yaml && printable(yaml) === yaml ? yaml : jsonText(source?.document ?? scenario));
   // Last, because the model would push them off the screen.
-  printFindings(predict(scenario.source?.document), [...warningsOf(scenario, registry), ...limits], terminal);
+  printFindings(predict(scenario.source?.document), warnings, terminal);
   return 0;
 }
