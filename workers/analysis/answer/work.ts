@@ -165,7 +165,7 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },
   }));
   const mayBeChance = sentences[0]?.key === 'answer.work.none' && hasUnclearDelay(told[0]!);
-  const doubt = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
+  const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
   return {
     sentences: [...sentences, ...doubt, ...stall, ...tellOthers(told, findings)],
     figures: told[0] ? listFigures(told[0]) : [],
