@@ -42,7 +42,7 @@ export type Labels = {
 /** The stage's size, and the areas in which no text can be read. */
 type Room = Size & { readonly taken: readonly Box[] };
 
-/** Places the labels again when they or their marks have changed: never in `taken` areas, and in `cracked` ones last. */
+/** Places the labels again when they or their marks have changed. They avoid the `taken` and the `cracked` areas. */
 export function labelPlacer(
   appearance: Appearance,
 ): (scene: Scene, version: number, size: Size, taken: readonly Box[], cracked: readonly Box[]) => Labels {
