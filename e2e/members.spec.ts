@@ -138,10 +138,11 @@ test('beside the run without a join, only the new instance is removed, and the n
   await press(page, 'See both side by side');
   await goTo(page, '2s');
   await pressFor(page, 'api-4', 'Remove');
+  await expect(alertSaying(page, 'Left out of run A: Remove api-4.')).toBeVisible();
   await goTo(page, '3s');
   await expect(node(page, 'api-4')).toHaveCount(0);
   await press(page, 'Add a server');
-  for (const id of ['api-4', 'api-5']) await expect(node(page, id)).toHaveCount(1);
+  await expect(node(page, 'api-5')).toHaveCount(2);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Busiest node, last 60 s');
 });
 

@@ -6,6 +6,8 @@ export const texts = {
   'beside.value': '{setting}: {value}',
   'beside.same': 'Both runs get the same requests.',
   'beside.closed': 'Clients wait for answers, so the runs get different requests.',
+  'beside.left-out': 'Left out of run {run}: {actions}.',
+  'beside.other-nodes': 'The two runs do not have the same nodes.',
   'seeds.progress': 'Repeating both with other seeds: {done} of {all}',
   'seeds.mean': 'Mean of {all} seeds',
   'seeds.group.badShare': 'Share of {work} that {harm}',

@@ -5,6 +5,8 @@ export const texts = {
   'beside.value': '{setting}：{value}',
   'beside.same': '两次运行在相同时刻收到相同的请求。',
   'beside.closed': '客户端等到答复才再发，两次运行收到的请求不同。',
+  'beside.left-out': '运行 {run} 没有执行：{actions}。',
+  'beside.other-nodes': '两次运行的节点不完全相同。',
   'seeds.progress': '正在换用其他种子重复运行：{done} / {all}',
   'seeds.mean': '{all} 个种子的平均值',
   'seeds.group.badShare': '{work}{harm}的比例',

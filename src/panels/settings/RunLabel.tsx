@@ -7,7 +7,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { retarget } from '../../../workers/core/model/retarget.ts';
+import { momentOf, sharedName } from '../../run/session/counterparts.ts';
 import { useSettingsKey } from '../controls/useSettings.ts';
 import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
@@ -19,10 +19,12 @@ export function ownActions(session: Session, other: Session): readonly Intervent
     const { branches, branch } = store.getState();
     return findBranch(branches, branch)?.interventions;
   });
-  const designs = [other.store.getState().info.scenario, session.store.getState().info.scenario] as const;
-  const known = new Set(others.map(({ at, do: action }) => JSON.stringify([at.time, retarget(action, designs)])));
+  const [here, there] = [momentOf(session, Infinity), momentOf(other, Infinity)];
+  const known = new Set(others.map(({ at, do: action }) => at.time + sharedName(action, there, here)));
   return own
-    .filter(({ at, do: action }) => action.kind !== 'configure' && !known.has(JSON.stringify([at.time, action])))
+    .filter(
+      ({ at, do: action }) => action.kind !== 'configure' && !known.has(at.time + sharedName(action, here, there)),
+    )
     .map((intervention) => intervention.do);
 }
 

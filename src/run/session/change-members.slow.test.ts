@@ -13,7 +13,7 @@ import { scenarioOfBranch } from '../state/branch-scenario.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import { connectToWorker } from '../worker/client.ts';
-import { counterpartAction } from './counterparts.ts';
+import { counterpartAction, momentOf } from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import { createPair } from './pair.ts';
 
@@ -151,12 +151,12 @@ test.each<[string, number, Intervention[], JsonObject[]]>([
   ['skips the removal of an instance that it lacks', 2, [remove('api-3')], []],
   ['removes those of the instances that it has', 2, [remove('api-2', 'api-3')], [{ node: 'api-2' }]],
   ['removes its first instance under its own name', 1, [add('api'), remove('api-1')], [{ node: 'api' }]],
-  ['skips the crash of a new instance that it lacks', 2, [add('api'), { kind: 'crash', node: 'api-4' }], []],
+  ['skips the crash of an instance that it lacks', 2, [add('api'), { kind: 'crash', node: 'api-3' }], []],
   [
     'shares the crash of an instance that it has gained',
     2,
-    [add('api'), { kind: 'crash', node: 'api-3' }],
-    [{ node: 'api-3' }],
+    [add('api'), { kind: 'crash', node: 'api-4' }],
+    [{ node: 'api-4' }],
   ],
 ])('side by side, the run with fewer instances %s', async (_title, count, actions, expected) => {
   const pause = { kind: 'pause', node: 'users' } as const;
@@ -181,6 +181,8 @@ test('a run without the new instance shares the rest of a partition, and of its 
     { kind: 'partition', cuts: nodes.map((node) => ({ link: linkOf(node)! })) },
     { kind: 'heal', links: nodes.map((node) => linkOf(node)!) },
   ];
-  const shared = actionsOn('api-1', 'api-4').map((action) => counterpartAction(action, grown, original));
+  const shared = actionsOn('api-1', 'api-4').map((action) =>
+    counterpartAction(action, momentOf(grown), momentOf(original)),
+  );
   expect(shared).toEqual(actionsOn('api-1'));
 });

@@ -6,12 +6,21 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Result, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { retarget } from '../../../workers/core/model/retarget.ts';
+import { changesIn } from '../../../workers/core/model/members.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
+import { listLastAction, listLastSteps } from '../state/act-together.ts';
 import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
-import { counterpartAction, counterpartSelection, scenarioOf } from './counterparts.ts';
+import {
+  actionsOnRest,
+  counterpartAction,
+  counterpartSelection,
+  momentOf,
+  numberedForBoth,
+  scenarioOf,
+  sharedName,
+} from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import type { OpenSession, PairDelegate } from './session.ts';
 import type { Source } from '../state/source.ts';
@@ -105,15 +114,21 @@ export class Pair implements PairDelegate {
     const [first, second] = this.runs;
     const { branches, branch } = first.store.getState();
     const root = sourceBranch(branches, branch)?.branch ?? 0;
-    for (const { branch: made, edit } of branchWithAncestors(branches, branch).reverse()) {
+    const leftOut: Intervention[] = [];
+    for (const { branch: made, parent, edit } of branchWithAncestors(branches, branch).reverse()) {
       // Skip edits of the initial network: the second run was opened with the edited scenario.
       if (edit === null || edit.kind === 'draw' || made < root) continue;
       const number = ++this.actions;
       this.made.get(first)?.set(made, number);
       if (edit.kind === 'add' && (await appliesToOneRun(edit.do, scenarioOf(first)))) continue;
-      const stop = await second.history.edit(edit);
+      const repeated =
+        edit.kind === 'add' && !('packet' in edit.do) ? await this.counterpartEdit(first, edit, parent!) : edit;
+      const stop = repeated && (await second.history.edit({ ...repeated, ...(edit.id && { id: edit.id }) }));
       if (stop) this.made.get(second)?.set(stop.branch, number);
+      await this.hitRest(first, made);
+      leftOut.push(...this.listLeftOut(first, made));
     }
+    await this.tell(first, leftOut);
     this.earlier = this.actions;
     this.join();
   }
@@ -125,11 +140,11 @@ export class Pair implements PairDelegate {
   recognise(): void {
     const numbers = new Map<string, number>();
     for (const run of this.runs) {
-      const inFirst = (action: Intervention) => retarget(action, [scenarioOf(run), scenarioOf(this.runs[0])]);
+      const moments = [momentOf(run, Infinity), momentOf(this.other(run), Infinity)] as const;
       const times = new Map<string, number>();
       for (const { branch, edit } of run.store.getState().branches) {
         if (edit === null) continue;
-        const action = edit.kind === 'add' ? JSON.stringify([edit.at, inFirst(edit.do)]) : JSON.stringify(edit);
+        const action = edit.kind === 'add' ? edit.at.time + sharedName(edit.do, ...moments) : JSON.stringify(edit);
         const time = (times.get(action) ?? 0) + 1;
         times.set(action, time);
         const name = `${time} ${action}`;
@@ -163,9 +178,11 @@ export class Pair implements PairDelegate {
     return run === this.runs[0] ? this.runs[1] : this.runs[0];
   }
 
-  async act(run: OpenSession, action: Intervention): Promise<void> {
+  async act(run: OpenSession, asked: Intervention): Promise<void> {
+    const action = numberedForBoth(asked, this.runs);
     const counterpart = await this.counterpartAction(run, action);
     await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
+    await this.tellOfLastAction(run);
   }
 
   async edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void> {
@@ -173,6 +190,9 @@ export class Pair implements PairDelegate {
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
     );
+    if (alone) return;
+    await this.tellOfLastAction(run);
+    this.go([[this.other(run), await this.hitRest(run, run.store.getState().branch)]]);
   }
 
   /** Undoes the latest action, in every run that has the action. */
@@ -195,7 +215,9 @@ export class Pair implements PairDelegate {
     // An edit of the network from before the comparison cannot be undone: the second run began with it.
     if (this.runs.some((run) => isDrawnBefore(run.store.getState(), this.made.get(run)))) return [];
     const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().branch) ?? 0);
-    return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
+    // An action of several steps may have more of them in one run.
+    const starts = this.runs.map((run) => this.firstStepOf(run));
+    return this.runs.filter((_run, at) => numbers[at]! >= Math.max(...starts));
   }
 
   /** The runs that the latest action of this comparison has hit. None if it changed a setting that is compared. */
@@ -247,6 +269,44 @@ export class Pair implements PairDelegate {
     this.go(turned.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
   }
 
+  /** Completes in the other run a crash or restart of a whole part or region. */
+  private async hitRest(run: OpenSession, branch: BranchId): Promise<Stop | null> {
+    const [other, { branches }] = [this.other(run), run.store.getState()];
+    const { forkTime } = findBranch(branches, branch)!;
+    const moments = [momentOf(run, forkTime, branch), momentOf(other, forkTime)] as const;
+    let stop = null;
+    for (const action of actionsOnRest(listLastAction({ branches, branch }), ...moments)) {
+      const continuation = this.continuationBeside(run, branch);
+      stop = continuation ? await other.history.edit({ kind: 'add', do: action, ...continuation }) : null;
+      if (stop) this.made.get(other)?.set(stop.branch, this.actions);
+    }
+    return stop;
+  }
+
+  /** What the other run did not get of the step that made `branch`. Settings and packets differ anyway. */
+  private listLeftOut(run: OpenSession, branch: BranchId): readonly Intervention[] {
+    const { edit, parent } = findBranch(run.store.getState().branches, branch)!;
+    if (edit?.kind !== 'add' || edit.do.kind === 'configure' || 'packet' in edit.do) return [];
+    const other = this.other(run);
+    if (![...this.made.get(other)!.values()].includes(this.numberOf(run, branch)!)) return [edit.do];
+    const moments = [momentOf(run, edit.at.time, parent!), momentOf(other, edit.at.time)] as const;
+    return changesIn(edit.do).filter((each) => each.kind === 'remove-node' && !counterpartAction(each, ...moments));
+  }
+
+  private async tellOfLastAction(lead: OpenSession): Promise<void> {
+    const hasActed = (run: OpenSession) => this.numberOf(run, run.store.getState().branch) === this.actions;
+    const run = [lead, this.other(lead)].find(hasActed);
+    if (!run) return;
+    const leftOut = listLastSteps(run.store.getState()).flatMap(({ branch }) => this.listLeftOut(run, branch));
+    await this.tell(run, leftOut);
+  }
+
+  private async tell(run: OpenSession, leftOut: readonly Intervention[]): Promise<void> {
+    if (leftOut.length === 0) return;
+    const { tellLeftOut } = await importWithRetry(() => import('./left-out.ts'));
+    tellLeftOut(leftOut, run, this.runs, this.store.getState().focused);
+  }
+
   /**
    * Moves both runs to their new targets. A run without a target stays where it is if its time matches the other run's.
    */
@@ -286,6 +346,10 @@ export class Pair implements PairDelegate {
     return line.filter((number) => number !== undefined && others.has(number)).join(' ');
   }
 
+  private firstStepOf(run: OpenSession, branch = run.store.getState().branch): number {
+    return this.numberOf(run, listLastSteps({ ...run.store.getState(), branch })[0]!.branch) ?? 0;
+  }
+
   private numberOf(run: OpenSession, branch: BranchId): number | undefined {
     return this.made.get(run)?.get(branch);
   }
@@ -294,17 +358,18 @@ export class Pair implements PairDelegate {
    * The action to repeat in the other run. Null if the action changes a setting in which the runs may differ, or
    * its target has no counterpart in the other run.
    */
-  private async counterpartAction(run: OpenSession, action: Intervention): Promise<Intervention | null> {
-    return (await appliesToOneRun(action, scenarioOf(run))) ? null : counterpartAction(action, run, this.other(run));
+  private async counterpartAction(run: OpenSession, action: Intervention, time?: number, branch?: BranchId) {
+    if (await appliesToOneRun(action, scenarioOf(run))) return null;
+    return counterpartAction(action, momentOf(run, time, branch), momentOf(this.other(run), time));
   }
 
-  private async counterpartEdit(run: OpenSession, edit: BranchEdit): Promise<BranchEdit | null> {
+  private async counterpartEdit(run: OpenSession, edit: BranchEdit, parent?: BranchId): Promise<BranchEdit | null> {
     if (edit.kind === 'draw') return edit;
     if (edit.kind !== 'remove') {
-      const action = await this.counterpartAction(run, edit.do);
+      const action = await this.counterpartAction(run, edit.do, edit.kind === 'add' ? edit.at.time : undefined, parent);
       if (!action) return null;
       if (edit.kind === 'add') {
-        return { kind: 'add', at: edit.at, do: action, ...(edit.continues && this.continuationIn(this.other(run))) };
+        return { kind: 'add', at: edit.at, do: action, ...(edit.continues && this.continuationBeside(run, parent)) };
       }
     }
     const id = this.counterpartId(run, edit.id);
@@ -312,9 +377,10 @@ export class Pair implements PairDelegate {
   }
 
   /** The rest of an action follows its first part, whose address differs between the runs. */
-  private continuationIn({ store }: OpenSession) {
+  private continuationBeside(run: OpenSession, branch?: BranchId) {
+    const { store } = this.other(run);
     const last = findBranch(store.getState().branches, store.getState().branch)?.edit;
-    const hasFirstPart = last?.kind === 'add' && this.lastDone().length > 1;
+    const hasFirstPart = last?.kind === 'add' && this.firstStepOf(this.other(run)) >= this.firstStepOf(run, branch);
     return hasFirstPart && ({ at: { ...last.at, order: last.at.order + 1 }, continues: true } as const);
   }
 

@@ -74,9 +74,17 @@ function retargetLink(link: LinkId, designs: Designs): LinkId {
   return to.topology.links.find((each) => areSameEnds(each.ends, ends))?.id ?? link;
 }
 
-function linksBetween(parts: readonly string[], scenario: Scenario): LinkId[] {
-  const partsAt = ({ ends }: LinkSpec): string[] => ends.map((end) => partOfInstance(end, scenario));
-  return scenario.topology.links.filter((link) => areSameEnds(partsAt(link), parts)).map(({ id }) => id);
+/** What a link connects, by the other design's names: two parts, a part and an instance, and perhaps two regions. */
+function bordersOf({ ends }: LinkSpec, designs: Designs): string[] {
+  const [a, b] = ends.map((end) => ({
+    node: `node ${retargetNode(end, designs)}`,
+    part: `part ${retargetPart(partOfInstance(end, designs[0]), designs) ?? end}`,
+    region: designs[0].topology.nodes.find(({ id }) => id === end)?.region,
+  }));
+  const between = (own: keyof NonNullable<typeof a>, far = own) =>
+    JSON.stringify([a![own] ?? '', b![far] ?? ''].sort());
+  const ofRegions = a!.region === b!.region ? [] : [between('region')];
+  return [between('part'), between('node', 'part'), between('part', 'node'), ...ofRegions];
 }
 
 function retargetFields<Target extends JsonObject>(target: Target, designs: Designs): Target {
@@ -87,33 +95,31 @@ function retargetFields<Target extends JsonObject>(target: Target, designs: Desi
   return { ...target, ...Object.fromEntries(entries) };
 }
 
-/** Two parts that were cut off from each other stay so, however many instances they have now. */
+/** A border whose links were all cut stays closed, however many instances stand at it now. */
 function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
   const [from, to] = designs;
   const severed = new Set(cuts.flatMap((cut) => (cut.from === undefined ? cut.link : [])));
-  // Many cuts lie between the same two parts, whose links are searched only once.
-  const isWhole = new Map<string, boolean>();
+  const intact = from.topology.links.filter(({ id }) => !severed.has(id));
+  // Many cuts lie on the same border, whose links are searched only once.
+  const settled = new Set(intact.flatMap((link) => bordersOf(link, designs)));
+  const links = to.topology.links.map((link) => ({ id: link.id, borders: bordersOf(link, [to, to]) }));
   const moved = cuts.flatMap((cut) => {
-    const parts = findLink(cut.link, from)?.ends.map((end) => partOfInstance(end, from)) ?? [];
-    const pair = JSON.stringify(parts);
-    if (isWhole.get(pair)) return [];
-    if (!isWhole.has(pair)) {
-      isWhole.set(
-        pair,
-        linksBetween(parts, from).every((link) => severed.has(link)),
-      );
-    }
-    if (!isWhole.get(pair)) return retargetFields(cut, designs);
-    const renamed = parts.map((part) => retargetPart(part, designs) ?? part);
-    return linksBetween(renamed, to).map((link) => ({ ...cut, link }));
+    const [link, own] = [findLink(cut.link, from), retargetFields(cut, designs)];
+    if (!link) return own;
+    const closed = bordersOf(link, designs).filter((border) => !settled.has(border) && settled.add(border));
+    const across = closed.flatMap((border) => links.filter(({ borders }) => borders.includes(border)));
+    return [...across.map(({ id }) => ({ ...cut, link: id })), ...(findLink(own.link, to) ? [own] : [])];
   });
-  const left = new Map(moved.filter(({ link }) => findLink(link, to)).map((cut) => [cut.link, cut]));
+  const left = new Map(moved.map((cut) => [cut.link, cut]));
   return left.size > 0 ? [...left.values()] : cuts.map((cut) => retargetFields(cut, designs));
 }
 
+const outlineOf = (scenario: Scenario) =>
+  scenario.source?.document['parts'] ? [partsOf(scenario), scenario.topology.nodes.map(({ id }) => id)] : null;
+
 /** An action on one design, as an action on the other. A target that is gone keeps its id, so validation finds it. */
 export function retarget(action: Intervention, designs: Designs): Intervention {
-  if (isSameJson(partsOf(designs[0]), partsOf(designs[1]))) return action;
+  if (isSameJson(outlineOf(designs[0]), outlineOf(designs[1]))) return action;
   if (action.kind === 'partition') return { ...action, cuts: retargetCuts(action.cuts, designs) };
   if (action.kind !== 'heal') return retargetFields(action, designs);
   const cuts = action.links.map((link) => ({ link }));
