@@ -257,6 +257,11 @@ export function overlap(a: Box, b: Box): number {
   return width > 0 && height > 0 ? width * height : 0;
 }
 
+/** The sum of the areas that a rectangle shares with others (px²). */
+export function totalOverlap(box: Box, others: readonly Box[]): number {
+  return others.reduce((sum, other) => sum + overlap(box, other), 0);
+}
+
 /** How much of the segment a–b lies in a rectangle (px), by clipping it (Liang–Barsky). */
 export function lengthInside(box: Box, a: Point, b: Point): number {
   let start = 0;

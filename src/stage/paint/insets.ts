@@ -27,6 +27,11 @@ export function isCramped({ width, height }: Size): boolean {
   return height < SHORT_HEIGHT && width < 4 * BLOCK_ROOM;
 }
 
+/** Whether a stage, such as each of two on a phone, is so low that a network needs its whole width. */
+export function isLow({ height }: Size): boolean {
+  return height < PHONE_HEIGHT;
+}
+
 export function hasRegions({ nodes }: Scene): boolean {
   return nodes.some(({ spec }) => spec.region !== undefined);
 }

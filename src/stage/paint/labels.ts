@@ -1,7 +1,7 @@
 import {
   distance,
   lengthInside,
-  overlap,
+  totalOverlap,
   pointAt,
   type Box,
   type Curve,
@@ -23,8 +23,7 @@ const BASELINE = 4;
 
 /** The penalty of a rectangle as a label's position: for the obstacles it covers, and for leaving the stage. */
 function badness(box: Box, { boxes, segments, width, height }: Obstacles): number {
-  let bad = 0;
-  for (const other of boxes) bad += overlap(box, other) * 0.8;
+  let bad = totalOverlap(box, boxes) * 0.8;
   // A link through several lines of text, such as a log, is worse than one through a single word.
   const lines = Math.max(1, (2 * box.halfHeight) / LINE);
   for (const [a, b] of segments) bad += lengthInside(box, a, b) * lines;
@@ -189,7 +188,7 @@ export function placeAround(
   ];
   const all = [...around(away), ...around(1.7 * away)];
   // The box is opaque, so covering many links is better than covering one node.
-  const covered = all.map((box) => obstacles.boxes.reduce((sum, other) => sum + overlap(box, other), 0));
+  const covered = all.map((box) => totalOverlap(box, obstacles.boxes));
   const least = Math.min(...covered);
   return best(
     all.filter((_box, at) => covered[at] === least),

@@ -7,7 +7,7 @@ import {
   anyOverlap,
   crossing,
   distance,
-  overlap,
+  totalOverlap,
   pointAt,
   type Box,
   type Point,
@@ -176,7 +176,7 @@ const PILL_SMALL = { halfWidth: 36, halfHeight: 13 };
  */
 export function pillOn(crack: SheetCrack, size: Size, small = false, taken: readonly Box[] = [], near?: Point): Box {
   const first = pillAtEnd(crack, size, small);
-  const covered = (box: Box): number => taken.reduce((sum, other) => sum + overlap(box, other), 0);
+  const covered = (box: Box): number => totalOverlap(box, taken);
   if (!near && covered(first) === 0) return first;
   const { halfWidth, halfHeight } = first;
   const others = boxesAlong(crack).filter(
@@ -349,7 +349,7 @@ function sideBySide(
 
 /** Moves a note up or down, to the nearest place where it covers least. */
 function clearOf(box: Box, taken: readonly Box[], height: number): number {
-  const covered = (y: number): number => taken.reduce((sum, other) => sum + overlap({ ...box, y }, other), 0);
+  const covered = (y: number): number => totalOverlap({ ...box, y }, taken);
   return [-16, 16, -32, 32, -64, 64, -96, 96, -128, -160]
     .map((shift) => box.y + shift)
     .filter((y) => y > 14 && y < height - 12)

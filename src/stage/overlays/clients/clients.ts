@@ -11,7 +11,7 @@ import { translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import { weakCache } from '../../../base/util/weak-cache.ts';
 import type { MarkedEntry } from '../../../run/state/types.ts';
-import { overlap, textWidth, type Box } from '../../layout/geometry.ts';
+import { totalOverlap, textWidth, type Box } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { NodeMark } from '../../scene/scene.ts';
 import './clients.css';
@@ -62,8 +62,7 @@ function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, 
       halfWidth: textWidth(tag.text, 11) / 2 + HALF_HEIGHT,
       halfHeight: HALF_HEIGHT,
     }));
-  const covered = (side: -1 | 1): number =>
-    stack(side).reduce((sum, tag) => taken.reduce((area, other) => area + overlap(tag, other), sum), 0);
+  const covered = (side: -1 | 1): number => stack(side).reduce((sum, tag) => sum + totalOverlap(tag, taken), 0);
   return stack(covered(1) < covered(-1) ? 1 : -1);
 }
 

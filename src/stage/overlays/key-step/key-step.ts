@@ -5,7 +5,7 @@ import { messageLabel } from '../../../base/i18n/message-names.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { angleAt, overlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
+import { angleAt, overlap, totalOverlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
 import { isAstray, type Obstacles } from '../../paint/labels.ts';
 import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -40,7 +40,7 @@ function sizeOf(text: string, scene: Scene) {
 /** Takes the first of the boxes that covers least. Only the first of equal names may cover another label. */
 function takeBox(name: string, boxes: readonly Box[], taken: Taken, room: Obstacles): Box | undefined {
   const repeats = taken.filter((other) => other.name === name).length;
-  const covered = (box: Box): number => room.boxes.reduce((sum, other) => sum + overlap(box, other), 0);
+  const covered = (box: Box): number => totalOverlap(box, room.boxes);
   const free = boxes
     .map((box) => ({ ...box, x: Math.max(box.halfWidth, Math.min(room.width - box.halfWidth, box.x)) }))
     .filter(({ y, halfHeight }) => y >= halfHeight && y + halfHeight <= room.height)
