@@ -116,7 +116,8 @@ export const texts = {
     'Responses of {bytes} bytes are sent at once, where TCP would begin with slow start and send segments. "transport: tcp" simulates that.',
   'warning.one-region': '"links.between" has no effect: all nodes are in one region.',
   'warning.positions': 'These "positions" belong to no part, and are ignored: {names}.',
-  'warning.key-step': 'The named key steps are not used, because this one does not occur: {step}',
+  'warning.key-step':
+    'The named key steps are not used, because this one does not occur: {step}. Each step needs a later event than the one before.',
   'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
   'warning.guessed-workers':
