@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { Page, ViewportSize } from 'playwright/test';
 import { builtinScenarios } from './support/bundle.ts';
 import { countWordsAndNumbers, readScreen } from './support/legibility.ts';
-import { clickAt, openScenario, settle } from './support/person.ts';
+import { button, clickAt, keySteps, openScenario, settle } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -15,14 +15,18 @@ const NUMBERS_MAX = 25;
 
 const SAMPLE = { size: 5, seed: 1 };
 
-/** In every sample: ten lanes beside the tools, labels and tags below them, counts of gossip, and notes of islands. */
+/** In every sample: ten lanes beside the tools, labels and tags below them, counts of gossip, notes of islands, and two runs. */
 const CROWDED = [
   'balance-two-choices',
   'paxos-back-off',
   'message-raft-over-tcp',
   'coordination-false-suspicion',
   'raft-bug-2015',
+  'raft-prevote',
 ];
+
+/** Short on purpose: a branch's name, which its tooltip gives whole, and a hash in the label of a step. */
+const ABRIDGED = /lanebuttons.*cut off$|stepmessages.*shortened$/;
 
 /** Loading the page costs as much as reading a scenario. */
 const SCENARIOS_A_PAGE = 10;
@@ -56,30 +60,36 @@ async function switchLanguage(page: Page): Promise<void> {
   await expect(root).not.toHaveAttribute('lang', before!);
 }
 
-/** What cannot be read at each of these sizes, in both languages. A screen with a fault leaves a picture. */
+/** What cannot be read now. A screen with a fault leaves a picture. */
+async function faultsNow(page: Page, moment: string): Promise<readonly string[]> {
+  await untilRedrawn(page);
+  const screen = `${moment}, ${page.viewportSize()!.width} px, ${await page.locator('html').getAttribute('lang')}`;
+  const { faults } = await readScreen(page);
+  if (faults.length > 0) await page.screenshot({ path: test.info().outputPath(`${screen}.png`) });
+  return faults.map((fault) => `${screen}: ${fault}`);
+}
+
+/** What cannot be read at each of these sizes, in both languages. */
 async function faultsAt(page: Page, windows: readonly ViewportSize[], moment: string): Promise<readonly string[]> {
   const faults: string[] = [];
-  const look = async (width: number): Promise<void> => {
-    await untilRedrawn(page);
-    const screen = `${moment}, ${width} px, ${await page.locator('html').getAttribute('lang')}`;
-    const found = (await readScreen(page)).faults;
-    if (found.length > 0) await page.screenshot({ path: test.info().outputPath(`${screen}.png`) });
-    faults.push(...found.map((fault) => `${screen}: ${fault}`));
-  };
   for (const size of windows) {
     await page.setViewportSize(size);
-    await look(size.width);
+    faults.push(...(await faultsNow(page, moment)));
     await switchLanguage(page);
-    await look(size.width);
+    faults.push(...(await faultsNow(page, moment)));
   }
   return faults;
 }
 
-/** Begins and ends in the widest window, in English. */
-async function faultsOf(page: Page, id: string): Promise<readonly string[]> {
+async function open(page: Page, id: string): Promise<void> {
   await openScenario(page, id);
   await expect(page).toHaveTitle(`${builtinScenarios.find((each) => each.id === id)!.text.en.title} · Netsplit`);
   await untilRedrawn(page);
+}
+
+/** Begins and ends in the widest window, in English. */
+async function faultsOf(page: Page, id: string): Promise<readonly string[]> {
+  await open(page, id);
   const { text } = await readScreen(page);
   const { words, numbers } = countWordsAndNumbers(text);
   const isTooMuch = words > WORDS_MAX || numbers > NUMBERS_MAX;
@@ -92,6 +102,21 @@ async function faultsOf(page: Page, id: string): Promise<readonly string[]> {
   return [...(isTooMuch ? [`${id}: ${words} words and ${numbers} numbers: ${text}`] : []), ...atOpening, ...later];
 }
 
+/** The window keeps its size: a network that was laid out in a wider one has other places. */
+async function faultsOfKeySteps(page: Page, id: string): Promise<readonly string[]> {
+  await open(page, id);
+  const faults = [...(await faultsNow(page, `${id} as it opens`))];
+  await page.locator('.answercard .primary').first().click();
+  await settle(page);
+  // The action plays on, until a step is chosen.
+  await keySteps(page).locator('li button').first().dispatchEvent('click');
+  for (let step = 1; ; step++) {
+    faults.push(...(await faultsNow(page, `${id} at step ${step}`)));
+    if (await button(page, 'Next').isDisabled()) return faults.filter((fault) => !ABRIDGED.test(fault));
+    await button(page, 'Next').click();
+  }
+}
+
 const ids = chosenIds(process.env['NETSPLIT_SCREENS']);
 for (let first = 0; first < ids.length; first += SCENARIOS_A_PAGE) {
   const batch = ids.slice(first, first + SCENARIOS_A_PAGE);
@@ -101,6 +126,16 @@ for (let first = 0; first < ids.length; first += SCENARIOS_A_PAGE) {
     for (const id of batch) faults.push(...(await faultsOf(page, id)));
     expect(faults).toEqual([]);
   });
+
+  for (const size of sizes.slice(1)) {
+    test(`every key step can be read at ${size.width} px: ${batch.join(', ')}`, async ({ page }) => {
+      test.slow();
+      await page.setViewportSize(size);
+      const faults: string[] = [];
+      for (const id of batch) faults.push(...(await faultsOfKeySteps(page, id)));
+      expect(faults).toEqual([]);
+    });
+  }
 }
 
 test('the reader finds a text that is cut off, one that is covered, and two that overlap', async ({ page }) => {

@@ -120,7 +120,7 @@ export class StagePicture {
     );
     this.regions = new LazyLayer(
       (_view, { region }) => region !== undefined,
-      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, () => this.labels!),
+      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, this),
       parts.redraw,
     );
     this.clients = new LazyLayer(

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { translate, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionText } from '../../run/interventions/sentences.ts';
@@ -90,7 +91,9 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   };
   return (
     <div className="change">
-      <span className="chip">{suggested || usual}</span>
+      <span className="chip">
+        <span>{keepUnits(suggested || usual)}</span>
+      </span>
       {branch === 0 || (isOfPair && !scenario.opening.beside) ? null : (
         <button type="button" className="btn" onClick={undo}>
           <Icon name="undo" />

@@ -2,7 +2,7 @@
 export const texts = {
   'headline.title': 'Live metrics',
   'headline.open-story': 'Show what happened',
-  'headline.none': 'none so far',
+  'headline.none': 'none yet',
   'headline.last': 'last ~{window}',
   'headline.from-start': 'since the start',
   'headline.entries.left-out':

@@ -2,6 +2,8 @@ import type { ReactNode, SVGProps } from 'react';
 import { textWidth } from '../../stage/layout/geometry.ts';
 
 const SIZE_MIN = 11;
+/** Letters stay legible at this fraction of their width. */
+const CONDENSED = 0.85;
 
 type Props = SVGProps<SVGTextElement> & { readonly text: string; readonly room: number; readonly size: number };
 
@@ -11,12 +13,18 @@ function cutToFit(text: string, room: number): string {
   return `${text.slice(0, kept)}…`;
 }
 
-/** SVG text that is at most `room` wide (px): smaller at first, and then cut. */
+/** SVG text that is at most `room` wide (px): smaller at first, then condensed, and then cut. */
 export function FittedText({ text, room, size, ...rest }: Props): ReactNode {
   const fitting = (size * room) / Math.max(1, textWidth(text, size, true));
+  const shown = fitting < SIZE_MIN * CONDENSED ? cutToFit(text, room) : text;
   return (
-    <text {...rest} fontSize={Math.max(SIZE_MIN, Math.min(size, Math.floor(fitting)))}>
-      {fitting < SIZE_MIN ? cutToFit(text, room) : text}
+    <text
+      {...rest}
+      fontSize={Math.max(SIZE_MIN, Math.min(size, Math.floor(fitting)))}
+      textLength={fitting < SIZE_MIN ? Math.min(room, textWidth(shown, SIZE_MIN, true)) : undefined}
+      lengthAdjust="spacingAndGlyphs"
+    >
+      {shown}
     </text>
   );
 }

@@ -15,7 +15,7 @@ import type { StageViewProps } from '../shared/stage-view.ts';
 import { chooseRows, isRepeat, listItems, splitRow, type Item } from './sequence-rows.ts';
 
 /** The room for the names above and the times at the left, and the least width of a lifeline (px). */
-const [HEAD, TIMES, LIFELINE] = [22, 52, 30];
+const [HEAD, TIMES, LIFELINE] = [22, 62, 30];
 /** The height of a row (px). */
 const [ROW_MIN, ROW_MAX] = [22, 38];
 /** Between two drawings while the run plays (ms). */

@@ -1,14 +1,15 @@
 import type { Box } from '../layout/geometry.ts';
 
-const CONTROLS = '.tools, .chips > :not(dialog), .stagestate > :not(.chips)';
+const CONTROLS = '.tools, .viewswitch, .chips > :not(dialog), .stagestate > :not(.chips)';
 
-/** Reports the areas of a drawing that the controls in `parent` cover, until the returned function is called. */
+/** Reports the areas of a drawing that the controls in and beside `parent` cover, until the returned function is called. */
 export function watchControls(
   parent: Element,
   drawing: Element,
   measured: (boxes: readonly Box[]) => void,
 ): () => void {
-  const controls = (): Element[] => [...parent.querySelectorAll(CONTROLS)];
+  const stage = parent.parentElement!;
+  const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS)];
   const sizes = new ResizeObserver(() => {
     const { left, top } = drawing.getBoundingClientRect();
     const boxOf = (control: Element): Box => {
@@ -28,6 +29,7 @@ export function watchControls(
   // Chips come and go as a run plays.
   const children = new MutationObserver(observeAll);
   children.observe(parent, { childList: true, subtree: true });
+  children.observe(stage, { childList: true });
   observeAll();
   return () => {
     children.disconnect();

@@ -5,7 +5,17 @@ import { messageLabel } from '../../../base/i18n/message-names.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Session } from '../../../run/state/types.ts';
-import { angleAt, overlap, totalOverlap, pathOf, piece, pointAt, textWidth, type Box } from '../../layout/geometry.ts';
+import {
+  angleAt,
+  cornerOf,
+  overlap,
+  pathOf,
+  piece,
+  pointAt,
+  textWidth,
+  totalOverlap,
+  type Box,
+} from '../../layout/geometry.ts';
 import { isAstray, type Obstacles } from '../../paint/labels.ts';
 import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -116,11 +126,16 @@ function letterBox(element: Element): Box {
   return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2 - 1, halfHeight: height / 2 - 2 };
 }
 
+function covers(label: Element, text: Element): boolean {
+  const isAbove = label.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_PRECEDING;
+  return isAbove && overlap(letterBox(label), letterBox(text)) > 0;
+}
+
 /** Where a stage has no room for both, a text gives way to the step's: half of it could be misread. */
 function hideCovered({ all }: Layers, group: SVGGElement): void {
-  const boxes = [...group.children].map(letterBox);
+  const labels = [...group.children, ...all.querySelectorAll('.sum')];
   const texts = [...all.querySelectorAll(':is(.links, .nodes) text, .islandnote > *')];
-  const covered = new Set(texts.filter((text) => boxes.some((box) => overlap(box, letterBox(text)) > 0)));
+  const covered = new Set(texts.filter((text) => labels.some((label) => covers(label, text))));
   for (const text of texts) text.toggleAttribute('data-covered', covered.has(text));
 }
 
@@ -141,7 +156,7 @@ export function mountKeyStep(
   root: HTMLElement,
   layers: Layers,
   { store, player }: Session,
-  picture: Pick<StagePicture, 'labels' | 'cutLabels' | 'controls'>,
+  picture: Pick<StagePicture, 'labels' | 'cutLabels' | 'controls' | 'key'>,
 ): DrawnLayer {
   // The arrows pass below all labels, and the names lie above the packets.
   const ways = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages').node()!;
@@ -155,6 +170,7 @@ export function mountKeyStep(
     step: null as KeyStep | null,
     scene: null as Scene | null,
     shapes: '',
+    event: -1,
     obstacles: picture.labels?.obstacles,
   };
   return {
@@ -165,7 +181,7 @@ export function mountKeyStep(
       if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
       root.classList.toggle('atstep', step !== null);
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
-      const taken = [...scene.nodes.map(({ box }) => box), ...picture.controls];
+      const taken = [...scene.nodes.map(({ box }) => box), ...picture.controls, cornerOf(picture.key, obstacles)];
       const room = { ...obstacles, boxes: [...obstacles.boxes, ...picture.cutLabels] };
       const labels = step?.labels.filter(({ node, event }) => event <= playhead.event && scene.node(node));
       const texts = new Map(labels?.map(({ node, text }) => [node, text[currentLanguage()]]));
@@ -177,8 +193,9 @@ export function mountKeyStep(
       ];
       const described = JSON.stringify(shapes);
       if (described !== drawn.shapes) drawShapes(ways, group, shapes, fontSizeIn(scene));
-      if (described !== drawn.shapes || obstacles !== drawn.obstacles) hideCovered(layers, group);
-      drawn = { step, scene, shapes: described, obstacles };
+      const hasOtherTexts = obstacles !== drawn.obstacles || playhead.event !== drawn.event;
+      if (described !== drawn.shapes || hasOtherTexts) hideCovered(layers, group);
+      drawn = { step, scene, shapes: described, event: playhead.event, obstacles };
     },
   };
 }

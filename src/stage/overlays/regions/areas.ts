@@ -1,6 +1,6 @@
 /** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import { anyOverlap, overlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
+import { anyOverlap, textWidth, totalOverlap, type Box, type Point } from '../../layout/geometry.ts';
 import { outlineAround } from '../../paint/groups.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
@@ -28,19 +28,20 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
   return { x: (left + right) / 2, y: (top + bottom) / 2, halfWidth, halfHeight: (bottom - top) / 2 };
 }
 
-/** In the upper left corner, or in the right one if a text is in the way. */
+/** In the first corner where no text is in the way, from the upper left one. */
 function placeName(region: string, area: Box, texts: readonly Box[]): Point {
   const size = { halfWidth: textWidth(region, 12, true) / 2, halfHeight: REGION_HEAD / 2 };
   const aside = area.halfWidth - CORNER - size.halfWidth;
-  const top = area.y - area.halfHeight;
-  const isTaken = texts.some((text) => overlap(text, { x: area.x - aside, y: top + size.halfHeight, ...size }) > 0);
-  return { x: area.x + (isTaken ? aside : -aside) - size.halfWidth, y: top + REGION_HEAD - 3 };
+  const above = area.halfHeight - size.halfHeight;
+  const corners = [-above, above].flatMap((dy) => [-aside, aside].map((dx) => ({ x: area.x + dx, y: area.y + dy })));
+  const { x, y } = corners.find((corner) => totalOverlap({ ...corner, ...size }, texts) === 0) ?? corners[0]!;
+  return { x: x - size.halfWidth, y: y + size.halfHeight - 3 };
 }
 
 /**
  * The areas are rectangles, which include their nodes' labels if there is room. If rectangles would overlap, as after a
  * node was dragged, each area closely follows its nodes instead.
- * @param texts the labels on links, which the names avoid
+ * @param texts the labels on links and the controls, which the names avoid
  */
 export function findAreas(
   nodes: readonly Member[],
