@@ -138,6 +138,15 @@ for (let first = 0; first < ids.length; first += SCENARIOS_A_PAGE) {
   }
 }
 
+test('two networks that open on a phone use most of its width', async ({ page }) => {
+  await page.setViewportSize(sizes[2]);
+  await open(page, 'raft-prevote');
+  const places = await page
+    .locator('.mark .disc')
+    .evaluateAll((all) => all.map((disc) => disc.getBoundingClientRect().x));
+  expect(Math.max(...places) - Math.min(...places)).toBeGreaterThan(sizes[2].width / 2);
+});
+
 test('the reader finds a text that is cut off, one that is covered, and two that overlap', async ({ page }) => {
   await page.setContent(`
     <p style="width: 40px; overflow: hidden; white-space: nowrap">A text that is too long</p>

@@ -79,7 +79,9 @@ function linesOnScreen(): Line[] {
     const place = elements.flatMap(({ classList }) => classList[0] ?? []).slice(0, 3);
     const range = document.createRange();
     range.selectNodeContents(walker.currentNode);
-    for (const { left, right, top, bottom, height } of range.getClientRects()) {
+    // Chromium measures a range as if its letters were not condensed.
+    const laidOut = element.hasAttribute('textLength') ? element : range;
+    for (const { left, right, top, bottom, height } of laidOut.getClientRects()) {
       const ink = { left, right, top: top + 0.22 * height, bottom: bottom - 0.2 * height };
       const scrolled = within(ink, elements, /auto|scroll/);
       const seen = meet(within(scrolled, elements, /hidden|clip/), new DOMRect(0, 0, innerWidth, innerHeight));

@@ -150,7 +150,7 @@ function Row({ row, x, width, room, event, mark }: RowProps): ReactNode {
   return (
     <g className={first.look}>
       {frame ? <rect className={frame} x={middle - half} y={-17} width={2 * half} height={16} rx={5} /> : null}
-      <FittedText className={frame ? undefined : 'halo'} x={middle} y={-5} room={2 * half} size={12} text={label} />
+      <FittedText className={frame ? undefined : 'halo'} x={middle} y={-5} room={2 * half - 6} size={12} text={label} />
       {(isBurst ? [first] : row).map((item, at) => (
         <Arrow key={at} item={item} x={x} hasEnded={item.ended <= event} />
       ))}

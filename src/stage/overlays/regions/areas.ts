@@ -32,8 +32,9 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
 function placeName(region: string, area: Box, texts: readonly Box[]): Point {
   const size = { halfWidth: textWidth(region, 12, true) / 2, halfHeight: REGION_HEAD / 2 };
   const aside = area.halfWidth - CORNER - size.halfWidth;
-  const above = area.halfHeight - size.halfHeight;
-  const corners = [-above, above].flatMap((dy) => [-aside, aside].map((dx) => ({ x: area.x + dx, y: area.y + dy })));
+  // Only the top has room for a name; below, the name lies on the outline.
+  const rows = [size.halfHeight - area.halfHeight, area.halfHeight];
+  const corners = rows.flatMap((dy) => [-aside, aside].map((dx) => ({ x: area.x + dx, y: area.y + dy })));
   const { x, y } = corners.find((corner) => totalOverlap({ ...corner, ...size }, texts) === 0) ?? corners[0]!;
   return { x: x - size.halfWidth, y: y + size.halfHeight - 3 };
 }
