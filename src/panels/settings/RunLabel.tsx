@@ -7,25 +7,30 @@ import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { momentOf, sharedName } from '../../run/session/counterparts.ts';
+import type { BranchInfo } from '../../../workers/service/contract.ts';
+import { momentOf, sharedActionKey } from '../../run/session/counterparts.ts';
 import { useSettingsKey } from '../controls/useSettings.ts';
 import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
 import './run-label.css';
 
-/** The interventions made in one run and not in the other, except changes of settings. */
+const branchOf = ({ store }: Session) => findBranch(store.getState().branches, store.getState().branch)!;
+
+const ownActionsOf = new WeakMap<BranchInfo, { readonly beside: BranchInfo; readonly actions: Intervention[] }>();
+
+/** The interventions made in one run and not in the other, except changes of settings. Cached, as a run's name is. */
 export function ownActions(session: Session, other: Session): readonly Intervention[] {
-  const [own = [], others = []] = [session, other].map(({ store }) => {
-    const { branches, branch } = store.getState();
-    return findBranch(branches, branch)?.interventions;
-  });
+  const [branch, beside] = [branchOf(session), branchOf(other)];
+  const last = ownActionsOf.get(branch);
+  if (last?.beside === beside) return last.actions;
   const [here, there] = [momentOf(session, Infinity), momentOf(other, Infinity)];
-  const known = new Set(others.map(({ at, do: action }) => at.time + sharedName(action, there, here)));
-  return own
-    .filter(
-      ({ at, do: action }) => action.kind !== 'configure' && !known.has(at.time + sharedName(action, here, there)),
-    )
+  const known = new Set(there.past.map(({ at, do: action }) => at.time + sharedActionKey(action, there, here)));
+  const actions = here.past
+    .filter(({ do: action }) => action.kind !== 'configure')
+    .filter(({ at, do: action }) => !known.has(at.time + sharedActionKey(action, here, there)))
     .map((intervention) => intervention.do);
+  ownActionsOf.set(branch, { beside, actions });
+  return actions;
 }
 
 /** The values of a run's parameters at the playhead. */

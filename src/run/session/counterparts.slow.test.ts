@@ -21,6 +21,7 @@ await loadAppearances(registry.map(({ protocol }) => protocol.name));
 const add = (id: string) => copyOf([{ id, label: id }]);
 const remove = (...ids: string[]) => removalOf(ids.map((id) => ({ id, label: id })));
 const crash = (node: string): Intervention => ({ kind: 'crash', node });
+const restart = (node: string): Intervention => ({ kind: 'restart', node });
 const down = ({ player }: OpenSession) => player.frame()!.nodes.flatMap(({ spec, up }) => (up ? [] : spec.id));
 const cut = ({ player }: OpenSession) =>
   player.frame()!.links.flatMap(({ spec, state }) => (state.cut[0] === null ? [] : spec.id));
@@ -145,6 +146,33 @@ describe.each(['before', 'during'])('%s a comparison', (when) => {
     await advance(a);
     expect([down(a), down(b)]).toEqual([[], []]);
   });
+
+  test('a partition that is repaired in steps ends in both runs with the last step', async () => {
+    const a = await open();
+    const b = await second(a, five, async () => {
+      await act(a, cutOff(a, /cache-1/));
+      await act(a, { kind: 'heal', links: ['api-1-cache-1', 'api-2-cache-1'] });
+      await act(a, { kind: 'restore', link: 'api-3-cache-1' });
+    });
+    expect(cut(b)).toEqual([]);
+    new Pair(a, b).recognise();
+    a.undo();
+    await advance(a);
+    expect([cut(a).length, cut(b).length]).toEqual([1, 3]);
+  });
+
+  test('a crash of a part that is repaired in steps ends in both runs with the last step', async () => {
+    const a = await open();
+    const b = await second(a, five, async () => {
+      await act(a, crash('api-1'), crash('api-2'), crash('api-3'));
+      await act(a, restart('api-1'), restart('api-2'));
+      await act(a, restart('api-3'));
+    });
+    expect(down(b)).toEqual([]);
+    a.undo();
+    await advance(a);
+    expect(down(b)).toEqual(['api-3', 'api-4', 'api-5']);
+  });
 });
 
 test('a partition reaches an instance that was added to the other run alone', async () => {
@@ -167,4 +195,13 @@ test('a restored comparison undoes a shared join and a shared partition in both 
     await advance(a);
     expect([a, b].map(({ store }) => store.getState().branch)).toEqual([branch, branch]);
   }
+});
+
+test('the banner for an action that is left out keeps an unrelated problem of the other run', async () => {
+  const a = await open();
+  const b = await compare(a, { 'api.count': 2 });
+  const problem = { key: 'share.not-saved', args: {} };
+  b.store.setState({ problem });
+  await act(a, crash('api-3'));
+  expect(b.store.getState().problem).toBe(problem);
 });

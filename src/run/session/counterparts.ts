@@ -1,26 +1,38 @@
 /** Finds the target of an action or a selection in the other of two side-by-side runs. */
-import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
+import type { AddressedIntervention, Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
 import { changesIn, changesInstances, memberChangesIn, withAdded } from '../../../workers/core/model/members.ts';
-import { partOfInstance, retarget, retargetNode, serversIn } from '../../../workers/core/model/retarget.ts';
+import {
+  partOfInstance,
+  retarget,
+  retargetLink,
+  retargetNode,
+  serversIn,
+} from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import type { Topology } from '../../../workers/core/model/topology.ts';
+import type { LinkId, NodeId, Topology } from '../../../workers/core/model/topology.ts';
 import { findBranch } from '../state/branches.ts';
 import type { Frame, Selection, Session } from '../state/types.ts';
 
 export const scenarioOf = ({ store }: Session): Scenario => store.getState().info.scenario;
 
 /** A run at one time: its network with all that was ever added, and a design with only what has not been removed. */
-type Moment = { readonly known: Topology; readonly design: Scenario; readonly frame: Frame | null };
+type Moment = {
+  readonly known: Topology;
+  readonly design: Scenario;
+  readonly past: readonly AddressedIntervention[];
+  readonly frame: Frame | null;
+};
 
 export function momentOf(run: Session, time = run.player.playhead.time, branch = run.store.getState().branch): Moment {
   const { interventions } = findBranch(run.store.getState().branches, branch)!;
-  const changes = interventions.flatMap((each) => (each.at.time <= time ? changesIn(each.do) : []));
+  const past = interventions.filter(({ at }) => at.time <= time);
+  const changes = past.flatMap((each) => changesIn(each.do));
   const known = withAdded(scenarioOf(run).topology, changes);
   const gone = new Set(changes.flatMap((each) => (each.kind === 'remove-node' ? each.node : [])));
   const nodes = known.nodes.filter(({ id }) => !gone.has(id));
   const links = known.links.filter(({ ends }) => !ends.some((end) => gone.has(end)));
-  return { known, design: { ...scenarioOf(run), topology: { nodes, links } }, frame: run.player.frame() };
+  return { known, design: { ...scenarioOf(run), topology: { nodes, links } }, past, frame: run.player.frame() };
 }
 
 const has = ({ known }: Moment, kind: 'nodes' | 'links', id: unknown) => known[kind].some((each) => each.id === id);
@@ -29,49 +41,111 @@ function isOnlyIn(run: Moment, other: Moment, kind: 'nodes' | 'links', id: unkno
   return has(run, kind, id) && !has(other, kind, id);
 }
 
+const isSystem = ({ design }: Moment): boolean => design.source?.document['parts'] !== undefined;
+
+function instancesOf(part: string, design: Scenario, { nodes } = design.topology): NodeId[] {
+  return nodes.map(({ id }) => id).filter((id) => partOfInstance(id, design) === part);
+}
+
 /** Gives new instances a number that neither run has used, so that one name means one instance. */
-export function numberedForBoth(action: Intervention, runs: readonly Session[]): Intervention {
-  const scenario = scenarioOf(runs[0]!);
+export function numberNewInstances(action: Intervention, run: Session, other: Session): Intervention {
+  const scenario = scenarioOf(run);
   if (action.kind !== 'redraw' || !changesInstances(action, scenario)) return action;
-  const ids = runs.flatMap((run) => momentOf(run, Infinity).known.nodes.map(({ id }) => id));
+  const networks = [run, other].map((each) => momentOf(each, Infinity).known);
   const changes = action.changes.map((change) => {
     if (change.kind !== 'add-node') return change;
     const part = partOfInstance(change.node.id, scenario);
-    const used = ids.map((id) => (partOfInstance(id, scenario) === part && Number(id.slice(part.length + 1))) || 1);
-    return { ...change, node: { ...change.node, id: `${part}-${Math.max(...used) + 1}` } };
+    const instances = networks.flatMap((network) => instancesOf(part, scenario, network));
+    // A single instance has no number in its name.
+    const numbers = instances.map((id) => Number(id.slice(part.length + 1)) || 1);
+    const id = `${part}-${Math.max(1, ...numbers) + 1}`;
+    return { ...change, node: { ...change.node, id } };
   });
   return { ...action, changes };
 }
 
-/** What hits all of a part or a region together also hits the instances that only the other run has there. */
-export function actionsOnRest(together: readonly Intervention[], run: Moment, other: Moment): Intervention[] {
+/** The nodes that last crashed together with this one, and have restarted since. */
+function listRecoveredWith(node: NodeId, { past }: Moment): NodeId[] {
+  const crashedAt = new Map<NodeId, number>();
+  const recovered = new Set<NodeId>();
+  for (const { at, do: action } of past) {
+    if (action.kind === 'restart' && crashedAt.has(action.node)) recovered.add(action.node);
+    if (action.kind !== 'crash') continue;
+    crashedAt.set(action.node, at.time);
+    recovered.delete(action.node);
+  }
+  return [...recovered].filter((id) => crashedAt.get(id) === crashedAt.get(node));
+}
+
+/** What hits all of a part or a region also hits the instances that only the other run has there. */
+export function actionsOnExtraInstances(together: readonly Intervention[], run: Moment, other: Moment): Intervention[] {
   const last = together.at(-1);
-  if ((last?.kind !== 'crash' && last?.kind !== 'restart') || !run.design.source?.document['parts']) return [];
-  const { region = '' } = run.known.nodes.find(({ id }) => id === last.node) ?? {};
-  const part = partOfInstance(last.node, run.design);
-  const [own, others] = [run, other].map(({ design }) => [
-    design.topology.nodes.flatMap(({ id }) => (partOfInstance(id, design) === part ? id : [])),
-    serversIn(region, design),
-  ]);
+  if (!isSystem(run) || (last?.kind !== 'crash' && last?.kind !== 'restart')) return [];
   const hit = together.flatMap((each) => (each.kind === last.kind ? each.node : []));
-  const whole = others!.filter((_nodes, at) => own![at]!.length > 1 && own![at]!.every((id) => hit.includes(id)));
-  const shared = hit.map((node) => retargetNode(node, [run.design, other.design]));
-  return [...new Set(whole.flat())].flatMap((node) => (shared.includes(node) ? [] : { ...last, node }));
+  if (last.kind === 'restart') hit.push(...listRecoveredWith(last.node, run));
+  const areAllHit = (nodes: readonly NodeId[]) => nodes.length > 1 && nodes.every((id) => hit.includes(id));
+  const part = partOfInstance(last.node, run.design);
+  const region = run.known.nodes.find(({ id }) => id === last.node)?.region ?? '';
+  const inPart = areAllHit(instancesOf(part, run.design)) ? instancesOf(part, other.design) : [];
+  const inRegion = areAllHit(serversIn(region, run.design)) ? serversIn(region, other.design) : [];
+  const extra = new Set([...inPart, ...inRegion]);
+  for (const node of hit) extra.delete(retargetNode(node, [run.design, other.design]));
+  const hasFailed = (node: NodeId) =>
+    other.past.some(({ do: action }) => (action.kind === 'crash' || action.kind === 'stop') && action.node === node);
+  return [...extra].filter((node) => last.kind === 'crash' || hasFailed(node)).map((node) => ({ ...last, node }));
+}
+
+function linksRepairedBy(action: Intervention): readonly LinkId[] {
+  if (action.kind === 'restore') return [action.link];
+  return action.kind === 'heal' ? action.links : [];
+}
+
+/** The links that a partition still cuts, each with the time of that partition. */
+function partitionedLinks({ past, design }: Moment): { link: LinkId; time: number }[] {
+  const cutAt = new Map<LinkId, number>();
+  for (const { at, do: action } of past) {
+    if (action.kind === 'partition') for (const { link } of action.cuts) cutAt.set(link, at.time);
+    for (const link of linksRepairedBy(action)) cutAt.delete(link);
+  }
+  return design.topology.links.flatMap(({ id: link }) => {
+    const time = cutAt.get(link);
+    return time === undefined ? [] : { link, time };
+  });
+}
+
+/** The repair of a partition's last links also repairs those that only the other run has. */
+function listExtraRepairs(action: Intervention, run: Moment, other: Moment): LinkId[] {
+  const repaired = linksRepairedBy(action);
+  const cuts = partitionedLinks(run);
+  const ended = new Set(cuts.map(({ time }) => time));
+  for (const { link, time } of cuts) if (!repaired.includes(link)) ended.delete(time);
+  const stillCut = partitionedLinks(other).filter(({ time }) => ended.has(time));
+  return stillCut.map(({ link }) => link).filter((link) => !has(run, 'links', link));
+}
+
+const withRemovedNodes = (run: Moment): Moment => ({ ...run, design: { ...run.design, topology: run.known } });
+
+/** The targets of an action that both runs have, as each of the runs names them. */
+function listSharedTargets(action: Intervention, run: Moment, other: Moment): string[] {
+  const added = memberChangesIn(action).flatMap(({ copy }) => copy?.id ?? []);
+  if (added.length > 0) return added;
+  const links = action.kind === 'partition' ? action.cuts.map(({ link }) => link) : linksRepairedBy(action);
+  if (links.length > 0) {
+    return links.flatMap((link) => {
+      const counterpart = retargetLink(link, [run.design, other.design]);
+      return isOnlyIn(run, other, 'links', counterpart) ? [] : [link, counterpart];
+    });
+  }
+  const counterpart = counterpartAction(action, run, other);
+  return counterpart ? [JSON.stringify(action), JSON.stringify(counterpart)] : [];
 }
 
 /** The same text for an action and for its counterpart, though that may have other links. */
-export function sharedName(action: Intervention, run: Moment, other: Moment): string {
-  if (!run.design.source?.document['parts'] || 'packet' in action) return JSON.stringify(action);
-  const [here, there] = [run, other].map((each) => ({ ...each, design: { ...each.design, topology: each.known } }));
-  const inBoth = (own: Intervention): string[] => {
-    const moved = counterpartAction(own, here!, there!);
-    return moved ? [JSON.stringify(own), JSON.stringify(moved)] : [];
-  };
-  const links = action.kind === 'partition' ? action.cuts.map(({ link }) => link) : 'links' in action && action.links;
-  const added = memberChangesIn(action).flatMap(({ copy }) => copy?.id ?? []);
-  const pieces = links ? links.map((link) => ({ kind: 'restore', link }) as const) : [action];
-  const names = added.length > 0 ? added : pieces.flatMap(inBoth);
-  return JSON.stringify(names.length > 0 ? [action.kind, names.sort()] : action);
+export function sharedActionKey(action: Intervention, run: Moment, other: Moment): string {
+  if (!isSystem(run) || 'packet' in action) return JSON.stringify(action);
+  const targets = listSharedTargets(action, withRemovedNodes(run), withRemovedNodes(other));
+  const kind = action.kind === 'restore' ? 'heal' : action.kind;
+  return JSON.stringify(targets.length > 0 ? [kind, targets.sort()] : action);
 }
 
 /** Null if the other run lacks the action's target, or has the instance that it adds. */
@@ -87,7 +161,10 @@ export function counterpartAction(action: Intervention, run: Moment, other: Mome
     return changes.length > 0 ? { ...action, changes: changes as NetworkChange[] } : null;
   }
   if (action.kind === 'add-node') return isOnlyIn(other, run, 'nodes', action.node.id) ? null : action;
-  const moved = retarget(action, [run.design, other.design]);
+  let moved = retarget(action, [run.design, other.design]);
+  const repaired = linksRepairedBy(moved);
+  const extra = isSystem(run) ? listExtraRepairs(action, run, other).filter((link) => !repaired.includes(link)) : [];
+  if (extra.length > 0) moved = { kind: 'heal', links: [...repaired, ...extra] };
   if ('node' in moved && isOnlyIn(run, other, 'nodes', moved.node)) return null;
   return onLinks(moved, (link) => !isOnlyIn(run, other, 'links', link));
 }

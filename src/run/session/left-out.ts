@@ -16,6 +16,6 @@ export function tellLeftOut(
   const because = refusal?.key.startsWith('scenario.') ? refusal : { key: 'beside.other-nodes', args: {} };
   const actions = [...new Set(leftOut.map((action) => actionText(action, sessionNames(run), leftOut)))].join(' · ');
   const args = { run: run === runs[0] ? 'B' : 'A', actions };
-  store.setState({ problem: null });
+  if (because === refusal) store.setState({ problem: null });
   focused.store.setState({ problem: { key: 'beside.left-out', args, because } });
 }

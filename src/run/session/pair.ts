@@ -13,13 +13,13 @@ import { listLastAction, listLastSteps } from '../state/act-together.ts';
 import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import {
-  actionsOnRest,
+  actionsOnExtraInstances,
   counterpartAction,
   counterpartSelection,
   momentOf,
-  numberedForBoth,
+  numberNewInstances,
   scenarioOf,
-  sharedName,
+  sharedActionKey,
 } from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import type { OpenSession, PairDelegate } from './session.ts';
@@ -125,7 +125,7 @@ export class Pair implements PairDelegate {
         edit.kind === 'add' && !('packet' in edit.do) ? await this.counterpartEdit(first, edit, parent!) : edit;
       const stop = repeated && (await second.history.edit({ ...repeated, ...(edit.id && { id: edit.id }) }));
       if (stop) this.made.get(second)?.set(stop.branch, number);
-      await this.hitRest(first, made);
+      await this.hitExtraInstances(first, made);
       leftOut.push(...this.listLeftOut(first, made));
     }
     await this.tell(first, leftOut);
@@ -144,7 +144,7 @@ export class Pair implements PairDelegate {
       const times = new Map<string, number>();
       for (const { branch, edit } of run.store.getState().branches) {
         if (edit === null) continue;
-        const action = edit.kind === 'add' ? edit.at.time + sharedName(edit.do, ...moments) : JSON.stringify(edit);
+        const action = edit.kind === 'add' ? edit.at.time + sharedActionKey(edit.do, ...moments) : JSON.stringify(edit);
         const time = (times.get(action) ?? 0) + 1;
         times.set(action, time);
         const name = `${time} ${action}`;
@@ -179,10 +179,10 @@ export class Pair implements PairDelegate {
   }
 
   async act(run: OpenSession, asked: Intervention): Promise<void> {
-    const action = numberedForBoth(asked, this.runs);
+    const action = numberNewInstances(asked, run, this.other(run));
     const counterpart = await this.counterpartAction(run, action);
     await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
-    await this.tellOfLastAction(run);
+    await this.finishAction(run);
   }
 
   async edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void> {
@@ -190,9 +190,7 @@ export class Pair implements PairDelegate {
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
     );
-    if (alone) return;
-    await this.tellOfLastAction(run);
-    this.go([[this.other(run), await this.hitRest(run, run.store.getState().branch)]]);
+    if (!alone) await this.finishAction(run);
   }
 
   /** Undoes the latest action, in every run that has the action. */
@@ -270,12 +268,12 @@ export class Pair implements PairDelegate {
   }
 
   /** Completes in the other run a crash or restart of a whole part or region. */
-  private async hitRest(run: OpenSession, branch: BranchId): Promise<Stop | null> {
+  private async hitExtraInstances(run: OpenSession, branch: BranchId): Promise<Stop | null> {
     const [other, { branches }] = [this.other(run), run.store.getState()];
     const { forkTime } = findBranch(branches, branch)!;
     const moments = [momentOf(run, forkTime, branch), momentOf(other, forkTime)] as const;
     let stop = null;
-    for (const action of actionsOnRest(listLastAction({ branches, branch }), ...moments)) {
+    for (const action of actionsOnExtraInstances(listLastAction({ branches, branch }), ...moments)) {
       const continuation = this.continuationBeside(run, branch);
       stop = continuation ? await other.history.edit({ kind: 'add', do: action, ...continuation }) : null;
       if (stop) this.made.get(other)?.set(stop.branch, this.actions);
@@ -293,11 +291,13 @@ export class Pair implements PairDelegate {
     return changesIn(edit.do).filter((each) => each.kind === 'remove-node' && !counterpartAction(each, ...moments));
   }
 
-  private async tellOfLastAction(lead: OpenSession): Promise<void> {
+  /** Says what the other run did not get of the latest action, and extends the action to its extra instances. */
+  private async finishAction(lead: OpenSession): Promise<void> {
     const hasActed = (run: OpenSession) => this.numberOf(run, run.store.getState().branch) === this.actions;
     const run = [lead, this.other(lead)].find(hasActed);
     if (!run) return;
     const leftOut = listLastSteps(run.store.getState()).flatMap(({ branch }) => this.listLeftOut(run, branch));
+    this.go([[this.other(run), await this.hitExtraInstances(run, run.store.getState().branch)]]);
     await this.tell(run, leftOut);
   }
 

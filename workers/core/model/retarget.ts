@@ -66,7 +66,7 @@ const findLink = (link: LinkId, { topology }: Scenario): LinkSpec | undefined =>
 
 const areSameEnds = (a: readonly string[], b: readonly string[]): boolean => isSameJson(a.toSorted(), b.toSorted());
 
-function retargetLink(link: LinkId, designs: Designs): LinkId {
+export function retargetLink(link: LinkId, designs: Designs): LinkId {
   const [from, to, renumbered = {}] = designs;
   const given = lookUp(renumbered, link) ?? findLink(link, to)?.id;
   if (given !== undefined) return given;
@@ -74,17 +74,25 @@ function retargetLink(link: LinkId, designs: Designs): LinkId {
   return to.topology.links.find((each) => areSameEnds(each.ends, ends))?.id ?? link;
 }
 
-/** What a link connects, by the other design's names: two parts, a part and an instance, and perhaps two regions. */
+/** The sides of a border on which a node can stand, by the other design's names. */
+function sidesOf(node: NodeId, designs: Designs) {
+  const [from] = designs;
+  return {
+    instance: `node ${retargetNode(node, designs)}`,
+    part: `part ${retargetPart(partOfInstance(node, from), designs) ?? node}`,
+    region: from.topology.nodes.find(({ id }) => id === node)?.region ?? '',
+  };
+}
+
+const borderBetween = (a: string, b: string): string => JSON.stringify([a, b].sort());
+
+/** The borders that a link crosses. */
 function bordersOf({ ends }: LinkSpec, designs: Designs): string[] {
-  const [a, b] = ends.map((end) => ({
-    node: `node ${retargetNode(end, designs)}`,
-    part: `part ${retargetPart(partOfInstance(end, designs[0]), designs) ?? end}`,
-    region: designs[0].topology.nodes.find(({ id }) => id === end)?.region,
-  }));
-  const between = (own: keyof NonNullable<typeof a>, far = own) =>
-    JSON.stringify([a![own] ?? '', b![far] ?? ''].sort());
-  const ofRegions = a!.region === b!.region ? [] : [between('region')];
-  return [between('part'), between('node', 'part'), between('part', 'node'), ...ofRegions];
+  const a = sidesOf(ends[0], designs);
+  const b = sidesOf(ends[1], designs);
+  const borders = [borderBetween(a.part, b.part), borderBetween(a.instance, b.part), borderBetween(a.part, b.instance)];
+  if (a.region !== b.region) borders.push(borderBetween(a.region, b.region));
+  return borders;
 }
 
 function retargetFields<Target extends JsonObject>(target: Target, designs: Designs): Target {
@@ -100,18 +108,23 @@ function retargetCuts(cuts: readonly Cut[], designs: Designs): readonly Cut[] {
   const [from, to] = designs;
   const severed = new Set(cuts.flatMap((cut) => (cut.from === undefined ? cut.link : [])));
   const intact = from.topology.links.filter(({ id }) => !severed.has(id));
-  // Many cuts lie on the same border, whose links are searched only once.
-  const settled = new Set(intact.flatMap((link) => bordersOf(link, designs)));
-  const links = to.topology.links.map((link) => ({ id: link.id, borders: bordersOf(link, [to, to]) }));
-  const moved = cuts.flatMap((cut) => {
-    const [link, own] = [findLink(cut.link, from), retargetFields(cut, designs)];
-    if (!link) return own;
-    const closed = bordersOf(link, designs).filter((border) => !settled.has(border) && settled.add(border));
-    const across = closed.flatMap((border) => links.filter(({ borders }) => borders.includes(border)));
-    return [...across.map(({ id }) => ({ ...cut, link: id })), ...(findLink(own.link, to) ? [own] : [])];
-  });
-  const left = new Map(moved.map((cut) => [cut.link, cut]));
-  return left.size > 0 ? [...left.values()] : cuts.map((cut) => retargetFields(cut, designs));
+  const openBorders = new Set(intact.flatMap((link) => bordersOf(link, designs)));
+  const closedBorders = new Set<string>();
+  const newLinks = to.topology.links.map((link) => ({ id: link.id, borders: bordersOf(link, [to, to]) }));
+  const moved = new Map<LinkId, Cut>();
+  for (const cut of cuts) {
+    const link = findLink(cut.link, from);
+    for (const border of link ? bordersOf(link, designs) : []) {
+      if (openBorders.has(border) || closedBorders.has(border)) continue;
+      closedBorders.add(border);
+      const across = newLinks.filter(({ borders }) => borders.includes(border));
+      for (const { id } of across) moved.set(id, { ...cut, link: id });
+    }
+    const counterpart = retargetFields(cut, designs);
+    const isGone = link && !findLink(counterpart.link, to);
+    if (!isGone) moved.set(counterpart.link, counterpart);
+  }
+  return moved.size > 0 ? [...moved.values()] : cuts.map((cut) => retargetFields(cut, designs));
 }
 
 const outlineOf = (scenario: Scenario) =>
