@@ -244,7 +244,8 @@ export function createAccounts(
   present: Present,
 ): readonly AccountFold[] {
   const top = topLayer(scenario, entries);
-  const protocol = top?.protocol.name ?? '';
+  // Where no layer has work to count, the packets of the highest one are counted.
+  const protocol = (top ?? entries.at(-1))?.protocol.name ?? '';
   const others = entries.flatMap((entry) =>
     entry !== top && entry.headline ? [{ entry, headline: entry.headline }] : [],
   );
