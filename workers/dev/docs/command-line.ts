@@ -19,7 +19,7 @@ SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File forma
 | --- | --- |
 | 0 | fine |
 | 1 | an invariant was violated, a check failed, an expectation was missed, or a run stopped itself |
-| 2 | bad input, or an algorithm's code that fails or runs away: one line on standard error names the place and what was expected |
+| 2 | bad input, or an algorithm's code that fails or runs away: one line on standard error names the place and what was expected. Further errors of a file follow, a line each |
 | 130 | interrupted before anything was violated (143 after \`kill\`) |
 
 A reader that stops early, as \`| head -1\` does, changes no status: the command goes on to its end without printing.

@@ -51,8 +51,9 @@ class TextError extends ShortError {
     const [only] = errors.length === 1 ? sentences : [];
     const all = { count: errors.length, errors: sentences.map(({ message }) => message).join(' ') };
     super(only?.key ?? several, only?.args ?? all);
-    const heading = new ShortError(several, { ...all, errors: '' }).message.trim();
-    this.#lines = [...(only ? [] : [heading]), ...sentences.map(({ message }) => message)];
+    // A script may read only the first line, so that line names an error too.
+    const [first = '', ...others] = sentences.map(({ message }) => message);
+    this.#lines = [only ? first : new ShortError(several, { ...all, errors: first }).message, ...others];
     this.#placed = listed.map(({ error: { key, args }, from, to }) => ({ key, args, from, to, ...placeOf(from) }));
   }
 

@@ -45,7 +45,7 @@ test.each(readdirSync(new URL('../../../fixtures/typed', import.meta.url)))(
   async (name) => {
     const document = parseDocument(withPlainPunctuation(textOf(name)));
     const hints = hintsFor(document.toJS(), registry);
-    const [, ...lines] = await linesFor(textOf(name));
+    const lines = await linesFor(textOf(name));
     expect(lines.filter((line) => line.length < 160)).toHaveLength(hints.length);
     const parts = {};
     for (const hint of hints.toSorted((a, b) => b.path.length - a.path.length)) follow(document, parts, hint);
@@ -105,8 +105,7 @@ test('errors that a wrong word or value would hide are told with it, at their pl
   api: { is: service, replicas: 2, workers: many }
 faults: [{ at: 1s, crash: api-3 }]`),
   ).toEqual([
-    '4 errors.',
-    expect.stringContaining('Write “count: 2”'),
+    expect.stringMatching(/^4 errors\. Line 3, .*Write “count: 2”/),
     expect.stringMatching(/^Line 3, column 45: .*whole number/),
     expect.stringContaining('Write “events:”'),
     expect.stringMatching(/^Line 4, column 27: .*"api-3"/),
