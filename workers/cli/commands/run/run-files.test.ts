@@ -16,10 +16,11 @@ test('a capture that lacks the messages of an algorithm says so', async () => {
 test.each([
   ['pcapng', 'message-socket'],
   ['har', 'message-post'],
-])('the headline of a %s file counts its packets', async (format, scenario) => {
+])('the headline of a %s file counts its packets, and `--expect` warns of that', async (format, scenario) => {
   const file = path.join(temporaryFolder(), `run.${format}`);
   await say(['run', scenario, '--until', '2s', `--${format}`, file]);
-  const { status, out } = await say(['run', file, '--expect', 'reliability>=90%', '--json']);
+  const { status, out, error } = await say(['run', file, '--expect', 'reliability>=90%', '--json']);
   expect(JSON.parse(out).headline.done).toBeGreaterThan(0);
   expect(status).toBe(0);
+  expect(error).toContain('judged on packets');
 });

@@ -20,6 +20,7 @@ import type { Terminal } from '../../system/terminal.ts';
 import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
 import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../shared/steps.ts';
 import { undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
+import { headlineMetrics } from '../../../analysis/sweep/report/points.ts';
 import { captureOptionsOf, type CaptureFlags } from '../shared/capture-options.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { summaryText, type RunStory } from './run-summary.ts';
@@ -148,11 +149,20 @@ function stepsReaderOf({ setup }: Kernel, options: RunOptions): StepsReader | nu
   throw new CommandError('--steps: this scenario has no table of steps; docs/exercises.md lists those that have one');
 }
 
+/** Every packet can arrive in time while the request that they carry fails. */
+function packetWarnings({ folds, setup }: Kernel): WrittenWarning[] {
+  const isJudged = setup.scenario.expect?.some((text) => headlineMetrics.some((name) => text.includes(name)));
+  if (!isJudged || folds.subject.unit !== 'packets') return [];
+  const text = 'Delay, throughput and reliability are judged on packets here: a slow or failed request does not count.';
+  return [{ code: 'expect-packets', text }];
+}
+
 function warnAtEnd(kernel: Kernel, end: End, steps: StepTables | undefined, terminal: Terminal): WrittenWarning[] {
   const isUnfinished = end.atQuiescence && kernel.world.foreground > 0;
   const warnings = [
     ...undecidedWarnings(kernel),
     ...unsentWarnings(kernel),
+    ...packetWarnings(kernel),
     ...(steps ? stepsWarnings(steps, isUnfinished) : []),
   ];
   for (const { text } of warnings) terminal.fail(`netsplit: ${text}`);
