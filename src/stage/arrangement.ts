@@ -8,7 +8,7 @@ import type { Frame } from '../run/state/types.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
 import type { Camera, Insets } from './paint/camera.ts';
 import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
-import { hasRegions, insetsOf, isCramped, isCrowdedMesh, isLow } from './paint/insets.ts';
+import { hasRegions, insetsOf, isCramped, isCrowdedMesh, isLowForDiscs } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LanesModule from './lanes/mount-lanes.ts';
 import type { Layers } from './paint/layers.ts';
@@ -412,7 +412,7 @@ export class Arrangement {
       return;
     }
     const insets = insetsOf(this.scene, this.size, this.search);
-    const isSmall = this.sharesStage || isLow(this.size);
+    const isSmall = this.sharesStage || isLowForDiscs(this.scene, this.size);
     const needsRoom = hasRegions(this.scene) || isCrowdedMesh(this.scene) || isSmall || sheet.fillsStage;
     if (!sheet.moved && !sheet.places && needsRoom) this.fillStage(insets);
     this.parts.camera().fit(

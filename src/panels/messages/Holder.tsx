@@ -57,7 +57,7 @@ export function Holder({ row, grid }: { readonly row: MessageRow; readonly grid:
             className={classes('', { 'is-bad': line.isBad })}
             x={8}
             y={top + (at + 1) * LINE}
-            room={left}
+            room={left - 8}
             size={SMALL}
             text={line.text}
           />

@@ -17,11 +17,12 @@ function cutToFit(text: string, room: number): string {
 export function FittedText({ text, room, size, ...rest }: Props): ReactNode {
   const fitting = (size * room) / Math.max(1, textWidth(text, size, true));
   const shown = fitting < SIZE_MIN * CONDENSED ? cutToFit(text, room) : text;
+  const fontSize = Math.max(SIZE_MIN, Math.min(size, Math.floor(fitting)));
   return (
     <text
       {...rest}
-      fontSize={Math.max(SIZE_MIN, Math.min(size, Math.floor(fitting)))}
-      textLength={fitting < SIZE_MIN ? Math.min(room, textWidth(shown, SIZE_MIN, true)) : undefined}
+      fontSize={fontSize}
+      textLength={fitting < size ? Math.min(room, textWidth(shown, fontSize, true)) : undefined}
       lengthAdjust="spacingAndGlyphs"
     >
       {shown}

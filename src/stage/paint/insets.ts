@@ -27,9 +27,9 @@ export function isCramped({ width, height }: Size): boolean {
   return height < SHORT_HEIGHT && width < 4 * BLOCK_ROOM;
 }
 
-/** Whether a stage, such as each of two on a phone, is so low that a network needs its whole width. */
-export function isLow({ height }: Size): boolean {
-  return height < PHONE_HEIGHT;
+/** Whether a stage, such as each of two on a phone, is so low that large discs need its whole width. */
+export function isLowForDiscs({ nodes }: Scene, { height }: Size): boolean {
+  return height < PHONE_HEIGHT && nodes.some(({ kind }) => kind.outline === 'disc');
 }
 
 export function hasRegions({ nodes }: Scene): boolean {
