@@ -9,7 +9,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { changesIn } from '../../../workers/core/model/members.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
-import { listLastAction, listLastSteps } from '../state/act-together.ts';
+import { listLastAction, listLastBranches } from '../state/act-together.ts';
 import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
 import {
@@ -214,7 +214,7 @@ export class Pair implements PairDelegate {
     if (this.runs.some((run) => isDrawnBefore(run.store.getState(), this.made.get(run)))) return [];
     const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().branch) ?? 0);
     // An action of several steps may have more of them in one run.
-    const starts = this.runs.map((run) => this.firstStepOf(run));
+    const starts = this.runs.map((run) => this.firstEditOf(run));
     return this.runs.filter((_run, at) => numbers[at]! >= Math.max(...starts));
   }
 
@@ -296,7 +296,7 @@ export class Pair implements PairDelegate {
     const hasActed = (run: OpenSession) => this.numberOf(run, run.store.getState().branch) === this.actions;
     const run = [lead, this.other(lead)].find(hasActed);
     if (!run) return;
-    const leftOut = listLastSteps(run.store.getState()).flatMap(({ branch }) => this.listLeftOut(run, branch));
+    const leftOut = listLastBranches(run.store.getState()).flatMap(({ branch }) => this.listLeftOut(run, branch));
     this.go([[this.other(run), await this.hitExtraInstances(run, run.store.getState().branch)]]);
     await this.tell(run, leftOut);
   }
@@ -346,8 +346,8 @@ export class Pair implements PairDelegate {
     return line.filter((number) => number !== undefined && others.has(number)).join(' ');
   }
 
-  private firstStepOf(run: OpenSession, branch = run.store.getState().branch): number {
-    return this.numberOf(run, listLastSteps({ ...run.store.getState(), branch })[0]!.branch) ?? 0;
+  private firstEditOf(run: OpenSession, branch = run.store.getState().branch): number {
+    return this.numberOf(run, listLastBranches({ ...run.store.getState(), branch })[0]!.branch) ?? 0;
   }
 
   private numberOf(run: OpenSession, branch: BranchId): number | undefined {
@@ -380,7 +380,7 @@ export class Pair implements PairDelegate {
   private continuationBeside(run: OpenSession, branch?: BranchId) {
     const { store } = this.other(run);
     const last = findBranch(store.getState().branches, store.getState().branch)?.edit;
-    const hasFirstPart = last?.kind === 'add' && this.firstStepOf(this.other(run)) >= this.firstStepOf(run, branch);
+    const hasFirstPart = last?.kind === 'add' && this.firstEditOf(this.other(run)) >= this.firstEditOf(run, branch);
     return hasFirstPart && ({ at: { ...last.at, order: last.at.order + 1 }, continues: true } as const);
   }
 

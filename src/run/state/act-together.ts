@@ -18,12 +18,12 @@ export async function actTogether(session: Session, [first, ...others]: readonly
 type Place = Pick<SessionState, 'branches' | 'branch'>;
 
 /** The branches that the last action has made, the earliest first. */
-export function listLastSteps({ branches, branch }: Place): Place['branches'] {
+export function listLastBranches({ branches, branch }: Place): Place['branches'] {
   const line = branchWithAncestors(branches, branch);
   return line.slice(0, line.findIndex((info) => !continuesAction(info)) + 1).reverse();
 }
 
 /** The interventions that the last action has added. */
 export function listLastAction(place: Place): Intervention[] {
-  return listLastSteps(place).flatMap(({ edit }) => (edit?.kind === 'add' ? edit.do : []));
+  return listLastBranches(place).flatMap(({ edit }) => (edit?.kind === 'add' ? edit.do : []));
 }

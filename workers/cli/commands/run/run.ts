@@ -149,7 +149,7 @@ function stepsReaderOf({ setup }: Kernel, options: RunOptions): StepsReader | nu
   throw new CommandError('--steps: this scenario has no table of steps; docs/exercises.md lists those that have one');
 }
 
-/** Every packet can arrive in time while the request that they carry fails. */
+/** All packets can arrive in time while the request that they carry fails. */
 function packetWarnings({ folds, setup }: Kernel): WrittenWarning[] {
   const isJudged = setup.scenario.expect?.some((text) => headlineMetrics.some((name) => text.includes(name)));
   if (!isJudged || folds.subject.unit !== 'packets') return [];
