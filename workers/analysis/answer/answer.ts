@@ -1,9 +1,10 @@
 /** Measures the effect of a change by running the scenario with and without it. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Address } from '../../core/model/intervention.ts';
-import type { RunDifference } from '../../core/model/presentation/answer.ts';
+import type { ComparedFigure, RunDifference } from '../../core/model/presentation/answer.ts';
 import { answerLimit, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
+import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
 import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
@@ -13,7 +14,11 @@ const EVENTS_MAX = 600_000;
 /** A higher limit for a scenario's written answer, which describes the end of both runs. */
 const WRITTEN_EVENTS_MAX = 4_000_000;
 
-export type Answered = RunDifference & { readonly results: readonly JudgedResult[] };
+export type Answered = RunDifference & {
+  readonly results: readonly JudgedResult[];
+  /** For scripts, whatever the page shows: all figures of a written answer, or else all that differ. */
+  readonly measured: readonly ComparedFigure[];
+};
 
 /**
  * @param kernels the run without the change and the run with it, neither of them beyond `from`
@@ -28,14 +33,15 @@ export function* answerChange(
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const limit = answerLimit(suggestion, from.time, kernels[0].setup.scenario.opening.time);
   const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit);
-  const { results, written, figures, tracks } = judgeWritten(suggestion, runs);
+  const { results, written, figures, measured, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
-  if (written) return { ...period, results, written, sentences: [], figures, tracks };
+  if (written) return { ...period, results, written, sentences: [], figures, measured, tracks };
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,
     results,
     written,
+    measured: listChangedFigures(told),
     ...tellDifferences(told),
   });
   const judged = yield* outlastDeadline(runs);

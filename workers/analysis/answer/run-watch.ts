@@ -141,7 +141,7 @@ export class RunWatch {
   }
 
   /** The headline over the time from the action on. */
-  #workSince(until: Nanoseconds) {
+  workSince(until: Nanoseconds) {
     const { world, folds } = this.kernel;
     const all = folds.outcomes(world, this.kernel.readingTime(until));
     const since = { ...totalsBetween(this.#workBefore, all), waits: all.waits };
@@ -186,7 +186,7 @@ export class RunWatch {
     const seen = this.#sightings.get(figure);
     if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
     if (since === 'state') return this.report(until).headline.state;
-    if (since) return this.#workSince(until)[since];
+    if (since) return this.workSince(until)[since];
     if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
     const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
     if (role) return nodes.filter((views) => views.some((view) => view.role === role)).length;

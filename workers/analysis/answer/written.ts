@@ -7,6 +7,7 @@ import {
   formatFigure,
   splitAnswer,
   type AnswerFigure,
+  type ComparedFigure,
   type FigureValue,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
@@ -117,6 +118,7 @@ function fillIn({ answer }: Suggestion, known: Known): RunDifference['written'] 
 
 type WrittenAnswer = Required<Pick<RunDifference, 'written' | 'figures' | 'tracks'>> & {
   readonly results: readonly JudgedResult[];
+  readonly measured: readonly ComparedFigure[];
 };
 
 /** @throws InputError for a figure that neither run has */
@@ -133,16 +135,13 @@ export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnsw
     return { text: JSON.stringify(each), value: null, met: runs.with.facts.allHold([each]), without };
   });
   const holds = !runs.isCutShort && results.every(({ met }) => met);
+  const compare = (name: string) => ({ name, without: known(`before.${name}`) ?? null, with: known(name) ?? null });
   const listed = figures.filter(({ label }) => label !== undefined).slice(0, FIGURES_SHOWN);
   return {
     results,
     written: holds ? fillIn(suggestion, known) : null,
-    figures: listed.map(({ name, label }) => ({
-      name,
-      label: label!,
-      without: known(`before.${name}`) ?? null,
-      with: known(name) ?? null,
-    })),
+    figures: listed.map(({ name, label }) => ({ ...compare(name), label: label! })),
+    measured: figures.map(({ name }) => compare(name)),
     tracks: listed.map((figure) => ({
       isSinceAction: isSinceAction(figure),
       metric: metricOf(figure),

@@ -33,3 +33,15 @@ test('the key steps of a fault that ends begin with the fault', async () => {
   const file = temporaryFile('ends.yaml', 'run: raft\nuntil: 3s\nsuggestion: { at: 1s, do: { crash: n1, for: 1s } }\n');
   expect((await say(['try', file])).out).toMatch(/1\.000 s +n1 crashes\..*2\.000 s +n1 is started again\./s);
 });
+
+test.each([
+  ['a delay and a metric', '', ['delayP50Ms', 'delayP99Ms', 'bottleneckPercent']],
+  ['a figure without a label', 'answer: Slower., figures: [{ name: served, since: done }]', ['served']],
+])('`try --json` has %s that the answer does not show', async (_what, written, names) => {
+  const system = `parts: { users: { is: clients, rate: 50/s, calls: api }, api: { is: service, work: 5ms } }
+suggestion: { set: { api.work: 15ms }, ${written} }
+until: 2s`;
+  const { figures } = JSON.parse((await say(['try', temporaryFile('slower.yaml', system), '--json'])).out);
+  for (const name of names)
+    expect(figures).toContainEqual({ name, without: expect.any(Number), with: expect.any(Number) });
+});

@@ -59,6 +59,11 @@ function figureRow({ name, label = name, without, with: now }: ComparedFigure): 
   return [textInLanguage('en', label), ...[without, now].map((value) => formatFigure(name, value ?? 'none'))];
 }
 
+function listAllFigures({ figures, measured }: Answered): ComparedFigure[] {
+  const shown = figures.map(({ label: _label, ...figure }) => figure);
+  return [...shown, ...measured.filter(({ name }) => !shown.some((figure) => figure.name === name))];
+}
+
 function resultRow({ text, without, ...result }: Answered['results'][number]): string[] {
   const cell = ({ met, value }: typeof without): string => {
     const figure = typeof value === 'number' ? Number(value.toPrecision(6)) : value;
@@ -119,7 +124,7 @@ export async function trySuggestion(
     isWritten: written !== null,
     until: answered.until,
     stoppedAt,
-    figures: answered.figures.map(({ label: _label, ...figure }) => figure),
+    figures: listAllFigures(answered),
     expectations: answered.results,
   };
   await terminal.write(

@@ -35,6 +35,8 @@ export const textbook = routingScenario({
         slot: 'distance',
         label: { en: 'Distance to z', zh: '到 z 的距离' },
       },
+      { name: 'last', last: 'dijkstra.settle', slot: 'node' },
+      { name: 'farthest', last: 'dijkstra.settle', slot: 'distance' },
     ],
     expect: ['toZ = 7', 'before.toZ = 4'],
   },
