@@ -5,6 +5,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Saturation } from '../../core/model/presentation/system.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { isGrowing } from '../../core/model/work/queue.ts';
 import { isWell } from '../../core/model/work/state.ts';
 import { RELIABLE, RELIABILITY_MIN } from './report/limit.ts';
 
@@ -122,20 +123,12 @@ export class CapacityRun {
     }
   }
 
-  /**
-   * `hasKeptUp`: all is well, and no queue is longer than random arrivals explain, which shows long before a deadline
-   * does.
-   */
+  /** A queue grows long before its requests miss a deadline. */
   judge(time: Nanoseconds) {
     const { headline, parts, saturations, offered, elsewhere } = inspect(this.#kernel, time);
-    const isChance = (waiting: number, count: number): boolean => waiting <= 2 * Math.sqrt(count);
-    const areQueuesShort =
-      parts.every(({ waiting, done }) => isChance(waiting, done + waiting)) &&
-      isChance(elsewhere - (this.#filled ?? elsewhere), offered);
-    return {
-      hasKeptUp: !this.#isHopeless && isWell(headline.state) && areQueuesShort,
-      isBehind: !areQueuesShort,
-      busiest: saturations[0],
-    };
+    const isBehind =
+      parts.some(({ waiting, done }) => isGrowing(waiting, done + waiting)) ||
+      isGrowing(elsewhere - (this.#filled ?? elsewhere), offered);
+    return { hasKeptUp: !this.#isHopeless && isWell(headline.state) && !isBehind, isBehind, busiest: saturations[0] };
   }
 }

@@ -4,6 +4,7 @@ import type { WorkReport } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { PartLoad } from '../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { isGrowing } from '../../core/model/work/queue.ts';
 import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { judgeRun, type Figures } from '../figures.ts';
@@ -47,19 +48,15 @@ function readParts(kernel: Kernel, time: Nanoseconds): readonly PartLoad[] {
   return kernel.folds.system(kernel.world, 'whole', runUntil(kernel, time))?.parts ?? [];
 }
 
-/**
- * Runs up to the repair.
- * @returns the working part whose queue has grown in both halves of the period, by more than random arrivals explain
- */
+/** Runs up to the repair. @returns the part whose queue grows, unless queue or work stand still in the second half */
 function findGrowingQueue(kernel: Kernel, { from, to }: Period): string | null {
   const [start, middle, end] = [from, (from + to) / 2, to].map((time) => readParts(kernel, time - 1));
-  const isGrowing = (last: PartLoad): boolean => {
+  const stillGrows = (last: PartLoad): boolean => {
     const [first = last, half = last] = [start!, middle!].map((parts) => parts.find(({ name }) => name === last.name));
-    const [growth, served] = [last.waiting - first.waiting, last.done - first.done];
-    const isSteady = first.waiting < half.waiting && half.waiting < last.waiting;
-    return isSteady && last.done > half.done && growth > Math.sqrt(2 * served + growth);
+    const growth = last.waiting - first.waiting;
+    return last.waiting > half.waiting && last.done > half.done && isGrowing(growth, last.done - first.done + growth);
   };
-  return end!.find(isGrowing)?.name ?? null;
+  return end!.find(stillGrows)?.name ?? null;
 }
 
 /**

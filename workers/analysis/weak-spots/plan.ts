@@ -77,17 +77,12 @@ function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']
   return listActions({ parts, length: WARM_UP_MAX, worldView: new KernelWorldView(kernel.world) });
 }
 
-/** A queue that grows is an overload long before its requests are overdue. */
+/** A run whose late work has cleared by itself does not fall behind, while one with a growing queue does. */
 function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): Baseline['outage'] {
-  const { world, folds } = kernel;
-  if (outagesSince(report, from).length === 0 && new CapacityRun(kernel).judge(report.headline.time).hasKeptUp) {
-    return null;
-  }
   const states = report.periods.flatMap(({ to, state }) => (to === null || to > from ? state : []));
-  return {
-    state: outageStates.find((state) => states.includes(state)) ?? 'falling-behind',
-    bottleneck: folds.system(world, 'whole', report)?.bottleneck?.name ?? null,
-  };
+  const state = outageStates.find((each) => states.includes(each)) ?? 'falling-behind';
+  if (state === 'falling-behind' && new CapacityRun(kernel).judge(report.headline.time).hasKeptUp) return null;
+  return { state, bottleneck: kernel.folds.system(kernel.world, 'whole', report)?.bottleneck?.name ?? null };
 }
 
 /** @param kernel paused just before the period */

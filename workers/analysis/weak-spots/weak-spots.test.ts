@@ -97,6 +97,16 @@ parts:
   expect(search(pair, 'crash').spot('api-1').growingQueue).toBe(part);
 });
 
+test('a half idle system does not fall behind, although a few requests are late for a moment', () => {
+  const mixed = `
+parts:
+  people: { is: clients, rate: 20/s, calls: lb/page, timeout: 3s }
+  bots: { is: clients, rate: 2/s, calls: lb/export, timeout: 60s }
+  lb: { is: balancer, calls: app }
+  app: { is: service, count: 3, endpoints: { page: [{ work: 20ms }], export: [{ work: 2500ms }] }, distribution: constant }`;
+  expect(search(mixed, 'crash').baseline.outage).toBeNull();
+});
+
 test('a violated invariant is reported, and ranks first', () => {
   const spareRuns: Invariant = {
     name: 'spare runs',

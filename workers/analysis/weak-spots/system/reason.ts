@@ -3,14 +3,14 @@ import type { Finding } from '../../../core/contract/effect.ts';
 import type { Failure } from '../../../core/contract/weak-spots.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { objectIn } from '../../../core/model/recorded.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { isGrowing } from '../../../core/model/work/queue.ts';
 import { configOf } from '../../../protocols/shared/folds/access.ts';
 import { CACHE_SET } from '../../../protocols/systems/service/cache.ts';
 import { partName, type Place } from '../../../protocols/systems/service/load/locate.ts';
 import { hasWorkers, type Part } from '../../../protocols/systems/service/load/parts.ts';
 import { service } from '../../../protocols/systems/service/protocol.ts';
-import { isNotable } from '../../runs/effect/effect.ts';
 import { formatShare, formatTime } from '../../runs/effect/words.ts';
 import { rateOfCalls, rateOfJobs, type Stretch } from './observation.ts';
 import type { Clause } from './words.ts';
@@ -57,7 +57,7 @@ type Call = NonNullable<ReturnType<typeof findCall>>;
 export const isQueue = ({ caller, reason }: Place): boolean =>
   caller === null && ['slow', 'waiting', 'refusing'].includes(reason);
 
-/** A slow instance is judged alone, and the others of its part together. Null unless they serve clearly less than they get. */
+/** A slow instance is judged alone, and the others of its part together. Null unless their queue grows. */
 export function findOverload(place: Place, { failure, stretch, usual, parts }: Scene) {
   const { part, node } = place;
   const found = parts.find(({ name }) => name === part);
@@ -66,7 +66,8 @@ export function findOverload(place: Place, { failure, stretch, usual, parts }: S
   const nodes = isAlone ? [node] : found.nodes.filter((each) => each !== failure.target);
   const rate = (during: Stretch) => rateOfCalls(during, 'calls', ({ to }) => nodes.includes(to));
   const [gets, serves] = [rate(stretch), rateOfJobs(stretch, 'done', nodes)];
-  if (serves === 0 || gets < serves || !isNotable(gets, serves)) return null;
+  const seconds = (stretch.last.time - stretch.first.time) / SECOND;
+  if (serves === 0 || !isGrowing((gets - serves) * seconds, gets * seconds)) return null;
   const who = isAlone || nodes.length === found.nodes.length ? 'all' : nodes.length === 1 ? 'other' : 'others';
   const slots = { part: isAlone ? node : part, gets: rounded(gets), serves: rounded(serves) };
   return { part, gets, serves, who, slots, usually: rate(usual) } as const;

@@ -5,6 +5,7 @@
  */
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
+import { isGrowing } from './queue.ts';
 import {
   closed,
   noScore,
@@ -21,8 +22,6 @@ import {
 const TIMES_UNLOADED = 20;
 /** The minimum deadline. Brokers have timers of their own that take nearly this long. */
 export const DEADLINE_MIN = SECOND;
-/** A backlog is large above this multiple of √(units offered), the size that random variation can reach. */
-const BACKLOG = 2;
 /** A group counts as having stopped after a silence of this many of its mean gaps between offers. */
 const SILENT_GAPS = 10;
 
@@ -213,13 +212,14 @@ export type Verdict = {
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 
-/** A run may end before its backlog has reached the deadline, so a large backlog counts as late in advance. */
-function isSwamped(history: History, open: readonly Units[], now: Nanoseconds): boolean {
+/** A run may end before its backlog has reached the deadline, so a growing backlog counts as late in advance. */
+function isLateInAdvance(history: History, open: readonly Units[], now: Nanoseconds): boolean {
   const { terms, offers } = history;
   const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
+  const backlog = waiting.reduce((sum, { count }) => sum + count, 0);
   return (
     terms.overdueAfter === null &&
-    waiting.reduce((sum, { count }) => sum + count, 0) > BACKLOG * Math.sqrt(offers) &&
+    isGrowing(backlog, offers) &&
     waiting.some((units) => ageOf(history, units, now) > DEADLINE_MIN)
   );
 }
@@ -247,7 +247,7 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
  */
 export function judge(history: Readonly<History>, open: readonly Units[], now: Nanoseconds): Verdict {
   const { terms, lastDoneAt, startedAt } = history;
-  const isStrict = isSwamped(history, open, now);
+  const isStrict = isLateInAdvance(history, open, now);
   const hasStopped = isQuiet(history, now);
   return {
     outages: outagesOf(hasStopped ? stopped(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),

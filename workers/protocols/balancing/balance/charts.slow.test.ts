@@ -238,10 +238,15 @@ describe('warnings', () => {
     expect(at(7.9)).toEqual([]);
     expect(new Set(at(8.6))).toEqual(new Set(['S1', 'S2']));
   });
-  test('not where all get what they can serve', () => {
-    expect(reading(runTo(kernelOf(named('balance-unequal', { policy: 'power-of-two' })), 3 * SECOND)).warnings).toEqual(
-      [],
-    );
+  test('also where a full queue turns the excess away', () => {
+    const kernel = runTo(kernelOf(named('balance-unequal', { queueLimit: 5 })), 6 * SECOND);
+    expect(reading(kernel).warnings).toMatchObject([{ args: { node: 'S4' } }]);
+  });
+  test('at no time where the queues stay short, although chance sends a server more than it usually serves', () => {
+    const kernel = kernelOf(named('balance-unequal', { policy: 'power-of-two' }));
+    for (let time = 0; time <= 20 * SECOND; time += 100 * MILLISECOND) {
+      expect(reading(runTo(kernel, time)).warnings).toEqual([]);
+    }
   });
 });
 

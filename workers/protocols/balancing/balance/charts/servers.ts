@@ -6,6 +6,7 @@ import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
+import { isGrowing } from '../../../../core/model/work/queue.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { latestSlices, slicesAt, slicesOf, type Slices, type Slicing } from './slices.ts';
@@ -181,10 +182,7 @@ function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
 
 type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
 
-/**
- * The servers that are overloaded in the time window: requests are queued there, and arrivals exceed the server's
- * capacity by more than chance explains (two standard deviations of a Poisson count).
- */
+/** The servers that get more than they can serve in the time window, so that their queue grows or overflows. */
 function overloadedIn(
   window: Nanoseconds,
   { names, waiting, slices: all }: Seen,
@@ -194,12 +192,14 @@ function overloadedIn(
   const { from, slices } = latestSlices(all, time, window);
   const seconds = (time - from) / SECOND;
   const gets = slices.reduce((sum, { picks }) => mergedCounts(sum, picks, plus), noCounts);
+  const queueLimit = commonConfig(worldView)?.queueLimit ?? Infinity;
   return names.flatMap((node, index) => {
     const serves = serverAt(worldView, node)?.rate ?? 0;
-    const expected = serves * seconds;
-    const count = countAt(gets, index);
-    if (serves === 0 || countAt(waiting, index) === 0 || count <= expected + 2 * Math.sqrt(expected)) return [];
-    return [{ node, gets: count / seconds, serves }];
+    const arrivals = countAt(gets, index);
+    const excess = arrivals - serves * seconds;
+    const overflows = slices.some((slice) => countAt(slice.waiting, index) >= queueLimit);
+    const growth = overflows ? excess : countAt(waiting, index) - countAt(slices[0]!.waiting, index);
+    return serves > 0 && excess > 0 && isGrowing(growth, arrivals) ? [{ node, gets: arrivals / seconds, serves }] : [];
   });
 }
 
