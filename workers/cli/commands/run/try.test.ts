@@ -42,6 +42,7 @@ test.each([
 suggestion: { set: { api.work: 15ms }, ${written} }
 until: 2s`;
   const { figures } = JSON.parse((await say(['try', temporaryFile('slower.yaml', system), '--json'])).out);
-  for (const name of names)
+  for (const name of names) {
     expect(figures).toContainEqual({ name, without: expect.any(Number), with: expect.any(Number) });
+  }
 });

@@ -35,3 +35,12 @@ test.each([
 ])('%j is refused at its place', (text, sentence) => {
   expect(() => readShort(text, registry)).toThrow(sentence);
 });
+
+test.each([
+  ['parts', `parts:\n${many(101, (at) => `  s${at}: service\n`)}`],
+  ['instances', `parts:\n${many(60, (at) => `  s${at}: { is: service, count: 100 }\n`)}`],
+  ['counted nodes', 'run: raft\nnodes: { s: 5001 }\n'],
+])('too many %s are the only error, whatever names them', (_what, text) => {
+  const mentions = 'accept: [s1]\nregions: { eu: [s1] }\nevents: [{ at: 1s, crash: s2 }]';
+  expect(() => readShort(text + mentions, registry)).toThrow(/^Line \d(?!.*Line).*\b(100|5000)\b/);
+});

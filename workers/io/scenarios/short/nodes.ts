@@ -46,8 +46,8 @@ export class Names {
   addCounted(prefix: string, count: Json, path: Path): readonly NodeId[] {
     const maximum = NODES_MAX - this.nodes.length;
     if (typeof count !== 'number' || !Number.isInteger(count) || count < 1 || count > maximum) {
-      this.#reader.report(path, 'short.count', { found: shown(count), maximum });
-      return [];
+      // Without these nodes, each mention of one would be a further error.
+      return this.#reader.refuse(path, 'short.count', { found: shown(count), maximum });
     }
     const ids = numbered(/\d$/.test(prefix) ? `${prefix}-` : prefix, count);
     for (const id of ids) this.add({ id, label: id }, path);

@@ -128,7 +128,7 @@ export function readParts(reader: Reader, form: JsonObject, names: Names, transp
   const errors = reader.findings.length;
   const written = Object.entries(reader.object(value, ['parts']));
   if (written.length > PARTS_MAX) {
-    return reader.report(['parts'], 'value.too-many', { count: written.length, maximum: PARTS_MAX });
+    reader.refuse(['parts'], 'value.too-many', { count: written.length, maximum: PARTS_MAX });
   }
   const known = written.map(([name]) => name);
   const read = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
@@ -146,7 +146,7 @@ export function readParts(reader: Reader, form: JsonObject, names: Names, transp
     return undefined;
   }
   if (composed.nodes.length > NODES_MAX) {
-    return reader.report(['parts'], 'value.too-many', { count: composed.nodes.length, maximum: NODES_MAX });
+    reader.refuse(['parts'], 'value.too-many', { count: composed.nodes.length, maximum: NODES_MAX });
   }
   for (const { id, part } of composed.nodes) names.add({ id, label: id }, ['parts', part]);
   for (const part of parts) {
