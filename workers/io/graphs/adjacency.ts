@@ -1,7 +1,8 @@
 /** The neighbours of each node, as a dictionary of Python or JSON: `{'A': {'B': 5}}`, `{'A': [('B', 5)]}`, `{'A': ['B']}`. */
-import { parse } from 'yaml';
+import { parseDocument } from 'yaml';
 import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
+import { expandAliases, findWrongAlias } from '../text/yaml-aliases.ts';
 import { numberOf } from './attributes.ts';
 import type { Graph } from './graph.ts';
 import { Mentions } from './mentions.ts';
@@ -14,7 +15,10 @@ function dictionaryIn(text: string): Map<unknown, unknown> {
     .slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
     .replace(/"[^"]*"|'[^']*'|[():]/g, (mark) => ({ '(': '[', ')': ']', ':': ': ' })[mark] ?? mark);
   try {
-    return parse(literal, { mapAsMap: true, schema: 'failsafe', logLevel: 'error' }) as Map<unknown, unknown>;
+    const document = parseDocument(literal, { schema: 'failsafe', logLevel: 'error' });
+    const wrong = document.errors[0] ?? findWrongAlias([document])?.error;
+    if (wrong) throw wrong;
+    return expandAliases(document).toJS({ mapAsMap: true }) as Map<unknown, unknown>;
   } catch (error) {
     throw fileError('adjacency.syntax', {
       detail: shown(error instanceof Error ? error.message.split('\n')[0] : ''),

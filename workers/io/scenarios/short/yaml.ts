@@ -1,7 +1,6 @@
 /** The short form as text. JSON is YAML too. Loaded only when a text is read or written. */
 import {
   Document,
-  isAlias,
   isCollection,
   isMap,
   isNode,
@@ -22,6 +21,7 @@ import { isSameJson } from '../../../core/util/canonical.ts';
 import { placesIn } from '../../text/decode.ts';
 import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
 import { InputError } from '../../text/input-error.ts';
+import { expandAliases, findWrongAlias } from '../../text/yaml-aliases.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { codeIn, registryFor } from '../needs.ts';
 import { isOfPartsAlone } from '../unvalidated.ts';
@@ -115,17 +115,9 @@ function repeatedKeys(document: Document): readonly Range[] {
   return repeated;
 }
 
-/** Aliases inside the value that they refer to, which would make that value infinite. */
-function circularAliases(document: Document): readonly Range[] {
-  const anchored = new Map<string, Node>();
-  const circular: Range[] = [];
-  visit(document, {
-    Node(_key, node, ancestors) {
-      if (node.anchor) anchored.set(node.anchor, node);
-      if (isAlias(node) && node.range && ancestors.includes(anchored.get(node.source)!)) circular.push(node.range);
-    },
-  });
-  return circular;
+function checkAliases(documents: readonly Document[], text: string): void {
+  const wrong = findWrongAlias(documents);
+  if (wrong) throw new TextError(text, [wrong]);
 }
 
 const PARSING = { prettyErrors: false, merge: true, stringKeys: true, uniqueKeys: false, logLevel: 'error' } as const;
@@ -138,13 +130,16 @@ function checkLength(text: string): string {
 /** @throws InputError with the line and column of every error */
 export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
   const document = parseDocument(checkLength(text), PARSING);
+  checkAliases([document], text);
   return { document, value: readDocument(document, text) };
 }
 
 /** The documents between the lines `---`. Of repeated keys, as Helm prints them, the last counts. @throws InputError */
 export function parseYamlDocuments(written: string): readonly Json[] {
   const text = withPlainSpaces(written);
-  return parseAllDocuments(checkLength(text), PARSING).map((document) => readDocument(document, text, []));
+  const documents = parseAllDocuments(checkLength(text), PARSING);
+  checkAliases(documents, text);
+  return documents.map((document) => readDocument(document, text, []));
 }
 
 function readDocument(document: Document, text: string, repeated = repeatedKeys(document)): Json {
@@ -158,14 +153,11 @@ function readDocument(document: Document, text: string, repeated = repeatedKeys(
     code === 'MULTIPLE_DOCS' ? { error: new ShortError('short.documents'), from, to } : syntax(message, from, to),
   );
   for (const [from, to] of repeated) errors.push(syntax('Map keys must be unique', from, to));
-  for (const [from, to] of circularAliases(document)) {
-    errors.push({ error: new ShortError('short.circular'), from, to });
-  }
   if (errors.length > 0) throw new TextError(text, errors);
   try {
-    return document.toJS();
+    return expandAliases(document).toJS();
   } catch (error) {
-    // An alias without an anchor, or aliases that multiply the document.
+    // An alias without an anchor, or a merge key without a mapping.
     if (!(error instanceof Error)) throw error;
     const alias = `*${error.message.split(': ')[1] ?? ''}`;
     throw new TextError(text, [syntax(error.message, Math.max(0, text.indexOf(alias)), 0)]);

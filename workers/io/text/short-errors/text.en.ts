@@ -89,6 +89,7 @@ export const texts = {
   'short.run-by-parts': 'The parts run {protocol} already; leave it out of "run", and set it on the part.',
   'short.overlap':
     '{path} changes the same thing as {other}, whose “for” is not over. Move one of them, or end them with events of their own.',
+  'short.expansion': 'The aliases up to this one stand for more than {maximum} characters, which is too much to read.',
   'short.circular': 'This alias stands inside the value that it names, so the value would contain itself.',
   'short.documents': 'A second YAML document begins here; a file holds one scenario.',
   'short.no-kind': '{path} does not say what happens; the usual keys are {known}.',
