@@ -13,7 +13,7 @@ import type { Json } from '../core/util/json.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { BYTES_MAX, decodeText, SAVED_BYTES_MAX } from './text/decode.ts';
-import { baseName, composed, parseText, type Parsed } from './formats.ts';
+import { baseName, parseText, type Parsed } from './formats.ts';
 import type { Graph } from './graphs/graph.ts';
 import { unpacked } from './text/gzip.ts';
 import { fileError } from './text/file-error.ts';
@@ -47,7 +47,10 @@ function parseFile(fileName: string, file: FileBytes, isMasked = true): Parsed {
   if (file.length > maximum) throw new InputError('file.too-large', { bytes: file.length, maximum });
   const bytes = file.subarray(0, file.length);
   if (head.startsWith('\0asm')) return { kind: 'node', program: bytes };
-  return parseText(fileName, decodeText(bytes, maximum), isMasked);
+  const parsed = parseText(fileName, decodeText(bytes, maximum), isMasked);
+  // The short form is written back, so it keeps the byte order mark that decoding drops.
+  const hasMark = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
+  return parsed.kind === 'short' && hasMark ? { ...parsed, text: `\ufeff${parsed.text}` } : parsed;
 }
 
 function validatedFile(parsed: Parsed, registry: Registry, second?: Registry): Opened {
@@ -117,7 +120,7 @@ async function loadParsed(
 ): Promise<Opened> {
   if (parsed.kind === 'short') {
     const { loadShort } = await import('./scenarios/short/yaml.ts');
-    return { kind: 'scenario', scenario: (await loadShort(composed(parsed.text), catalog, readBeside)).scenario };
+    return { kind: 'scenario', scenario: (await loadShort(parsed.text, catalog, readBeside)).scenario };
   }
   if (parsed.kind === 'code' || parsed.kind === 'node') {
     const short =

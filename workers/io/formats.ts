@@ -51,7 +51,7 @@ export type Parsed =
 /**
  * Unicode NFC: some systems write a letter and its accent as two characters, which makes equal-looking names differ.
  */
-export const composed = (text: string): string => text.normalize('NFC');
+const composed = (text: string): string => text.normalize('NFC');
 
 /** The file's name without folders and extension: the fallback for content without a name. */
 export function baseName(name: string): string {

@@ -2,7 +2,7 @@
 import type { PartPositions } from '../core/model/part-positions.ts';
 import type { CodePermission, RunningCode } from '../core/model/fault.ts';
 import type { Consequence } from '../core/model/consequence.ts';
-import type { Scenario } from '../core/model/scenario.ts';
+import type { Scenario, Source } from '../core/model/scenario.ts';
 import type { FileSummary, Offer, OpenFileRequest, OpenRequest } from '../core/contract/open.ts';
 import type { PlannedStep, PlannedSuggestion, StepMark, TaskStart, Verdict } from '../core/contract/lesson.ts';
 import type { Suggestion } from '../core/model/presentation/suggestion.ts';
@@ -90,6 +90,8 @@ export interface Simulator {
    * Parses and expands the text of a short-form scenario. On failure, the problem lists each error with its position.
    */
   readShort(text: string): Promise<Result<Scenario>>;
+  /** Gives pasted parts the comments and the place that they had in the text before they were cut. */
+  restoreCut(source: Required<Source>, beforeCut: string): Promise<Source>;
   /** Expands a parsed short-form scenario into a full scenario. */
   expand(document: JsonObject): Promise<Result<Scenario>>;
   /** The Maelstrom challenges for which the user can write a node, each with starter code. */

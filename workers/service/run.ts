@@ -11,7 +11,7 @@ import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/pro
 import { headlineSubject } from '../core/kernel/accounts.ts';
 import { compareAddresses, type Address, type AddressedIntervention } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
-import type { Scenario } from '../core/model/scenario.ts';
+import type { Scenario, Source } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import { progressUntil, untracked } from './tasks.ts';
 import { layersBelowSubject } from '../core/model/presentation/layers.ts';
@@ -125,6 +125,12 @@ export class Run {
 
   branch(id: BranchId): Branch | undefined {
     return this.#branches[id];
+  }
+
+  /** The source of the branch or of its nearest ancestor that has one. A redrawn network has none. */
+  lastSource(branch: Branch): Source | undefined {
+    const parent = this.branch(branch.info.parent ?? -1);
+    return branch.tape.setup.scenario.source ?? (parent && this.lastSource(parent));
   }
 
   /** The branch or its nearest ancestor with a system that runs. A half-built one has no nodes, and so no faults. */

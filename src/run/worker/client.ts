@@ -2,7 +2,7 @@
  * The page's client for the simulator worker. A call to a dead worker would hang for ever, so all pending calls are
  * rejected when the worker dies.
  */
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import type { Scenario, Source } from '../../../workers/core/model/scenario.ts';
 import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
 import {
   CONTRACT_VERSION,
@@ -293,6 +293,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       shortForm: (run, branch, positions) =>
         askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch, positions)),
       readShort: (text) => askAny<Result<Scenario>>((remote) => remote.readShort(text)),
+      restoreCut: (source, beforeCut) => askAny<Source>((remote) => remote.restoreCut(source, beforeCut)),
       nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
       expand: (document) => askAny<Result<Scenario>>((remote) => remote.expand(document)),
       readText: (bytes) => ask<Result<string>>((remote) => remote.readText(bytes)),

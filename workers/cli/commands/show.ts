@@ -14,7 +14,7 @@ import { predictionLines } from './shared/prediction.ts';
 import { warn } from './shared/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
-import { writeShort } from '../../io/scenarios/short/yaml.ts';
+import { normalised, writeShort } from '../../io/scenarios/short/yaml.ts';
 
 export type ShowOptions = CaptureFlags & {
   readonly simulate?: true;
@@ -60,7 +60,8 @@ export async function show(
   // Before any output, since the warnings run the scenario's code, which may fail.
   const warnings = [...warningsOf(scenario, registry), ...limits];
   const source = short && shortened(scenario, registry);
-  const yaml = source && !json && writeShort(source);
+  const isFromJson = source && source.text?.trimStart().startsWith('{');
+  const yaml = source && !json && normalised(writeShort(isFromJson ? { document: source.document } : source));
   // Escaping would change an unquoted YAML string, so such output is JSON, which is valid YAML too.
   await terminal.write(yaml && printable(yaml) === yaml ? yaml : jsonText(source?.document ?? scenario));
   // Last, because the model would push them off the screen.

@@ -31,7 +31,7 @@ const product =
     applies(file) && !isTest(file);
 
 /** Packages that are plain arithmetic on their arguments. */
-const purePackages = /^(@noble\/hashes|(fflate|fzstd|lz4js|snappyjs)$)/;
+const purePackages = /^(@noble\/hashes|(diff|fflate|fzstd|lz4js|snappyjs)$)/;
 
 /** A pure part imports these folders and pure packages, and nothing else. */
 const pureWith =

@@ -43,7 +43,7 @@ async function withInstances(edit: BranchEdit, setup: Setup): Promise<BranchEdit
   return { ...edit, ...changeInstances(edit.do, { ...setup, at: edit.at }) };
 }
 
-type Method = 'offers' | 'shortForm' | 'readShort' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
+type Method = 'offers' | 'shortForm' | 'readShort' | 'restoreCut' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
 
 export function editingMethods(service: Service): Pick<Simulator, Method> {
   const { jobs, tasks, runs } = service;
@@ -62,14 +62,20 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
     },
 
     async shortForm(run, branch, positions) {
-      const { scenario } = runs.find(run, branch).branch.tape.setup;
+      const found = runs.find(run, branch);
+      const { scenario } = found.branch.tape.setup;
       const { shortFormOf } = await import('../../io/scenarios/short/describe.ts');
-      return shortFormOf(scenario, await registryFor({ ...scenario, runs: {} }, service.catalog), positions);
+      const registry = await registryFor({ ...scenario, runs: {} }, service.catalog);
+      return shortFormOf(scenario, registry, positions, found.run.lastSource(found.branch));
     },
 
     async readShort(text) {
       const { loadShort } = await import('../../io/scenarios/short/describe.ts');
       return resultOf(async () => (await loadShort(text, service.catalog)).scenario);
+    },
+
+    async restoreCut(source, beforeCut) {
+      return (await import('../../io/scenarios/short/describe.ts')).restoreCut(source, beforeCut);
     },
 
     async nodeChallenges() {

@@ -1,6 +1,7 @@
 import { yamlLanguage } from '@codemirror/lang-yaml';
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { asWritten, withPlainLines } from '../../../../workers/core/util/text-lines.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { CodeEditor } from '../../../base/ui/code/CodeEditor.tsx';
@@ -40,11 +41,11 @@ export function TextPane({ session }: { readonly session: Session }): ReactNode 
         <>
           <CodeEditor
             name={text('system.text.name')}
-            code={code}
+            code={withPlainLines(code)}
             language={yamlLanguage}
             errors={errors}
             shaded={shaded}
-            change={(changed) => editing.type(changed)}
+            change={(changed) => editing.type(asWritten(changed, code))}
           />
           <div className="beside">
             <ul aria-live="polite">

@@ -44,7 +44,7 @@ test('a new name reaches arrows, regions and events, but neither a topic nor a p
 test('what is removed leaves no arrow and no member behind', () => {
   const { parts, regions } = without(shop, ['log', 'eu'], kinds);
   expect([parts, regions]).toEqual([
-    { web: { is: 'service', calls: ['api', 'api-2'] }, api: { is: 'service' }, 'api-2': { is: 'service' } },
+    { web: { is: 'service', calls: ['api', 'api-2'] }, api: { is: 'service' }, 'api-2': 'service' },
     { us: [] },
   ]);
 });
@@ -133,7 +133,7 @@ test('copies call each other, and keep their other arrows, topics and regions', 
 test('a part that is pasted after its removal has its name again, and no arrow to what is gone', () => {
   const rest = without(shop, ['web', 'api'], kinds);
   expect(withCopies(rest, shop, nameCopies(rest, ['web']), kinds)).toMatchObject({
-    parts: { web: { calls: 'api-2' } },
+    parts: { web: { calls: ['api-2'] } },
   });
 });
 

@@ -2,7 +2,7 @@
 import { belongsTo } from '../../../../workers/core/model/part-names.ts';
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import type { KindOfPart } from '../../../../workers/service/contract.ts';
-import { isSameJson } from '../../../../workers/core/util/canonical.ts';
+import { canonicalText, isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
 
@@ -23,8 +23,9 @@ export function listOf(value: Json | undefined): readonly Json[] {
 export const namesOf = (value: Json | undefined): readonly string[] =>
   listOf(value).flatMap((item) => (typeof item === 'string' || typeof item === 'number' ? [String(item)] : []));
 
-/** A list in its shortest form: omitted if empty, and a single item without brackets. */
-const written = (items: readonly string[]): Json | undefined => (items.length > 1 ? items : items[0]);
+/** Omitted if empty. A single item has no brackets, unless it replaces a list. */
+const written = (items: readonly Json[], replaced: Json | undefined): Json | undefined =>
+  items.length > (Array.isArray(replaced) ? 0 : 1) ? items : items[0];
 
 /** The object with a value at a path of keys; undefined removes the value. */
 export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value?: Json): JsonObject {
@@ -45,7 +46,8 @@ export function kindOf(document: JsonObject, name: string, kinds: Kinds): KindOf
 
 export function withSetting(document: JsonObject, name: string, key: string, value?: Json): JsonObject {
   const part = partsOf(document).get(name);
-  return part ? withValue(document, ['parts', name], withValue(part, [key], value)) : document;
+  if (!part || part[key] === value) return document;
+  return withValue(document, ['parts', name], withValue(part, [key], value));
 }
 
 export const partOfEnd = (end: string): string => end.split('/')[0]!;
@@ -71,7 +73,8 @@ export function withEnds(
 ): JsonObject {
   const given = partsOf(document).get(part) ?? {};
   const ends = listEnds(given, kind);
-  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, written(change(ends)));
+  if (isSameJson(change(ends), ends)) return document;
+  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, written(change(ends), given[kind]));
   const changed = changeEndsInSteps(given, kind, (end) => change([end])[0], change(ends).slice(ends.length));
   return withValue(document, ['parts', part], changed);
 }
@@ -201,7 +204,9 @@ export function freeName(stem: string, isUsed: (name: string) => boolean): strin
 function withMembers(document: JsonObject, change: (members: readonly string[]) => readonly string[]): JsonObject {
   return Object.entries(objectOf(document['regions'])).reduce(
     (changed, [region, members]) =>
-      typeof members === 'number' ? changed : withValue(changed, ['regions', region], change(namesOf(members))),
+      typeof members === 'number' || isSameJson(change(namesOf(members)), namesOf(members))
+        ? changed
+        : withValue(changed, ['regions', region], written(change(namesOf(members)), members) ?? []),
     document,
   );
 }
@@ -245,7 +250,7 @@ export function inRegions(document: JsonObject, name: string, regions: readonly 
     document,
   );
   const unlisted = withMembers(declared, (members) => members.filter((member) => !belongsTo(member, name)));
-  return withSetting(unlisted, name, 'region', written(regions));
+  return withSetting(unlisted, name, 'region', written(regions, partsOf(document).get(name)?.['region']));
 }
 
 export function withRegion(document: JsonObject, name: string): JsonObject {
@@ -294,6 +299,11 @@ export function renamed(document: JsonObject, from: string, to: string, kinds: K
     const isOwn = partOfEnd(name) === from || (belongsTo(name, from) && !isTaken(document, name));
     return isOwn ? to + name.slice(from.length) : name;
   };
+  const inKey = (key: string): string => key.replace(/[^/]+/g, (name) => (name === from ? to : name));
+  const inAccepted = (item: Json): Json =>
+    Array.isArray(item) ? inValues(item) : splitAccepted(document, item).map(rename).join('-');
+  const inExpectation = (text: string): string =>
+    text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text;
   const inValues = (value: Json): Json => {
     if (typeof value === 'string') return rename(value);
     if (Array.isArray(value)) return value.map(inValues);
@@ -312,22 +322,10 @@ export function renamed(document: JsonObject, from: string, to: string, kinds: K
   );
   const entries = Object.entries(withMembers(referred, (members) => members.map(rename))).map(([key, value]) => {
     if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, inValues(value)];
-    if (key === 'accept') {
-      return [key, listOf(value).map((item) => splitAccepted(document, item).map(rename).join('-'))];
-    }
-    if (key === 'expect') {
-      return [
-        key,
-        namesOf(value).map((text) =>
-          text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text,
-        ),
-      ];
-    }
-    if (key !== 'parts' && key !== 'regions') return [key, value];
-    return [
-      key,
-      Object.fromEntries(Object.entries(objectOf(value)).map(([name, inner]) => [name === from ? to : name, inner])),
-    ];
+    if (key === 'accept') return [key, written(listOf(value).map(inAccepted), value) ?? value];
+    if (key === 'expect') return [key, written(namesOf(value).map(inExpectation), value) ?? value];
+    if (!['parts', 'regions', 'positions'].includes(key) || !isObject(value)) return [key, value];
+    return [key, Object.fromEntries(Object.entries(value).map(([name, inner]) => [inKey(name), inner]))];
   });
   return Object.fromEntries(entries);
 }
@@ -355,6 +353,23 @@ function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly 
   }, document);
 }
 
+/** Restores what `accept`, `regions` and `positions` said of parts that were cut. */
+function withMentions(document: JsonObject, source: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
+  const afterCut = without(source, names, kinds);
+  const isBack = (owners: readonly string[]): boolean =>
+    owners.some((name) => names.includes(name)) &&
+    owners.every((name) => names.includes(name) || isTaken(document, name));
+  const accepted = listOf(filterAccepted(source, isBack));
+  const all = [...listOf(document['accept']), ...accepted];
+  const isAsBefore = isSameJson(all.map(canonicalText).sort(), listOf(source['accept']).map(canonicalText).sort());
+  const positions = Object.entries(objectOf(source['positions'])).filter(([card]) => names.includes(partOfEnd(card)));
+  return {
+    ...positions.reduce((changed, [card, position]) => withValue(changed, ['positions', card], position), document),
+    ...(accepted.length > 0 && { accept: (isAsBefore && source['accept']) || all }),
+    ...(source['regions'] && isSameJson(document['regions'], afterCut['regions']) && { regions: source['regions'] }),
+  };
+}
+
 /**
  * Adds copies of parts and regions of `source`. A copy's arrows lead to the other copies, or else where the original's
  * do. The copy of a backend joins the balancer, and a part that was cut gets its callers back.
@@ -371,9 +386,9 @@ export function withCopies(
     return ownerOf(document, name) ? [end] : [];
   };
   const cut = [...copies.keys()].filter((name) => copies.get(name) === name);
-  const restored = withArrowsTo(document, source, cut, kinds);
+  const restored = withMentions(withArrowsTo(document, source, cut, kinds), source, cut, kinds);
   return [...copies].reduce((before, [name, copy]) => {
-    const part = partsOf(source).get(name);
+    const part = objectOf(source['parts'])[name];
     if (!part) return withRegion(before, copy);
     const linked = Object.keys(kindOf(source, name, kinds)?.arrows ?? {}).reduce(
       (changed, kind) => withEnds(changed, { part: copy, kind }, (ends) => ends.flatMap(follow)),
@@ -381,7 +396,8 @@ export function withCopies(
     );
     const [regions, balancer] = [regionsOfPart(source, name), findBalancer(source, name, kinds)];
     const copiedRegions = regions.filter((region) => copies.has(region));
-    const placed = inRegions(linked, copy, (copiedRegions.length > 0 ? copiedRegions : regions).flatMap(follow));
+    const wanted = (copiedRegions.length > 0 ? copiedRegions : regions).flatMap(follow);
+    const placed = isSameJson(regionsOfPart(linked, copy), wanted) ? linked : inRegions(linked, copy, wanted);
     return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, kinds);
   }, restored);
 }

@@ -92,8 +92,14 @@ export class Editing {
     this.session.store.setState(({ partPositions }) => ({ partPositions: { ...partPositions, ...present, ...added } }));
   }
 
-  /** Changes the document. The text follows, with its comments. A later click wins over what the edit selects. */
-  change(edit: (document: JsonObject, form: ShortForm, selection: EditSelection) => JsonObject): void {
+  /**
+   * Changes the document. The text follows, with its comments. A later click wins over what the edit selects.
+   * @param beforeCut the text from which the edit pastes
+   */
+  change(
+    edit: (document: JsonObject, form: ShortForm, selection: EditSelection) => JsonObject,
+    beforeCut?: string,
+  ): void {
     const selection = this.#selection;
     // Apply pending typed text first.
     const draft = currentDraft(this.session.store.getState());
@@ -106,10 +112,11 @@ export class Editing {
       if (names !== this.#selection.names) this.#showSelection();
       if (!document || document === form.document) return;
       const positions = 'positions' in document && { positions: readPartPositions(document) };
-      await this.#apply({
+      const source = {
         document: { ...withoutStaleAccepted(form.document, document, form.kinds), ...positions },
         text: form.text,
-      });
+      };
+      await this.#apply(beforeCut ? await this.session.simulator.restoreCut(source, beforeCut) : source);
     });
   }
 

@@ -2,6 +2,7 @@
 import { GRID, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { cardId, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
+import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { findCopyOffset, type Board } from '../../gestures/board.ts';
@@ -26,7 +27,7 @@ export function partsBoard(editing: Editing): Board {
       focus(names);
     },
     nodesOf: (names) => listCards(editing, names).flatMap((card) => listNodes(form(), session.player.frame(), card)),
-    copy: (names) => copy(editing, form().document, names),
+    copy: (names) => copy(editing, form(), names),
     remove: (names) => editing.change((before, { kinds }) => without(before, names, kinds)),
     placeCuts: (links) => links.map((link) => ({ link })),
   };
@@ -44,7 +45,7 @@ function focus(names: readonly string[]): void {
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
 }
 
-function copy(editing: Editing, source: JsonObject, names: readonly string[]): (at?: Point) => void {
+function copy(editing: Editing, { document: source, text }: ShortForm, names: readonly string[]): (at?: Point) => void {
   const { session } = editing;
   const cards = listCards(editing, names);
   return (at) =>
@@ -61,7 +62,7 @@ function copy(editing: Editing, source: JsonObject, names: readonly string[]): (
       selection.names = [...copies.values()];
       focus(selection.names);
       return withCopies(before, source, copies, kinds);
-    });
+    }, text);
 }
 
 export function findNameProblem(document: JsonObject, name: string): string | undefined {

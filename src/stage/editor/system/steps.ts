@@ -1,4 +1,5 @@
 /** Reads and edits a part's steps, and the clients' mix, in the document. */
+import { isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
 
 /** Maps an arrow's end to a new one; undefined removes the arrow. */
@@ -16,9 +17,13 @@ export function listEndpoints({ endpoints, steps }: JsonObject): ReadonlyMap<str
 }
 
 export function withEndpoints(part: JsonObject, endpoints: ReadonlyMap<string, readonly Json[]>): JsonObject {
-  const { endpoints: _endpoints, steps: _steps, ...rest } = part;
+  const { endpoints: before, steps: stepsBefore, ...rest } = part;
+  // A single step may be written without a list.
+  const spelled = (own: readonly Json[], old: Json = own): Json => (isSameJson(listed(old), own) ? old : own);
   const steps = endpoints.get('');
-  return { ...rest, ...(steps ? { steps } : endpoints.size > 0 && { endpoints: Object.fromEntries(endpoints) }) };
+  if (steps) return { ...rest, steps: spelled(steps, stepsBefore) };
+  const named = [...endpoints].map(([name, own]) => [name, spelled(own, isObject(before) ? before[name] : own)]);
+  return { ...rest, ...(named.length > 0 && { endpoints: Object.fromEntries(named) }) };
 }
 
 /** Rewrites a part's `work`, `calls` and `publishes` as equivalent steps. */
@@ -88,9 +93,9 @@ export function changeEndsInSteps(
     );
     const percents = new Map<string, number>(added.map((end) => [end, 100 / Math.max(1, before.length)]));
     for (const [end, percent] of kept) percents.set(end, percent + (percents.get(end) ?? 0));
-    const isSame =
-      added.length === 0 && kept.length === before.length && kept.every(([end], at) => end === before[at]![0]);
-    return isSame ? part : percents.size === 0 ? rest : { ...part, calls: balanceMix(percents) };
+    const keepsShares = added.length === 0 && percents.size === before.length;
+    const renamed = Object.fromEntries(Object.entries(mix).map(([end, share]) => [change(end) ?? end, share]));
+    return percents.size === 0 ? rest : { ...part, calls: keepsShares ? renamed : balanceMix(percents) };
   }
   const key = kind === 'calls' ? 'call' : 'publish';
   const entries = [...listEndpoints(part)].map(

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { applySettings, readSetting } from '../../../io/scenarios/settings.ts';
 import { declaring, expansionOf } from '../../../io/scenarios/short/source.ts';
-import { writeShort } from '../../../io/scenarios/short/yaml.ts';
+import { normalised, writeShort } from '../../../io/scenarios/short/yaml.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import { findEffect } from '../../runs/effect/effect.ts';
 import type { Runnable } from '../../runs/run.ts';
@@ -124,7 +124,8 @@ function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Fi
 
 function describeEdit(before: Scenario, after: Scenario) {
   const design = writeShort(after.source!);
-  const { hunks } = structuredPatch('', '', `${writeShort(before.source!).trimEnd()}\n`, design, '', '', {
+  const linesOf = (text: string): string => `${normalised(text).trimEnd()}\n`;
+  const { hunks } = structuredPatch('', '', linesOf(writeShort(before.source!)), linesOf(design), '', '', {
     context: 0,
     ignoreWhitespace: true,
   });

@@ -2,14 +2,14 @@
 import type { KindOfPart, ShortForm } from '../../../core/contract/types.ts';
 import { withPartPositions, type PartPositions } from '../../../core/model/part-positions.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Scenario, Source } from '../../../core/model/scenario.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { InputError } from '../../text/input-error.ts';
 import { shortened } from './shorten.ts';
-import { loadShort, partRanges, readShort, writeShort } from './yaml.ts';
+import { partRanges, readShort, writeShort } from './yaml.ts';
 
 export { expandShort } from './expand.ts';
-export { loadShort };
+export { loadShort, restoreCut } from './yaml.ts';
 
 /** As JSON, which leaves out the functions of a declaration. */
 const kinds: readonly KindOfPart[] = JSON.parse(
@@ -30,8 +30,13 @@ const kinds: readonly KindOfPart[] = JSON.parse(
   ),
 );
 
-export function shortFormOf(scenario: Scenario, registry: Registry, positions?: PartPositions): ShortForm {
-  const source = shortened(withPartPositions(scenario, positions), registry);
+export function shortFormOf(
+  scenario: Scenario,
+  registry: Registry,
+  positions?: PartPositions,
+  earlier?: Source,
+): ShortForm {
+  const source = shortened(withPartPositions(scenario, positions), registry, earlier);
   const text = writeShort(source);
   const form = { document: source.document, text, kinds, ranges: {}, problems: [], instances: [] };
   try {

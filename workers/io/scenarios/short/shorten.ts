@@ -129,9 +129,15 @@ export function eventsOf(
   });
 }
 
-function expandsTo(document: JsonObject, scenario: Scenario, key: keyof Scenario, registry: Registry): boolean {
+function expandsTo(
+  document: JsonObject,
+  scenario: Scenario,
+  keys: readonly (keyof Scenario)[],
+  registry: Registry,
+): boolean {
   try {
-    return isSameJson(expandShort(document, registry).scenario[key], scenario[key]);
+    const expanded = expandShort(document, registry).scenario;
+    return keys.every((key) => isSameJson(expanded[key], scenario[key]));
   } catch (error) {
     if (error instanceof InputError) return false;
     throw error;
@@ -186,7 +192,7 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
         ? omitted(document, [key])
         : { ...document, [key]: value },
     );
-    document = documents.slice(0, -1).find((each) => expandsTo(each, scenario, gives, registry)) ?? documents.at(-1)!;
+    document = documents.slice(0, -1).find((each) => expandsTo(each, scenario, [gives], registry)) ?? documents.at(-1)!;
   };
   spell('links', linkSpellings(topology.links), 'topology');
   spell('run', runSpellings(processes, registry), 'processes');
@@ -209,9 +215,29 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
   };
 }
 
-/** A scenario in the short form: its source where it has one, with the text in which that was written. */
-export function shortened(scenario: Scenario, registry: Registry): Source {
+/** The keys that may change when a network is redrawn. */
+const REDRAWN_KEYS = ['nodes', 'regions', 'links', 'run', 'events', 'workload', 'opening', 'seed', 'bugs'];
+
+/** The earlier source with the redrawn network. Each key that still gives the same run stays as it was written. */
+function redrawnSource(earlier: Source, scenario: Scenario, registry: Registry): Source {
+  const full = fromFullForm(scenario, registry);
+  const run = ['topology', 'processes', 'interventions', 'workload', 'seed', 'bugs', 'horizon'] as const;
+  const fits = (document: JsonObject): boolean => expandsTo(document, scenario, run, registry);
+  const redrawn = { ...omitted(earlier.document, [...REDRAWN_KEYS, 'suggestion']), ...picked(full, REDRAWN_KEYS) };
+  const document = REDRAWN_KEYS.reduce((changed, key) => {
+    const kept = { ...omitted(changed, [key]), ...picked(earlier.document, [key]) };
+    return fits(kept) ? kept : changed;
+  }, redrawn);
+  return { ...earlier, document: fits(document) ? document : full };
+}
+
+/**
+ * A scenario in the short form: its source where it has one, with the text in which that was written.
+ * @param earlier the source that the scenario had before its network was redrawn
+ */
+export function shortened(scenario: Scenario, registry: Registry, earlier?: Source): Source {
   if (isUnfinished(scenario)) return scenario.source;
+  if (!scenario.source && earlier?.text !== undefined) return redrawnSource(earlier, scenario, registry);
   const expanded = expansionOf(scenario, registry)?.scenario;
   if (!expanded?.source) return { document: fromFullForm(scenario, registry) };
   const { seed, bugs, horizon, interventions, expect, ...others } = differences(scenario, expanded);
@@ -227,7 +253,7 @@ export function shortened(scenario: Scenario, registry: Registry): Source {
     ...((horizon !== undefined || interventions) && writtenEnd(scenario)),
   };
   // A request among the events replaces the default workload, so that workload has to be written out.
-  const keepsWorkload = !interventions || expandsTo(document, scenario, 'workload', registry);
+  const keepsWorkload = !interventions || expandsTo(document, scenario, ['workload'], registry);
   const workload = keepsWorkload ? {} : { workload: writtenWorkload(scenario, registry) };
   return { ...expanded.source, document: { ...document, ...workload } };
 }

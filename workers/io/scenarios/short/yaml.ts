@@ -1,23 +1,21 @@
 /** The short form as text. JSON is YAML too. Loaded only when a text is read or written. */
 import {
-  Document,
-  isCollection,
   isMap,
   isNode,
-  isPair,
   isScalar,
   isSeq,
   parseAllDocuments,
   parseDocument,
   visit,
-  type Node,
+  type Document,
   type Range,
 } from 'yaml';
 import type { PlacedProblem, Problem, ShortForm } from '../../../core/contract/types.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Source } from '../../../core/model/scenario.ts';
-import { isObject, type Json } from '../../../core/util/json.ts';
+import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
+import { asWritten, withPlainLines } from '../../../core/util/text-lines.ts';
 import { placesIn } from '../../text/decode.ts';
 import { ShortError, type ShortProblemKey } from '../../text/short-error.ts';
 import { InputError } from '../../text/input-error.ts';
@@ -28,12 +26,12 @@ import { isOfPartsAlone } from '../unvalidated.ts';
 import { isCodeFile } from './detect.ts';
 import { SOURCE_LENGTH_MAX } from '../scenario-schema.ts';
 import { expandShort, type Expanded } from './expand.ts';
-import { ERRORS_MAX, isList, objectOf, ShortFormError, type Finding, type Path } from './reader.ts';
+import { ERRORS_MAX, objectOf, ShortFormError, type Finding } from './reader.ts';
 import { hintsFor } from './hints/document.ts';
 import { withPlainPunctuation } from './punctuation.ts';
-import { textOf } from './write.ts';
-
-const LINE_LENGTH = 120;
+import { listEntries, type Entry } from './entries.ts';
+import { TextPatch } from './patch.ts';
+import { writeYaml } from './write.ts';
 
 type Located = { readonly error: InputError; readonly from: number; readonly to: number };
 
@@ -128,8 +126,8 @@ function checkLength(text: string): string {
 }
 
 /** @throws InputError with the line and column of every error */
-export function parseYaml(text: string): { readonly document: Document; readonly value: Json } {
-  const document = parseDocument(checkLength(text), PARSING);
+export function parseYaml(text: string, { keepSourceTokens = false } = {}): { document: Document; value: Json } {
+  const document = parseDocument(checkLength(text), { ...PARSING, keepSourceTokens });
   checkAliases([document], text);
   return { document, value: readDocument(document, text) };
 }
@@ -166,19 +164,22 @@ function readDocument(document: Document, text: string, repeated = repeatedKeys(
 
 /** Text copied from a web page has no-break spaces in its indentation and after its colons. */
 function withPlainSpaces(text: string): string {
-  return text.replace(/\r\n?/g, '\n').replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
+  return withPlainLines(text).replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
 }
 
+/** The text that is parsed: the same lines, with plain spaces and line endings, and composed accents. */
+export const normalised = (written: string): string => withPlainSpaces(written).normalize('NFC');
+
 /** A valid text is read as it is, since a name or a label may have any sign. @throws InputError */
-function readTyped<Result>(written: string, read: (text: string) => Result): Result {
-  const text = withPlainSpaces(checkLength(written));
+function readTyped<Result>(written: string, read: (text: string, kept: string) => Result): Result {
+  const text = normalised(checkLength(written));
   try {
-    return read(text);
+    return read(text, written);
   } catch (error) {
     const plain = withPlainPunctuation(text);
     if (!(error instanceof InputError) || plain === text) throw error;
     try {
-      return read(plain);
+      return read(plain, asWritten(plain, written, text));
     } catch (second) {
       throw second instanceof TextError ? second.placedIn(text) : second;
     }
@@ -187,11 +188,11 @@ function readTyped<Result>(written: string, read: (text: string) => Result): Res
 
 /** @throws InputError with the line and column of every error */
 export function readShort(written: string, registry: Registry, code?: string): Expanded {
-  return readTyped(written, (text) => {
+  return readTyped(written, (text, kept) => {
     const { document, value } = parseYaml(text);
     if (value === null) throw new ShortError('file.empty');
     try {
-      return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, text);
+      return expandShort(code !== undefined && isObject(value) ? { ...value, code } : value, registry, kept);
     } catch (error) {
       if (!(error instanceof ShortFormError)) throw error;
       const hints = ['short.many-errors', 'value.json'].includes(error.key) ? [] : hintsFor(value, registry);
@@ -221,7 +222,7 @@ export async function loadShort(
   catalog: Catalog,
   readBeside?: (name: string) => Promise<string>,
 ): Promise<Expanded> {
-  const [value, parsed] = readTyped(text, (plain) => [parseYaml(plain).value, plain] as const);
+  const [value, parsed] = readTyped(text, (plain, kept) => [parseYaml(plain).value, kept] as const);
   const written = codeIn(value);
   if (written === undefined) {
     return (
@@ -234,72 +235,60 @@ export async function loadShort(
   return readShort(text, await registryFor({ ...objectOf(value), code }, catalog), code);
 }
 
+function listParts(text: string): readonly Entry[] {
+  const parts = parseYaml(text, { keepSourceTokens: true }).document.get('parts', true);
+  return isMap(parts) ? listEntries(parts, text) : [];
+}
+
 /** The offsets at which each part begins and ends. */
 export function partRanges(text: string): ShortForm['ranges'] {
-  const parts = parseYaml(text).document.get('parts', true);
-  const entries = (isMap(parts) ? parts.items : []).flatMap(({ key, value }) =>
-    isScalar(key) && key.range && isNode(value) && value.range ? [[key.value, [key.range[0], value.range[1]]]] : [],
-  );
-  return Object.fromEntries(entries);
+  return Object.fromEntries(listParts(`${normalised(text)}\n`).map(({ name, start, end }) => [name, [start, end]]));
 }
 
-const keyOf = (ancestors: readonly unknown[]): unknown =>
-  ancestors.filter(isPair).map(({ key }) => isScalar(key) && key.value)[0];
-
-/** A YAML node for a value. It takes one line if it fits, but each part and each event has its own line. */
-function nodeOf(document: Document, value: Json, path: Path): Node {
-  const node = document.createNode(value, { aliasDuplicateObjects: false });
-  visit(node, {
-    Collection(_key, collection, ancestors) {
-      const depth = path.length + ancestors.filter(isCollection).length;
-      const isFlat = collection.items.every((item) => isScalar(item) || (isPair(item) && isScalar(item.value)));
-      const fits = JSON.stringify(collection).length < LINE_LENGTH - 4 * depth;
-      const isListing = depth === 1 && ['parts', 'events'].includes(String(path[0] ?? keyOf(ancestors)));
-      collection.flow =
-        depth > 0 && !isListing && (isFlat ? fits || depth > 1 || isSeq(collection) : depth > 1 && fits);
-    },
-  });
-  return node;
-}
-
-/** Changes only the values that differ, so that comments and layout stay. */
-function patch(document: Document, path: Path, before: Json | undefined, after: Json): void {
-  if (before !== undefined && isSameJson(before, after)) return;
-  const node = path.length === 0 ? document.contents : document.getIn(path, true);
-  if (isObject(before) && isObject(after) && isMap(node) && node.items.length > 0) {
-    for (const key of Object.keys(before)) if (!Object.hasOwn(after, key)) node.delete(key);
-    for (const [key, value] of Object.entries(after)) patch(document, [...path, key], before[key], value);
-  } else if (isList(before) && isList(after) && isSeq(node) && before.length === after.length) {
-    after.forEach((item, at) => patch(document, [...path, at], before[at], item));
-  } else if (isScalar(node) && !isObject(after) && !isList(after)) {
-    node.value = after;
-  } else if (path.length === 0) {
-    document.contents = nodeOf(document, after, path);
-  } else {
-    const comments = isScalar(node) && { comment: node.comment, commentBefore: node.commentBefore };
-    document.setIn(path, Object.assign(nodeOf(document, after, path), comments));
-  }
-}
-
-function patched(text: string, after: Json): string | null {
+/** @returns null for a broken text, which a link may hold */
+function patched(written: string, after: Json): string | null {
+  const plain = normalised(written);
+  const text = plain.endsWith('\n') ? plain : `${plain}\n`;
   try {
-    const { document, value } = parseYaml(text);
-    if (isSameJson(value, after)) return text;
-    patch(document, [], value, after);
-    const written = textOf(document, 0);
-    // Through an alias, one change may reach other values.
-    return isSameJson(parseYaml(written).value, after) ? written : null;
+    const { document, value } = parseYaml(text, { keepSourceTokens: true });
+    if (isSameJson(value, after)) return written;
+    const lines = new TextPatch(text, document).apply(value, after);
+    const edited = text === plain ? lines : lines.slice(0, -1);
+    return isSameJson(parseYaml(edited).value, after) ? asWritten(edited, written, plain) : null;
   } catch {
-    // A link may hold broken text. Without the text, only comments and layout are lost.
     return null;
   }
 }
 
 /** The text of a source: its original text, patched with the changes since. */
-export function writeShort({ document: value, text }: Source): string {
-  const kept = text === undefined || text.trimStart().startsWith('{') ? null : patched(text, value);
-  if (kept !== null) return kept;
-  const document = new Document();
-  document.contents = nodeOf(document, value, []);
-  return textOf(document, LINE_LENGTH);
+export function writeShort({ document, text }: Source): string {
+  return (text === undefined ? null : patched(text, document)) ?? writeYaml(document);
+}
+
+/** Adds the lines that parts had in an earlier text, each before the part that followed it. */
+function withLinesOfParts(written: string, earlier: string, parts: JsonObject): string {
+  const plain = normalised(written);
+  let text = `${plain}\n`;
+  const present = listParts(text);
+  let offset = present.at(-1)?.lineEnd ?? 0;
+  let nextStart = 0;
+  for (const { name, commentStart, lineEnd } of listParts(earlier).toReversed()) {
+    const gap = earlier.slice(lineEnd, nextStart);
+    if (text.endsWith(`\n${gap}`, offset)) offset -= gap.length;
+    nextStart = commentStart;
+    const kept = present.find((part) => part.name === name);
+    if (kept) offset = Math.min(offset, kept.commentStart);
+    else if (name in parts) text = text.slice(0, offset) + earlier.slice(commentStart, lineEnd) + text.slice(offset);
+  }
+  return asWritten(text.slice(0, -1), written, plain);
+}
+
+/** Gives pasted parts the lines that they had before they were cut. The order of the parts is that of the text. */
+export function restoreCut({ document, text }: Required<Source>, beforeCut: string): Source {
+  const valueOf = (written: string): JsonObject => objectOf(parseYaml(normalised(written)).value);
+  const hasSameLayout = patched(beforeCut, valueOf(text)) === text;
+  const parts = objectOf(document['parts']);
+  const layout = hasSameLayout ? beforeCut : withLinesOfParts(text, `${normalised(beforeCut)}\n`, parts);
+  const restored = patched(layout, document);
+  return restored === null ? { document, text } : { document: valueOf(restored), text: restored };
 }
