@@ -55,9 +55,11 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
   const fixed = useStore(session.store, (state) => state.info.fixed ?? false);
   const hasSource = useStore(
     session.store,
-    (state) => state.info.scenario.source !== undefined || exampleIn(state) !== undefined ||
-// A redrawn network has no source, but the text of an earlier branch follows it.
-state.branches.some(({ facts }) => facts?.scenario.source?.text !== undefined),
+    (state) =>
+      state.info.scenario.source !== undefined ||
+      exampleIn(state) !== undefined ||
+      // A redrawn network has no source, but the text of an earlier branch follows it.
+      state.branches.some(({ facts }) => facts?.scenario.source?.text !== undefined),
   );
   const isAlone = useRuns(session).length < 2;
   useEffect(() => {

@@ -14,6 +14,7 @@ import { predictionLines } from './shared/prediction.ts';
 import { warn } from './shared/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
+import type { Source } from '../../core/model/scenario.ts';
 import { normalised, writeShort } from '../../io/scenarios/short/yaml.ts';
 
 export type ShowOptions = CaptureFlags & {
@@ -29,6 +30,11 @@ function printFindings(prediction: Prediction | null, warnings: readonly Warning
   if (answer) terminal.fail(answer);
   warn(warnings, terminal);
   for (const need of needs) terminal.fail(need);
+}
+
+/** YAML with LF, also for a file in JSON or from Windows. */
+function plainYamlOf(source: Source): string {
+  return normalised(writeShort(source.text?.trimStart().startsWith('{') ? { document: source.document } : source));
 }
 
 /** The full form is JSON in any case. */
@@ -60,8 +66,7 @@ export async function show(
   // Before any output, since the warnings run the scenario's code, which may fail.
   const warnings = [...warningsOf(scenario, registry), ...limits];
   const source = short && shortened(scenario, registry);
-  const isFromJson = source && source.text?.trimStart().startsWith('{');
-  const yaml = source && !json && normalised(writeShort(isFromJson ? { document: source.document } : source));
+  const yaml = source && !json && plainYamlOf(source);
   // Escaping would change an unquoted YAML string, so such output is JSON, which is valid YAML too.
   await terminal.write(yaml && printable(yaml) === yaml ? yaml : jsonText(source?.document ?? scenario));
   // Last, because the model would push them off the screen.

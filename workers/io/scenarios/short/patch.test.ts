@@ -64,7 +64,7 @@ function expectInOrder(lines: readonly Line[], written: readonly string[]): void
   for (const { text, inFlow } of lines) {
     const bare = (line: string): string => (inFlow ? line.replace(/,(?= *(#|$))/, '').normalize('NFKC') : line);
     next = written.findIndex((line, at) => at >= next && bare(line) === bare(text)) + 1;
-    if (next === 0) expect.fail(`“${text}” is not in\n${written.join('\n')}`);
+    if (next === 0) throw new Error(`“${text}” is not in\n${written.join('\n')}`);
   }
 }
 

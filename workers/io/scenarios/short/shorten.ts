@@ -224,9 +224,9 @@ function redrawnSource(earlier: Source, scenario: Scenario, registry: Registry):
   const run = ['topology', 'processes', 'interventions', 'workload', 'seed', 'bugs', 'horizon'] as const;
   const fits = (document: JsonObject): boolean => expandsTo(document, scenario, run, registry);
   const redrawn = { ...omitted(earlier.document, [...REDRAWN_KEYS, 'suggestion']), ...picked(full, REDRAWN_KEYS) };
-  const document = REDRAWN_KEYS.reduce((changed, key) => {
-    const kept = { ...omitted(changed, [key]), ...picked(earlier.document, [key]) };
-    return fits(kept) ? kept : changed;
+  const document = REDRAWN_KEYS.reduce((before, key) => {
+    const kept = { ...omitted(before, [key]), ...picked(earlier.document, [key]) };
+    return fits(kept) ? kept : before;
   }, redrawn);
   return { ...earlier, document: fits(document) ? document : full };
 }
