@@ -7,6 +7,7 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
+import { readLayout } from './system/layout.ts';
 
 const NAMES = ['x|y', 'say "a, b"', '<b>&amp;', '*_`[a]`_*', '~~$1$~~', '50% #1 {a}^\\', '北京', 'New\nYork', 'a\r\nb'];
 
@@ -35,9 +36,21 @@ function readCsv(text: string): readonly (readonly string[])[] {
 const xml = new XMLParser({ htmlEntities: true, parseTagValue: false, isArray: (tag) => /^(t[rdh]|text)$/.test(tag) });
 
 function readMarkdown(text: string): readonly (readonly string[])[] {
-  const { thead, tbody } = xml.parse(marked.parse(text, { async: false })).table;
+  const { thead, tbody } = xml.parse(marked.parse(text, { async: false }).replace(/<\/?code>/g, '')).table;
   return [thead.tr[0].th, ...tbody.tr.map(({ td }: { td: readonly string[] }) => td)];
 }
+
+test.each(['@payments', '#12', '@org/team', '`@a`@b#3', 'GH-7'])(
+  '%s mentions nobody and links nothing in Markdown',
+  (name) => {
+    const { line, item, table } = readLayout({ format: 'markdown' });
+    for (const text of [line(name), item(`${name} crashes`, 0), table([name], [[name]])]) {
+      const html = marked.parse(text, { async: false });
+      expect(html.replace(/<code>.*?<\/code>/g, '')).not.toMatch(/@|#|GH-/);
+      expect(html.replace(/<.*?>/g, '')).toContain(name);
+    }
+  },
+);
 
 /** What LaTeX sets for a command. */
 const LATEX: { readonly [command: string]: string } = {

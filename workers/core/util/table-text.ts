@@ -6,7 +6,11 @@ type Rows = readonly (readonly string[])[];
 /** Neither Markdown nor LaTeX allows a line break or a control character in a cell. */
 const oneLine = (cell: string): string => cell.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]+/gu, ' ');
 
-export const markdownText = (cell: string): string => oneLine(cell).replace(/[\\|*_`<[&~$]/g, '\\$&');
+/** GitHub and GitLab turn `@name` and `#12` into mentions and links even after a backslash, but not in a code span. */
+const MARKUP = /((?:@[\p{L}\w/-]+|#\d+|\bGH-\d+)+)|[\\|*_`<[&~$]/giu;
+
+export const markdownText = (cell: string): string =>
+  oneLine(cell).replace(MARKUP, (sign, reference?: string) => (reference ? `\`${reference}\`` : `\\${sign}`));
 
 function markdown([heading = [], ...rows]: Rows): string {
   const line = (cells: readonly string[]): string => `| ${cells.map(markdownText).join(' | ')} |\n`;
