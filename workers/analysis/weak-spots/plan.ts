@@ -116,7 +116,11 @@ export function planWeakSpots(subject: Runnable, { faults, duration }: WeakSpotM
   const endless = withActions(kept, 0, listEndlessLoads(subject));
   const atStart = withActions(endless, 0, listWarmStart(subject, endless));
   const kernel = startKernel(subject, atStart);
-  if (!hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
+  // No failure changes a request whose fate is recorded.
+  const isFixed = protocolsOf(subject.scenario, subject.registry).some(
+    ({ headline }) => headline?.timetable?.(subject.scenario).length,
+  );
+  if (isFixed || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report } = settle(kernel, horizon);
   const failures = listFailures(kernel, faults, duration);
   const eventsBefore = kernel.world.event;

@@ -5,6 +5,7 @@
 import type { TapeEvent } from '../model/event.ts';
 import {
   packetHeadline,
+  type TimedWork,
   type Detail,
   type Headline,
   type HeadlineReading,
@@ -48,8 +49,11 @@ import type { World } from './world.ts';
 /** Returns the simulation state just after the event that is being counted. */
 type Present = () => { readonly world: World; readonly worldView: WorldView };
 
-/** `unheard`: the scheduled requests to nodes that are down, in order of time. They cause no event. */
-type Kept = { readonly account: Account; memory: Json; unheard: readonly WorkloadRequest[] };
+/**
+ * `unheard`: the scheduled requests to nodes that are down, in order of time. They cause no event.
+ * `timetableAt`: the first entry of the headline's timetable that is not counted yet.
+ */
+type Kept = { readonly account: Account; memory: Json; unheard: readonly WorkloadRequest[]; timetableAt: number };
 
 /** `details` are the groups that are left out of the totals. */
 type Reading = AccountReading & { readonly details: readonly (GroupReading & { readonly detail: Detail })[] };
@@ -122,6 +126,7 @@ export class AccountFold implements Fold<Kept> {
   readonly listeners = new Set<WorkListener>();
   readonly #tell: WorkListener = (fate) => this.listeners.forEach((listener) => listener(fate));
   readonly #scenario: Scenario;
+  readonly #timetable: readonly TimedWork[];
   readonly #rules: AccountRules;
   readonly #present: Present;
   readonly #details = new Map<string, Detail | null>();
@@ -133,7 +138,8 @@ export class AccountFold implements Fold<Kept> {
     present: Present,
   ) {
     this.on = [...new Set<Trigger>([...headline.on, 'intervention'])];
-    this.initial = { account: emptyAccount, memory: headline.initial, unheard: [] };
+    this.initial = { account: emptyAccount, memory: headline.initial, unheard: [], timetableAt: 0 };
+    this.#timetable = headline.timetable?.(scenario) ?? [];
     this.entry = own;
     this.headline = headline;
     this.countsBelow = isCountedBelow(headline, scenario);
@@ -158,13 +164,14 @@ export class AccountFold implements Fold<Kept> {
     };
   }
 
-  copy({ account, memory, unheard }: Kept): Kept {
-    return { account: copyAccount(account), memory, unheard };
+  copy({ account, memory, unheard, timetableAt }: Kept): Kept {
+    return { account: copyAccount(account), memory, unheard, timetableAt };
   }
 
   step(kept: Kept, event: TapeEvent): Kept {
     const listener = this.listeners.size > 0 ? this.#tell : undefined;
     this.#countUnheard(kept, event.time - 1, listener);
+    this.#countTimetable(kept, event.time, listener);
     const work = new AccountDraft(kept.account, this.#rules, event.time, event.node, listener);
     const { world, worldView } = this.#present();
     work.noteIntervention(event);
@@ -194,9 +201,18 @@ export class AccountFold implements Fold<Kept> {
     if (passed > 0) kept.unheard = kept.unheard.slice(passed);
   }
 
+  #countTimetable(kept: Kept, until: Nanoseconds, listener?: WorkListener): void {
+    for (; kept.timetableAt < this.#timetable.length; kept.timetableAt++) {
+      const { time, key, does } = this.#timetable[kept.timetableAt]!;
+      if (time > until) return;
+      new AccountDraft(kept.account, this.#rules, time, null, listener)[does](key);
+    }
+  }
+
   read(shared: Kept, time: Nanoseconds): Reading {
     const kept = this.copy(shared);
     this.#countUnheard(kept, time);
+    this.#countTimetable(kept, time);
     const reading = readAccount(kept.account, this.#rules, time);
     const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
     const groups: GroupReading[] = [];
@@ -213,6 +229,7 @@ export class AccountFold implements Fold<Kept> {
   readOpen(shared: Kept, time: Nanoseconds, listener: WorkListener) {
     const kept = this.copy(shared);
     this.#countUnheard(kept, time, listener);
+    this.#countTimetable(kept, time, listener);
     tableForEach(kept.account.open, ({ group, since, count }) =>
       listener({ group, how: 'waiting', since, time, count }),
     );
@@ -314,17 +331,18 @@ export function reportWork(
   { counted, unavailable, time, lastEventAt, window, metrics }: Circumstances,
 ): WorkReport {
   const own = readings[0]!;
-  // Throughput is averaged up to the last event, or up to now if requests or messages are still pending.
-  const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : lastEventAt;
+  const lastDoneAt = highest(
+    own.groups.flatMap(({ tally }) => (tally.done > 0 && (tally.history.lastDoneAt ?? tally.lastPacketAt)) || []),
+  );
+  const endedAt = Math.max(lastEventAt, lastDoneAt ?? 0);
+  // Throughput is averaged up to the end of the work, or up to now if requests or messages are still pending.
+  const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : endedAt;
   const summarise = (groups: readonly GroupReading[], state: WorkState) => ({
     ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed),
     state,
     recent: recentFigures(groups, time - windowStart(time, window)),
   });
   const run = judgeRun(readings, unavailable);
-  const lastDoneAt = highest(
-    own.groups.flatMap(({ tally }) => (tally.done > 0 && (tally.history.lastDoneAt ?? tally.lastPacketAt)) || []),
-  );
   const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
   const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
   const groups = [...namedGroups(readings)].map(([name, parts]) => {

@@ -63,6 +63,13 @@ export type Observed = {
  */
 export type Detail = 'share' | 'async' | 'inner';
 
+/** The start or the end of a request, at a time at which no event need happen. */
+export type TimedWork = {
+  readonly time: Nanoseconds;
+  readonly key: string;
+  readonly does: 'request' | 'deliver' | 'fail';
+};
+
 /**
  * Defines a protocol's live metrics (delay, throughput, reliability) by saying when each unit of work, such as a
  * request, begins and ends. A protocol without this definition is measured by its packets.
@@ -103,6 +110,8 @@ export interface Headline<Memory extends Json = Json> {
   readonly hasDeadLetters?: (scenario: Scenario, group: string) => boolean;
   /** The display name of a group of clients or consumers that is measured separately. */
   readonly groupName?: (scenario: Scenario, group: string) => string;
+  /** The requests whose fate is known before the run, in order of time. */
+  readonly timetable?: (scenario: Scenario) => readonly TimedWork[];
   /** Which events `observe` is called for, besides all interventions. */
   readonly on: readonly Trigger[];
   readonly initial: Memory;

@@ -32,6 +32,7 @@ export type Exchange = {
   first: Nanoseconds | null;
   last: Nanoseconds | null;
   response: HttpMessage | null;
+  grpcStatus?: string | undefined;
 };
 
 /** A packet, with the messages that end in it. */
@@ -61,6 +62,11 @@ export const isHttp = (format: string | null): boolean =>
 
 export const headerIn = (headers: readonly HttpHeader[], wanted: string): string | undefined =>
   headers.find(({ name }) => name.toLowerCase() === wanted)?.value;
+
+/** gRPC reports an error beside the HTTP status 200. As in a trace, such a call gets the status 500. */
+export function outcomeOf(status: number, grpcStatus: string | undefined): { status: number; outcome?: string } {
+  return Number(grpcStatus) > 0 ? { status: 500, outcome: `grpc-status ${grpcStatus}` } : { status };
+}
 
 const textOf = (value: Json | undefined): string =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : '';
@@ -189,6 +195,7 @@ export class Exchanges {
     if (head.method !== '') connection.streams.set(streamid, this.#ask(packet, connection, head));
     const exchange = connection.streams.get(streamid);
     if (!exchange) return;
+    exchange.grpcStatus ??= headerIn(head.headers, 'grpc-status');
     if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: this.#kept(head) });
     const message = packet.sender === 'client' ? exchange.request : exchange.response;
     if (!message) return;

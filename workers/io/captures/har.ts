@@ -7,6 +7,7 @@ import type { Config, Sighting } from '../../protocols/messaging/capture/state.t
 import { hexOf } from '../../wire/kinds/hex.ts';
 import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { Warning } from '../scenarios/warnings.ts';
+import { outcomeOf } from './exchanges.ts';
 import { MESSAGE_LINK } from './headers.ts';
 import { idOf, linkOf, nodesOf } from './hosts.ts';
 import { nameOfRequest } from './naming.ts';
@@ -220,9 +221,11 @@ function requestOf(
 ): Config['requests'][number] {
   const { pathname, host } = new URL(textAt(at(entry, 'request'), 'url'));
   const status = Math.floor(timeAt(at(entry, 'response'), 'status') ?? 0);
+  const headers = listAt(at(at(entry, 'response'), 'headers'));
+  const grpcStatus = headers.find((header) => textAt(header, 'name').toLowerCase() === 'grpc-status');
   return {
     name: nameOfRequest(maskUrls(pathname), host),
-    status,
+    ...outcomeOf(status, textAt(grpcStatus, 'value')),
     start: (started - first) * MILLISECOND,
     phases: phases.map((phase) => Math.round(phase * MILLISECOND)),
     call: { from: idOf(client), to: idOf(server), bytes: status > 0 ? responseSizeOf(at(entry, 'response')) : 0 },

@@ -1,9 +1,10 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { captureBytes } from './bytes.ts';
+import { captureHeadline } from './headline.ts';
 import { captureView } from './panels.ts';
 import { capture } from './protocol.ts';
 import { captureSettings } from './settings.ts';
-import { traceHeadline, traceWaterfalls } from './traces.ts';
+import { traceWaterfalls } from './traces.ts';
 import { captureWaterfall } from './waterfall.ts';
 
 export const captureDefinition = defineEntry({
@@ -13,7 +14,7 @@ export const captureDefinition = defineEntry({
   invariants: [],
   metrics: [],
   charts: [captureWaterfall, traceWaterfalls],
-  headline: traceHeadline,
+  headline: captureHeadline,
   bugs: [],
   bytes: captureBytes,
   limit: { nodes: 5_000 },

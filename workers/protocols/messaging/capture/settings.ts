@@ -56,7 +56,7 @@ const request = {
   name: { type: 'text' },
   /** 0 where no response came. */
   status: { type: 'integer', minimum: 0 },
-  /** Shown in place of the status, where a span has none. */
+  /** Shown in place of the status, where a span has none or gRPC has its own. */
   outcome: { type: 'text', optional: true },
   /** The id of the trace that it begins. */
   trace: { type: 'text', optional: true },

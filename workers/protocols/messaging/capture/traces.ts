@@ -1,8 +1,7 @@
-/** A replay of traces is measured by its requests, and shows one of them as a waterfall. */
+/** A replay of traces shows one of its requests as a waterfall. */
 import type { ChartFold, Waterfall, WaterfallSpan } from '../../../core/model/presentation/chart.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { configOf } from '../../shared/folds/access.ts';
-import { timedByNotes } from '../../shared/folds/headline.ts';
 import { contentsOf } from './contents.ts';
 import { capture } from './protocol.ts';
 import type { Config } from './state.ts';
@@ -18,13 +17,13 @@ type Calls = {
 
 const SPANS_MAX = 120;
 
-const delayOf = ({ phases }: Row): Nanoseconds => phases.at(-1) ?? 0;
-const hasFailed = ({ status }: Row): boolean => status >= 500;
-const hasServices = ({ services = [] }: Partial<Config>): boolean => services.length > 0;
+export const delayOf = ({ phases }: Row): Nanoseconds => phases.reduce((sum, phase) => sum + phase, 0);
+export const hasFailed = ({ status }: Row): boolean => status === 0 || status >= 500;
+export const hasServices = ({ services = [] }: Partial<Config>): boolean => services.length > 0;
 
 const known = new WeakMap<readonly Row[], Calls>();
 
-function callsIn(config: Partial<Config>): Calls {
+export function callsIn(config: Partial<Config>): Calls {
   const { requests = [] } = contentsOf(config);
   if (known.has(requests)) return known.get(requests)!;
   const [roots, caused]: [Row[], Map<number, Row[]>] = [[], new Map()];
@@ -84,22 +83,3 @@ export const traceWaterfalls: ChartFold<null, Config> = {
     return { charts: [], warnings: [], waterfalls };
   },
 };
-
-export const traceHeadline = timedByNotes({
-  unit: 'requests',
-  concerns: ({ processes }) => processes.some(({ config }) => hasServices(config)),
-  needs({ processes }) {
-    const { byDelay } = callsIn(processes[0]!.config);
-    return byDelay.length === 0 ? 0 : delayOf(byDelay[Math.floor(0.95 * byDelay.length)]!);
-  },
-  startsAtOnce: () => true,
-  notes: {
-    'capture.span-sent'(work, { step, request }) {
-      if (request !== null && (step === 'call' || step === 'message')) work.request(String(request));
-    },
-    'capture.span-got'(work, { step, request }) {
-      if (request !== null && step === 'answer') work.deliver(String(request));
-      if (request !== null && step === 'failure') work.fail(String(request));
-    },
-  },
-});
