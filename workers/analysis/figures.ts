@@ -5,6 +5,7 @@ import { summaryFields, type WorkSummary } from '../core/model/headline.ts';
 import { partFigures } from '../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import { lookUp } from '../core/util/names.ts';
+import { protocolsOf } from '../core/kernel/protocols.ts';
 
 export type Figures = { readonly [name: string]: number | string | null };
 
@@ -33,10 +34,18 @@ export function readFigures({ world, folds }: Kernel, time: Nanoseconds = world.
   };
 }
 
+/** Recorded packets can all arrive while the requests in them, which could not be read, fail. */
+export function hasUnreadRequests({ folds, setup }: Kernel): boolean {
+  return (
+    folds.subject.unit === 'packets' && protocolsOf(setup.scenario, setup.registry).some(({ view }) => view.recorded)
+  );
+}
+
 /** @param replaced figures that override those of the whole run */
 export function judgeRun(kernel: Kernel, time: Nanoseconds, replaced: Figures = {}): JudgedExpectation[] {
   const { expect = [] } = kernel.setup.scenario;
   if (expect.length === 0) return [];
+  if (kernel.halt || hasUnreadRequests(kernel)) return judgeExpectations(expect, () => null);
   const { world, folds } = kernel;
   const ofParts = partFigures(folds.system(world, 'whole', folds.report(world, time)!));
   const figures = { ...ofParts, ...readFigures(kernel, time), ...replaced };

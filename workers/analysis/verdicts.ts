@@ -5,6 +5,11 @@ import type { Undecided, Violation } from '../core/model/invariant.ts';
 import type { Registry } from '../core/model/protocol.ts';
 import type { Exploration, Gap } from './explore/explore.ts';
 import { CHOICES_MAX } from './explore/self.ts';
+import { headlineSubject } from '../core/kernel/accounts.ts';
+import { protocolsOf } from '../core/kernel/protocols.ts';
+import { parseExpectation } from '../core/model/expectation.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { measuredAt, nextEventBy, usualEnd, type End } from './run-to-end.ts';
 
 type WrittenWarning = { readonly code: string; readonly text: string };
 
@@ -48,6 +53,27 @@ export function undecidedWarnings({ undecided, halt }: Kernel): WrittenWarning[]
     }));
 }
 
+/** What a run that has ended leaves unchecked. */
+export function listRunGaps(kernel: Kernel, end: End): string[] {
+  const usual = usualEnd(kernel.setup.scenario);
+  const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
+  const isCutShort = hasEventsLeft || measuredAt(kernel, end) < measuredAt(kernel, usual);
+  return [
+    ...(isCutShort ? ['The run was stopped before the end of the scenario.'] : []),
+    ...kernel.undecided.map(({ invariant }) => `“${invariant}” was not judged.`),
+    ...unsentWarnings(kernel).map(({ text }) => text),
+  ];
+}
+
+/** All packets can arrive in time while the protocol fails at its job. */
+export function packetWarnings(scenario: Scenario, registry: Registry): WrittenWarning[] {
+  const ofWork = /^(delay\w+Ms|throughputPerS|reliability|outages|state)$/;
+  const isJudged = scenario.expect?.some((text) => ofWork.test(parseExpectation(text)!.figure));
+  if (!isJudged || headlineSubject(scenario, protocolsOf(scenario, registry)).unit !== 'packets') return [];
+  const text = 'Delay, throughput and reliability are judged on packets here: a slow or failed request does not count.';
+  return [{ code: 'expect-packets', text }];
+}
+
 /** A warning for each `drop-next` whose message was not sent. */
 export function unsentWarnings({ world }: Kernel): WrittenWarning[] {
   return world.awaitedDrops.map(({ message, from, to }) => {
@@ -66,7 +92,10 @@ const gapTexts: { readonly [gap in Gap]: string } = {
 };
 
 /** Warnings about the gaps of an exploration. */
-export function explorationWarnings({ gaps, ends, eventually }: Exploration): WrittenWarning[] {
+export function explorationWarnings(
+  { gaps, ends, eventually }: Exploration,
+  { expect = [] }: Scenario,
+): WrittenWarning[] {
   const unjudged = ends === 0 ? eventually : [];
   return [
     ...gaps.map((gap) => ({ code: `incomplete-${gap}`, text: `Not complete: ${gapTexts[gap]}.` })),
@@ -74,5 +103,6 @@ export function explorationWarnings({ gaps, ends, eventually }: Exploration): Wr
       code: 'not-judged',
       text: `“${name}” was not judged: no state was found in which nothing more can happen; hunt judges it by time.`,
     })),
+    ...expect.map((text) => ({ code: 'not-judged', text: `“${text}” was not judged: that takes a run or a hunt.` })),
   ];
 }

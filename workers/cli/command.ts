@@ -27,6 +27,8 @@ import type { TryOptions } from './commands/run/try.ts';
 import type { Terminal } from './system/terminal.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { ShowOptions } from './commands/show.ts';
+import type { ReplayOptions } from './commands/run/replay.ts';
+import { watchUnusedOptions } from './unused-options.ts';
 
 function repeated(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
@@ -81,6 +83,8 @@ export const examples: { readonly [command: string]: readonly string[] } = {
   bench: ['bench kernel'],
 };
 
+const CHECKING = 'run sweep compare weak-spots report hunt explore replay try grade check maelstrom'.split(' ');
+
 type Adding = {
   readonly command: (usage: string, says: string) => Command;
   readonly terminal: Terminal;
@@ -116,6 +120,10 @@ export function program(
   };
   const adding = { command, terminal, catalog, workerPool, finished };
   for (const add of [addRunning, addSweep, addWeakSpots, addChecking, addMaelstrom, addTools]) add(adding);
+  for (const each of root.commands) {
+    if (CHECKING.includes(each.name())) each.option('--strict', 'exit status 1 also where the check is incomplete');
+    watchUnusedOptions(each, terminal);
+  }
   return root;
 }
 
@@ -256,7 +264,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--set <name=value>', 'a setting of both; may repeat', repeated)
     .option('--metric <name>', 'a figure of the headline or a metric; may repeat (default: the headline)', repeated)
     .option('--until <time>', 'the virtual time of each run (default: that of the longer scenario)')
-    .option('--expect <condition>', 'an expectation of both; may repeat', repeated)
+    .option('--expect <condition>', 'an expectation of both; status 1 if <after> misses it; may repeat', repeated)
     .addOption(
       new Option('--weak-spots', 'compare their weak spots; the status is that of weak-spots for <after>').conflicts([
         'metric',
@@ -357,9 +365,9 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen',
   )
     .option('--json', 'print one JSON document')
-    .action(async (recording: string, options: { readonly json?: true }) => {
+    .action(async (recording: string, options: ReplayOptions) => {
       const { replay } = await import('./commands/run/replay.ts');
-      finished(await replay(recording, options, terminal, catalog));
+      finished(await replay(recording, options, terminal, catalog, workerPool));
     });
   command(
     'try <scenario>',
@@ -370,7 +378,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: TryOptions) => {
       const { trySuggestion } = await import('./commands/run/try.ts');
-      finished(await trySuggestion(scenario, options, terminal, catalog));
+      finished(await trySuggestion(scenario, options, terminal, catalog, workerPool));
     });
   command(
     'grade <lesson> <recordings...>',

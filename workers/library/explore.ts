@@ -16,5 +16,5 @@ export async function explore<State>(
     crashes: crashes ?? allows?.crashes ?? 0,
   };
   const found = new Explorer(explorable(scenario, registry), registry, allowance).explore({ states, depth });
-  return { scenario: scenario.id, ...found, warnings: [...warnings, ...explorationWarnings(found)] };
+  return { scenario: scenario.id, ...found, warnings: [...warnings, ...explorationWarnings(found, scenario)] };
 }

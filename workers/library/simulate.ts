@@ -1,5 +1,5 @@
 import { slices, summaryOf, usualEnd, type End } from '../analysis/run-to-end.ts';
-import { undecidedWarnings } from '../analysis/verdicts.ts';
+import { packetWarnings, undecidedWarnings } from '../analysis/verdicts.ts';
 import { Kernel } from '../core/kernel/kernel.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import { compareAddresses, type AddressedIntervention } from '../core/model/intervention.ts';
@@ -89,7 +89,7 @@ class SteppedRun<State> implements Simulation<State> {
 
   finish(): RunResult<State> {
     const kernel = this.#kernel;
-    const { scenario, warnings } = this.#prepared;
+    const { scenario, registry, warnings } = this.#prepared;
     const usual = usualEnd(scenario);
     const end: End = { ...usual, until: usual.until + (this.#injected.length > 0 ? this.now : 0) };
     const run = slices(kernel, end, (event) => this.#digest?.add(event));
@@ -97,7 +97,7 @@ class SteppedRun<State> implements Simulation<State> {
     return {
       ...summaryOf(scenario, kernel, null, end),
       digest: this.#digest?.value() ?? '',
-      warnings: [...warnings, ...undecidedWarnings(kernel)],
+      warnings: [...warnings, ...undecidedWarnings(kernel), ...packetWarnings(scenario, registry)],
       states: this.states,
     };
   }

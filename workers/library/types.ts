@@ -24,6 +24,7 @@ export type Options = {
   readonly regions?: unknown;
   readonly events?: readonly unknown[];
   readonly workload?: readonly unknown[];
+  readonly expect?: readonly string[];
   readonly bugs?: readonly string[];
   readonly set?: { readonly [setting: string]: unknown };
 };
@@ -222,6 +223,8 @@ export type SweepResult = {
   }[];
   readonly runs: readonly {
     readonly seed: number;
+    /** The expectations that the run misses, or that cannot be judged. */
+    readonly missed?: readonly string[];
     readonly violation: string | null;
     readonly halted: string | null;
   }[];

@@ -44,7 +44,7 @@ export function firstFailure(kernel: Kernel): ViolationPlace | undefined {
   while (kernel.step(nextEventBy(kernel, end)));
   const time = measuredAt(kernel, end);
   const missed = judgeRun(kernel, time).find(({ met }) => !met);
-  return missed && { invariant: missed.text, event: world.event - 1, time: world.time };
+  return world.violations[0] ?? (missed && { invariant: missed.text, event: world.event - 1, time: world.time });
 }
 
 /**
@@ -64,7 +64,7 @@ export function outcomeOf(kernel: Kernel, ending: Ending): HuntOutcome {
   if (violation) return { ...said, result: 'violation', ...placeOf(violation), ...details };
   if (halt) return { ...said, result: 'halted', problem: halt };
   const undecided = kernel.undecided.find(({ why }) => ending !== 'cut' || why === 'budget');
-  const open = undecided?.invariant ?? kernel.folds.checks.invariants[0]?.name;
+  const open = undecided?.invariant ?? kernel.folds.checks.invariants[0]?.name ?? setup.scenario.expect?.[0];
   if (ending === 'storm' && open !== undefined) return { ...said, result: 'unknown', invariant: open, why: 'budget' };
   return undecided ? { ...said, result: 'unknown', ...undecided } : { ...said, result: 'fine' };
 }

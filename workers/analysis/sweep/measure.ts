@@ -16,6 +16,7 @@ import { CapacityRun, keepsItsLength, listUnserved } from './capacity-run.ts';
 import { expectsUsual } from './report/limit.ts';
 import { startSteadily } from './steady-start.ts';
 import { isSteady } from './steady-state.ts';
+import { listRunGaps } from '../verdicts.ts';
 
 /** The totals from the start of the run up to a time. */
 type Snapshot = Totals & { readonly time: Nanoseconds };
@@ -37,7 +38,7 @@ function runWithSnapshots(kernel: Kernel, usual: End, stops: Iterable<Nanosecond
   const { world, folds } = kernel;
   const snapshots = [start];
   const take = (time = world.time): void =>
-    void snapshots.push({ ...totalsBetween(noTotals, folds.outcomes(world)), time });
+    void snapshots.push({ ...totalsBetween(noTotals, folds.outcomes(world, time)), time });
   let next = SNAPSHOT_GAP_MIN;
   const runTo = (time: Nanoseconds): void => {
     while (kernel.step(Math.min(time, nextEventBy(kernel, end)))) {
@@ -121,12 +122,21 @@ function startByMethod(scenario: Scenario, registry: Registry, method: SweepMeth
   return method.start ? startSteadily(setup, method.start) : { kernel: new Kernel(setup), isWarmed: false };
 }
 
+const allMissed = ({ expect }: Scenario): Pick<Measurement, 'missed'> => (expect ? { missed: expect } : {});
+
+function findGaps(kernel: Kernel, end: End, { isOfCapacity }: SweepMethod, missed: readonly string[]) {
+  if (isOfCapacity || missed.length > 0) return {};
+  const hidden = judgeRun(kernel, measuredAt(kernel, end)).filter(({ met }) => !met);
+  const gaps = [...listRunGaps(kernel, end), ...hidden.map(({ text }) => `"${text}" is missed if the warm-up counts.`)];
+  return gaps.length > 0 ? { gaps } : {};
+}
+
 export function measure(scenario: Scenario, registry: Registry, method: SweepMethod): Measurement {
   const { kernel, isWarmed } = startByMethod(scenario, registry, method);
   const recorder = method.isCompared && new WorkRecorder(kernel, { from: 0, to: Infinity });
   const { snapshots, end, hasKeptUp, capacity } = runByMethod(kernel, method);
   const violation = kernel.world.violations[0]?.invariant ?? null;
-  if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key };
+  if (kernel.halt) return { metrics: {}, steady: null, violation, halted: kernel.halt.key, ...allMissed(scenario) };
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
   const [first, last] = [measured[0]!, measured.at(-1)!];
   // Work that is overdue at the end counts, whenever it was offered.
@@ -152,6 +162,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
       ...headline,
     },
     ...(judged.length > 0 && { missed }),
+    ...findGaps(kernel, end, method, missed),
     // Near its capacity a system's delay wanders, which is no sign of overload.
     steady: hasKeptUp && steady === null ? null : (hasKeptUp ?? steady),
     violation,

@@ -14,8 +14,9 @@ import { readHistory, type HistoryFile } from '../history/file.ts';
 import { wholeNumber } from '../system/input.ts';
 import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
+import { strictStatus, type StrictOptions } from '../system/strict.ts';
 
-export type CheckOptions = { readonly initial?: string; readonly steps?: string; readonly json?: true };
+export type CheckOptions = StrictOptions & { readonly initial?: string; readonly steps?: string; readonly json?: true };
 
 /** An operation as `--json` shows it; `lines` are those of its invocation and its result in the file. */
 type ShownOperation = Pick<HistoryOperation, 'client' | 'op' | 'key' | 'outcome'> & {
@@ -129,5 +130,11 @@ export async function check(name: string, options: CheckOptions, terminal: Termi
       ? jsonText({ verdict, operations, keys, ...(warnings.length > 0 && { warnings }) })
       : textOf(verdict, operations, keys),
   );
-  return verdict === 'linearizable' ? 0 : 1;
+  if (verdict !== 'linearizable') return 1;
+  const isEmpty = file.operations.every(({ outcome }) => outcome !== 'ok');
+  const gaps = [
+    isEmpty && 'There is nothing to check: no operation has succeeded.',
+    ...warnings.map(({ text }) => text),
+  ];
+  return strictStatus(gaps, options, terminal);
 }

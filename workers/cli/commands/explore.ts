@@ -15,8 +15,10 @@ import { jsonText, table } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
 import { warn } from './shared/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
+import { strictStatus, type StrictOptions } from '../system/strict.ts';
+import { noEffect } from '../unused-options.ts';
 
-export type ExploreOptions = {
+export type ExploreOptions = StrictOptions & {
   readonly set?: readonly string[];
   readonly bug?: readonly string[];
   readonly losses?: string;
@@ -146,7 +148,9 @@ export async function explore(
   const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;
   // An interrupted search has not reached its limit.
-  const open = explorationWarnings(found).filter(({ code }) => !found.interrupted || code !== 'incomplete-limit');
+  const open = explorationWarnings(found, scenario).filter(
+    ({ code }) => !found.interrupted || code !== 'incomplete-limit',
+  );
   for (const { text } of open) terminal.fail(`netsplit: ${text}`);
   const [first] = found.violations;
   const way = first && options.out !== undefined ? recordWay(scenario, registry, first) : null;
@@ -166,5 +170,8 @@ export async function explore(
   }
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.states} states: the result is partial`);
   if (first) return 1;
-  return found.interrupted ? interruptedStatus(signal) : 0;
+  if (options.out !== undefined) terminal.fail(`netsplit: ${noEffect('--out', 'without a violation')}`);
+  if (found.interrupted) return interruptedStatus(signal);
+  const unchecked = found.checks === 0 && 'There is nothing to check: no invariant is judged on a state.';
+  return strictStatus([unchecked, ...open.map(({ text }) => text)], options, terminal);
 }

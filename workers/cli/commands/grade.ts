@@ -20,8 +20,9 @@ import { checkOutputs, writeFile } from '../system/output.ts';
 import { CommandError, jsonText, oneLine, table, type Terminal } from '../system/terminal.ts';
 import { CodeStopped } from '../../core/model/fault.ts';
 import { withTimeBudget } from '../../io/code/watchdog.ts';
+import { strictStatus, type StrictOptions } from '../system/strict.ts';
 
-export type GradeOptions = { readonly csv?: string; readonly json?: true };
+export type GradeOptions = StrictOptions & { readonly csv?: string; readonly json?: true };
 
 type Teaching = Judging & { readonly lesson: Lesson; readonly plan: readonly PlannedStep[] };
 
@@ -174,5 +175,6 @@ export async function grade(
       ? jsonText({ maximum: graded.length, results: rows, warnings })
       : table(heading, rows.map(cellsOf)) + (footer && `\n${footer}`),
   );
-  return rows.some(({ refused }) => refused !== null) ? 1 : 0;
+  const gaps = [graded.length === 0 && 'The lesson has nothing to grade.', ...warnings.map(({ text }) => text)];
+  return rows.some(({ refused }) => refused !== null) ? 1 : strictStatus(gaps, options, terminal);
 }

@@ -36,6 +36,7 @@ import { saveRecording } from '../system/save-recording.ts';
 import { inBatches, seedsOf, share, withWorkerPool, type Context } from './shared/shards.ts';
 import type { WorkerPool } from './shared/worker-pool.ts';
 import { assembleRecording } from '../../core/contract/assemble-recording.ts';
+import { strictStatus } from '../system/strict.ts';
 
 type Range = ReturnType<typeof seedsOf>;
 
@@ -283,9 +284,14 @@ export async function maelstrom(
       action: shown(action),
     });
   }
-  dashWarnings(args).forEach(warn);
+  const gaps = [...dashWarnings(args)];
+  gaps.forEach(warn);
   if (flags.bin === undefined) throw new CommandError('--bin is expected, with the program of the node');
-  const [challenge, range] = [optionsOf(flags, warn), rangeOf(flags)];
+  const challenge = optionsOf(flags, (text) => {
+    warn(text);
+    gaps.push(text);
+  });
+  const range = rangeOf(flags);
   checkOutputs({ '--out': flags.out }, [flags.bin, flags.nodesFile ?? []].flat());
   const code = flags.real ? null : codeOfBin(flags.bin, args);
   const command = code === null && commandOfBin(flags.bin, args);
@@ -310,5 +316,7 @@ export async function maelstrom(
   }
   if (report.interrupted) warn('interrupted: the result is partial');
   const status = statusOf(report);
-  return status !== 1 && report.interrupted ? interruptedStatus(context.signal) : status;
+  if (status !== 1 && report.interrupted) return interruptedStatus(context.signal);
+  const lenient = report.strictlyValid !== true && 'The test passes Maelstrom’s checks, but not the stricter ones.';
+  return status || strictStatus([lenient, ...gaps], flags, terminal);
 }

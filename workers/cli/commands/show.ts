@@ -9,7 +9,7 @@ import { warningsOf, type Warning } from '../../io/scenarios/warnings.ts';
 import { findScenario, load } from '../system/input.ts';
 import { CommandError, jsonText, printable } from '../system/terminal.ts';
 import type { Terminal } from '../system/terminal.ts';
-import { captureOptionsOf, type CaptureFlags } from './shared/capture-options.ts';
+import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from './shared/capture-options.ts';
 import { predictionLines } from './shared/prediction.ts';
 import { warn } from './shared/warnings.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
@@ -51,6 +51,7 @@ export async function show(
     terminal,
     more,
   });
+  warnOfUnusedMask(flags, found, terminal);
   if (!simulate && attachmentOf(found.scenario)) {
     throw new CommandError(
       '{name}: a scenario in JSON holds at most {maximum} packets ({megabytes} MB) or spans; run the file itself, or select a part of a capture with --from, --to or --filter',

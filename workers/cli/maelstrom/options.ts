@@ -11,13 +11,14 @@ import { CHALLENGES, challenges, type Challenge } from '../../protocols/maelstro
 import { maelstromSettings, NEMESES } from '../../protocols/maelstrom/maelstrom/settings.ts';
 import { readSource } from '../system/input.ts';
 import { CommandError } from '../system/terminal.ts';
+import type { StrictOptions } from '../system/strict.ts';
 
 /** The flags that set an option. */
 type SettingName =
   | Exclude<keyof typeof maelstromSettings, 'clientsPerNode' | 'names' | 'example' | 'clients'>
   | 'nodes';
 
-export type MaelstromOptions = { readonly [name in SettingName]?: string } & {
+export type MaelstromOptions = StrictOptions & { readonly [name in SettingName]?: string } & {
   readonly bin?: string;
   readonly real?: true;
   readonly node?: readonly string[];
@@ -117,7 +118,6 @@ function challengeOf(name: string): Challenge {
 /** A flag replaces the challenge's option. The thresholds hold only for the challenge as it is. */
 export function optionsOf(flags: MaelstromOptions, warn: (text: string) => void): Challenge {
   const given = givenOptions(flags, warn);
-  if ('names' in given && 'nodeCount' in given) warn('--nodes is ignored, because --node-count names the nodes');
   if (flags.challenge === undefined) return { options: given };
   const { options, below } = challengeOf(flags.challenge);
   const free = ['topology', 'services'];

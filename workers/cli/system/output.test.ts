@@ -103,7 +103,7 @@ describe('an output', () => {
   });
 
   test.runIf(fs.existsSync('/dev/null'))('may be /dev/null, also twice (needs /dev/null)', async () => {
-    expect(await runRing('--tape', '/dev/null', '--har', '/dev/null')).toMatchObject({ status: 0, error: '' });
+    expect(await runRing('--tape', '/dev/null', '--shiviz', '/dev/null')).toMatchObject({ status: 0, error: '' });
   });
 
   test.runIf(fs.existsSync('/dev/full'))(

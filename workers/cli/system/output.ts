@@ -201,3 +201,5 @@ export function writeFile(file: string, bytes: Uint8Array): void {
     output.close();
   }
 }
+
+export const emptyFileText = (file: string, why: string): string => `netsplit: ${file} is empty: ${why}.`;

@@ -71,6 +71,8 @@ export type Measurement = {
    * none.
    */
   readonly missed?: readonly string[];
+  /** What the run has left unchecked, in English sentences. */
+  readonly gaps?: readonly string[];
   /** For a system of services: the component at which requests failed or were held up most. */
   readonly bottleneck?: string;
   /** In a search for capacity: the busiest component's load as a fraction of its capacity, and the run's end. */

@@ -24,10 +24,31 @@ SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File forma
 
 A reader that stops early, as \`| head -1\` does, changes no status: the command goes on to its end without printing.
 
+## Strict checks
+
+With \`--strict\`, status 0 means that everything was checked, and holds. Each of these gives status 1, and a line on standard error:
+
+| command | fails also if |
+| --- | --- |
+| \`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\` | a system or a scenario without invariants has no \`expect\`; delay or reliability is judged on packets; a part of a recording could not be read |
+| \`sweep\` without \`--vary\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\`, \`try\`, \`replay\` | the scenario misses its expectations when it is run as written, with its own events, load, length and seed. This takes one more run |
+| \`run\`, \`sweep\`, \`compare\`, \`hunt\` | an invariant has no verdict, or \`--until\` or \`--events\` ends a run early |
+| \`sweep\`, \`hunt\`, \`weak-spots\` | a shard is missing. Give \`--strict\` to \`--merge\`, and not to the shards |
+| \`sweep\`, \`compare\` | an expectation holds only without the warm-up, or \`--limit\` finds no limit |
+| \`compare\` | the second scenario breaks an invariant or its own \`expect\` |
+| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is neither tested nor accepted |
+| \`explore\` | the search is not complete, has no invariant, or leaves an invariant or an expectation unjudged |
+| \`replay\` | the recording has a violation, an error, a second run, or no digest |
+| \`try\`, \`check\`, \`grade\` | there is nothing to judge, or lines or steps were left out |
+| \`maelstrom\` | a stricter check fails, thresholds are not judged, or a flag's value was changed |
+
+An option that has no effect is named on standard error. \`--strict\` refuses one that the other options rule out, such as \`--seeds\` beside \`--merge\`, with status 2.
+\`--merge --expect\` is missed unless the shards had that expectation.
+
 ## Files that a command writes
 
 An output (\`--tape\`, \`--pcapng\`, \`--har\`, \`--shiviz\`, \`--timeseries\`, \`--out\`, \`--csv\`, \`--svg\`) is checked before the work begins. It is refused with status 2 if it cannot be
-written, or if it is an input or another output, under any name or link.
+written, or if it is an input or another output, under any name or link. If a run has nothing for a file, standard error says why.
 
 A file is written under a temporary name in its folder and then renamed, so after a failure an earlier file is as it was. A symbolic link is
 followed and stays a link. \`/dev/stdout\`, \`/dev/null\` and pipes are written directly. A file that can be written but not replaced
@@ -50,7 +71,7 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 
 const commandLineOutputs = `## What \`--json\` prints
 
-One JSON document and nothing else. Virtual times are whole nanoseconds. \`--merge\` warns on standard error if shards name different \`versions\` of Netsplit.
+One JSON document and nothing else. Virtual times are whole nanoseconds. \`--merge\` warns on standard error if shards name different \`versions\` of Netsplit. A shard names its expectations in \`expect\`, and what \`--strict\` objects to in \`gaps\`.
 
 | command | fields |
 | --- | --- |

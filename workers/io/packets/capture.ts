@@ -29,6 +29,7 @@ type Saved = Pick<Setup, 'scenario' | 'registry' | 'interventions'>;
  * the user's changes, so it and all later packets wait until its last alteration.
  */
 export class Capture implements FileWriter {
+  isEmpty = true;
   readonly #framer: Framer;
   readonly #interfaces = new Map<string, number>();
   readonly #nodes: readonly (readonly [string, string])[];
@@ -82,6 +83,7 @@ export class Capture implements FileWriter {
 
   *#blocks(frames: readonly Frame[]): Iterable<Uint8Array> {
     for (const frame of frames) {
+      this.isEmpty = false;
       const link = frame.captured ?? ETHERNET;
       yield* this.#interface(frame.link, link);
       yield packetBlock(

@@ -4,6 +4,8 @@ import type { TapeEvent } from '../../core/model/event.ts';
 export interface FileWriter {
   /** Whether messages without a wire format are missing from the file. */
   readonly hasLeftOut?: boolean;
+  /** Whether the file holds nothing of the run. */
+  readonly isEmpty: boolean;
   /** The file's header. */
   begin(): Iterable<Uint8Array>;
   /** @param event with the state after it */

@@ -31,6 +31,10 @@ export class Archive implements FileWriter {
     this.#labels = new HostNames(scenario.topology.nodes.map(({ id, name, label }) => ({ id, label: name ?? label })));
   }
 
+  get isEmpty(): boolean {
+    return this.#exchanges.all.length === 0;
+  }
+
   begin(): Iterable<Uint8Array> {
     return [];
   }

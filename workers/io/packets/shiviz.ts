@@ -25,6 +25,10 @@ export class ClockLog implements FileWriter {
     this.#names = new HostNames(topology.nodes, (name) => name.replaceAll(/\s+/g, '_'));
   }
 
+  get isEmpty(): boolean {
+    return this.#clocks.size === 0;
+  }
+
   begin(): Iterable<Uint8Array> {
     return [];
   }

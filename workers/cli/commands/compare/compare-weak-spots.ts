@@ -8,7 +8,7 @@ import { jsonText } from '../../system/terminal.ts';
 import type { prepared } from '../shared/prepare.ts';
 import type { Context } from '../shared/shards.ts';
 import type { WeakSpotsResult } from '../weak-spots/weak-spots-result.ts';
-import { findWeakSpots, type WeakSpotsOptions } from '../weak-spots/weak-spots.ts';
+import { findWeakSpots, weakSpotsStatus, type WeakSpotsOptions } from '../weak-spots/weak-spots.ts';
 
 type Design = ReturnType<typeof prepared> & { readonly name: string };
 type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };
@@ -57,5 +57,5 @@ export async function compareWeakSpots(
   ];
   const document = { answer, changes, a: a.result, b: b.result };
   await context.terminal.write(options.json ? jsonText(document) : text.filter(Boolean).join('\n'));
-  return isBroken(b.result) ? 1 : 0;
+  return weakSpotsStatus(b.result, options, context);
 }

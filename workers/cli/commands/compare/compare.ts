@@ -36,17 +36,20 @@ import { prepared } from '../shared/prepare.ts';
 import { createContext, inBatches, seedsOf, shardOf, share, type Context } from '../shared/shards.ts';
 import { metricsOf } from '../sweep/sweep.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
+import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { describeCheck } from '../shared/gaps.ts';
 
-export type CompareOptions = FormatOptions & {
-  readonly seeds?: string;
-  readonly set?: readonly string[];
-  readonly metric?: readonly string[];
-  readonly until?: string;
-  readonly expect?: readonly string[];
-  readonly weakSpots?: true;
-  readonly faults?: string;
-  readonly for?: string;
-};
+export type CompareOptions = StrictOptions &
+  FormatOptions & {
+    readonly seeds?: string;
+    readonly set?: readonly string[];
+    readonly metric?: readonly string[];
+    readonly until?: string;
+    readonly expect?: readonly string[];
+    readonly weakSpots?: true;
+    readonly faults?: string;
+    readonly for?: string;
+  };
 
 type Design = ReturnType<typeof prepared> & { readonly name: string; readonly subject: HeadlineSubject };
 type Differences = readonly (readonly [metric: string, Difference])[];
@@ -187,7 +190,17 @@ function reportText(
   return `${[answerText(names, compared), ...remarks].map(layout.line).join('')}\n${layout.table(heading, rows)}`;
 }
 
-/** Runs two scenarios on the same seeds, and says how their figures differ. @returns 1 where a run stops with an error */
+/** A file's own expectations and invariants count only with `--strict`: a comparison often shows a bad design. */
+async function judgeSecond(design: Design, pairs: readonly RunPair[], options: CompareOptions, context: Context) {
+  const runs = pairs.map(([, second]) => second);
+  const isMissed = runs.some(({ missed }) => missed?.some((text) => options.expect?.includes(text)));
+  if (isMissed || pairs.flat().some(({ halted }) => halted !== null)) return 1;
+  const { gaps = [] } = await describeCheck(design, options, context);
+  const ofRuns = [...remarksOn(design.name, runs), ...runs.flatMap((run) => run.gaps ?? [])];
+  return strictStatus([...ofRuns, ...gaps], options, context.terminal);
+}
+
+/** Runs two scenarios on the same seeds, and says how their figures differ. */
 async function compareFigures(
   designs: readonly [Design, Design],
   options: CompareOptions,
@@ -239,7 +252,7 @@ async function compareFigures(
     warnings,
   };
   await terminal.write(options.json ? jsonText(document) : reportText(names, compared, remarks, range, layout));
-  return pairs.flat().some(({ halted }) => halted !== null) ? 1 : 0;
+  return judgeSecond(designs[1], pairs, options, context);
 }
 
 export async function compare(

@@ -7,7 +7,7 @@ import { loadRecording } from '../../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, validated, whole } from '../../../io/text/validate.ts';
 import { inFileError, readFile } from '../../system/input.ts';
 import type { Terminal } from '../../system/terminal.ts';
-import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 
 const names = list(name, 100);
@@ -16,6 +16,7 @@ const schema = object({
   /** The version of this document. */
   hunt: v.literal(1),
   versions: versionsSchema,
+  ...checkFields,
   scenario: name,
   /** SHA-256 of the scenario as it ran, with its settings: only shards of one hunt are merged. */
   of: name,
@@ -82,7 +83,7 @@ export function merged(
   results: readonly (readonly [file: string, result: HuntResult])[],
   terminal: Terminal,
 ): HuntResult {
-  const { shards, versions } = mergedShards(results, terminal, 'hunts', [
+  const common = mergedShards(results, terminal, 'hunts', [
     ['of', 'the scenario with its settings'],
     ['faults', 'the list of faults'],
     ['effort', 'the effort'],
@@ -101,8 +102,7 @@ export function merged(
     // The shard with the lowest failing seed supplies the recording and the story.
     ...(lowest?.result ?? all[0]!),
     ...(sometimes && { sometimes: Object.fromEntries(Object.keys(sometimes).map((key) => [key, reached(key)])) }),
-    shards,
-    versions,
+    ...common,
     ...(all.some((result) => result.interrupted) && { interrupted: true }),
     tried: sum('tried'),
     fine: sum('fine'),

@@ -70,6 +70,7 @@ describe('--json', () => {
     expect(said).toEqual({
       hunt: 1,
       versions: [version],
+      gaps: [],
       scenario: 'routing-ring',
       of: expect.stringMatching(/^[0-9a-f]{64}$/),
       bugs: [],

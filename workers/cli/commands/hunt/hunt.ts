@@ -16,7 +16,6 @@ import { undecidedTexts } from '../../../analysis/verdicts.ts';
 import { hasFailed } from '../../../analysis/hunt/outcome.ts';
 import { tally } from '../../../analysis/hunt/tally.ts';
 import { findScenario, inputsOf, wholeNumber } from '../../system/input.ts';
-import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs } from '../../system/output.ts';
 import { saveRecording } from '../../system/save-recording.ts';
 import {
@@ -24,6 +23,7 @@ import {
   createContext,
   fingerprintOf,
   inBatches,
+  searchStatus,
   seedsOf,
   shardOf,
   share,
@@ -36,8 +36,11 @@ import type { Terminal } from '../../system/terminal.ts';
 import { warn } from '../shared/warnings.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
+import type { StrictOptions } from '../../system/strict.ts';
+import { describeCheck } from '../shared/gaps.ts';
+import { noEffect } from '../../unused-options.ts';
 
-export type HuntOptions = {
+export type HuntOptions = StrictOptions & {
   readonly seeds: string;
   readonly faults?: string;
   readonly set?: readonly string[];
@@ -152,6 +155,7 @@ async function hunted(name: string, options: HuntOptions, catalog: Catalog, cont
     shardCount: shard.count,
     shards: [shard.index],
     ...(wasInterrupted && { interrupted: true }),
+    ...(await describeCheck({ scenario, registry }, options, context)),
     ...found,
     seconds,
     seedsPerSecond: rate(found.tried, seconds),
@@ -259,9 +263,15 @@ export async function hunt(
     }
   } finally {
     // Hours of work are printed even where the disk is full.
-    await terminal.write(options.json ? jsonText(result) : resultTable(result, options.shrink === true));
+    await terminal.write(
+      options.json ? jsonText(result) : resultTable(result, options.shrink === true && !options.merge),
+    );
+  }
+  if (options.out !== undefined && !result.recording) {
+    terminal.fail(`netsplit: ${noEffect('--out', 'without a violation')}`);
   }
   if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
   if (result.violations.length > 0 || result.halted.length > 0) return 1;
-  return result.interrupted ? interruptedStatus(context.signal) : 0;
+  const undecided = result.unknown.length > 0 && `Seeds without a verdict: ${unknownText(result.unknown)}.`;
+  return searchStatus(result, [undecided], options, context);
 }

@@ -25,6 +25,7 @@ import { checkHeap, warn } from '../shared/warnings.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import { noEffect } from '../../unused-options.ts';
 
 export type RoutesOptions = StepsOptions & {
   readonly protocol: string;
@@ -286,6 +287,9 @@ export async function routes(
       ),
     };
   });
+  if (costDivide !== undefined && choiceFor(graph, options).cost === undefined) {
+    terminal.fail(`netsplit: ${noEffect('--cost-divide', 'without --cost')}`);
+  }
   const { scenario } = prepared({ scenario: whole, registry }, options);
   const sources =
     options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];

@@ -21,6 +21,11 @@ import { jsonText, table } from '../../system/terminal.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
+import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { judgeAsWritten } from '../shared/gaps.ts';
+import { createContext, type Context } from '../shared/shards.ts';
+
+export type ReplayOptions = StrictOptions & { readonly json?: true };
 
 /**
  * Goes on until the recorded violations have happened again, or to the end of the run: a check at rest is judged after
@@ -87,17 +92,25 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
     violations,
     recordedViolations: recording.violations ?? null,
   };
-  return { result, findings, explained: explanations(violations, registry) };
+  const gaps = [
+    recording.digest === undefined && 'The recording has no digest to compare.',
+    recording.beside !== undefined && 'The second run of the recording was not replayed.',
+    violations.length > 0 && `Violated: ${violationsText(violations)}.`,
+    stops.length > 0 && 'The run stops with an error.',
+  ];
+  return { result, findings, gaps, loaded: { scenario, registry }, explained: explanations(violations, registry) };
 }
 
 /** Replays a recording. @returns 1 if the digest differs */
 export async function replay(
   name: string,
-  options: { readonly json?: true },
+  options: ReplayOptions,
   terminal: Terminal,
   catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
 ): Promise<number> {
-  const { result, findings, explained } = await replayed(await findRecording(name, catalog), terminal, catalog);
+  const recording = await findRecording(name, catalog);
+  const { result, findings, gaps, loaded, explained } = await replayed(recording, terminal, catalog);
   const rows = [
     ['events', String(result.events)],
     ['digest', result.same ? 'the same' : 'not the same'],
@@ -111,5 +124,7 @@ export async function replay(
   await terminal.write(
     options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
   );
-  return result.same ? 0 : 1;
+  if (!result.same) return 1;
+  const own = options.strict ? await judgeAsWritten(loaded, createContext(terminal, newWorkerPool)) : [];
+  return strictStatus([...gaps, ...own], options, terminal);
 }

@@ -14,13 +14,20 @@ test('a capture that lacks the messages of an algorithm says so', async () => {
 });
 
 test.each([
-  ['pcapng', 'message-socket'],
-  ['har', 'message-post'],
-])('the headline of a %s file counts its packets, and `--expect` warns of that', async (format, scenario) => {
-  const file = path.join(temporaryFolder(), `run.${format}`);
-  await say(['run', scenario, '--until', '2s', `--${format}`, file]);
-  const { status, out, error } = await say(['run', file, '--expect', 'reliability>=90%', '--json']);
-  expect(JSON.parse(out).headline.done).toBeGreaterThan(0);
+  ['run message-phases --har', 'no unencrypted HTTP request'],
+  ['run raft-election --events 1 --pcapng', 'no packet'],
+  ['run raft-election --events 1 --shiviz', 'no node has sent'],
+  ['run raft-election --events 0 --tape', 'no event'],
+  ['run raft-election --events 1 --timeseries', 'shorter than one window'],
+  ['sweep raft-election --seeds 1 --until 1ms --svg', 'no run has a value'],
+  ['sweep raft-election --seeds 1 --shard 2/2 --csv', 'no run'],
+])('`%s` says why its file is empty', async (line, why) => {
+  const { status, error } = await say([...line.split(' '), path.join(temporaryFolder(), 'export')]);
   expect(status).toBe(0);
-  expect(error).toContain('judged on packets');
+  expect(error).toMatch(new RegExp(`export is empty: .*${why}`));
+});
+
+test.each(['--har', '--pcapng', '--shiviz', '--tape'])('%s says nothing about a file with content', async (flag) => {
+  const { error } = await say(['run', 'message-post', flag, path.join(temporaryFolder(), 'export')]);
+  expect(error).not.toContain('is empty');
 });

@@ -6,12 +6,20 @@ import { RECORDING_VERSION } from '../../../core/model/recording.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { fileWriter } from '../../../io/packets/capture.ts';
 import type { FileWriter } from '../../../io/packets/file-writer.ts';
-import { OutputFile } from '../../system/output.ts';
+import { emptyFileText, OutputFile } from '../../system/output.ts';
 import type { Setup } from '../../../core/kernel/world.ts';
+import type { Terminal } from '../../system/terminal.ts';
 
 export type FileOptions = { readonly [form in 'tape' | CaptureForm]?: string } & { readonly states?: true };
 
 const FORMS = ['tape', 'pcapng', 'har', 'shiviz'] as const;
+
+const whyEmpty = {
+  tape: 'the run has no event',
+  pcapng: 'the run has sent no packet that has a wire format',
+  har: 'the run has no unencrypted HTTP request',
+  shiviz: 'no node has sent a message to another',
+};
 
 /** The files by the options that name them. */
 export function outputsOf(options: FileOptions): { readonly [option: string]: string | undefined } {
@@ -26,15 +34,20 @@ function tapeFormat(
   interventions: readonly AddressedIntervention[],
   hasStates: boolean,
 ): FileWriter {
-  return {
+  const writer = {
+    isEmpty: true,
     begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
-    take: (event) => [lineOf(hasStates ? event : { ...event, state: undefined })],
+    take(event: TapeEvent) {
+      writer.isEmpty = false;
+      return [lineOf(hasStates ? event : { ...event, state: undefined })];
+    },
     end: () => [],
   };
+  return writer;
 }
 
 export class RunFiles {
-  readonly #files: { readonly output: OutputFile; readonly format: FileWriter }[] = [];
+  readonly #files: { readonly output: OutputFile; readonly format: FileWriter; readonly emptyText: string }[] = [];
 
   open(options: FileOptions, { scenario, registry, interventions }: Setup): void {
     for (const form of FORMS) {
@@ -44,7 +57,7 @@ export class RunFiles {
         form === 'tape'
           ? tapeFormat(scenario, interventions, options.states === true)
           : fileWriter(form, { scenario, registry, interventions });
-      this.#files.push({ format, output: new OutputFile(name) });
+      this.#files.push({ format, output: new OutputFile(name), emptyText: emptyFileText(name, whyEmpty[form]) });
     }
     this.#write((format) => format.begin());
   }
@@ -62,11 +75,12 @@ export class RunFiles {
     if (!this.isEmpty) this.#write((format) => format.take(event));
   }
 
-  commit(): void {
+  commit(terminal: Terminal): void {
     this.#write((format) => format.end());
     // Flush first, so that a full disk is detected before any existing file is replaced.
     for (const { output } of this.#files) output.flush();
     for (const { output } of this.#files) output.commit();
+    for (const { format, emptyText } of this.#files) if (format.isEmpty) terminal.fail(emptyText);
   }
 
   /** Discards uncommitted output. */

@@ -12,16 +12,15 @@ import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted } from '..
 import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../../analysis/run-to-end.ts';
 import { duration, findRun, inputsOf, readFile, wholeNumber } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
-import { checkOutputs, writeFile } from '../../system/output.ts';
+import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { networkWarnings } from './replay.ts';
 import { prepared } from '../shared/prepare.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
 import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../shared/steps.ts';
-import { undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
-import { headlineMetrics } from '../../../analysis/sweep/report/points.ts';
-import { captureOptionsOf, type CaptureFlags } from '../shared/capture-options.ts';
+import { listRunGaps, packetWarnings, undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
+import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from '../shared/capture-options.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { summaryText, type RunStory } from './run-summary.ts';
 import { Timeseries } from './timeseries.ts';
@@ -30,8 +29,12 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Recording } from '../../../service/contract.ts';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { listScenarioGaps } from '../shared/gaps.ts';
+import { hasUnreadRequests } from '../../../analysis/figures.ts';
 
-export type RunOptions = CaptureFlags &
+export type RunOptions = StrictOptions &
+  CaptureFlags &
   StepsOptions & {
     readonly seed?: string;
     readonly until?: string;
@@ -70,7 +73,8 @@ async function runIntoFiles(
     const time = kernel.halt || end.atQuiescence || end.events < Infinity ? measuredAt(kernel, end) : end.until;
     series?.readUpTo(time);
     if (series) writeFile(options.timeseries!, new TextEncoder().encode(series.csv(time)));
-    files.commit();
+    files.commit(terminal);
+    if (series?.isEmpty) terminal.fail(emptyFileText(options.timeseries!, 'the run is shorter than one window'));
   };
   try {
     files.open(options, kernel.setup);
@@ -136,6 +140,7 @@ function checkOptions(options: RunOptions): void {
 async function loadRun(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog) {
   const { mask, more } = options;
   const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
+  warnOfUnusedMask(options, found, terminal);
   const isChanged = !found.recording && (options.set?.length || options.bug?.length);
   return isChanged ? { ...found, registry: await registryFor(found.scenario, catalog) } : found;
 }
@@ -149,11 +154,10 @@ function stepsReaderOf({ setup }: Kernel, options: RunOptions): StepsReader | nu
   throw new CommandError('--steps: this scenario has no table of steps; docs/exercises.md lists those that have one');
 }
 
-/** All packets can arrive in time while the request that they carry fails. */
-function packetWarnings({ folds, setup }: Kernel): WrittenWarning[] {
-  const isJudged = setup.scenario.expect?.some((text) => headlineMetrics.some((name) => text.includes(name)));
-  if (!isJudged || folds.subject.unit !== 'packets') return [];
-  const text = 'Delay, throughput and reliability are judged on packets here: a slow or failed request does not count.';
+function expectationWarnings(kernel: Kernel): WrittenWarning[] {
+  const { scenario, registry } = kernel.setup;
+  if (!scenario.expect?.length || !hasUnreadRequests(kernel)) return packetWarnings(scenario, registry);
+  const text = 'No expectation can be judged: this recording has no unencrypted request of HTTP or gRPC.';
   return [{ code: 'expect-packets', text }];
 }
 
@@ -162,7 +166,7 @@ function warnAtEnd(kernel: Kernel, end: End, steps: StepTables | undefined, term
   const warnings = [
     ...undecidedWarnings(kernel),
     ...unsentWarnings(kernel),
-    ...packetWarnings(kernel),
+    ...expectationWarnings(kernel),
     ...(steps ? stepsWarnings(steps, isUnfinished) : []),
   ];
   for (const { text } of warnings) terminal.fail(`netsplit: ${text}`);
@@ -198,6 +202,9 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   else await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));
-  if (summary.violations.length > 0 || (!interrupted && summary.expectations.some(({ met }) => !met))) return 1;
-  return interrupted ? interruptedStatus(signal) : 0;
+  const missed = interrupted ? [] : summary.expectations.filter(({ met }) => !met);
+  for (const { text } of steps ? missed : []) terminal.fail(`netsplit: Missed: ${text}.`);
+  if (summary.violations.length + missed.length > 0) return 1;
+  if (interrupted) return interruptedStatus(signal);
+  return strictStatus([...listScenarioGaps({ scenario, registry }), ...listRunGaps(kernel, end)], options, terminal);
 }

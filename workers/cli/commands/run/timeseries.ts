@@ -17,6 +17,10 @@ export class Timeseries {
     this.#kernel = kernel;
   }
 
+  get isEmpty(): boolean {
+    return this.#readings.length === 0;
+  }
+
   /** Adds the windows that end by a time. No event before that time may be left. */
   readUpTo(time: Nanoseconds): void {
     const { folds, world } = this.#kernel;

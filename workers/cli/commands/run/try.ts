@@ -21,8 +21,15 @@ import { CommandError, jsonText, table, type Terminal } from '../../system/termi
 import { finish, listKeySteps } from './key-steps.ts';
 import { prepared } from '../shared/prepare.ts';
 import { warn } from '../shared/warnings.ts';
+import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { judgeAsWritten } from '../shared/gaps.ts';
+import { createContext, type Context } from '../shared/shards.ts';
 
-export type TryOptions = { readonly json?: true; readonly seed?: string; readonly set?: readonly string[] };
+export type TryOptions = StrictOptions & {
+  readonly json?: true;
+  readonly seed?: string;
+  readonly set?: readonly string[];
+};
 
 /** A result that only a search finds is missed by a single run, so the output names the search. */
 function searchHint(name: string, { suggestion }: Scenario): string {
@@ -103,6 +110,7 @@ export async function trySuggestion(
   options: TryOptions,
   terminal: Terminal,
   catalog: Catalog,
+  newWorkerPool: Context['newWorkerPool'],
 ): Promise<number> {
   const found = await findScenario(name, catalog, { terminal });
   // A setting may exchange the scenario's protocols for others.
@@ -130,5 +138,10 @@ export async function trySuggestion(
   await terminal.write(
     options.json ? jsonText(document) : reportText(scenario, answered, keySteps) + searchHint(name, scenario),
   );
-  return answered.results.every(({ met }) => met) ? 0 : 1;
+  if (results.some(({ met }) => !met)) return 1;
+  const own = options.strict
+    ? await judgeAsWritten({ scenario, registry }, createContext(terminal, newWorkerPool))
+    : [];
+  const unchecked = results.length === 0 && 'There is nothing to check: the suggestion has no "expect".';
+  return strictStatus([unchecked, ...own], options, terminal);
 }

@@ -1,5 +1,9 @@
 import type { CaptureOptions } from '../../../service/contract.ts';
 import { duration } from '../../system/input.ts';
+import { noEffect } from '../../unused-options.ts';
+import { warningsOf } from '../../../io/scenarios/warnings.ts';
+import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import type { Terminal } from '../../system/terminal.ts';
 
 /** The flags of `run` and `show` for recorded traffic. */
 export type CaptureFlags = {
@@ -21,4 +25,15 @@ export function captureOptionsOf({ decodeAs, from, to, filter }: CaptureFlags): 
     ...(to !== undefined && { to: duration('--to', to) }),
     ...(filter !== undefined && { filter }),
   };
+}
+
+export function warnOfUnusedMask(
+  { mask }: CaptureFlags,
+  { scenario, registry }: LoadedScenario,
+  terminal: Terminal,
+): void {
+  if (mask !== false) return;
+  const keys = warningsOf(scenario, registry).map(({ key }) => key);
+  const isUnmasked = keys.includes('warning.har-read') && !keys.includes('warning.har-masked');
+  if (!isUnmasked) terminal.fail(`netsplit: ${noEffect('--no-mask', 'here: it is only for HAR files')}`);
 }

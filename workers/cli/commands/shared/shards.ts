@@ -3,9 +3,12 @@ import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { shown } from '../../../io/text/input-error.ts';
 import { list, name as nameSchema } from '../../../io/text/validate.ts';
-import { unlessInterrupted } from '../../system/interrupt.ts';
+import { interruptedStatus, unlessInterrupted } from '../../system/interrupt.ts';
 import { CommandError, oneLine, type Terminal } from '../../system/terminal.ts';
 import type { WorkerPool } from './worker-pool.ts';
+import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { parseExpectation } from '../../../core/model/expectation.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
 
 /** The most seeds in one result. */
 export const SEEDS_MAX = 10_000_000;
@@ -111,7 +114,16 @@ export function checkScenarioOrMerge(name: string | undefined, merge: readonly s
 /** The versions of Netsplit that made a result: several, if it was merged from theirs. */
 export const versionsSchema = v.optional(list(nameSchema, 100), ['1.0.0 or earlier']);
 
+/** The expectations that a result's runs were judged by, and what they left unchecked. */
+export const checkFields = {
+  expect: v.exactOptional(list(v.string(), 10_000)),
+  gaps: v.exactOptional(list(v.string(), 10_000)),
+};
+
 type Sharded = {
+  readonly expect?: readonly string[];
+  readonly gaps?: readonly string[];
+  readonly interrupted?: true;
   readonly shards: readonly number[];
   readonly shardCount: number;
   readonly versions: readonly string[];
@@ -141,7 +153,7 @@ export function mergedShards<Result extends Sharded>(
   terminal: Terminal,
   kind: 'hunts' | 'sweeps' | 'searches',
   same: readonly (readonly [part: keyof Result, name: string])[],
-): { shards: number[]; versions: string[] } {
+): { shards: number[]; versions: string[]; gaps: string[] } {
   const [first] = results;
   if (!first) throw new CommandError('--merge expects files');
   const [firstFile, one] = first;
@@ -164,5 +176,26 @@ export function mergedShards<Result extends Sharded>(
       seen.set(shard, file);
     }
   }
-  return { shards: [...seen.keys()].sort((a, b) => a - b), versions };
+  const gaps = results.flatMap(
+    ([file, result]) => result.gaps ?? `${file} does not say what it checked: make it again with --shard.`,
+  );
+  return { shards: [...seen.keys()].sort((a, b) => a - b), versions, gaps: [...new Set(gaps)] };
+}
+
+/** The status of a search, a shard or merged shards in which no run has failed. */
+export function searchStatus(
+  { shards, shardCount, interrupted, expect = [], gaps = [] }: Sharded,
+  ownGaps: readonly (string | false)[],
+  options: StrictOptions & { readonly expect?: readonly string[] },
+  { terminal, signal }: Context,
+): number {
+  const isJudged = (text: string) => expect.some((each) => isSameJson(parseExpectation(each), parseExpectation(text)));
+  const unjudged = (options.expect ?? []).filter((text) => !isJudged(text));
+  for (const text of unjudged) {
+    terminal.fail(`netsplit: Missed: ${text}. The shards have not judged it: give --expect to each of them.`);
+  }
+  if (unjudged.length > 0) return 1;
+  if (interrupted) return interruptedStatus(signal);
+  const missing = shards.length < shardCount && `The result holds only ${shards.length} of ${shardCount} shards.`;
+  return strictStatus([missing, ...gaps, ...ownGaps], options, terminal);
 }

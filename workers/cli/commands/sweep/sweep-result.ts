@@ -23,7 +23,7 @@ import { parseJson } from '../../../io/text/json-text.ts';
 import { amount, json, list, name, object, probability, time, validated, whole } from '../../../io/text/validate.ts';
 import { readFile } from '../../system/input.ts';
 import { table, type Terminal } from '../../system/terminal.ts';
-import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 import { predictionLines } from '../shared/prediction.ts';
 
 const axis = object({
@@ -40,6 +40,7 @@ const run = object({
   metrics: v.record(name, v.nullable(v.number())),
   steady: v.nullable(v.boolean()),
   missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
+  gaps: checkFields.gaps,
   bottleneck: v.exactOptional(v.string()),
   violation: v.nullable(name),
   halted: v.nullable(name),
@@ -49,6 +50,7 @@ const schema = object({
   /** The version of this document. */
   sweep: v.literal(1),
   versions: versionsSchema,
+  gaps: checkFields.gaps,
   scenario: name,
   /** SHA-256 of the scenario with the settings that are not varied. */
   of: name,
@@ -86,7 +88,7 @@ export function mergedFiles(files: readonly string[], terminal: Terminal): Sweep
   const read = (_name: string, bytes: Uint8Array): SweepResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of a sweep');
   const results = files.map((file) => [file, readFile(file, read)] as const);
-  const { shards, versions } = mergedShards(results, terminal, 'sweeps', [
+  const common = mergedShards(results, terminal, 'sweeps', [
     ['of', 'the scenario with its settings'],
     ['axes', 'what is varied'],
     ['metrics', 'the list of metrics'],
@@ -98,8 +100,7 @@ export function mergedFiles(files: readonly string[], terminal: Terminal): Sweep
   const all = results.map(([, result]) => result);
   return {
     ...all[0]!,
-    shards,
-    versions,
+    ...common,
     ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
     seconds: Math.max(...all.map(({ seconds }) => seconds)),
     runs: all.flatMap(({ runs }) => runs),

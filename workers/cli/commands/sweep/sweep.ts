@@ -25,8 +25,7 @@ import { nearest } from '../../../io/text/nearest.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { findScenario, inputsOf } from '../../system/input.ts';
-import { interruptedStatus } from '../../system/interrupt.ts';
-import { checkOutputs, writeFile } from '../../system/output.ts';
+import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
 import { settingsOf } from '../shared/prepare.ts';
 import {
@@ -34,6 +33,7 @@ import {
   createContext,
   fingerprintOf,
   inBatches,
+  searchStatus,
   seedsOf,
   shardOf,
   share,
@@ -43,8 +43,10 @@ import {
 import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
+import type { StrictOptions } from '../../system/strict.ts';
+import { describeCheck, listScenarioGaps } from '../shared/gaps.ts';
 
-export type SweepOptions = {
+export type SweepOptions = StrictOptions & {
   readonly vary?: readonly string[];
   readonly limit?: string | true;
   readonly metric?: readonly string[];
@@ -158,6 +160,7 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
     of,
     axes,
     metrics,
+    ...(options.vary ? { gaps: listScenarioGaps(points[0]!) } : await describeCheck(points[0]!, options, context)),
     ...(points[0]!.scenario.expect && { expect: points[0]!.scenario.expect }),
     seeds,
     ...method,
@@ -228,6 +231,7 @@ async function searched(name: string, options: SweepOptions, catalog: Catalog, c
     ...(context.signal?.aborted ? { interrupted: true } : { limit }),
     axes,
     metrics,
+    ...(await describeCheck({ scenario, registry }, options, context)),
     expect: scenario.expect ?? [],
     seeds: options.seeds ? seeds : { ...seeds, last: Math.max(seeds.first, ...runs.map(({ seed }) => seed)) },
     ...method,
@@ -268,6 +272,16 @@ function cautionsOf(
   return Object.entries(cautions).flatMap(([code, text]) => (text ? [{ code, text }] : []));
 }
 
+function warnOfEmptyFiles(
+  { runs, metrics: [drawn = ''] }: SweepResult,
+  { csv, svg }: SweepOptions,
+  terminal: Terminal,
+): void {
+  if (csv !== undefined && runs.length === 0) terminal.fail(emptyFileText(csv, 'the result has no run'));
+  const hasCurve = runs.some(({ metrics }) => typeof metrics[drawn] === 'number');
+  if (svg !== undefined && !hasCurve) terminal.fail(emptyFileText(svg, `no run has a value of ${drawn}`));
+}
+
 /** Measures a scenario over the values of settings, or merges the results of shards. */
 export async function sweep(
   name: string | undefined,
@@ -286,6 +300,7 @@ export async function sweep(
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
   const result = { ...found, warnings };
+  warnOfEmptyFiles(result, options, terminal);
   const encoder = new TextEncoder();
   try {
     const { csv, svg } = options;
@@ -296,11 +311,15 @@ export async function sweep(
   }
   for (const { text } of cautions) terminal.fail(`netsplit: ${text}`);
   if (found.interrupted) terminal.fail(`netsplit: interrupted after ${found.runs.length} runs: the result is partial`);
-  if (result.limit) return result.limit.value === null ? 1 : 0;
+  if (result.limit) {
+    const open = !result.limit.beyond && 'The search ended before it found the limit.';
+    return result.limit.value === null ? 1 : searchStatus(result, [open], options, context);
+  }
   if (
     result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
   ) {
     return 1;
   }
-  return result.interrupted ? interruptedStatus(context.signal) : 0;
+  const gaps = result.runs.flatMap((run) => run.gaps ?? []);
+  return searchStatus(result, gaps, options, context);
 }

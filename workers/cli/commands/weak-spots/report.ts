@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { isBroken } from '../../../analysis/weak-spots/report/ranking.ts';
 import { writeReport } from '../../../analysis/report/report.ts';
 import { findLimited } from '../../../analysis/sweep/plan.ts';
 import {
@@ -24,7 +23,7 @@ import { CommandError, oneLine, table, type Terminal } from '../../system/termin
 import { prepared } from '../shared/prepare.ts';
 import { createContext, withWorkerPool, type Context } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
-import { findWeakSpots, type WeakSpotsOptions } from './weak-spots.ts';
+import { findWeakSpots, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 
 export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
   readonly out: string;
@@ -82,5 +81,5 @@ export async function report(
   const lines = [...(capacity ? [describeCapacity(capacity, language)] : []), verdict];
   await terminal.write(lines.map((line) => table([line], [])).join(''));
   terminal.fail(`netsplit: wrote ${oneLine(out)}`);
-  return isBroken(weakSpots) ? 1 : 0;
+  return weakSpotsStatus(weakSpots, options, context);
 }

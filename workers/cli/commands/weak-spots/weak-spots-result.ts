@@ -16,7 +16,7 @@ import { amount, list, name, object, probability, validated, whole } from '../..
 import { readFile } from '../../system/input.ts';
 import type { Layout } from '../../system/layout.ts';
 import type { Terminal } from '../../system/terminal.ts';
-import { mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
 
 export type WeakSpotsResult = WeakSpots & {
   /** The version of this document. */
@@ -30,6 +30,8 @@ export type WeakSpotsResult = WeakSpots & {
   readonly shards: readonly number[];
   /** The runs that were made, of `total`. */
   readonly tried: number;
+  readonly expect?: readonly string[];
+  readonly gaps?: readonly string[];
   readonly interrupted?: true;
   readonly warnings: readonly WrittenWarning[];
 };
@@ -104,6 +106,7 @@ const spotSchema = object({
 const schema = object({
   weakSpots: v.literal(1),
   versions: versionsSchema,
+  ...checkFields,
   scenario: name,
   of: name,
   seeds: object({ first: whole, last: whole }),
@@ -133,15 +136,14 @@ export function mergeWeakSpots(files: readonly string[], terminal: Terminal): We
   const read = (_name: string, bytes: Uint8Array): WeakSpotsResult =>
     validated(schema, parseJson(decodeText(bytes, SAVED_BYTES_MAX)), 'the result of weak-spots');
   const results = files.map((file) => [file, readFile(file, read)] as const);
-  const { shards, versions } = mergedShards(results, terminal, 'searches', [
+  const common = mergedShards(results, terminal, 'searches', [
     ['of', 'the scenario with its settings and faults'],
     ['seeds', 'the range of seeds'],
   ]);
   const all = results.map(([, result]) => result);
   return {
     ...all[0]!,
-    shards,
-    versions,
+    ...common,
     ...(all.some(({ interrupted }) => interrupted) && { interrupted: true }),
     tried: all.reduce((sum, { tried }) => sum + tried, 0),
     spots: rankSpots(all.flatMap(({ spots }) => spots)),

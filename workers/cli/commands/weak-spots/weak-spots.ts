@@ -19,7 +19,6 @@ import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
-import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout, type FormatOptions } from '../../system/layout.ts';
 import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
 import { prepared } from '../shared/prepare.ts';
@@ -28,6 +27,7 @@ import {
   createContext,
   fingerprintOf,
   inBatches,
+  searchStatus,
   seedsOf,
   shardOf,
   share,
@@ -36,18 +36,23 @@ import {
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { describeWeakSpots, mergeWeakSpots, type WeakSpotsResult } from './weak-spots-result.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
+import type { StrictOptions } from '../../system/strict.ts';
+import { describeCheck } from '../shared/gaps.ts';
+import { noEffect } from '../../unused-options.ts';
+import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 
-export type WeakSpotsOptions = FormatOptions & {
-  readonly faults: string;
-  readonly for: string;
-  readonly seeds?: string;
-  readonly set?: readonly string[];
-  readonly bug?: readonly string[];
-  readonly expect?: readonly string[];
-  readonly shard?: string;
-  readonly merge?: readonly string[];
-  readonly fixes?: true;
-};
+export type WeakSpotsOptions = StrictOptions &
+  FormatOptions & {
+    readonly faults: string;
+    readonly for: string;
+    readonly seeds?: string;
+    readonly set?: readonly string[];
+    readonly bug?: readonly string[];
+    readonly expect?: readonly string[];
+    readonly shard?: string;
+    readonly merge?: readonly string[];
+    readonly fixes?: true;
+  };
 
 const DURATION_MAX = 300 * SECOND;
 const SEEDS_MAX = 1000;
@@ -149,6 +154,11 @@ export async function findWeakSpots(
   const seeds = seedsOf(options.seeds ?? String(scenario.seed), SEEDS_MAX);
   checkHeap(scenario, registry, method.duration);
   const written = warn([...warnings, ...warningsOf(scenario, registry)], context.terminal);
+  if (options.fixes && !isSystem(scenario)) {
+    const text = noEffect('--fixes', 'here: fixes are only for systems of parts');
+    context.terminal.fail(`netsplit: ${text}`);
+    written.push({ code: 'no-fixes', text });
+  }
   const scenarios = share(seeds, shardOf(undefined)).map((seed) => ({ ...scenario, seed }));
   const plans = await planSeeds(scenarios, method, shard.count, context);
   const unwell = plans.find(({ terms }) => terms.baseline.outage);
@@ -166,6 +176,7 @@ export async function findWeakSpots(
     seeds,
     shardCount: shard.count,
     shards: [shard.index],
+    ...(await describeCheck({ scenario, registry }, options, context)),
     total: all.length,
     tried: spots.length,
     ...((spots.length < mine.length || context.signal?.aborted) && { interrupted: true }),
@@ -173,6 +184,14 @@ export async function findWeakSpots(
     baseline,
     spots: finished,
   };
+}
+
+export function weakSpotsStatus(result: WeakSpotsResult, options: WeakSpotsOptions, context: Context): number {
+  if (isBroken(result)) return 1;
+  const sentences = new Sentences(result.baseline, 'en');
+  const untested = result.spots.filter(({ tested, accepted }) => !tested && !accepted);
+  const gaps = untested.map((spot) => `Not tested: ${sentences.failure(spot)}. Raise --for or the load.`);
+  return searchStatus(result, gaps, options, context);
 }
 
 /** Ranks the single failures of a scenario, or merges the results of shards. */
@@ -194,6 +213,5 @@ export async function weakSpots(
     terminal.fail(`netsplit: Only ${shards.length} of ${shardCount} shares were merged.`);
   }
   if (interrupted && options.fixes) terminal.fail('netsplit: interrupted: fixes may be missing');
-  if (isBroken(result)) return 1;
-  return interrupted ? interruptedStatus(context.signal) : 0;
+  return weakSpotsStatus(result, options, context);
 }

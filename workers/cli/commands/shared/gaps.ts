@@ -1,0 +1,46 @@
+/** The gaps that a check of any scenario can have, for `--strict`. */
+import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
+import { packetWarnings } from '../../../analysis/verdicts.ts';
+import { protocolsOf } from '../../../core/kernel/protocols.ts';
+import type { LoadedScenario } from '../../../service/requested-scenario.ts';
+import { withWorkerPool, type Context } from './shards.ts';
+import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
+
+/** The warnings about a part of a recording that was not read, and may hold failed requests. */
+const UNREAD = /^(spans-latest|capture-(cut-off|data|gaps|malformed|fragments))$/;
+
+/** A system's invariants hold even while all its requests fail. */
+export function listScenarioGaps({ scenario, registry }: LoadedScenario): string[] {
+  if (scenario.expect?.length) {
+    const unread = warningsOf(scenario, registry)
+      .map(writtenWarning)
+      .filter(({ code }) => UNREAD.test(code));
+    return [...unread, ...packetWarnings(scenario, registry)].map(({ text }) => text);
+  }
+  const hasInvariants = protocolsOf(scenario, registry).some(({ invariants }) => invariants.length > 0);
+  if (hasInvariants && !isSystem(scenario) && scenario.family !== 'system') return [];
+  return ['There is nothing to check: the scenario needs "expect", such as expect: [reliability >= 99%].'];
+}
+
+/** Searches change a scenario's events, load, length or seed, so its expectations are also judged as `run` does it. */
+export async function judgeAsWritten({ scenario }: LoadedScenario, context: Context): Promise<string[]> {
+  if (!scenario.expect?.length) return [];
+  const method = { until: null, warmUp: { share: 0 }, metrics: [] };
+  const run = await withWorkerPool(context, async (workerPool) => workerPool.measure(scenario, method));
+  if (!run) return ['The run of the scenario as it is written was interrupted.'];
+  const failed = (run.missed ?? []).concat(run.violation ?? []);
+  return [...failed.map((text) => `Run as it is written, the scenario misses "${text}".`), ...(run.gaps ?? [])];
+}
+
+/** The fields of a search's result that `--strict` and `--merge` need. Only they are worth the further run. */
+export async function describeCheck(
+  loaded: LoadedScenario,
+  { strict, shard }: { readonly strict?: true; readonly shard?: string },
+  context: Context,
+): Promise<{ expect?: string[]; gaps?: string[] }> {
+  const { expect } = loaded.scenario;
+  const gaps = listScenarioGaps(loaded);
+  if (!expect) return { gaps };
+  if (!strict && shard === undefined) return { expect: [...expect] };
+  return { expect: [...expect], gaps: [...gaps, ...(await judgeAsWritten(loaded, context))] };
+}

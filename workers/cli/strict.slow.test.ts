@@ -1,0 +1,134 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
+
+const bare = `parts:
+  users: { is: clients, rate: 20/s, calls: api, timeout: 200ms }
+  api: { is: service, work: 5ms }
+accept: [api]
+until: 8s
+`;
+const good = `${bare}expect: [reliability >= 99%]\n`;
+
+const designs: { readonly [name: string]: string } = {
+  BARE: bare,
+  GOOD: good,
+  LATE_CRASH: `${good}events: [{ at: 7s, crash: api }]`,
+  EARLY_CRASH: `${good}events: [{ at: 1ms, crash: api }, { at: 500ms, restart: api }]`,
+  RARE_CALL: `parts:
+  users: { is: clients, rate: 20/s, calls: { api/browse: 99%, api/buy: 1% }, timeout: 1s }
+  api: { is: service, endpoints: { browse: [{ work: 5ms }], buy: [pay] } }
+  pay: { is: service }
+accept: [api]
+expect: [reliability >= 99.9%]`,
+  SUGGESTING: `${bare}expect: [done < 1]\ntry: Crash it\nsuggestion: { set: { users.rate: 10 }, expect: [done > 0] }`,
+  UNANSWERED: '{"process":0,"type":"invoke","f":"read","value":null}\n',
+  RAFT: 'nodes: 3\nrun: raft\nuntil: 2s\nexpect: [state == healthy]\nevents: [{ at: 1s, crash: [n1, n2] }]',
+  OUT: '',
+};
+
+const argsOf = (line: string): string[] =>
+  line.split(' ').map((word) => (word in designs ? temporaryFile(`${word}.yaml`, designs[word]!) : word));
+
+test.each([
+  ['run BARE', 'needs "expect"'],
+  ['run LATE_CRASH --until 2s', 'before the end'],
+  ['run LATE_CRASH --events 100', 'before the end'],
+  ['run algorithm-flooding --expect outages==0', 'on packets'],
+  ['sweep LATE_CRASH --vary users.rate=20,30 --seeds 1 --until 2s', 'before the end'],
+  ['sweep EARLY_CRASH --vary users.rate=20,30 --seeds 1 --warm-up 4s', 'if the warm-up counts'],
+  ['sweep GOOD --limit api.work --set api.work=100ms --seeds 1 --until 4s', 'as it is written'],
+  ['compare GOOD LATE_CRASH --seeds 1..2', 'misses "reliability'],
+  ['compare GOOD BARE --weak-spots --faults crash', 'needs "expect"'],
+  ['weak-spots LATE_CRASH --faults crash', 'as it is written'],
+  ['weak-spots RARE_CALL --faults crash', 'Not tested'],
+  ['report RAFT --faults crash --for 1s --out OUT', 'as it is written'],
+  ['hunt GOOD --seeds 1 --shard 2/2', '1 of 2 shards'],
+  ['explore paxos-count --depth 2', 'Not complete'],
+  ['try SUGGESTING', 'as it is written'],
+  ['check UNANSWERED', 'nothing to check'],
+])('`%s` fails only with --strict', async (line, why) => {
+  expect(await say(argsOf(line))).toEqual(expect.objectContaining({ status: 0 }));
+  const { status, error } = await say(argsOf(`${line} --strict`));
+  expect(error).toMatch(new RegExp(`--strict: .*${why}`));
+  expect(status).toBe(1);
+});
+
+test.each([
+  'run GOOD',
+  'run GOOD --until 9s',
+  'run raft-election',
+  'compare LATE_CRASH GOOD --seeds 1..2 --expect failed==0',
+  'explore commit-count',
+])('`%s --strict` passes', async (line) => {
+  expect(await say(argsOf(`${line} --strict`))).toMatchObject({ status: 0, error: '' });
+});
+
+test('compare fails where the second design misses --expect', async () => {
+  expect((await say(argsOf('compare GOOD LATE_CRASH --seeds 1..2 --expect failed==0'))).status).toBe(1);
+});
+
+test('a recording that misses its expectation fails a strict replay', async () => {
+  const file = temporaryFile('failure.json', '');
+  await say([...argsOf('hunt LATE_CRASH --seeds 1 --faults none --out'), file]);
+  expect((await say(['replay', file])).status).toBe(0);
+  expect((await say(['replay', file, '--strict'])).status).toBe(1);
+});
+
+describe.each([
+  ['sweep', '--seeds 1..2'],
+  ['hunt', '--seeds 1..2 --faults none'],
+  ['weak-spots', '--faults crash,slow'],
+])('%s --merge', (command, options) => {
+  async function shardsOf(design: string): Promise<string[]> {
+    const shard = async (index: number) => say(argsOf(`${command} ${design} ${options} --json --shard ${index}/2`));
+    return [await shard(1), await shard(2)].map(({ out }) => temporaryFile('shard.json', out));
+  }
+  const statusOf = async (...args: string[]) => (await say([command, '--merge', ...args])).status;
+
+  test('meets only an expectation that the shards have judged', async () => {
+    const shards = await shardsOf('GOOD');
+    expect(await statusOf(...shards, '--expect', 'reliability>=0.99')).toBe(0);
+    expect(await statusOf(...shards, '--expect', 'delayP99Ms<1')).toBe(1);
+  });
+
+  test('needs all shards for --strict, and no option that it would ignore', async () => {
+    const shards = await shardsOf('GOOD');
+    expect(await statusOf(...shards, '--strict')).toBe(0);
+    expect(await statusOf(shards[0]!, '--strict')).toBe(1);
+    expect(await statusOf(...shards, '--strict', '--seeds', '1..9')).toBe(2);
+  });
+
+  test.each(['BARE', 'LATE_CRASH'])('fails %s with --strict', async (design) => {
+    expect(await statusOf(...(await shardsOf(design)), '--strict')).toBe(1);
+  });
+});
+
+describe('the job for pull requests in the manual', () => {
+  const manual = readFileSync(new URL('../../docs/weak-spots.md', import.meta.url), 'utf8');
+  const script = parse(/on: pull_request[^`]*/.exec(manual)![0]).jobs['weak-spots'].steps.at(-1).run;
+
+  test.each([
+    ['adds a good design', null, good, 0],
+    ['adds a design without expectations', null, bare, 1],
+    ['keeps a design good', good, good, 0],
+    ['removes the expectations', good, bare, 1],
+  ])('judges a commit that %s', async (_title, before, after, status) => {
+    const cwd = temporaryFolder();
+    const env = { PATH: process.env['PATH'], GITHUB_STEP_SUMMARY: 'summary' };
+    const shell = (lines: string) => expect(spawnSync('sh', ['-ec', lines], { cwd, env }).status).toBe(0);
+    for (const design of [before, after]) {
+      if (design !== null) writeFileSync(path.join(cwd, 'design.yaml'), design);
+      shell('git init; git add .; git -c user.name=a -c user.email=a@example.org commit --allow-empty -m design');
+    }
+    // The shell chooses the command, which then runs in this process.
+    shell(`netsplit() { echo "$@"; }\n${script}`);
+    const words = readFileSync(path.join(cwd, 'summary'), 'utf8').trim().split(' ');
+    expect((await say(words.map((word) => (word.endsWith('.yaml') ? path.join(cwd, word) : word)))).status).toBe(
+      status,
+    );
+  });
+});
