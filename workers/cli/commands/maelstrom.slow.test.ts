@@ -28,7 +28,7 @@ describe.each<[flags: string, right: Name, wrong: Name, more?: string]>([
   ['-w txn-list-append --node-count 1', 'localTransactions', 'localTransactions', ' --node-count 2'],
   ['-w txn-rw-register --node-count 1', 'localTransactions', 'deferredWrites'],
 ])('%s', (given, right, wrong, more = '') => {
-  const flags = `--time-limit 2 --rate 30 ${given}`;
+  const flags = `--time-limit 2 ${given}${given.includes('--rate') ? '' : ' --rate 30'}`;
 
   test(`${right} is valid, also by the stricter checks`, async () => {
     const report = await reported(nodes[right], flags);
