@@ -58,7 +58,8 @@ function readContainer(service: Field, hosts: ReadonlyMap<string, string>, jobs:
   return {
     name,
     is: 'service',
-    image: listTexts(service, 'image')[0]?.replace(/^\$\{(\w+)_IMAGE\}$/, '$1'),
+    image: listTexts(service, 'image')[0],
+    build: service.at('build').value,
     command: words.join(' '),
     role: new Map(listPairs(service.at('labels'))).get(ROLE_LABEL) ?? (isOff ? 'none' : undefined),
     replicas: readCount(service.at('deploy', 'replicas')) ?? readCount(service.at('scale')) ?? 1,

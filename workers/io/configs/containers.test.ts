@@ -43,6 +43,11 @@ describe('Compose', () => {
     ['app: { image: ours, command: python manage.py migrate }', undefined],
     ['topics: { image: apache/kafka, entrypoint: [sh, -c], command: "kafka-topics --create; echo ok" }', undefined],
     ['monitor: { image: ours, command: celery -A shop flower, ports: [5555] }', undefined],
+    ['otel-collector: { image: "${COLLECTOR_IMAGE}" }', undefined],
+    ['jaeger: { image: "acme/${TRACER:?}:1", ports: [16686] }', undefined],
+    ['redis: { image: $STORE, depends_on: [web] }', 'cache'],
+    ['store: { image: $POSTGRES_IMAGE }', 'database'],
+    ['grafana: { image: "${REGISTRY}/ours:${TAG}" }', 'service'],
     ['db-migrate: { image: ours }', undefined],
     ['app: { image: prom/node-exporter }', undefined],
   ])('%s is a %s', (service, kind) => expect(compose(web, service).parts[service.split(':')[0]!]?.['is']).toBe(kind));
@@ -54,6 +59,38 @@ describe('Compose', () => {
       'api: { image: ours }',
     );
     expect(parts).toMatchObject({ papers: { is: 'database' }, api: { is: 'service' } });
+  });
+
+  const behindProxy = (services: readonly string[], labels = '') => {
+    const names = services.map((service) => service.split(':')[0]).join();
+    return compose(`proxy: { image: nginx, ports: [80], depends_on: [${names}], labels: [${labels}] }`, ...services)
+      .parts;
+  };
+
+  test.each([
+    ['site: { image: site }', 'api: { image: api }'],
+    ['app-a: { build: ./site }', 'app-b: { build: ./api }'],
+    ['site: { image: "shop:site" }', 'api: { image: "shop:api" }'],
+    ['site: { image: shop, command: site }', 'api: { image: shop, command: api }'],
+    ['site: { image: shop }', 'api: { image: shop, environment: [ROLE=api] }'],
+  ])('%s cannot answer for %s behind a proxy, unless its label says so', (...services) => {
+    expect(behindProxy(services)['proxy']).toMatchObject({ is: 'service', callShares: [0.5, 0.5] });
+    expect(behindProxy(services, 'netsplit.role=balancer')['proxy']).toHaveProperty('is', 'balancer');
+  });
+
+  test.each([
+    ['web1: { build: ., command: serve 1 }', 'web2: { build: ., command: serve 2 }'],
+    ['blue: { image: "shop:1" }', 'green: { image: "shop:2" }'],
+    ['left: { image: shop }', 'right: { image: shop }'],
+  ])('%s and %s are replicas behind a proxy', (...services) => {
+    expect(behindProxy(services)['proxy']).toHaveProperty('is', 'balancer');
+  });
+
+  test('replicas beside another program keep a balancer', () => {
+    expect(behindProxy(['site: { image: site }', 'api1: { image: api }', 'api2: { image: api }'])).toMatchObject({
+      proxy: { calls: ['site', 'api-upstream'] },
+      'api-upstream': { is: 'balancer', like: 'nginx', calls: ['api1', 'api2'] },
+    });
   });
 
   test('brokers of one name are a cluster, and others stand beside it', () => {

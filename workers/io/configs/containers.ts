@@ -1,11 +1,12 @@
 /** Containers, as Compose and Kubernetes list them, become the parts of a system. */
 import type { Json, JsonObject } from '../../core/util/json.ts';
+import { grouped } from '../../core/util/list.ts';
 import { brokerKinds, partKinds, type KindName } from '../../protocols/systems/parts/kinds.ts';
 import { PARTS_MAX } from '../scenarios/short/parts.ts';
 import { fileError } from '../text/file-error.ts';
 import { findAddresses, leadsElsewhere, type Variable } from './addresses.ts';
 import { freeName, limitTo, type Imported, type Omission } from './imported.ts';
-import { findProxy, guessKind, isTool } from './roles.ts';
+import { areReplicas, findProxy, guessKind, isTool, stemOf } from './roles.ts';
 
 /** The part that a container becomes. `consumes`: the kind of its broker. */
 export type Outline = { readonly kind: KindName; readonly count: number; readonly consumes: KindName | undefined };
@@ -15,6 +16,7 @@ export type Container = {
   /** The file's term for this resource. A Kubernetes `Service` only balances calls over its dependencies. */
   readonly is: string;
   readonly image: string | undefined;
+  readonly build?: Json | undefined;
   /** With its entry point and its arguments. */
   readonly command?: string;
   /** The value of `ROLE_LABEL`. */
@@ -39,7 +41,9 @@ type Service = {
   readonly container: Container;
   kind: KindName;
   count: number;
-  readonly needs: Set<Service>;
+  needs: Set<Service>;
+  /** It is a proxy that passes a share of its requests to each of several programs. */
+  routesByPath?: true;
 };
 
 const SERVICES_MAX = 60;
@@ -139,6 +143,28 @@ function completeCalls(all: readonly Service[]): void {
   }
 }
 
+/**
+ * One program cannot answer for another, so a proxy before several is no balancer, unless its label says so.
+ * @returns the balancers that it needs for programs with several containers
+ */
+function splitRoutes(proxy: Service, taken: Set<string>): readonly Service[] {
+  if (proxy.kind !== 'balancer' || proxy.container.role !== undefined) return [];
+  const behind = [...proxy.needs];
+  const programs = grouped(behind, (one) => behind.find((other) => areReplicas(one.container, other.container)));
+  if (programs.size < 2) return [];
+  const container = { ...proxy.container, is: 'Service', isPublic: false, readSettings: () => ({}) };
+  const routes = [...programs.values()].map((replicas): Service => {
+    const first = replicas[0]!;
+    if (replicas.length === 1 && first.count === 1) return first;
+    const name = freeName(`${stemOf(first.container)}-upstream`, taken);
+    return { name, container, kind: 'balancer', count: 1, needs: new Set(replicas) };
+  });
+  proxy.kind = 'service';
+  proxy.needs = new Set(routes);
+  proxy.routesByPath = true;
+  return routes.filter((route) => !behind.includes(route));
+}
+
 /** The entry points: the frontmost programs that publish a port, or else the parts that nothing calls. */
 function entriesOf(all: readonly Service[]): readonly Service[] {
   const exposed = all.filter((service) => isProgram(service) && service.container.isPublic);
@@ -176,6 +202,7 @@ function writePart(service: Service, source: Service | undefined, leftOut: Omiss
     ...(isBroker(service) ? kind !== 'mqtt' && { brokers: count } : count > 1 && { count }),
     ...container.readSettings({ kind, count, consumes: source?.kind }, leftOut),
     ...arrow('calls', called),
+    ...(service.routesByPath && { work: '0s', callShares: called.map(() => Number((1 / called.length).toFixed(3))) }),
     ...arrow(source ? 'consumes' : 'publishes', brokers),
   };
 }
@@ -210,6 +237,9 @@ export function importContainers(containers: readonly Container[]): Imported {
   connect(containers, services, leftOut);
   const all = [...new Set(services.values())];
   completeCalls(all);
+  all.push(...all.flatMap((proxy) => splitRoutes(proxy, taken)));
+  const proxies = all.flatMap(({ name, routesByPath }) => (routesByPath ? name : []));
   const selectors = all.flatMap(({ name, container }) => (container.is === 'Service' ? name : []));
-  return { document: { parts: partsOf(all, taken, leftOut), until: '20s' }, leftOut, guessesRoles: true, selectors };
+  const document = { parts: partsOf(all, taken, leftOut), until: '20s' };
+  return { document, leftOut, guessesRoles: true, selectors, proxies };
 }

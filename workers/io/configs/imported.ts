@@ -17,8 +17,10 @@ export type Imported = {
   readonly leftOut: readonly Omission[];
   /** The parts' kinds were guessed, and a label can correct them. */
   readonly guessesRoles?: true;
-  /** The balancers that model a Kubernetes Service. */
+  /** The balancers that model a Kubernetes Service, or an upstream inside a proxy. */
   readonly selectors?: readonly string[];
+  /** The proxies before different programs, whose shares of the requests are assumed. */
+  readonly proxies?: readonly string[];
 };
 
 /** Clamps a number to its limit, and records any clamping in `leftOut`. */

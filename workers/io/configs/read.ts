@@ -1,5 +1,6 @@
 /** The configuration file of a real system as a scenario in the short form. */
 import type { Registry } from '../../core/model/protocol.ts';
+import { objectIn } from '../../core/model/recorded.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { expandShort } from '../scenarios/short/expand.ts';
 import { listNames, shortened, type Imported } from './imported.ts';
@@ -9,18 +10,21 @@ const LIMITS_MAX = 100;
 /** @throws InputError */
 export function expandImported(
   system: string,
-  { document, leftOut, guessesRoles, selectors = [] }: Imported,
+  { document, leftOut, guessesRoles, selectors = [], proxies = [] }: Imported,
   fileName: string,
   registry: Registry,
 ): Scenario {
   const exceeded = new Map(leftOut.flatMap((one) => ('maximum' in one ? [[shortened(one.name), one.maximum]] : [])));
   const limits = [...exceeded].slice(0, LIMITS_MAX).map(([name, maximum]) => ({ name, maximum }));
+  const [assumedWork] = Object.values(objectIn(document['parts'])).flatMap((part) => objectIn(part)['work'] ?? []);
   const imported = {
     from: system,
     leftOut: listNames(leftOut),
     ...(limits.length > 0 && { limits }),
     ...(guessesRoles && { guessesRoles }),
     ...(selectors.length > 0 && { selectors }),
+    ...(proxies.length > 0 && { proxies }),
+    ...(assumedWork && { assumedWork }),
   };
   return expandShort({ title: `${system}: ${fileName.replace(/^.*[/\\]/, '')}`, ...document, imported }, registry)
     .scenario;

@@ -1,4 +1,5 @@
 /** Guesses a container's role from its label, command, image, ports, name and variables. */
+import { isSameJson } from '../../core/util/canonical.ts';
 import type { KindName } from '../../protocols/systems/parts/kinds.ts';
 import { fileError } from '../text/file-error.ts';
 import type { Container } from './containers.ts';
@@ -9,7 +10,7 @@ const ROLES: readonly KindName[] = ['service', 'balancer', 'cache', 'database', 
 
 /** The images of tools beside the system, which serve none of its requests. */
 const TOOL =
-  /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|maildev|mailcatcher|seq|certbot|flagd|consul|(.*-)?(config|discovery|eureka)-server|eureka|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)(-server)?$/;
+  /^(pgadmin4?|phpmyadmin|adminer|redis-commander|redisinsight|mongo-express|kafka-ui|kafdrop|akhq|redpandadata-console|prometheus|grafana|alertmanager|loki|promtail|tempo|cadvisor|jaeger(tracing)?(-.*)?|zipkin(-slim)?|kibana|logstash|filebeat|fluentd|fluent-bit|(opentelemetry-collector|otelcol|otel-collector)(-.*)?|(cp-)?(zookeeper|schema-registry|kafka-(connect|rest)|enterprise-control-center)|watchtower|portainer(-.e)?|mailhog|mailpit|maildev|mailcatcher|seq|certbot|flagd|consul|(.*-)?(config|discovery|eureka)-server|eureka|k6|locust|ingress-nginx-controller|(node|redis|postgres|mysqld|mongodb|kafka|rabbitmq|nginx-prometheus|blackbox)[-_]exporter)(-server)?$/;
 
 /** One-off jobs and load generators. */
 const JOB =
@@ -71,20 +72,44 @@ function guessByCommand(container: Container) {
   return PROGRAMS.find(([, start]) => start.test(program))?.[0];
 }
 
+const withoutTag = (image = ''): string => image.slice(0, 300).replace(/(:[^/@]*)?(@.*)?$/s, '');
+
+function tellsRole(name: string): boolean {
+  const isStore = stores.some(({ word }) => name.split('_').some((each) => word.test(each)));
+  return isStore || [TOOL, JOB, PROXY].some((known) => known.test(name));
+}
+
 /** An image without registry, owner and tag. A name such as `server` needs its owner's. */
-function nameImage(image = ''): string {
-  const lower = image.slice(0, 300).toLowerCase();
-  const path = lower.replace(/(:[^/@]*)?(@.*)?$/s, '').split('/');
+function nameImage({ image, name }: Container): string {
+  const path = withoutTag(image).toLowerCase().split('/');
   const isVague = /^(server|all-in-one|controller|console)$/.test(path.at(-1)!);
-  return path.slice(isVague ? -2 : -1).join('-');
+  const own = path.slice(isVague ? -2 : -1).join('-');
+  const variable = /^\$\{?(\w+?)(_image)?\b/.exec(own)?.[1];
+  if (variable === undefined) return own;
+  // The value of a variable is not known, so `${REDIS_IMAGE}` tells the role, or else the container's name.
+  return tellsRole(variable) ? variable : name.toLowerCase();
 }
 
 export const isTool = (container: Container): boolean =>
-  TOOL.test(nameImage(container.image ?? container.name)) || guessByCommand(container) === 'tool';
+  TOOL.test(container.image === undefined ? container.name.toLowerCase() : nameImage(container)) ||
+  guessByCommand(container) === 'tool';
+
+/** The name that `web1`, `web-b` and `web-canary` share. */
+export const stemOf = ({ name }: Container): string =>
+  name.replace(/[-_]?\d+$|(^|[-_])([a-z]|v\d+|blue|green|stable|canary|backup)$/, '');
+
+/** Replicas run the same image in the same way. If their names say so, they may differ in version and settings. */
+export function areReplicas(one: Container, other: Container): boolean {
+  if (!isSameJson(one.build ?? null, other.build ?? null)) return false;
+  if (stemOf(one) === stemOf(other)) return withoutTag(one.image) === withoutTag(other.image);
+  const setUpOf = ({ image, command, variables, dependsOn }: Container) =>
+    JSON.stringify([image, command, variables, dependsOn]);
+  return Boolean(one.image ?? one.build) && setUpOf(one) === setUpOf(other);
+}
 
 /** The proxy that a container runs, if a balancer can be like it. */
 export function findProxy(container: Container): string | undefined {
-  const names = `${findProgram(container).split(' ')[0]} ${container.image ?? container.name}`;
+  const names = `${findProgram(container).split(' ')[0]} ${container.image ?? container.name} ${nameImage(container)}`;
   return /nginx|openresty|haproxy|envoy/.exec(names.toLowerCase())?.[0].replace('openresty', 'nginx');
 }
 
@@ -101,7 +126,7 @@ export function guessKind(container: Container, isCaller: boolean, schemes: read
     if (kind || role === 'none') return kind;
     throw fileError('config.role', { place: name, label: ROLE_LABEL, roles: [...ROLES, 'none'] });
   }
-  const image = nameImage(container.image);
+  const image = nameImage(container);
   const isUnreached = ports.length === 0 && !container.isPublic && schemes.length === 0;
   const run = guessByCommand(container);
   if (run && run !== 'tool' && run !== 'job') return run;

@@ -63,6 +63,8 @@ export const plainKeys = {
       },
       guessesRoles: { type: 'boolean', optional: true },
       selectors: { type: 'text', list: true, optional: true },
+      proxies: { type: 'text', list: true, optional: true },
+      assumedWork: { type: 'text', optional: true },
     },
     default: null,
   },
@@ -202,7 +204,7 @@ function readProcesses(
   };
 }
 
-function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
+export function importWarnings({ imported }: JsonObject) {
   if (!isObject(imported) || typeof imported['from'] !== 'string') return [];
   const { from } = imported;
   const listed = (key: string) => [imported[key]].flat().filter((name) => typeof name === 'string');
@@ -212,10 +214,11 @@ function importWarnings({ imported }: JsonObject): ProtocolWarning[] {
     return typeof name === 'string' && typeof maximum === 'number' ? { name, maximum } : [];
   });
   return [
-    { key: 'warning.imported', args: { from } },
+    { key: 'warning.imported', args: { from } } as const,
     ...(names.length > 0 ? [{ key: 'warning.left-out', args: { from, names, count: names.length } } as const] : []),
     ...limits.map((limit) => ({ key: 'warning.import-limit', args: { from, ...limit } }) as const),
     ...(imported['guessesRoles'] === true ? [{ key: 'warning.guessed-roles', args: {} } as const] : []),
+    ...listed('proxies').map((name) => ({ key: 'warning.guessed-routes', args: { name } }) as const),
     ...listed('selectors').map((name) => ({ key: 'warning.selector', args: { name } }) as const),
   ];
 }

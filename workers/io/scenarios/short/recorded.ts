@@ -23,6 +23,7 @@ export const GUESSES = [
   'parents',
   'retries',
   'background',
+  'deliveries',
 ] as const;
 
 const figures = {

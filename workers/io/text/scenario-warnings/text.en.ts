@@ -124,7 +124,12 @@ export const texts = {
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
   'warning.guessed-roles':
     'What each container is, whom it calls, and whether it publishes or consumes was guessed from images, commands, names, ports, addresses and dependencies. Calls may be missing or too many: correct them on the page, or under “calls”. To correct a role, give the container the label “netsplit.role”: service, balancer, cache, database, kafka, rabbitmq, mqtt or none.',
-  'warning.selector': '“{name}” stands for a Kubernetes Service. It can fail here, but is no weak spot of the cluster.',
+  'warning.selector':
+    '“{name}” stands for a Kubernetes Service, or for an upstream inside a proxy. It can fail here, but is no weak spot of the real system.',
+  'warning.guessed-routes':
+    'Guessed: the programs behind “{name}” differ, so none answers for another, and each gets an equal share of the requests (“callShares”). If they are replicas, give it the label “netsplit.role: balancer”.',
+  'warning.guessed-deliveries':
+    'Guessed: a client gets the messages to which it subscribed, although the capture shows no delivery to it.',
   'warning.guessed-proxy':
     'Guessed: calls over loopback that lie within the requests to another program are that program’s calls.',
   'warning.guessed-causes':
@@ -338,6 +343,8 @@ export const texts = {
   'warning.drawio-loose': 'Ends of lines that are not attached count for the shape that they touch ({count}).',
   'warning.drawio-numbers':
     'Numbers that stand beside a line are taken as the label of the nearest one ({count}); check them.',
+  'warning.graph-alike':
+    '{one} and {other} are read as two nodes, although only case or spaces tell them apart. Such pairs: {count}.',
   'warning.graph-lines': 'Lines that are no part of the graph are left out: {count}, the first is line {line}.',
   'warning.matrix-unnamed': 'Read as an adjacency matrix; its nodes are numbered from 0.',
   'warning.matrix-or-list':

@@ -107,7 +107,11 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
   'warning.guessed-roles':
     '各容器的角色、它调用谁、是发布还是消费消息，都是根据镜像、启动命令、名称、端口、地址和依赖推测的。调用可能有遗漏，也可能多余：请在页面上或在 calls 下更正。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
-  'warning.selector': '“{name}”代表 Kubernetes 的 Service。它在这里可以出故障，但不是真实集群的薄弱点。',
+  'warning.selector':
+    '“{name}”代表 Kubernetes 的 Service，或代理内部的一组上游。它在这里可以出故障，但不是真实系统的薄弱点。',
+  'warning.guessed-routes':
+    '推测：“{name}”后面是不同的程序，彼此不能顶替，请求由它们平分（“callShares”）。如果它们互为副本，请给它加上标签 netsplit.role: balancer。',
+  'warning.guessed-deliveries': '推测：抓包中没有发给某个订阅者的消息，模型仍按它的订阅向它投递。',
   'warning.guessed-proxy': '推测：发生在另一个程序处理请求期间的回环调用，是由那个程序发出的。',
   'warning.guessed-causes': '推测：每次调用由哪个请求引起。数据包里没有这项信息，只有请求很少重叠时才能凭时间判断。',
   'warning.deployed': '实例数取自部署清单：{names}。',
@@ -277,6 +281,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.drawio-unconnected': '有 {count} 条线没有连接两个图形，已略过。',
   'warning.drawio-loose': '有 {count} 个线端没有吸附到图形上，按它碰到的图形计。',
   'warning.drawio-numbers': '有 {count} 个数字只是写在线旁，已当作最近一条线的标签，请核对。',
+  'warning.graph-alike': '{one} 和 {other} 只有大小写或空格不同，但按两个节点读取。这样的名称共 {count} 对。',
   'warning.graph-lines': '有 {count} 行不属于这个图，已略过，最早的是第 {line} 行。',
   'warning.matrix-unnamed': '按邻接矩阵读取，节点从 0 开始编号。',
   'warning.matrix-or-list': '按节点 0、1、2 的邻接矩阵读取。如果这三行是三条边，请在前面加一行 source,target,weight。',
