@@ -5,6 +5,7 @@ import {
   searchCapacity,
   withoutFailures,
 } from '../../../workers/analysis/weak-spots/report/capacity.ts';
+import { restsOnDefaults } from '../../../workers/analysis/weak-spots/report/defaults.ts';
 import { compareTrials, estimateRemainingMs } from '../../../workers/analysis/weak-spots/report/progress.ts';
 import { rankSpots } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows } from '../../../workers/analysis/weak-spots/report/rows.ts';
@@ -155,7 +156,8 @@ export async function saveReport(session: Session, language: Language): Promise<
   forgetOtherRun(session);
   const check = designCheckOf(session);
   const scenario = scenarioOf(session);
-  const searches = isSystem(scenario) ? [findWeakSpots, findFixesOfRows, findCapacity] : [findWeakSpots];
+  const searches = isSystem(scenario) ? [findWeakSpots, findFixesOfRows] : [findWeakSpots];
+  if (isSystem(scenario) && !restsOnDefaults(scenario)) searches.push(findCapacity);
   for (const search of searches) if (!(await search(session))) return;
   const { weakSpots, fixes, capacity = null } = check.getState();
   const spots = weakSpots!.spots.map((spot) => ({ ...spot, ...fixes?.[spot.id] }));

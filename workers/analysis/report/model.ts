@@ -6,6 +6,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { UNLIMITED } from '../../core/model/setting.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
+import { importWarnings } from '../../io/scenarios/short/expand.ts';
 import { numberOf, type Part } from '../../protocols/systems/parts/part.ts';
 import { markup, type Markup } from './markup.ts';
 import type { Text } from './report.ts';
@@ -84,6 +85,15 @@ export function writeAssumed(
   ];
   const means = text(parts.some(({ name }) => name === limiting) ? 'report.assumed.limit' : 'report.assumed.means');
   return markup`<section><h2>${text('report.assumed')}</h2><p>${means}</p><table>${rows}</table></section>`;
+}
+
+/** Null unless the model was imported from a configuration file. */
+export function writeGuessed({ source }: Scenario, text: Text): Markup | null {
+  const items = importWarnings(source?.document ?? {}).map(({ key, args }) => {
+    const slots = Object.entries(args).map(([slot, value]) => [slot, [value].flat().join(text('report.separator'))]);
+    return markup`<li>${text(`report.${key}`, Object.fromEntries(slots))}</li>`;
+  });
+  return items.length === 0 ? null : markup`<section><h2>${text('report.guessed')}</h2><ul>${items}</ul></section>`;
 }
 
 /** Null unless the model was fitted to a recording. */

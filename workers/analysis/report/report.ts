@@ -13,12 +13,13 @@ import { writeShort } from '../../io/scenarios/short/yaml.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { UNTITLED } from '../../io/scenarios/short/expand.ts';
 import { describeCapacity } from '../weak-spots/report/capacity.ts';
+import { restsOnDefaults } from '../weak-spots/report/defaults.ts';
 import { findWorst } from '../weak-spots/report/ranking.ts';
 import { translator } from '../../core/model/presentation/language.ts';
 import { Sentences } from '../weak-spots/report/sentences.ts';
 import { drawDiagram } from './diagram.ts';
 import { markup, type Markup } from './markup.ts';
-import { writeAssumed, writeMeasured } from './model.ts';
+import { writeAssumed, writeGuessed, writeMeasured } from './model.ts';
 import { writeCapacity, writeExpectations, writeHeadline, writeSpots } from './results.ts';
 import { style } from './style.ts';
 import { texts as en } from './text.en.ts';
@@ -58,8 +59,17 @@ function describeDiagram({ baseline, spots }: WeakSpots, sentences: Sentences, t
   return notes.filter(Boolean).join(' ');
 }
 
+/** The capacity that a report may state, and its sentence about it. */
+export function reportCapacity(scenario: Scenario, { capacity, language }: ReportRequest) {
+  if (restsOnDefaults(scenario, capacity?.limit.beyond?.bottleneck)) {
+    return { capacity: null, sentence: { en, zh }[language]['report.capacity.unknown'] };
+  }
+  return { capacity, sentence: capacity && describeCapacity(capacity, language) };
+}
+
 export async function writeReport(scenario: Scenario, request: ReportRequest, catalog: Catalog): Promise<string> {
-  const { language, weakSpots, capacity, fileName } = request;
+  const { language, weakSpots, fileName } = request;
+  const { capacity, sentence } = reportCapacity(scenario, request);
   const { baseline, spots } = weakSpots;
   // The short form may leave out the lower layers, which are of any family.
   const registry = scenario.source ? await registryFor(scenario, catalog) : await catalog.registry();
@@ -81,7 +91,8 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title}</title><style>${{ markup: style }}</style></head><body>
 <header><b>${title}</b><span>${text('report.made', { version })}</span></header>
-<h1>${writeHeadline(weakSpots, sentences, text)} ${capacity && markup`<small>${describeCapacity(capacity, language)}</small>`}</h1>
+${writeGuessed(scenario, text)}
+<h1>${writeHeadline(weakSpots, sentences, text)} ${sentence && markup`<small>${sentence}</small>`}</h1>
 ${writeSpots(weakSpots, sentences, text, language)}
 ${diagram && markup`<section>${diagram}<p>${describeDiagram(weakSpots, sentences, text)}</p></section>`}
 ${writeExpectations(scenario.expect ?? [], weakSpots, sentences, text)}

@@ -9,6 +9,8 @@ export const texts = {
   'report.capacity': 'Capacity',
   'report.capacity.means':
     'The highest steady load at which the warm system keeps up with about 10% to spare, and {expect}.',
+  'report.capacity.unknown':
+    'No capacity is given, since it would rest on defaults. Set “work” of each part to the time that you measure.',
   'report.capacity.usual': '99% of the requests succeed',
   'report.capacity.meets': 'meets {expect}',
   'report.capacity.band':
@@ -37,6 +39,16 @@ export const texts = {
   'report.expectation.usual': 'holds without a failure',
   'report.expectation.missed': 'is missed even without a failure',
   'report.expectation.broken': 'is missed in {count} of {total} failures, such as when {failure}',
+  'report.guessed': 'What was guessed',
+  'report.warning.imported':
+    'The {from} file says nothing about traffic. Rates, workers, times of work and links under “Assumed” are Netsplit’s defaults, unless they were set afterwards.',
+  'report.warning.left-out': 'Left out: {names}.',
+  'report.warning.import-limit': '“{name}” was cut down to {maximum}.',
+  'report.warning.guessed-roles':
+    'What each container is and whom it calls was guessed. Calls may be missing or too many.',
+  'report.warning.guessed-routes':
+    'The programs behind {name} are taken to differ, and to get equal shares of its requests.',
+  'report.warning.selector': '{name} only stands for the choice among replicas, so its failure was not tried.',
   'report.measured': 'Measured',
   'report.measured.means': 'Rates, calls and times of work were fitted to a recording of the real system.',
   'report.measured.endpoint': 'p99 {recorded} recorded, {simulated} in the model',

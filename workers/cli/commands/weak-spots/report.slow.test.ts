@@ -110,3 +110,27 @@ test('report names its file on standard error only', async () => {
   expect(error).toBe(`netsplit: wrote ${file}\n`);
   expect(out).not.toContain(file);
 });
+
+const compose = `services:
+  web: { image: web, ports: [80], depends_on: [db], environment: { PAY_URL: 'https://pay.test' } }
+  db: { image: postgres }`;
+
+test.each([
+  ['compose.yaml', compose, /whom it calls was guessed/],
+  ['nginx.conf', 'upstream app {\n server a:80;\n queue 5;\n}', /Left out: queue/],
+])('the report of %s begins with what was guessed, and gives no capacity', async (name, text, guess) => {
+  const out = temporaryFile('report.html', '');
+  await say(['report', temporaryFile(name, text), '--out', out, '--faults', 'crash']);
+  const html = readFileSync(out, 'utf8');
+  expect(html.slice(0, html.indexOf('<h1>'))).toMatch(guess);
+  expect(html).toContain('No capacity is given');
+  expect(html).not.toMatch(/It handles|<h2>Capacity/);
+});
+
+test.each([
+  [['web.work=100ms'], 'web is the limit'],
+  [['db.work=1ms', 'web.workers=1'], 'No capacity is given'],
+])('an import has a capacity if the limiting part has a time of its own: %j', async (settings, sentence) => {
+  const { html } = await writeReport(compose, '--faults', 'crash', ...settings.flatMap((each) => ['--set', each]));
+  expect(html).toContain(sentence);
+});

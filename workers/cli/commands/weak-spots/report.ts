@@ -1,13 +1,13 @@
 import path from 'node:path';
-import { writeReport } from '../../../analysis/report/report.ts';
+import { reportCapacity, writeReport } from '../../../analysis/report/report.ts';
 import { findLimited } from '../../../analysis/sweep/plan.ts';
 import {
   CAPACITY_METHOD,
-  describeCapacity,
   isSystem,
   searchCapacity,
   withoutFailures,
 } from '../../../analysis/weak-spots/report/capacity.ts';
+import { restsOnDefaults } from '../../../analysis/weak-spots/report/defaults.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { singleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
@@ -63,7 +63,8 @@ export async function report(
   const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
   const context = createContext(terminal, newWorkerPool);
   const weakSpots = await findWeakSpots(loaded, options, context);
-  const capacity = isSystem(loaded.scenario) && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
+  const hasCapacity = isSystem(loaded.scenario) && !restsOnDefaults(loaded.scenario);
+  const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
   if (weakSpots.interrupted || capacity === undefined) {
     terminal.fail('netsplit: interrupted: no report is written');
     return interruptedStatus(context.signal);
@@ -78,7 +79,7 @@ export async function report(
   const request = { language, weakSpots, capacity, fileName: path.basename(name), options: again } as const;
   writeFile(out, new TextEncoder().encode(await writeReport(loaded.scenario, request, catalog)));
   const verdict = new Sentences(weakSpots.baseline, language).verdict(weakSpots.spots);
-  const lines = [...(capacity ? [describeCapacity(capacity, language)] : []), verdict];
+  const lines = [reportCapacity(loaded.scenario, request).sentence, verdict].filter((line) => line !== null);
   await terminal.write(lines.map((line) => table([line], [])).join(''));
   terminal.fail(`netsplit: wrote ${oneLine(out)}`);
   return weakSpotsStatus(weakSpots, options, context);
