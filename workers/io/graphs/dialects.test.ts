@@ -1,6 +1,7 @@
 // Graphs as JSON in the dialects of the tools that write it: each a few bytes with what is particular to it.
 import { describe, expect, test } from 'vitest';
 import { findNode } from '../scenarios/graph-scenario.ts';
+import { loaded } from '../testing/load.ts';
 import { bytesOf, complaint, openGraph } from '../testing/read.ts';
 
 const open = (document: unknown) => openGraph('net.json', bytesOf(JSON.stringify(document)), []);
@@ -163,4 +164,14 @@ test('attributes that are kept in an object of their own count too, and position
     },
   });
   expect([graph.nodes[0], graph.costs]).toEqual([{ id: 'a', label: 'Bern', drawn: { x: 1, y: 2 } }, ['cost']]);
+});
+
+test.each([
+  ['source,target\nBERN,Basel\nBern,Basel', true],
+  ['graph { "St Gallen" -- Chur -- StGallen }', true],
+  ['source,target\nR1,Chur\nＲ１,Chur', true],
+  ['graph { aB [label=Bern]; Ab [label=Chur]; aB -- Ab }', false],
+])('%j has two spellings of one name: %s', async (text, isAlike) => {
+  const opened = await loaded('net.txt', text);
+  expect(opened.kind === 'graph' && opened.graph.notes.some(({ key }) => key === 'warning.graph-alike')).toBe(isAlike);
 });

@@ -4,6 +4,7 @@ import { Attributes, plainly } from './attributes.ts';
 import type { Attribute } from './attributes.ts';
 import { costNotes, costsOf } from './costs.ts';
 import type { NoteArgs } from '../../core/model/event.ts';
+import { grouped } from '../../core/util/list.ts';
 import type { texts } from '../text/scenario-warnings/text.en.ts';
 import { fileError } from '../text/file-error.ts';
 import { shown } from '../text/input-error.ts';
@@ -104,6 +105,17 @@ function nodesOf(
   return found.map(({ id }, at) => ({ id, label: id, ...names[at], ...places[at] }));
 }
 
+/** `BERN` beside `Bern` is more often a slip than a second node. Ids that a tool made up have labels beside them. */
+function alikeNotes(nodes: readonly GraphNode[]): Note[] {
+  const spellings = grouped(nodes, ({ id }) => id.normalize('NFKC').toLowerCase().replace(/\s/g, ''));
+  const alike = [...spellings.values()].filter(
+    (group) => group.length > 1 && group.some(({ id, label }) => id === label),
+  );
+  const [one, other] = alike[0] ?? [];
+  if (!one || !other) return [];
+  return [{ key: 'warning.graph-alike', args: { one: shown(one.id), other: shown(other.id), count: alike.length } }];
+}
+
 /**
  * Builds a graph from a reader's raw result.
  * @throws InputError for a duplicate id, an end that is no node, an empty graph, or one beyond the limits
@@ -123,12 +135,13 @@ export function graphOf({ name, nodes, links, defaults, downwards }: Found): Gra
   const joint = joined(links, defaults?.link);
   assertSize('graph.too-many-links', joint.links.length, LINKS_MAX);
   const costs = costsOf(joint.links);
+  const named = nodesOf(standing, defaults?.node, downwards);
   return {
     name,
-    nodes: nodesOf(standing, defaults?.node, downwards),
+    nodes: named,
     links: joint.links,
     costs,
-    notes: costNotes(joint.links, costs),
+    notes: [...alikeNotes(named), ...costNotes(joint.links, costs)],
     oneWay: joint.oneWay,
   };
 }
