@@ -268,3 +268,14 @@ test('WebSocket is known by a frame of text, where its handshake was not capture
   const found = stream(8080, ['>', hex('8182 01020304 696b')], ['<', [0x81, 2, ...text('ho')]]);
   expect(count(found, 'Text')).toBe(2);
 });
+
+test.each([
+  ['an alert', [21]],
+  ['an alert after data', [23, 21]],
+  ['a renegotiation', [23, 22]],
+])('TLS that began before the capture has encrypted %s, which is not malformed', (_what, types) => {
+  const records = types.map((type): Write => ['>', [type, 3, 3, ...u16(26), ...hex('a7'.repeat(26))]]);
+  const { packets, report } = stream(443, ...records);
+  expect(messagesIn(packets).map(({ length }) => length)).toEqual(types.map(() => 31));
+  expect(report).not.toHaveProperty('malformed');
+});

@@ -284,6 +284,10 @@ function handshake(wire: TlsWire): void {
   });
 }
 
+/** A plain alert has two bytes (RFC 5246, 7.2), and every cipher adds to them. */
+const isPlainAlert = (wire: Wire): boolean =>
+  wire.writing ? isTable(wire.given('alert_message')) : wire.ahead.length <= 2;
+
 function content(wire: TlsWire, type: number): void {
   // A handshake that is given as fields is unencrypted, so the two ends have started a new session.
   if (isTable([wire.given('handshake')].flat()[0])) {
@@ -291,12 +295,15 @@ function content(wire: TlsWire, type: number): void {
   }
   const { sender, conversation } = wire;
   const encrypted = conversation.encrypted[sender];
+  // A capture may begin after ChangeCipherSpec, but application data always follows it.
+  if (type === CHANGE || type === DATA) {
+    wire.conversation = { ...conversation, encrypted: { ...conversation.encrypted, [sender]: true } };
+  }
   if (type === CHANGE) {
     wire.literal(1);
     wire.derived('change_cipher_spec', () => '');
-    wire.conversation = { ...conversation, encrypted: { ...conversation.encrypted, [sender]: true } };
   } else if (type === HANDSHAKE && !encrypted) wire.repeat('handshake', () => handshake(wire));
-  else if (type === ALERT && !encrypted) {
+  else if (type === ALERT && isPlainAlert(wire)) {
     wire.group('alert_message', () => {
       wire.field('level', u8, alertLevels);
       wire.field('desc', u8, alerts);
