@@ -4,6 +4,7 @@ import type { JsonObject } from '../../core/util/json.ts';
 import type { Call } from './calls.ts';
 import type { TraceModel } from './fit/model.ts';
 import { distinct, every, grouped, median, sum, type Message } from './messages.ts';
+import { filterOf } from './mqtt.ts';
 
 const TOPICS_MAX = 20;
 const BROKERS_MAX = 9;
@@ -16,13 +17,6 @@ export function topicsOf(calls: readonly Call[]): readonly string[] {
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([topic]) => topic)
     .slice(0, TOPICS_MAX);
-}
-
-/** The narrowest filter of MQTT that matches all these topics. */
-function filterOf(topics: readonly string[]): string {
-  const levels = topics.map((topic) => topic.split('/'));
-  const differs = levels[0]!.findIndex((level, at) => levels.some((other) => other[at] !== level));
-  return topics.length === 1 ? topics[0]! : [...levels[0]!.slice(0, differs < 0 ? undefined : differs), '#'].join('/');
 }
 
 export class BrokerPart {

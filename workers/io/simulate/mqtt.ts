@@ -2,8 +2,8 @@
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
+import { isMatch } from '../../protocols/brokers/mqtt/filters.ts';
 import { mqttSettings } from '../../protocols/brokers/mqtt/settings.ts';
-import { matches } from '../../protocols/shared/streams/topics.ts';
 import { distinct, every, handlingOf, median, rateOf, type Message, type Receipts } from './messages.ts';
 import type { BrokerSetup } from './setting.ts';
 
@@ -36,10 +36,48 @@ export function payloadBytes(message: Message): number {
 const topicsOf = (messages: readonly Message[]): readonly string[] =>
   distinct(messages.flatMap(({ fields }) => every(fields, 'topic')).filter((topic) => typeof topic === 'string'));
 
-/** A simulated client has one filter: of those that it sent, the one that matches most topics. */
+/** The narrowest filter of MQTT that matches all these topics. */
+export function filterOf(topics: readonly string[]): string {
+  const levels = topics.map((topic) => topic.split('/'));
+  const differs = levels[0]!.findIndex((level, at) => levels.some((other) => other[at] !== level));
+  return topics.length === 1 ? topics[0]! : [...levels[0]!.slice(0, differs < 0 ? undefined : differs), '#'].join('/');
+}
+
+/** A simulated client has one filter, which has to match all the topics that any of its filters match. */
 function widestFilter(subscriptions: readonly Message[], topics: readonly string[]): string {
-  const matched = (filter: string): number => topics.filter((topic) => matches(filter, topic)).length;
-  return topicsOf(subscriptions).toSorted((a, b) => matched(b) - matched(a))[0] ?? '#';
+  const filters = topicsOf(subscriptions);
+  const wanted = topics.filter((topic) => filters.some((filter) => isMatch(filter, topic)));
+  if (wanted.length === 0) return filters[0] ?? '#';
+  return filters.find((filter) => wanted.every((topic) => isMatch(filter, topic))) ?? filterOf(wanted);
+}
+
+/** Whether a message ends or refuses the subscriptions of its connection. Codes from 128 on are failures (MQTT 5.0, 2.4). */
+function endsSubscriptions({ name, fields }: Message): boolean {
+  const codes = [...every(fields, 'qos'), ...every(fields, 'reason_code')];
+  return name === 'Disconnect Req' || (name === 'Subscribe Ack' && codes.every((code) => Number(code) >= 128));
+}
+
+/** The messages that subscribers are due, if the capture has missed all deliveries to them. */
+export function listUnseenDeliveries(messages: readonly Message[]): readonly Message[] {
+  const served = new Set(messages.flatMap(({ name, to }) => (name === receipts.delivery ? to : [])));
+  const subscribers = new Map<string, { client: NodeId; broker: NodeId; filters: readonly string[] }>();
+  return messages.flatMap((message): Message[] => {
+    const { name, connection, from, to } = message;
+    const topics = topicsOf([message]);
+    if (endsSubscriptions(message)) subscribers.delete(connection);
+    if ((name === 'Subscribe Request' || name === 'Unsubscribe Request') && !served.has(from)) {
+      const others = subscribers.get(connection)?.filters.filter((filter) => !topics.includes(filter)) ?? [];
+      subscribers.set(connection, {
+        client: from,
+        broker: to,
+        filters: name === 'Subscribe Request' ? [...others, ...topics] : others,
+      });
+    }
+    if (name !== receipts.delivery) return [];
+    return [...subscribers.values()]
+      .filter(({ broker, filters }) => broker === to && filters.some((filter) => isMatch(filter, topics[0] ?? '')))
+      .map(({ client }) => ({ ...message, from: to, to: client, sender: 'server' }));
+  });
 }
 
 /** The session options of a client's CONNECT. */
@@ -58,7 +96,7 @@ function sessionOf(connect: Message): JsonObject {
   };
 }
 
-/** @returns null if there is no publisher, or no other client subscribes */
+/** @returns null if there is no publisher, a publisher also consumes, or no other client subscribes */
 export function mqttSetting(
   messages: readonly Message[],
   latencyOf: (a: NodeId, b: NodeId) => Nanoseconds,
@@ -73,6 +111,7 @@ export function mqttSetting(
   const [subscription] = subscribed;
   const topics = topicsOf(published).slice(0, 50);
   if (!subscription || topics.length === 0) return null;
+  if (listUnseenDeliveries(messages).some(({ to }) => producers.includes(to))) return null;
   const consumers = distinct(subscribed.map(({ from }) => from));
   const connect = sent('Connect Command').find(({ from }) => from === subscription.from);
   const own = published.filter(({ from }) => from === first.from);

@@ -15,6 +15,7 @@ import { withLoopbackCallers, withSpans } from './causes.ts';
 import { fitted } from './roles.ts';
 import { linkOf, type Guess, type Setting } from './setting.ts';
 import type { Traffic } from './traffic.ts';
+import { unseenTransfersIn } from './transfers.ts';
 
 const RESPONSE_BYTES_MAX = 100_000_000;
 /** The run continues this long after a fixed number of requests. */
@@ -145,13 +146,15 @@ export function systemSetting(
   nameOf: (host: NodeId) => string,
 ): Setting | null {
   const attributed = withLoopbackCallers(recorded);
-  const { calls: kept, guessed } = fitted(attributed);
+  const unseen = unseenTransfersIn(messages);
+  const { calls: kept, guessed } = fitted([...attributed, ...unseen]);
   if (kept.length === 0) return null;
   const isTrace = kept.some(({ span }) => span);
   const balancers = new Map([...hostsOf(kept, latencyOf)].filter(([, host]) => !isTrace && isBalancer(host)));
   const balanced = [...balancers].flatMap(([id, { callees }]) => [id, ...callees.map(([call]) => call!.to)]);
   const calls = isTrace ? describeCallers(kept, latencyOf) : withSpans(kept, new Set(balanced));
   const system = new System(calls, latencyOf, nameOf);
+  if (unseen.length > 0) system.guessed.add('deliveries');
   if (attributed !== recorded) system.guessed.add('proxy');
   if (system.model.pools.some(mayHoldUnseen)) system.guessed.add('hold');
   if (calls.some(({ isRetried }) => isRetried)) system.guessed.add('retries');

@@ -5,7 +5,7 @@ import { argument, receipts as amqpReceipts } from './amqp.ts';
 import type { Call } from './calls.ts';
 import { topicNames } from './kafka.ts';
 import { every, grouped, handlingOf, median, type LatencyOf, type Message, type Receipts } from './messages.ts';
-import { payloadBytes, receipts as mqttReceipts } from './mqtt.ts';
+import { listUnseenDeliveries, payloadBytes, receipts as mqttReceipts } from './mqtt.ts';
 
 const textOf = (value: Json | undefined): string | undefined => (typeof value === 'string' ? value : undefined);
 
@@ -45,6 +45,9 @@ function mqttTransfers(messages: readonly Message[]): readonly Call[] {
     return [{ ...transferOf(message), kind: 'mqtt', bytes: payloadBytes(message), topic }];
   });
 }
+
+export const unseenTransfersIn = (messages: readonly Message[]): readonly Call[] =>
+  mqttTransfers(listUnseenDeliveries(messages));
 
 function kafkaTransfers(messages: readonly Message[]): readonly Call[] {
   const nameOf = topicNames(messages);
