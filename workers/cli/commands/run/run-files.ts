@@ -1,9 +1,8 @@
 /** The files into which a run is written while it goes on. */
 import type { CaptureForm } from '../../../service/contract.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
-import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Registry } from '../../../core/model/protocol.ts';
 import { RECORDING_VERSION } from '../../../core/model/recording.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
 import { fileWriter } from '../../../io/packets/capture.ts';
 import type { FileWriter } from '../../../io/packets/file-writer.ts';
 import { emptyFileText, OutputFile } from '../../system/output.ts';
@@ -28,18 +27,21 @@ export function outputsOf(options: FileOptions): { readonly [option: string]: st
 
 const lineOf = (value: unknown): Uint8Array => Buffer.from(`${JSON.stringify(value)}\n`);
 
+/** A view with the fields that earlier releases wrote. `hearsay` was the name of `gossip` before 1.0.0. */
+function viewOnTape({ process, view, state }: TapeEvent, registry: Registry): object | undefined {
+  if (!view || state === undefined) return undefined;
+  const entry = registry.find(({ protocol }) => protocol.name === process);
+  return { ...view, hearsay: view.gossip, ...entry?.view.tapeOnly?.(state) };
+}
+
 /** Every event as a line of JSON. */
-function tapeFormat(
-  scenario: Scenario,
-  interventions: readonly AddressedIntervention[],
-  hasStates: boolean,
-): FileWriter {
+function tapeFormat({ scenario, registry, interventions }: Setup, hasStates: boolean): FileWriter {
   const writer = {
     isEmpty: true,
     begin: () => [lineOf({ netsplit: RECORDING_VERSION, scenario, seed: scenario.seed, interventions })],
     take(event: TapeEvent) {
       writer.isEmpty = false;
-      return [lineOf(hasStates ? event : { ...event, state: undefined })];
+      return [lineOf({ ...event, view: viewOnTape(event, registry), state: hasStates ? event.state : undefined })];
     },
     end: () => [],
   };
@@ -49,14 +51,11 @@ function tapeFormat(
 export class RunFiles {
   readonly #files: { readonly output: OutputFile; readonly format: FileWriter; readonly emptyText: string }[] = [];
 
-  open(options: FileOptions, { scenario, registry, interventions }: Setup): void {
+  open(options: FileOptions, setup: Setup): void {
     for (const form of FORMS) {
       const name = options[form];
       if (name === undefined) continue;
-      const format =
-        form === 'tape'
-          ? tapeFormat(scenario, interventions, options.states === true)
-          : fileWriter(form, { scenario, registry, interventions });
+      const format = form === 'tape' ? tapeFormat(setup, options.states === true) : fileWriter(form, setup);
       this.#files.push({ format, output: new OutputFile(name), emptyText: emptyFileText(name, whyEmpty[form]) });
     }
     this.#write((format) => format.begin());

@@ -111,7 +111,8 @@ export class TextPatch {
   #merged(node: unknown): Json {
     if (isAlias(node)) return this.#anchors.get(node.source) ?? null;
     if (isSeq(node)) return node.items.map((item) => this.#merged(item));
-    return isMap(node) ? node.toJS(this.#document) : null;
+    // `parseYaml` has limited the size of the aliases.
+    return isMap(node) ? node.toJS(this.#document, { maxAliasCount: -1 }) : null;
   }
 
   #write(entries: readonly Entry[], wanted: readonly Wanted[], path: Path): void {

@@ -7,6 +7,14 @@ import { replicationAppearance } from './view.ts';
 
 /** The number of log entries shown in the inspector. */
 const LISTED = 40;
+const STRIP_LENGTH = 8;
+
+function tapeOnly(state: State): Pick<View, 'strip'> {
+  if (state.role === 'monitor' || state.role === 'client') return {};
+  const { log, applied } = state;
+  const last = slice(log, Math.max(0, log.length - STRIP_LENGTH), STRIP_LENGTH);
+  return { strip: { length: log.length, committed: applied, terms: last.map((entry) => entry.timeline) } };
+}
 
 function project(state: State): View {
   if (state.role === 'monitor') {
@@ -86,4 +94,4 @@ function panels(state: State): readonly Panel[] {
   return [...(state.received.length === 0 ? [] : [receivedPanel(state)]), logPanel(state), rowsPanel(state)];
 }
 
-export const replicationView: ProtocolView<State, Message> = { ...replicationAppearance, project, panels };
+export const replicationView: ProtocolView<State, Message> = { ...replicationAppearance, project, tapeOnly, panels };

@@ -202,6 +202,7 @@ function votesPanel({ votes, configuration: { voters, votersOld } }: State): Pan
 export const raftView: ProtocolView<State, Message> = {
   ...raftAppearance,
   project,
+  tapeOnly: ({ currentTerm }) => ({ badge: `T${currentTerm}` }),
   ring: (state) => (state.role === 'leader' ? null : 'election'),
   panels(state) {
     return [

@@ -30,6 +30,7 @@ function project(state: State): View {
 export const multiPaxosView: ProtocolView<State, Message> = {
   ...multiPaxosAppearance,
   project,
+  tapeOnly: ({ ballot }) => ({ badge: `B${ballot}` }),
   ring: ({ role }) => (role === 'leader' ? null : 'election'),
   panels: (state) => [
     {

@@ -40,6 +40,7 @@ function project(state: State): View {
 export const viewstampedView: ProtocolView<State, Message> = {
   ...viewstampedAppearance,
   project,
+  tapeOnly: ({ role, view }) => ({ badge: role === 'recovering' ? '?' : `V${view}` }),
   ring: ({ role }) => (role === 'backup' || role === 'view-change' ? 'election' : null),
   panels: (state) => [
     {
