@@ -1,7 +1,7 @@
 /** A Compose file (compose-spec.io): its services become parts, and `depends_on` gives the call graph. */
 import type { JsonObject } from '../../core/util/json.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { parseYaml } from '../scenarios/short/yaml.ts';
+import { parseYaml, withPlainSpaces } from '../scenarios/short/yaml.ts';
 import type { Variable } from './addresses.ts';
 import { proxyTime } from './backends.ts';
 import { importContainers, type Container } from './containers.ts';
@@ -84,7 +84,7 @@ function listHostNames(service: Field): readonly string[] {
 }
 
 export function importCompose(text: string): Imported {
-  const file = new Field('', parseYaml(withoutTags(text)).value);
+  const file = new Field('', parseYaml(withoutTags(withPlainSpaces(text))).value);
   const services = file.at('services').read().children;
   const hosts = new Map(services.flatMap((service) => listHostNames(service).map((host) => [host, service.name])));
   const needed = services.flatMap((service) => service.at('depends_on').children);

@@ -93,6 +93,10 @@ describe('Compose', () => {
     });
   });
 
+  test.each(['\r  ', '\n\u00a0\u00a0'])('lines may begin with %j, as in manifests', (start) => {
+    expect(summary(importCompose(`services:${start}${web}`))).toEqual(compose(web));
+  });
+
   test('brokers of one name are a cluster, and others stand beside it', () => {
     const { parts } = compose(
       'web: { ports: [80], depends_on: [kafka1, kafka2, rabbit] }',

@@ -163,7 +163,7 @@ function readDocument(document: Document, text: string, repeated = repeatedKeys(
 }
 
 /** Text copied from a web page has no-break spaces in its indentation and after its colons. */
-function withPlainSpaces(text: string): string {
+export function withPlainSpaces(text: string): string {
   return withPlainLines(text).replace(/(^|:)[ \u00a0]+/gm, (spaces) => spaces.replaceAll('\u00a0', ' '));
 }
 
