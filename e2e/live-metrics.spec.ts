@@ -28,14 +28,14 @@ test(
     await openScenario(page, 'routing-two-cuts', '20s');
     const strip = page.getByRole('region', { name: 'Live metrics' });
     const [state, reliability] = [/^State/, /^Reliability/].map((name) => strip.getByRole('button', { name }));
-    await expect(state!).toContainText(/Stalled\s*outage since 11.01 s/);
+    await expect(state!).toContainText(/Stalled\s*outage since 11\.0\d*\ss/);
     await expect(reliability!).toContainText(/Reliability\s*0%/);
-    await expect(reliability!).toHaveAttribute('title', /last ~1\ss/);
+    await expect(reliability!).toHaveAttribute('title', /last 1\ss/);
     await goTo(page, '50 s');
-    await expect(state!).toContainText(/Healthy\s*outage until 35.2 s/);
+    await expect(state!).toContainText(/Healthy\s*outage until 35\.\d+\ss/);
     await expect(reliability!).toContainText('100%');
     await goTo(page, '3 s');
-    await expect(state!).toHaveText(/^State\s*Healthy\s*$/);
+    await expect(state!).toHaveText(/^State\s*last 1\ss\s*Healthy\s*$/);
   },
 );
 
@@ -59,7 +59,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /stuck .*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Outcome\s*none/],
-  ['raft-election', '2s', /State\s*Healthy/],
+  ['raft-election', '2s', /State.*Idle/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],
 ] as const) {
   test(`the strip of ${scenario} says what its users get`, async ({ page }) => {

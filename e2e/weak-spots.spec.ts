@@ -89,7 +89,7 @@ test('by mouse alone, the first design of the README becomes one that passes its
   const path = [/users.*\d+% fail/, /lb/, /api.*\d{3} wait for ads/, /ads.*hangs/];
   await expect(page.locator('.partcard.onpath')).toHaveText(path, WORK);
   await expect(page.locator('.arrow[data-to=ads]')).toHaveText('no timeout');
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/While ads hangs\s*(Failing|Stalled)/);
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/While ads hangs.*(Failing|Stalled)/);
   await expect(list).toContainText(/Timeout of \d+ ms on api → ads.*\d+% → 0%/);
   await isAccessible(page, '.designcard');
   await button(page, 'Apply').first().click();
@@ -126,7 +126,7 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
     await settle(page);
     await button(page, 'Step forward').focus();
     await goTo(page, '7 s');
-    await expect(strip).toContainText(/State\s*Healthy/, WORK);
+    await expect(strip).toContainText(/State.*Healthy/, WORK);
   };
   await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'deregisterAfter: 5s'));
   await button(page, 'Find weak spots').click();

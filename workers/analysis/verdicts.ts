@@ -67,7 +67,7 @@ export function listRunGaps(kernel: Kernel, end: End): string[] {
 
 /** All packets can arrive in time while the protocol fails at its job. */
 export function packetWarnings(scenario: Scenario, registry: Registry): WrittenWarning[] {
-  const ofWork = /^(delay\w+Ms|throughputPerS|reliability|outages|state)$/;
+  const ofWork = /^(delay\w+Ms|throughputPerS|reliability|onTime|late|outages|state)$/;
   const isJudged = scenario.expect?.some((text) => ofWork.test(parseExpectation(text)!.figure));
   if (!isJudged || headlineSubject(scenario, protocolsOf(scenario, registry)).unit !== 'packets') return [];
   const text = 'Delay, throughput and reliability are judged on packets here: a slow or failed request does not count.';

@@ -1,8 +1,8 @@
 import { use, type ReactNode } from 'react';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import { keepUnits } from './keep-units.tsx';
-import { parseTemplate, type TemplatePiece } from './markup.ts';
-import { NamesContext, pluralText, slotText, type DisplayNames } from './names.ts';
+import { parseTemplate, pluralText, type TemplatePiece } from '../../../workers/core/model/presentation/template.ts';
+import { NamesContext, slotText, type DisplayNames } from './names.ts';
 import { template, useText } from './text.ts';
 import type { TextKey } from './keys.ts';
 

@@ -4,7 +4,6 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from './format.ts';
 import { isolated } from './isolate.ts';
-import type { TemplatePiece } from './markup.ts';
 
 /** Maps the ids of nodes and links to their display names. */
 export type DisplayNames = {
@@ -66,10 +65,4 @@ export function slotText(slot: string, args: NoteArgs, names: DisplayNames, insi
   if (typeof value === 'string') return called(value);
   if (typeof value === 'number') return Number.isInteger(value) ? String(value) : formatNumber(value);
   return Array.isArray(value) ? value.map((item) => (item === null ? '–' : called(item))).join(', ') : String(value);
-}
-
-/** The singular or plural for a slot, chosen by its number (which may already be formatted) or by its list's length. */
-export function pluralText({ slot, one, other }: Extract<TemplatePiece, { kind: 'plural' }>, args: NoteArgs): string {
-  const value = args[slot];
-  return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;
 }

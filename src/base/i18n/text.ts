@@ -6,9 +6,14 @@ import type { RunFacts } from '../../../workers/service/contract.ts';
 import { adoptAlgorithm, folderOfProtocol, loadAppearances } from '../protocols/appearance.ts';
 import { eagerTexts, importDeferredTexts, importEagerTexts, importProtocolTexts } from './catalogue.ts';
 import type { RuntimeKey, TextKey } from './keys.ts';
-import { parseTemplate, type TemplatePiece } from './markup.ts';
+import {
+  listVariants,
+  parseTemplate,
+  pluralText,
+  type TemplatePiece,
+} from '../../../workers/core/model/presentation/template.ts';
 import { merged, type Texts } from './merged.ts';
-import { plainNames, pluralText, slotText, type DisplayNames } from './names.ts';
+import { plainNames, slotText, type DisplayNames } from './names.ts';
 
 /** Returns a key's text with its slots filled and its markup removed. */
 export type Translate = (key: TextKey, args?: NoteArgs, names?: DisplayNames) => string;
@@ -134,17 +139,12 @@ const parsed = new Map<string, readonly TemplatePiece[]>();
 onLanguage(() => parsed.clear());
 
 /**
- * The parsed template of a key. With an argument `count` the plural form `key_one` or `key_other` serves, and with an
- * argument `form` the text `key_FORM`, where there is one.
+ * The parsed template of a key.
  * @returns no pieces while the text may still be loading
  * @throws in development and in tests, when all texts are loaded and the key has none
  */
 export function template(key: TextKey, args: NoteArgs = {}): readonly TemplatePiece[] {
-  const { count, form } = args;
-  const plurals = typeof count !== 'number' ? [''] : count === 1 ? ['_one', '_other', ''] : ['_other', ''];
-  const names = (typeof form === 'string' ? [`${key}_${form}`, key] : [key]).flatMap((name) =>
-    plurals.map((plural) => name + plural),
-  );
+  const names = listVariants(key, args);
   const [first = key] = names;
   const known = parsed.get(first);
   if (known) return known;

@@ -4,8 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { filesUnder, isTest } from '../../../workers/dev/testing/sources.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
 import { importAllTexts } from '../testing/texts.ts';
-import { parseTemplate, slotsOf, type TemplatePiece } from './markup.ts';
+import { parseTemplate, listSlots, type TemplatePiece } from '../../../workers/core/model/presentation/template.ts';
 import type { Texts } from './merged.ts';
+
+const slotsOf = (written: string) => [...new Set(listSlots(written).map(({ slot }) => slot))];
 
 const chinese = await importAllTexts('zh');
 const english = await importAllTexts('en');

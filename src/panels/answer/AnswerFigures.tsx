@@ -26,11 +26,10 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
   const period = stoppedAt === null ? null : text('answer.until', { time: formatDuration(stoppedAt) });
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   const span = text('answer.period', { from: formatDuration(from), until: formatDuration(until) });
+  const whole = text('answer.whole-run', { time: formatDuration(until) });
   const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
     formatFigure(name, value ?? text('answer.none'));
-  const periods = figures.map((_figure, at) =>
-    written && !(from > 0 && tracks?.[at]?.isSinceAction) ? text('answer.at-end') : span,
-  );
+  const periods = figures.map((_figure, at) => (written && !(from > 0 && tracks?.[at]?.isSinceAction) ? whole : span));
   return (
     <table className="answerfigures">
       <thead>

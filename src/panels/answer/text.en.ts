@@ -23,7 +23,7 @@ export const texts = {
   'answer.with': 'Changed',
   'answer.until': 'Compared up to {time}',
   'answer.none': 'none',
-  'answer.at-end': 'At the end',
+  'answer.whole-run': 'Run of {time}',
   'answer.period': '{from} to {until}',
   'answer.figure.failed': 'Failed',
   'answer.figure.late': 'Late',

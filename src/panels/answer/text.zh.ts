@@ -22,7 +22,7 @@ export const texts = {
   'answer.with': '现在',
   'answer.until': '只比较到 {time}',
   'answer.none': '无',
-  'answer.at-end': '运行结束时',
+  'answer.whole-run': '全程 {time}',
   'answer.period': '{from} 至 {until}',
   'answer.figure.failed': '失败',
   'answer.figure.late': '逾期',

@@ -10,8 +10,8 @@ import { testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { InputError } from '../../../workers/io/text/input-error.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import type { TemplatePiece } from '../../base/i18n/markup.ts';
-import { pluralText, slotText } from '../../base/i18n/names.ts';
+import { pluralText, type TemplatePiece } from '../../../workers/core/model/presentation/template.ts';
+import { slotText } from '../../base/i18n/names.ts';
 import { hasText, loadProtocols, template } from '../../base/i18n/text.ts';
 import { claimsOf } from './testing/arithmetic.ts';
 

@@ -8,10 +8,12 @@ import { defaultDirection, DEFAULT_DETECTION, type LinkSpec } from '../../../wor
 import type { Frame } from '../../run/state/types.ts';
 import { eagerTexts, importDeferredTexts, importProtocolTexts } from '../../base/i18n/catalogue.ts';
 import { importAllTexts } from '../../base/testing/texts.ts';
-import { slotsOf } from '../../base/i18n/markup.ts';
+import { listSlots } from '../../../workers/core/model/presentation/template.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
+
+const slotsOf = (written: string) => [...new Set(listSlots(written).map(({ slot }) => slot))];
 
 const chinese = await importAllTexts('zh');
 const protocols = ['link-state', 'dijkstra', 'probe'];

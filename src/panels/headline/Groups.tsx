@@ -2,14 +2,13 @@ import type { ReactNode } from 'react';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { Icon } from '../../base/ui/icons.tsx';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { percentOf } from './figures.ts';
-import { stateIcons } from './state.ts';
+import { outageStart, shortInstant } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
-const COUNTS = ['done', 'failed', 'overdue', 'pending'] as const;
+const COUNTS = ['done', 'late', 'failed', 'overdue', 'pending'] as const;
 
 /** The figures of each group of clients or consumers, over the run so far. One group alone is the headline. */
 export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
@@ -17,6 +16,7 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
   const { report, session } = run;
   if (!report || report.groups.length < 2) return null;
   const offered = report.groups.reduce((sum, group) => sum + group.offered, 0);
+  const since = (time: number | null) => (time === null ? '' : text('headline.since', { time: shortInstant(time) }));
   return (
     <section className="workgroups">
       <h2>
@@ -26,7 +26,7 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
         <thead>
           <tr>
             <th scope="col">{text('headline.group')}</th>
-            <th scope="col">{text('headline.state')}</th>
+            <th scope="col">{text('headline.outage')}</th>
             {[text('headline.reliability'), 'p99', ...COUNTS.map((count) => text(`headline.count.${count}`))].map(
               (name) => (
                 <th key={name} scope="col" className="n">
@@ -40,9 +40,7 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
           {report.groups.map((group) => (
             <tr key={group.name}>
               <th scope="row">{group.name}</th>
-              <td data-state={group.state}>
-                <Icon name={stateIcons[group.state]} size={12} /> {text(`headline.state.${group.state}`)}
-              </td>
+              <td className="outage">{since(outageStart(report, group.name))}</td>
               <td className="n">{group.reliability === null ? '–' : `${percentOf(group.reliability)}%`}</td>
               <td className="n">
                 {group.delayP99Ms === null ? '–' : formatAmount(group.delayP99Ms * MILLISECOND, 'time')}

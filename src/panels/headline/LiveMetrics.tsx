@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isWell } from '../../../workers/core/model/work/state.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
@@ -11,7 +10,7 @@ import { answerFigures } from './answer-figures.ts';
 import { Curves } from './Curves.tsx';
 import type { Figure } from './figures.ts';
 import { resultFigures } from './result-figures.ts';
-import { stateDetail, stateIcons } from './state.ts';
+import { describeState, stateIcons } from './state.ts';
 import { useHeadlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import './headline.css';
@@ -29,6 +28,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const withAnswer = ofResult ? ofAnswer : [...figures.filter(({ id }) => id !== 'key'), ...ofAnswer.slice(0, 1)];
   const failure = useStore(session.store, (state) => state.previewedFailure)?.titleAt(session.player.playhead.time);
   const only = runs.length === 1 ? runs[0]! : null;
+  const look = only?.report ? describeState(only.report, only.hasErrors, text).look : undefined;
   return (
     <section className="livemetrics" aria-label={text('headline.title')} data-runs={runs.length} data-failure={failure}>
       {(ofAnswer.length > 0 ? withAnswer : (ofResult ?? figures)).map((figure) => (
@@ -37,13 +37,16 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           {runs.map((run) => (
             <Values key={run.letter} figure={figure} run={run} />
           ))}
-          {only && figure.original ? <small className="statedetail">{figure.original}</small> : null}
+          {only?.now && figure.detail ? <small className="statedetail">{figure.detail(only.now)}</small> : null}
           {figure.series.length > 0 ? <Curves series={figure.series.slice(-1)} runs={runs} end={end} /> : null}
         </Cell>
       ))}
       {subject && !ofResult && subject.unit !== 'packets' ? (
-        <Cell session={session} id="state" state={only?.now?.state} title={text('headline.open-story')}>
-          <span className="figurename">{failure ? text('headline.while', { failure }) : text('headline.state')} </span>
+        <Cell session={session} id="state" state={look} title={text('headline.open-story')}>
+          <span className="figurename">
+            <span>{failure ? text('headline.while', { failure }) : text('headline.state')} </span>
+            <small>{figures[0]?.period} </small>
+          </span>
           {runs.map((run) => (
             <State key={run.letter} run={run} />
           ))}
@@ -77,16 +80,14 @@ function State({ run }: { readonly run: RunHeadline }): ReactNode {
   const text = useText();
   const { report, letter, session } = run;
   if (!report) return null;
-  // Wrong answers can be on time, but are not healthy.
-  const isWrong = run.hasErrors && isWell(report.headline.state);
-  const state = isWrong ? 'failing' : report.headline.state;
-  const title = text(`headline.state.${isWrong ? 'wrong' : state}`);
-  const detail = stateDetail(report, run.hasErrors && !isWrong, text);
+  const { look, word, counts, detail } = describeState(report, run.hasErrors, text);
   return (
     <>
-      <span className="figurevalues" data-run={letter} data-state={state} title={detail}>
+      <span className="figurevalues" data-run={letter} data-state={look} title={detail}>
         <RunLabel session={session} />
-        <Icon name={stateIcons[state]} /> <b>{title}</b>{' '}
+        <Icon name={stateIcons[look]} /> <b className={word && counts && 'summary'}>{word ?? counts}</b>{' '}
+        {word && counts ? <span className="counts">{counts} </span> : null}
+        {letter && look === 'idle' ? <small>{detail}</small> : null}
       </span>
       {letter ? null : <small className="statedetail">{detail}</small>}
     </>

@@ -9,7 +9,7 @@ import { plainFigure } from './result-figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 /** @param metric named as in `expect` */
-function readMetric(metric: string, { report, metrics }: RunHeadline): FigureValue {
+function readMetric(metric: string, { report, metrics }: RunHeadline, start = 0): FigureValue {
   const group = report?.groups.find(({ name }) => name === metric.replace(/\.[^.]*$/, '') && name !== metric);
   const all: { readonly [name: string]: unknown } = group ?? {
     ...metrics,
@@ -18,7 +18,7 @@ function readMetric(metric: string, { report, metrics }: RunHeadline): FigureVal
     outages: report?.outages.length,
   };
   const value = lookUp(all, group ? metric.slice(group.name.length + 1) : metric);
-  return typeof value === 'number' ? value : null;
+  return typeof value === 'number' ? value - start : null;
 }
 
 /** At the answer, and beyond its period, a figure has the answer's value. */
@@ -34,10 +34,10 @@ export function answerFigures(
     const title = titleOfTotal(track.metric ?? name, own, text);
     const since = start > 0 ? text('headline.since', { time: formatDuration(start) }) : '';
     const figure = plainFigure(`answer-${name}`, title, ({ time }, run) => {
-      if (!run?.answered) return null;
+      if (!run?.answered || (time < start && !isAtAnswer)) return null;
       const { side } = run.answered;
       const recorded = time < from ? null : track[side].findLast(([event]) => event <= run.event)?.[1];
-      const live = track.metric === null ? (recorded ?? null) : readMetric(track.metric, run);
+      const live = track.metric === null ? (recorded ?? null) : readMetric(track.metric, run, track.atAction?.[side]);
       const value = isAtAnswer || time >= until ? final[side] : live;
       if (value === null) return null;
       const isLive = value === live && time <= until;
@@ -48,6 +48,6 @@ export function answerFigures(
       };
     });
     const value = final.without === null ? text('headline.result.none') : formatFigure(name, final.without);
-    return isAtAnswer ? { ...figure, original: text('headline.original', { value }) } : figure;
+    return isAtAnswer ? { ...figure, detail: () => text('headline.original', { value }) } : figure;
   });
 }

@@ -1,10 +1,10 @@
 /** The figures of the strip: delay, throughput and reliability of the trailing window, and the protocol's own metrics. */
 import type { HeadlineReading, HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
-import { isWell } from '../../../workers/core/model/work/state.ts';
-import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
+import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
 import { bandwidth, formatAmount, latency, type Amount } from '../charts/amounts.ts';
+import { periodName } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 export type Figure = {
@@ -15,8 +15,8 @@ export type Figure = {
   readonly period: string;
   /** The figure's definition, for the tooltip. */
   readonly definition: string;
-  /** At an answer: the value without the change, in words. */
-  readonly original?: string;
+  /** A line below the value, such as the value without the change. */
+  readonly detail?: (reading: HeadlineReading) => string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;
@@ -29,12 +29,8 @@ export type Figure = {
 
 const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
-/**
- * Whether work is waiting or failing while none of the headline's work completes. The window's delays are then only
- * waits and timeouts, which would be mistaken for response times.
- */
-const isSilent = ({ state, recent, pending, overdue }: HeadlineReading): boolean =>
-  recent.done === 0 && (recent.delayP99Ms !== null || (state === 'stalled' && pending + overdue + recent.failed > 0));
+/** While nothing is done, the period's delays are only waits and timeouts, which would be mistaken for response times. */
+const isSilent = ({ recent }: HeadlineReading): boolean => recent.done === 0 && recent.delayP99Ms !== null;
 
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
@@ -48,8 +44,8 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     ],
     format: inMilliseconds,
     shown(reading) {
-      const { time, lastDoneAt, offered, recent } = reading;
-      if (isSilent(reading) && offered > 0) {
+      const { time, lastDoneAt, recent } = reading;
+      if (isSilent(reading)) {
         const silence = formatAmount(time - (lastDoneAt ?? 0), 'time');
         return {
           number: text(lastDoneAt === null ? 'headline.never-done' : 'headline.none-done', { silence }),
@@ -80,14 +76,11 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     name: text('headline.throughput'),
     period,
     definition: text('headline.throughput.definition'),
-    series: [{ name: '', value: ({ recent, offered }) => recent.throughputPerS ?? (offered > 0 ? 0 : null) }],
+    series: [{ name: '', value: ({ recent }) => recent.throughputPerS }],
     format: (value) => formatAmount(value, 'rate'),
-    // Between sparse requests nothing completes either, and a zero would read as a fault.
-    shown: ({ recent, offered, state }) =>
-      offered === 0 || (recent.done === 0 && isWell(state))
-        ? null
-        : { number: rate(recent.throughputPerS ?? 0), unit: perSecond },
-    isAlarming: (reading) => isSilent(reading) && reading.offered > 0,
+    shown: ({ recent }) =>
+      recent.throughputPerS === null ? null : { number: rate(recent.throughputPerS), unit: perSecond },
+    isAlarming: ({ recent }) => recent.reliability === 0,
     formula: (reading) =>
       reading.offered === 0
         ? ''
@@ -120,7 +113,9 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
     format: (value) => `${percentOf(value)}%`,
     shown: ({ recent }) =>
       recent.reliability === null ? null : { number: `${percentOf(recent.reliability)}%`, unit: '' },
-    isAlarming: ({ state, recent }) => !isWell(state) && (recent.reliability ?? 1) < 1,
+    detail: ({ recent }) =>
+      recent.late > 0 ? text('headline.on-time', { percent: percentOf(recent.onTime ?? 0) }) : '',
+    isAlarming: ({ recent }) => unit !== 'packets' && (recent.reliability ?? 1) < 1,
     formula(reading) {
       if (reading.reliability === null) return '';
       const formula = text('headline.reliability.formula', slots(reading));
@@ -166,9 +161,7 @@ export function figuresOf(
   text: Translate,
 ): readonly Figure[] {
   const { keyMetric, idleMetrics, window } = subject;
-  const isEarly = readings.every(({ time }) => time < window);
-  // The window's start moves in steps of a tenth, so its length varies.
-  const period = isEarly ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
+  const period = [...new Set(readings.map(({ recent }) => periodName(recent.period, window, text)))].join(' / ');
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))

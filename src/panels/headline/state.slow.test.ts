@@ -1,51 +1,44 @@
 import { expect, test } from 'vitest';
-import { judgedBy } from '../../../workers/core/model/headline.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
-import { continueRun, run } from '../../../workers/dev/testing/run.ts';
+import { run } from '../../../workers/dev/testing/run.ts';
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
 import { figuresOf } from './figures.ts';
-import { stateDetail } from './state.ts';
+import { describeState } from './state.ts';
+import { computeTape, readStrip } from './testing/strip.ts';
 
 /** The strip's state at a time, while the run is computed until a later one. */
 function verdictAt(id: string | Scenario, seconds: number, computed = seconds): string {
-  const { kernel } = run(
-    typeof id === 'string' ? builtinScenarios.find((scenario) => scenario.id === id)! : id,
-    seconds * SECOND,
-  );
-  const { folds, world } = kernel;
-  const report = folds.report(world, seconds * SECOND)!;
-  const hasErrors = world.violations.length + world.losses.length > 0;
-  continueRun(kernel, computed * SECOND);
-  const judged = judgedBy(report, folds.report(world, computed * SECOND)!);
-  return `${judged.headline.state}: ${stateDetail(judged, hasErrors, translate)}`.replaceAll(/\s/gu, ' ');
+  const scenario = typeof id === 'string' ? builtinScenarios.find((each) => each.id === id)! : id;
+  const { state, detail } = readStrip(computeTape(scenario, computed * SECOND), seconds * SECOND);
+  return `${state}: ${detail}`;
 }
 
 test('a run in which all is well has no line below its state', () => {
-  expect(verdictAt('routing-abilene', 20)).toBe('healthy: ');
+  expect(verdictAt('routing-abilene', 20)).toBe('Healthy: ');
 });
 
 test('an outage shows from its start, before any of its work has failed or is overdue', () => {
-  expect(verdictAt('broker-dead-leader', 4.5)).toBe('healthy: ');
-  expect(verdictAt('broker-dead-leader', 4.5, 20)).toBe('stalled: outage since 4.02 s');
+  expect(verdictAt('broker-dead-leader', 4.5)).toBe('Healthy: ');
+  expect(verdictAt('broker-dead-leader', 4.5, 20)).toBe('Stalled: outage since 4.02 s');
 });
 
 test('a backlog that is counted as overdue is not called healthy because it is worked off later', () => {
   const text =
     'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
-  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^falling-behind: \d+ overdue$/);
+  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ late/);
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {
-  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^idle: no outcome yet/);
+  expect(verdictAt('commit-blocked', 0.048, 2)).toMatch(/^1 waiting: no outcome yet/);
 });
 
 test('servers in their first election say that they have no leader', () => {
-  expect(verdictAt('raft-split-vote', 0.5)).toBe('idle: no leader with a majority');
+  expect(verdictAt('raft-split-vote', 0.5)).toBe('Idle: no leader with a majority');
 });
 
 test('a replica that is recovering gives the primary no majority', () => {
@@ -60,8 +53,15 @@ test('a replica that is recovering gives the primary no majority', () => {
 });
 
 test('programs that queue for a held lock have not finished their work', () => {
-  expect(verdictAt('coordination-lock', 5.5)).toBe('healthy: ');
-  expect(verdictAt('coordination-zookeeper-stop', 4.5)).toBe('healthy: ');
+  const stateAt = (id: string, time: number) => {
+    const { folds, world } = run(
+      builtinScenarios.find((each) => each.id === id)!,
+      time,
+    ).kernel;
+    return folds.headline(world, time)!.state;
+  };
+  expect(stateAt('coordination-lock', 5.5 * SECOND)).toBe('healthy');
+  expect(stateAt('coordination-zookeeper-stop', 4.5 * SECOND)).toBe('healthy');
 });
 
 test('nodes that have decided differently await no outcome', () => {
@@ -70,14 +70,14 @@ test('nodes that have decided differently await no outcome', () => {
   const interventions = [happens('cut', 0.057 * SECOND, { kind: 'partition', cuts })];
   const detailAt = (time: number): string => {
     const { folds, world } = run({ ...split, interventions }, time).kernel;
-    return stateDetail(folds.report(world, time)!, false, translate);
+    return describeState(folds.report(world, time)!, false, translate).detail;
   };
   expect(detailAt(0.1 * SECOND)).toMatch(/^no outcome yet/);
   expect(detailAt(SECOND)).toBe('no outcome that all know');
 });
 
 test('a run that loses confirmed writes says so', () => {
-  expect(verdictAt('application-two-primaries', 6)).toMatch(/^healthy: a rule is broken/);
+  expect(verdictAt('application-two-primaries', 6)).toMatch(/^Rule broken/);
 });
 
 test('while nothing is done, the waits of overdue work are not shown as delays', () => {
@@ -96,14 +96,25 @@ test('the throughput so far counts the pause since the last message', () => {
   expect(throughput!.formula(folds.headline(world, 0.4 * SECOND)!)).toMatch(/=\s2\.5\s/u);
 });
 
-test('no throughput is shown while nothing is done and nothing is wrong', () => {
-  const scenario = builtinScenarios.find(({ id }) => id === 'broker-retained')!;
-  const { folds, world } = run(scenario, 3 * SECOND).kernel;
-  const reading = folds.headline(world, 3 * SECOND)!;
-  const [, throughput] = figuresOf(folds.subject, [], translate);
-  expect(reading).toMatchObject({ done: 1, recent: { done: 0 } });
-  expect(throughput!.shown(reading)).toBeNull();
-  expect(throughput!.shown({ ...reading, state: 'stalled' })).toMatchObject({ number: '0' });
+test('throughput is 0 as soon as the last probe has arrived after a cut, and has no rate just after the outage', () => {
+  const abilene = builtinScenarios.find(({ id }) => id === 'routing-abilene')!;
+  const interventions = [happens('cut', 10.35 * SECOND, { kind: 'cut', link: 'DNVR-KSCY' })];
+  const tape = computeTape({ ...abilene, interventions }, 13 * SECOND);
+  expect(readStrip(tape, 10.387 * SECOND)).toMatchObject({ state: 'Stalled', throughput: '0', reliability: '0%' });
+  const { to } = tape.index(0, false).outages![0]!;
+  expect(readStrip(tape, to! + 1000)).toMatchObject({ state: 'Healthy', throughput: '–', reliability: '100%' });
+});
+
+test('a stalled consumer is named beside the figures of clients that are served', () => {
+  const text = `
+    parts:
+      users: { is: clients, rate: 20/s, calls: api }
+      api: { is: service, publishes: bus }
+      bus: { is: rabbitmq }
+      billing: { is: service, consumes: bus }
+    events: [{ at: 2s, crash: billing }]`;
+  const strip = readStrip(computeTape(readShort(text, registry).scenario, 5 * SECOND), 4 * SECOND);
+  expect(strip).toMatchObject({ state: 'billing is stalled', reliability: '100%', period: 'last 1 s' });
 });
 
 test('a long backlog at one server of four does not become the median of the last second', () => {
@@ -115,14 +126,14 @@ test('a long backlog at one server of four does not become the median of the las
 });
 
 test.each([
-  ['message-cancellation', 0.085, /^idle: $/],
-  ['broker-poison', 6, /^idle: 1 failed$/],
-  ['broker-topic-exchange', 7, /^idle: 36 pending$/],
-  ['routing-flapping-link', 30, /^healthy: outage until 26 s$/],
-  ['application-layers', 5, /^healthy: $/],
-  ['commit-three-phase', 2, /^healthy: 1 failed$/],
-  ['application-sensor-fleet', 16, /^failing: a rule is broken$/],
-  ['system-metastable', 6, /^stalled: outage since 3.2 s$/],
+  ['message-cancellation', 0.085, /^Idle: $/],
+  ['broker-poison', 6, /^Idle: 1 failed earlier$/],
+  ['broker-topic-exchange', 7, /^36 waiting: $/],
+  ['routing-flapping-link', 30, /^Healthy: outage until 26.002 s$/],
+  ['application-layers', 5, /^Healthy: $/],
+  ['commit-three-phase', 2, /^Idle: 1 failed earlier$/],
+  ['application-sensor-fleet', 16, /^Stalled: a rule is broken$/],
+  ['system-metastable', 6, /^Stalled: outage since 3.196 s$/],
 ])('%s at %d s: the state tells what the figures beside it show', (id, seconds, verdict) => {
   expect(verdictAt(id, seconds)).toMatch(verdict);
 });
@@ -134,7 +145,7 @@ test('the delay names its period', () => {
     return figuresOf(folds.subject, [folds.headline(world, time)!], translate)[0]!.period.replaceAll(/\s/gu, ' ');
   };
   expect(periodAt(0.2 * SECOND)).toBe('since the start');
-  expect(periodAt(20 * SECOND)).toBe('last ~1 s');
+  expect(periodAt(20 * SECOND)).toBe('last 1 s');
 });
 
 test('a leader regains its majority as soon as it removes a voter that it cannot reach', () => {
@@ -163,7 +174,7 @@ test('messages that move to another group are not offered anew', () => {
 });
 
 test('an outage that is over before its first request times out is not denied', () => {
-  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('healthy: outage until 1.28 s');
+  expect(verdictAt('balance-losing-a-server', 1.3, 4)).toBe('Healthy: outage until 1.282 s');
 });
 
 test('clients that wait for a lock have no request open, so no silence is timed', () => {

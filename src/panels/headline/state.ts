@@ -1,8 +1,15 @@
-/** A run's state in words: whether users are affected, since when, and whether the outage is over. */
-import { hasEndedWithoutOutcome, type RunOutage, type WorkReport } from '../../../workers/core/model/headline.ts';
-import { SECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { WorkState } from '../../../workers/core/model/work/state.ts';
-import { formatCount, formatNumber } from '../../base/i18n/format.ts';
+/** A run's state in words. It follows from the counts that the strip shows, so the two cannot disagree. */
+import {
+  hasEndedWithoutOutcome,
+  periodsOfGroup,
+  type MeasuredWork,
+  type RunOutage,
+  type WorkReport,
+} from '../../../workers/core/model/headline.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
+import { windowStart } from '../../../workers/core/model/work/tally.ts';
+import { covers, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
+import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { type Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 
@@ -14,11 +21,15 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
   idle: 'minus',
 };
 
-/** An instant to three digits, keeping all whole seconds: `4.52 s`. More digits if it would look exact: `2.005 s`. */
+/** An instant to the millisecond, as on the clock: `4.52 s`. Rounded down, so that it never lies after the playhead. */
 export function shortInstant(time: Nanoseconds): string {
-  const seconds = time / SECOND;
-  const digits = Number.isInteger(Number(seconds.toPrecision(3))) ? 4 : 3;
-  return `${formatNumber(seconds, seconds < 100 ? digits : 6)} s`;
+  return `${formatNumber(Math.floor(time / MILLISECOND) / 1000, 9)}\u00a0s`;
+}
+
+/** `last 1 s`, or `since 10.35 s` for a period that is shorter than the window. */
+export function periodName({ from, to }: MeasuredWork['period'], window: Nanoseconds, text: Translate): string {
+  if (from > windowStart(to, window)) return text('headline.since', { time: shortInstant(from) });
+  return to < window ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
 }
 
 /** The counts of an outage's units of work, by their fate. */
@@ -29,25 +40,83 @@ export function outageCounts(outage: RunOutage, text: Translate): string {
     .join(text('stage.separator'));
 }
 
-function troubleLine({ headline: { overdue, failed }, outages }: WorkReport, text: Translate): string | null {
+/** `look` chooses the icon and the colour. `counts` stand beside the word, or in its place. */
+type StateWords = { readonly look: WorkState; readonly word?: string; readonly counts?: string };
+
+/** @returns null if all the work of the period was served */
+function describeWork(work: MeasuredWork, isInOutage: boolean, text: Translate): StateWords | null {
+  const { done, failed, overdue, pending } = work;
+  const named = (look: WorkState) => ({ look, word: text(`headline.state.${look}`) });
+  const late = work.late + overdue;
+  const all = done + failed + overdue;
+  if (all + pending === 0) return named('idle');
+  if (isInOutage && work.throughputPerS === 0) return named('stalled');
+  if (failed + late > 0) {
+    const key = late === 0 ? 'failed' : failed === 0 ? 'late' : 'both';
+    const counts = text(`headline.bad.${key}`, {
+      failed: formatCount(failed),
+      late: formatCount(late),
+      all: formatCount(all),
+    });
+    if (!isInOutage) return { look: 'falling-behind', counts };
+    return { ...named(failed >= late ? 'failing' : 'falling-behind'), counts };
+  }
+  return done === 0
+    ? {
+        look: isInOutage ? 'falling-behind' : 'idle',
+        counts: text('headline.waiting', { count: formatCount(pending) }),
+      }
+    : null;
+}
+
+/** When the outage began that a group is in; null if it is in none. */
+export function outageStart(report: WorkReport, group: string): Nanoseconds | null {
+  return periodsOfGroup(report, group).find((period) => covers(period, report.headline.time))?.from ?? null;
+}
+
+/** An outage that the strip's own counts do not show: that of a group behind them, or of work that is still waiting. */
+function describeOutage(report: WorkReport, text: Translate): StateWords {
+  if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
+  const affected = report.groups.filter(({ name }) => outageStart(report, name) !== null);
+  for (const { name: group, recent } of affected) {
+    const look = describeWork(recent, true, text)?.look ?? 'idle';
+    if (look !== 'idle' && look !== 'healthy') return { look, word: text(`headline.group.${look}`, { group }) };
+  }
+  const { name: group = '', recent } = { ...report.headline, ...(report.groups.length > 1 && affected[0]) };
+  const counts =
+    recent.pending > 0 ? text('headline.waiting', { count: formatCount(recent.pending) }) : text('headline.outage');
+  return { look: 'falling-behind', word: group ? text('headline.in-groups', { groups: group, counts }) : counts };
+}
+
+/** The most important fact beyond the period's counts, if any. */
+function describeFact({ headline, outages, lacking }: WorkReport, text: Translate): string {
+  const { overdue, failed, recent } = headline;
   const last = outages.at(-1);
+  if (lacking) {
+    return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${lacking}.none`);
+  }
   if (last?.to === null) return text('headline.lasting', { time: shortInstant(last.from) });
-  if (overdue > 0) return text('headline.trouble.overdue', { count: formatCount(overdue) });
+  if (overdue > recent.overdue) return text('headline.all-overdue', { count: formatCount(overdue) });
   if (last) return text('headline.ended', { time: shortInstant(last.to) });
-  return failed > 0 ? text('headline.trouble.failed', { count: formatCount(failed) }) : null;
+  return failed > recent.failed ? text('headline.earlier.failed', { count: formatCount(failed - recent.failed) }) : '';
 }
 
 /**
- * The line below the state: the most important detail, if any.
- * @param hasErrors a check has failed, which the state does not reflect, since wrong answers can be on time too
+ * The state, and the `detail` on the line below it.
+ * @param hasErrors a check has failed: wrong answers can be on time, but are not healthy
  */
-export function stateDetail(report: WorkReport, hasErrors: boolean, text: Translate): string {
-  const { headline } = report;
-  const { agreement, state, pending } = headline;
-  if (hasErrors) return text('headline.check-failed');
-  if (agreement?.value === null) {
-    return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${agreement.on}.none`);
-  }
-  const isWaiting = state === 'idle' && pending > 0;
-  return troubleLine(report, text) ?? (isWaiting ? text('headline.waiting', { count: formatCount(pending) }) : '');
+export function describeState(
+  report: WorkReport,
+  hasErrors: boolean,
+  text: Translate,
+): StateWords & { detail: string } {
+  const isInOutage = report.outages.at(-1)?.to === null;
+  const isOwn = report.ownPeriods.some((period) => covers(period, report.headline.time));
+  const healthy: StateWords = { look: 'healthy', word: text('headline.state.healthy') };
+  const state =
+    describeWork(report.headline.recent, isOwn, text) ?? (isInOutage ? describeOutage(report, text) : healthy);
+  const detail = describeFact(report, text);
+  if (!hasErrors) return { ...state, detail };
+  if (isWell(state.look)) return { look: 'failing', word: text('headline.state.wrong'), detail };
+  return { ...state, detail: text('headline.check-failed') };
 }

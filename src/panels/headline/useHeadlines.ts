@@ -1,7 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import {
-  judgedBy,
   type HeadlineReading,
   type HeadlineSubject,
   type RunOutage,
@@ -69,11 +68,10 @@ export function useHeadlines(session: Session): Headlines {
   // The tape may be computed far beyond the horizon, where nobody has looked yet.
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
-    const { event = -1, work = null, metrics = {}, windows = [], expectations = [] } = measures[at] ?? {};
-    const { headlines = [], outages: all = [], violations = [], losses = [], periods } = indexes[at] ?? {};
+    const { event = -1, work: report = null, metrics = {}, windows = [], expectations = [] } = measures[at] ?? {};
+    const { headlines = [], outages: all = [], violations = [], losses = [] } = indexes[at] ?? {};
     // A finite job has a result, and no outages.
     const outages = subject?.resultMetrics ? [] : all;
-    const report = work && periods ? judgedBy(work, { outages, periods }) : work;
     const hasErrors = [...violations, ...losses].some((each) => each.event <= event);
     const now = report?.headline ?? null;
     const history = withQuietEnd(

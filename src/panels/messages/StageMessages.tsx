@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { isEventful, type MessageRow } from '../../../workers/core/model/presentation/messages.ts';
+import { countMessages, isEventful, type MessageRow } from '../../../workers/core/model/presentation/messages.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
@@ -35,6 +35,8 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
   const shares = all.length === 2 ? sharesOf(all[1]!) : '';
   const sorted = all.toSorted((a, b) => streamOf(a) - streamOf(b));
   const { rows, tops, line } = stack(sorted, hasTrails, height - (shares ? MARGINS : 0));
+  const hidden = sorted.filter((row) => row.role !== 'sends' && !rows.includes(row));
+  const { lost } = countMessages(hidden.flatMap(({ ranges }) => ranges));
   const ofStep = isAtStep ? numberInEvent(session, rows[0]!) : undefined;
   const marked = [ofStep, view.mark].map(Number).filter((number) => number > 0);
   const grid = gridOf(rows, marked, hasTrails, width, line);
@@ -65,7 +67,9 @@ export function StageMessages({ session, view, ...room }: StageViewProps): React
         </g>
       </svg>
       {shares ? <p className="viewkey">{shares}</p> : null}
-      {rows.length < all.length ? <p className="viewkey">{text('messages.more')}</p> : null}
+      {rows.length < all.length ? (
+        <p className="viewkey">{text(lost > 0 ? 'messages.more-lost' : 'messages.more', { lost })}</p>
+      ) : null}
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** The view of numbered messages. */
 export const texts = {
   'messages.more': 'More nodes do not fit here.',
+  'messages.more-lost': '{lost} more lost in rows that do not fit here.',
   'messages.role.sends': 'sends',
   'messages.role.receives': 'receives',
   'messages.role.handles': 'handles',

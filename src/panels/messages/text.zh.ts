@@ -1,6 +1,7 @@
 /** 编号消息视图。 */
 export const texts = {
   'messages.more': '其余节点显示不下。',
+  'messages.more-lost': '其余各行显示不下，其中另有 {lost} 条丢失。',
   'messages.role.sends': '发送',
   'messages.role.receives': '接收',
   'messages.role.handles': '处理',

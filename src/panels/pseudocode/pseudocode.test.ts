@@ -3,10 +3,12 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { Pseudocode } from '../../../workers/core/model/presentation/pseudocode.ts';
 import { policyIds } from '../../../workers/protocols/balancing/policies/policy.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
-import { slotsOf } from '../../base/i18n/markup.ts';
+import { listSlots } from '../../../workers/core/model/presentation/template.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { drawsFrom, makeTape } from '../../run/testing/tapes.ts';
 import { latestPosition, listingsOf } from './position.ts';
+
+const slotsOf = (written: string) => [...new Set(listSlots(written).map(({ slot }) => slot))];
 
 const files = import.meta.glob<Pseudocode>('/workers/protocols/**/pseudocode.ts', {
   eager: true,

@@ -12,9 +12,9 @@ function sessionOf(playing: boolean) {
   const frames = new Set<() => void>();
   const questions: { readonly event: number; readonly answer: (measures: Measures | null) => void }[] = [];
   let playhead = { event: 0, time: 0 };
-  let state: State = { info: { run: 'run1' }, branches: [{ branch: 0 }], playing, stoppedAt: null };
+  let state: State = { info: { run: 'run1' }, branches: [{ branch: 0 }], playing, stoppedAt: null, index: null };
   const session: Measurable = {
-    store: { getState: () => state },
+    store: { getState: () => state, subscribe: () => () => {} },
     simulator: { measure: (_run, _branch, event) => new Promise((answer) => questions.push({ event, answer })) },
     player: {
       get playhead() {

@@ -12,7 +12,9 @@ import type {
   RunId,
   RunInfo,
   Simulator,
+  TapeIndex,
 } from '../../../workers/service/contract.ts';
+import { lastChange } from '../../../workers/core/model/work/state.ts';
 import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
@@ -43,9 +45,11 @@ export type Measurable = {
     onFrame(draw: () => void): () => void;
   };
   readonly store: {
+    subscribe(changed: () => void): () => void;
     getState(): {
       readonly info: Pick<RunInfo, 'run'>;
       readonly branches: readonly Pick<BranchInfo, 'branch'>[];
+      readonly index: Pick<TapeIndex, 'periods'> | null;
       readonly playing: boolean;
       readonly stoppedAt: number | null;
     };
@@ -58,6 +62,8 @@ type Place = {
   readonly event: number;
   /** The playhead's time. Metrics change even between events, as unanswered requests become overdue. */
   readonly time: number | undefined;
+  /** The last start or end of an outage by then. Computing further may find one that lies in the past. */
+  readonly change: number;
   readonly parts: readonly LargePart[];
 };
 
@@ -84,7 +90,7 @@ class RunMeasures implements MeasuresStore {
 
   readonly subscribe = (changed: () => void, part?: LargePart): (() => void) => {
     this.listeners.set(changed, part);
-    this.stopFollowing ??= this.session.player.onFrame(() => this.update());
+    this.stopFollowing ??= this.follow();
     this.update();
     return () => {
       this.listeners.delete(changed);
@@ -96,13 +102,19 @@ class RunMeasures implements MeasuresStore {
     };
   };
 
+  private follow(): () => void {
+    const update = (): void => this.update();
+    const stops = [this.session.player.onFrame(update), this.session.store.subscribe(update)];
+    return () => stops.forEach((stop) => stop());
+  }
+
   /**
    * The run, branch and event for which to request metrics. Null if the run or branch on screen is no longer open: such
    * a request would throw in the worker, which is then treated as dead.
    */
   private place(): Place | null {
     const chunk = this.session.player.chunk();
-    const { info, branches, stoppedAt } = this.session.store.getState();
+    const { info, branches, stoppedAt, index } = this.session.store.getState();
     if (
       !chunk ||
       stoppedAt !== null ||
@@ -113,7 +125,8 @@ class RunMeasures implements MeasuresStore {
     }
     const parts = [...this.listeners.values()].filter((part) => part !== undefined);
     const time = this.where === 'playhead' ? this.session.player.playhead.time : undefined;
-    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), time, parts };
+    const change = lastChange(index?.periods ?? [], time ?? 0);
+    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), time, change, parts };
   }
 
   private update(): void {
@@ -150,9 +163,9 @@ class RunMeasures implements MeasuresStore {
   }
 }
 
-function covers(asked: Place, { run, branch, event, time, parts }: Place): boolean {
+function covers(asked: Place, { run, branch, event, time, change, parts }: Place): boolean {
   const isSame = asked.run === run && asked.branch === branch && asked.event === event && asked.time === time;
-  return isSame && parts.every((part) => asked.parts.includes(part));
+  return isSame && asked.change === change && parts.every((part) => asked.parts.includes(part));
 }
 
 /**

@@ -2,42 +2,27 @@
 import type { Finding } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { countBad, findEffect, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
-import { isOfferedSince, outagesSince, recoveredAt } from '../runs/recovery.ts';
-import { readWork, type TwoRuns } from './two-runs.ts';
+import { countBad, isUnserved } from '../runs/effect/effect.ts';
+import { isOfferedSince, outagesSince, recoveredAt, sumOutages } from '../runs/recovery.ts';
+import type { TwoRuns } from './two-runs.ts';
 
-const formatSpan = (from: Nanoseconds, to: Nanoseconds): string => formatFigure('Ms', (to - from) / MILLISECOND);
+const formatSpan = (span: Nanoseconds): string => formatFigure('Ms', span / MILLISECOND);
 
-/** The end of an outage that only the changed run has, or that only the changed run ends in one. */
-function tellOutage({ without, with: changed, from, until }: TwoRuns): AnswerSentence | null {
+/** Where the run without the change has bad work too, only a clear harm makes an outage the change's doing. */
+export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
+  const { without, with: changed, from, until } = runs;
   const report = changed.report(until);
   const outages = outagesSince(report, from);
   const end = recoveredAt(changed.kernel, report, from);
   const usual = outagesSince(without.report(until), end < Infinity ? from : until);
-  if (outages.length === 0 || usual.length > 0) return null;
+  const isNew = usual.length === 0 && findings.every((finding) => countBad(finding.without) === 0);
+  const last = outages.at(-1);
+  if (!last || !(isNew || findings.some(isUnserved))) return [];
   if (end < Infinity) {
-    return { key: 'answer.outage.ends', args: { time: formatSpan(Math.max(from, outages[0]!.from), end) } };
+    return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(outages, from, end)) } }];
   }
   // A cluster that agrees again, and is given no more work, may well have recovered.
-  const isUntested =
-    report.headline.agreement?.value && !isOfferedSince(changed.kernel, changed.tail?.from ?? from, until);
-  return outages.at(-1)!.to === null && !isUntested
-    ? { key: 'answer.outage.lasts', args: { time: formatSpan(0, until) } }
-    : null;
-}
-
-/** The finding about a group in the last stretch of the runs, if it had work there. */
-function judgeTail(runs: TwoRuns, { group }: Finding): Finding | undefined {
-  if (!runs.without.tail || !runs.with.tail) return undefined;
-  const { findings } = findEffect(...readWork(runs, ({ tail }) => tail!.work));
-  return findings.find((each) => isSameGroup(each.group, group) && each.with.judged > 0);
-}
-
-/** The live metrics allow a longer wait than the rule, so work may still be late after their outage has ended. */
-export function tellRecovery(runs: TwoRuns, harm: Finding | undefined): AnswerSentence[] {
-  const [outage, tail] = [tellOutage(runs), harm && judgeTail(runs, harm)];
-  if (!tail) return outage ? [outage] : [];
-  if (outage && (outage.key === 'answer.outage.lasts' || !isUnserved(tail))) return [outage];
-  const time = formatSpan(runs.with.tail!.from, runs.until);
-  return [{ key: 'answer.tail', args: { time, now: countBad(tail.with), all: tail.with.judged } }];
+  const { agreement } = report.headline;
+  const isUntested = agreement?.value && !isOfferedSince(changed.kernel, Math.max(from, agreement.since), until);
+  return last.to === null && !isUntested ? [{ key: 'answer.outage.lasts', args: { time: formatSpan(until) } }] : [];
 }

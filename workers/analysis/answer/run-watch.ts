@@ -13,12 +13,13 @@ import type { Fact } from '../../core/model/presentation/lesson.ts';
 import type { View } from '../../core/model/presentation/view.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { summariseWork, totalsBetween, type Outcomes } from '../../core/model/work/reading.ts';
+import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import { FactWatch, notesOf, viewsOf } from '../runs/facts.ts';
 import { listFailedChecks, WorkRecorder } from '../runs/recorder.ts';
+import { sumOutages } from '../runs/recovery.ts';
 import { pathBetween } from '../paths.ts';
 
 /** The facts and figures to collect during a run. */
@@ -42,6 +43,11 @@ export function metricOf(figure: AnswerFigure): string | null {
   return hasOtherSource || ANSWER_FIGURES.some((each) => each === metric) ? null : metric;
 }
 
+/** The count of the live metrics that a figure takes from the action on. */
+export function countOf({ since }: AnswerFigure) {
+  return (['offered', 'done', 'late', 'failed'] as const).find((count) => count === since);
+}
+
 export function isSinceAction({ name, metric = name, since, count, first, last, sent }: AnswerFigure): boolean {
   return (since ?? count ?? first ?? last ?? sent) !== undefined || metric === 'outageMs';
 }
@@ -62,12 +68,10 @@ export class RunWatch {
   readonly kernel: Kernel;
   readonly facts: FactWatch;
   readonly work: WorkRecorder;
-  /** The work of the run's last stretch. */
-  tail: { readonly from: Nanoseconds; readonly work: WorkRecorder } | null = null;
   /** How many messages each consumer has handled, in a run that a node has joined. */
   readonly handled = new Map<string | null, number>();
   readonly #from: Nanoseconds;
-  readonly #workBefore: Outcomes;
+  readonly workBefore: Outcomes;
   readonly #figures: readonly AnswerFigure[];
   readonly #sightings = new Map<AnswerFigure, Sightings>();
   readonly #followed = new Map<AnswerFigure, Followed>();
@@ -78,21 +82,16 @@ export class RunWatch {
     this.facts = new FactWatch(kernel, facts);
     this.work = new WorkRecorder(kernel, { from, to: Infinity });
     this.#from = from;
-    this.#workBefore = kernel.folds.outcomes(kernel.world);
+    this.workBefore = kernel.folds.outcomes(kernel.world);
     this.#figures = figures;
     for (const figure of figures) {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
       // An outage is judged in hindsight, so its length has no history.
       const isOutage = (figure.metric ?? figure.name) === 'outageMs';
-      if (figure.label === undefined || metricOf(figure) !== null || isOutage) continue;
+      if (figure.label === undefined || (countOf(figure) ?? metricOf(figure)) !== null || isOutage) continue;
       this.#followed.set(figure, { changes: 0, due: 0, history: [] });
       this.#record(figure, { event: -1, time: from });
     }
-  }
-
-  beginTail(from: Nanoseconds): void {
-    this.tail?.work.stop();
-    this.tail = { from, work: new WorkRecorder(this.kernel, { from, to: Infinity }) };
   }
 
   step(until: Nanoseconds): void {
@@ -144,17 +143,15 @@ export class RunWatch {
   workSince(until: Nanoseconds) {
     const { world, folds } = this.kernel;
     const all = folds.outcomes(world, this.kernel.readingTime(until));
-    const since = { ...totalsBetween(this.#workBefore, all), waits: all.waits };
-    return summariseWork(since, until - this.#from);
+    return measureWork([outcomesSince(this.workBefore, all)], { from: this.#from, to: until });
   }
 
   #ownFigures(until: Nanoseconds): Figures {
     const { headline, outages } = this.report(until);
-    const lengths = outages.map(({ from, to }) => Math.max(0, (to ?? until) - Math.max(from, this.#from)));
     const { value = null } = headline.agreement ?? {};
     return {
       outcome: value === null ? null : this.nameOf(value),
-      outageMs: lengths.reduce((sum, length) => sum + length, 0) / MILLISECOND,
+      outageMs: sumOutages(outages, this.#from, until) / MILLISECOND,
       failedChecks: listFailedChecks(this.kernel).length,
       allowedLosses: this.kernel.world.losses.length,
     };

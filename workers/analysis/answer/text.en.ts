@@ -98,7 +98,6 @@ export const texts = {
   'answer.work.longest': 'The longest wait of {work} is <b>{now}</b> instead of {before}.',
   'answer.outage.ends': 'It recovers after an outage of <b>{time}</b>.',
   'answer.outage.lasts': 'At {time} it has not recovered.',
-  'answer.tail': 'In the last {time}, {now} of {all} are affected.',
   'answer.lastArrivalMs': 'The work is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',
   'answer.nothing': 'No check and no result differs.',

@@ -94,7 +94,6 @@ export const texts = {
   'answer.work.longest': '{work}最长的一次等待从 {before} 变为 <b>{now}</b>。',
   'answer.outage.ends': '服务中断 <b>{time}</b> 后恢复正常。',
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
-  'answer.tail': '最后 {time} 内有 {now}/{all} 受影响。',
   'answer.lastArrivalMs': '完成的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',
   'answer.nothing': '各项检查和结果都没有变化。',

@@ -9,14 +9,13 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import type { Period } from '../runs/recorder.ts';
 import { outagesSince, recoveredAt } from '../runs/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
 const PAUSE_EVENTS = 32;
-/** Whether harm lasts is judged over the last quarter of the runs, but over this long at most. */
-const TAIL_MAX = 5 * SECOND;
+/** The time that a failover may take after the protocol's own timeouts. */
+const FAILOVER_MAX = 5 * SECOND;
 /** Two runs go beyond their end only up to this long after the change, and up to this many events. */
 const EXTENDED_MAX = 60 * SECOND;
 const EXTENDED_EVENTS_MAX = 300_000;
@@ -31,14 +30,11 @@ export type TwoRuns = {
 };
 
 /** The work of both runs, with the names that its groups have after the change. */
-export function readWork(
-  runs: TwoRuns,
-  recorderOf = ({ work }: RunWatch) => work,
-): [without: RunRecord, changed: RunRecord] {
+export function readWork(runs: TwoRuns): [without: RunRecord, changed: RunRecord] {
   const designs = [runs.without.kernel.setup.scenario, runs.with.kernel.setup.scenario] as const;
-  const without = recorderOf(runs.without).read(runs.until);
+  const without = runs.without.work.read(runs.until);
   const groups = without.groups.map((group) => ({ ...group, name: retargetGroup(group.name, designs) }));
-  return [{ ...without, groups }, recorderOf(runs.with).read(runs.until)];
+  return [{ ...without, groups }, runs.with.work.read(runs.until)];
 }
 
 const nextTimeOf = ({ kernel }: RunWatch): Nanoseconds => (kernel.halt ? null : kernel.nextTime) ?? Infinity;
@@ -59,11 +55,6 @@ function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLas
     run.step(end);
     if (events % PAUSE_EVENTS === 0) yield;
   }
-}
-
-function runTail(first: RunWatch, second: RunWatch, { from, to }: Period, eventsLast: number): Pausable<Nanoseconds> {
-  for (const run of [first, second]) run.beginTail(from);
-  return advance(first, second, to, eventsLast);
 }
 
 /** An edit is compared from 0 s, and the faults that the user has added may lie near or beyond the scenario's end. */
@@ -100,9 +91,7 @@ export function* runBoth(
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
   const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
   const eventsLast = countEvents(without, changed) + eventsMax;
-  const tail = end - Math.min(TAIL_MAX, Math.floor((end - from.time) / 4));
-  let until = yield* advance(without, changed, tail, eventsLast);
-  if (until === tail) until = yield* runTail(without, changed, { from: tail, to: end }, eventsLast);
+  const until = yield* advance(without, changed, end, eventsLast);
   return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
 }
 
@@ -112,7 +101,7 @@ function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanosecond
   const hasEventsLeft = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX;
   let { until } = runs;
   while (hasEventsLeft() && until - from < EXTENDED_MAX && goesOn(changed.report(until), until - from)) {
-    until = yield* runTail(without, changed, { from: until, to: until + SECOND }, EXTENDED_EVENTS_MAX);
+    until = yield* advance(without, changed, until + SECOND, EXTENDED_EVENTS_MAX);
   }
   return conclude({ ...runs, until });
 }
@@ -128,7 +117,10 @@ export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
     recoveredAt(kernel, report, runs.from) > Math.max(runs.from, report.headline.time - 2 * SECOND);
-  const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < 2 * (kernel.settling + TAIL_MAX));
+  const longer = yield* extend(
+    runs,
+    (report, elapsed) => isDown(report) && elapsed < 2 * (kernel.settling + FAILOVER_MAX),
+  );
   const lasting = outagesSince(longer.with.report(longer.until), longer.until);
   return longer.until === runs.until || lasting.length > 0 ? null : longer;
 }

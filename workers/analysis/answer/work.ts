@@ -156,10 +156,7 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   const told = findings.some(isClear)
     ? withVerdict(withNewFailures(chooseClear(findings.filter(isClear)), findings))
     : chooseUnclear(findings);
-  const stall = [
-    ...(told.some(isUnserved) ? [] : tellLongestWait(runs, findings)),
-    ...tellRecovery(runs, told.find(isUnserved)),
-  ];
+  const stall = [...(told.some(isUnserved) ? [] : tellLongestWait(runs, findings)), ...tellRecovery(runs, findings)];
   const sentences = told.map((finding) => ({
     ...sentenceOf(finding, stall.length > 0),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },

@@ -8,6 +8,7 @@ import {
   splitAnswer,
   type AnswerFigure,
   type ComparedFigure,
+  type FigureTrack,
   type FigureValue,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
@@ -18,7 +19,7 @@ import { checkExpectation } from '../../io/scenarios/expectations.ts';
 import { InputError, shown } from '../../io/text/input-error.ts';
 import type { Figures } from '../figures.ts';
 import { checkFacts } from '../runs/fact-names.ts';
-import { ANSWER_FIGURES, isSinceAction, metricOf, type Wanted } from './run-watch.ts';
+import { ANSWER_FIGURES, countOf, isSinceAction, metricOf, type Wanted } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 /** One expected result with the suggestion, and `without` it. */
@@ -116,6 +117,17 @@ function fillIn({ answer }: Suggestion, known: Known): RunDifference['written'] 
   return { text: answer, slots: Object.fromEntries(slots) };
 }
 
+function trackOf(figure: AnswerFigure, { without, with: changed }: TwoRuns): FigureTrack {
+  const count = countOf(figure);
+  return {
+    isSinceAction: isSinceAction(figure),
+    metric: count ?? metricOf(figure),
+    ...(count && { atAction: { without: without.workBefore[count], with: changed.workBefore[count] } }),
+    without: without.historyOf(figure),
+    with: changed.historyOf(figure),
+  };
+}
+
 type WrittenAnswer = Required<Pick<RunDifference, 'written' | 'figures' | 'tracks'>> & {
   readonly results: readonly JudgedResult[];
   readonly measured: readonly ComparedFigure[];
@@ -142,11 +154,6 @@ export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnsw
     written: holds ? fillIn(suggestion, known) : null,
     figures: listed.map(({ name, label }) => ({ ...compare(name), label: label! })),
     measured: figures.map(({ name }) => compare(name)),
-    tracks: listed.map((figure) => ({
-      isSinceAction: isSinceAction(figure),
-      metric: metricOf(figure),
-      without: runs.without.historyOf(figure),
-      with: runs.with.historyOf(figure),
-    })),
+    tracks: listed.map((figure) => trackOf(figure, runs)),
   };
 }

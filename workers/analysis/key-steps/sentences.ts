@@ -6,8 +6,8 @@ import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
-const stuckWrite = say('A write has now been waiting for over a second.', '有写入已经等了一秒以上。');
-const stuckMessage = say('A message has now been waiting for over a second.', '有消息已经等了一秒以上。');
+const stuckWrite = say('A write is now overdue.', '有写入等待过久，已经逾期。');
+const stuckMessage = say('A message is now overdue.', '有消息等待过久，已经逾期。');
 
 /** The reasons of a user's action after which the protocols do the same, and of an action that is not the user's. */
 export const changesNothing = {
@@ -72,7 +72,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     'A frozen node refuses nothing, so others notice it only by a timeout.',
     '暂停的节点不会拒绝任何请求，别人只能靠超时发现它。',
   ),
-  'stuck.requests': say('A request has now been waiting for over a second.', '有请求已经等了一秒以上。'),
+  'stuck.requests': say('A request is now overdue.', '有请求等待过久，已经逾期。'),
   'stuck.writes': stuckWrite,
   'stuck.entries': stuckWrite,
   'stuck.messages': stuckMessage,

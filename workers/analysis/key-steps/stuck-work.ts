@@ -9,7 +9,7 @@ const INTERVAL = SECOND / 4;
 
 /**
  * @param kernel has no accounts unless it computes metrics
- * @returns a function that is given each event, and tells once of each account that it has work older than a second
+ * @returns a function that is given each event, and tells once of each account that it has overdue work
  */
 export function watchStuckWork(kernel: Kernel): (event: TapeEvent) => Happening[] {
   const told = new Set<number>();
@@ -19,8 +19,8 @@ export function watchStuckWork(kernel: Kernel): (event: TapeEvent) => Happening[
     next = event.time + INTERVAL;
     return judgedAccounts(kernel).flatMap(({ account, kept }, at): Happening[] => {
       if (told.has(at)) return [];
-      account.readOpen(kept, event.time, ({ how, since }) => {
-        if (how === 'waiting' && event.time - since > SECOND) told.add(at);
+      account.readOpen(kept, event.time, ({ how, isLate }) => {
+        if (how === 'waiting' && isLate) told.add(at);
       });
       const args = { form: account.entry?.protocol.name ?? null };
       return told.has(at) ? [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }] : [];

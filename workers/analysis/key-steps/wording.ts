@@ -4,6 +4,7 @@ import { formatFigure } from '../../core/model/presentation/answer.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { FamilySteps, StepWording } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage, type LessonText } from '../../core/model/presentation/lesson.ts';
+import { fillTemplate, listSlots } from '../../core/model/presentation/template.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
@@ -12,7 +13,6 @@ import { generalSentences } from './sentences.ts';
 export type Sentences = NonNullable<FamilySteps['sentences']>;
 type Language = keyof InEachLanguage;
 
-const SLOT = /\{(\w+)([+*]?)(?::([\w ]+)\|([\w ]+))?\}/g;
 const LISTED_MAX = 5;
 
 /** A form of a note may say the opposite of the plain note, so it never borrows that sentence. */
@@ -31,10 +31,10 @@ export function wordingOf(happening: Happening, sentences: Sentences): StepWordi
 /** The slots in which the happenings of one step agree, and those whose values are listed. */
 export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: string[]; listed: string[] } {
   const texts = [says, why].flatMap((text) => [textInLanguage('en', text), textInLanguage('zh', text)]);
-  const slots = [...texts.join(' ').matchAll(SLOT)];
+  const slots = texts.flatMap(listSlots);
   return {
-    same: slots.flatMap(([, slot, mark]) => (mark ? [] : slot!)),
-    listed: slots.flatMap(([, slot, mark]) => (mark ? slot! : [])),
+    same: slots.flatMap(({ slot, listed }) => (listed ? [] : slot)),
+    listed: slots.flatMap(({ slot, listed }) => (listed ? slot : [])),
   };
 }
 
@@ -79,16 +79,14 @@ export function fillIn(text: LessonText, members: readonly Happening[], topology
       .flatMap(({ args }) => lookUp(shownArgs(args), slot) ?? [])
       .map((value) => names.get(value) ?? (isFraction(value) ? formatFigure('', value) : String(value)));
   const inLanguage = (language: Language): string =>
-    textInLanguage(language, text).replace(
-      SLOT,
-      (written, slot: string, mark: string, one?: string, other?: string) => {
-        const values = valuesOf(slot);
-        const different = [...new Set(values)];
-        if (values.length === 0) return slot in members[0]!.args ? '–' : written;
-        if (one && other) return different.length === 1 ? one : other;
-        return mark === '*' ? values.join(language === 'zh' ? '、' : ', ') : listText(different, topology)[language];
-      },
-    );
+    fillTemplate(textInLanguage(language, text), (piece) => {
+      const { slot, listed } = piece;
+      const values = valuesOf(slot);
+      const different = [...new Set(values)];
+      if (values.length === 0) return slot in members[0]!.args ? '–' : `{${slot}${listed}}`;
+      if (piece.kind === 'plural') return different.length === 1 ? piece.one : piece.other;
+      return listed === '*' ? values.join(language === 'zh' ? '、' : ', ') : listText(different, topology)[language];
+    });
   // A list in words needs a capital at the start of a sentence, and no spaces between Chinese words.
   return {
     en: inLanguage('en').replace(/^all(?= \d)/, 'All'),

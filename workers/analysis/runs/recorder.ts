@@ -60,10 +60,6 @@ export class WorkRecorder {
     });
   }
 
-  stop(): void {
-    judgedAccounts(this.#kernel).forEach(({ account }, at) => account.listeners.delete(this.#ended[at]!.listener));
-  }
-
   /** @param time not before the last event, and not after the next */
   read(time: Nanoseconds): RunRecord {
     const { world, folds, setup } = this.#kernel;
@@ -84,7 +80,6 @@ export class WorkRecorder {
           ...(account.headline.hasDeadLetters?.(setup.scenario, name) && { hasDeadLetters: true }),
           units: [...tallies.map(this.#ended[at]!.unitsOf), ...tallies.map(open.unitsOf)].reduce(addUnits),
           overdueAfter: deadlineOf(terms),
-          isDeadlineStated: terms.overdueAfter !== null,
           isInOutage: lasting.some(({ group }) => (group ?? '') === name),
         };
       });

@@ -7,6 +7,12 @@ export function outagesSince({ outages }: WorkReport, from: Nanoseconds): readon
   return outages.filter(({ to }) => to === null || to > from);
 }
 
+/** How much of a period lies in outages. */
+export function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
+  const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
+  return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
+}
+
 export function isOfferedSince({ world, folds }: Kernel, since: Nanoseconds, now: Nanoseconds): boolean {
   const windows = folds.countsByWindow(world, now).slice(Math.ceil(since / folds.subject.window));
   return windows.some(({ offered }) => offered > 0);

@@ -7,11 +7,13 @@ import { compareAddresses } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts';
+import { shareFields } from '../../core/model/headline.ts';
+import { measureWork, outcomesSince } from '../../core/model/work/measure.ts';
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
+import { headlineMetrics } from './report/points.ts';
 import { CapacityRun, keepsItsLength, listUnserved } from './capacity-run.ts';
 import { expectsUsual } from './report/limit.ts';
 import { startSteadily } from './steady-start.ts';
@@ -37,8 +39,10 @@ function runWithSnapshots(kernel: Kernel, usual: End, stops: Iterable<Nanosecond
   let end = usual;
   const { world, folds } = kernel;
   const snapshots = [start];
-  const take = (time = world.time): void =>
-    void snapshots.push({ ...totalsBetween(noTotals, folds.outcomes(world, time)), time });
+  const take = (time = world.time): void => {
+    const { waits: _waits, ...totals } = folds.outcomes(world, time);
+    snapshots.push({ ...totals, time });
+  };
   let next = SNAPSHOT_GAP_MIN;
   const runTo = (time: Nanoseconds): void => {
     while (kernel.step(Math.min(time, nextEventBy(kernel, end)))) {
@@ -140,8 +144,9 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   const measured = snapshots.slice(endOfWarmUp(snapshots, method.warmUp));
   const [first, last] = [measured[0]!, measured.at(-1)!];
   // Work that is overdue at the end counts, whenever it was offered.
-  const { waits } = kernel.folds.outcomes(kernel.world, last.time);
-  const headline = computeFigures({ ...totalsBetween(first, last), waits }, last.time - first.time);
+  const outcomes = outcomesSince(first, kernel.folds.outcomes(kernel.world, last.time));
+  const work = measureWork([outcomes], { from: first.time, to: last.time });
+  const headline = Object.fromEntries([...headlineMetrics, ...shareFields].map((name) => [name, work[name]]));
   const judged = judgeRun(kernel, measuredAt(kernel, end), headline);
   const expected = judged.flatMap(({ text, value }) =>
     typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],

@@ -4,8 +4,8 @@ import type { WorkReport } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { PartLoad } from '../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { measureWork, outcomesSince } from '../../core/model/work/measure.ts';
 import { isGrowing } from '../../core/model/work/queue.ts';
-import { computeFigures, totalsBetween } from '../../core/model/work/reading.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { judgeRun, type Figures } from '../figures.ts';
 import type { Visit } from '../run-to-end.ts';
@@ -73,6 +73,6 @@ export function runPeriod(kernel: Kernel, period: Period, deadline: Nanoseconds,
   const end = period.to + deadline;
   runUntil(kernel, end);
   const after = folds.outcomes(world, end);
-  const { delayP99Ms } = computeFigures({ ...totalsBetween(before, after), waits: after.waits }, end - period.from);
+  const { delayP99Ms } = measureWork([outcomesSince(before, after)], { from: period.from, to: end });
   return { recorder, growingQueue, offered: Math.max(0, offered), delayP99Ms };
 }

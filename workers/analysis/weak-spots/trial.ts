@@ -3,7 +3,7 @@ import type { Finding } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
-import type { RunOutage } from '../../core/model/headline.ts';
+import { shareFields } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
@@ -11,7 +11,7 @@ import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import { findEffect, isUnserved } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
-import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import { outagesSince, recoveredAt, sumOutages } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
@@ -71,23 +71,16 @@ function awaitRecovery(
   }
 }
 
-function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
-  const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
-  return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
-}
-
-/**
- * The figures by which expectations agree with the table. Over the whole run, work that is answered after the repair
- * would count as served, and a failure that is shorter than the live metrics' deadline as no outage.
- */
+/** A share is judged by the work that was on time during the failure: a long run would dilute any failure. */
 function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
-  const lowered = (name: string, cost: number) => {
-    const value = lookUp(whole, name);
-    return typeof value === 'number' ? [[name, Math.min(value, 1 - cost)] as const] : [];
-  };
+  const lowered = (prefix: string, cost: number) =>
+    shareFields.flatMap((field) => {
+      const value = lookUp(whole, prefix + field);
+      return typeof value === 'number' ? [[prefix + field, Math.min(value, 1 - cost)] as const] : [];
+    });
   return Object.fromEntries([
-    ...lowered('reliability', failedShareOf(findings)),
-    ...findings.flatMap((finding) => lowered(`${finding.group.name}.reliability`, costOf(finding))),
+    ...lowered('', failedShareOf(findings)),
+    ...findings.flatMap((finding) => lowered(`${finding.group.name}.`, costOf(finding))),
     ['outages', whole['outages'] || Number(findings.some(isUnserved))],
   ]);
 }

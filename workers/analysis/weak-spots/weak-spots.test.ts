@@ -31,7 +31,8 @@ parts:
 test('a hung database makes most requests late, and fails the checks, although all are answered in the end', () => {
   const expected = ['reliability>=99%', 'users.reliability>=99%', 'outages==0'];
   const hung = search(`${SHOP}expect: ${JSON.stringify(expected)}`, 'pause').spot('db');
-  expect(hung.failedShare).toBeGreaterThan(0.8);
+  // The hang lasts 5 s, and the requests of its last 1.6 s meet their deadline.
+  expect(hung.failedShare).toBeCloseTo((5 - 1.6) / 5, 1);
   expect(hung.missed).toEqual(expected);
 });
 
@@ -45,7 +46,7 @@ test('a saved result without findings still tells its added delay', () => {
 test('a slow group does not lend its deadline to a quick one', () => {
   const neighbour = '  staff: { is: clients, rate: 1/s, calls: reports }\n  reports: { is: service, work: 200ms }';
   const { spot, sentences } = search(SHOP + neighbour, 'pause');
-  expect(sentences.effect(spot('db'))).toMatch(/^8\d% of requests from users wait over 1 s/);
+  expect(sentences.effect(spot('db'))).toMatch(/^6\d% of requests from users wait over 1.6 s/);
 });
 
 test('requests that fail anyway are not charged to the failure', () => {

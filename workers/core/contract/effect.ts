@@ -20,6 +20,9 @@ export type WorkGroup = {
 /** What became of some units of work. Its size does not depend on their number. */
 export type UnitsRecord = {
   readonly failed: number;
+  /** The units beyond the group's deadline: those that are done, and those that still wait. */
+  readonly late: number;
+  readonly overdue: number;
   /** The delays of the units that are done. */
   readonly done: Histogram;
   /** How long each of the other units has waited so far. */
@@ -40,9 +43,7 @@ export type Batches = {
 
 export type GroupRecord = WorkGroup & {
   readonly units: UnitsRecord;
-  /** The deadline of the live metrics, and whether the scenario states it. */
   readonly overdueAfter: Nanoseconds;
-  readonly isDeadlineStated: boolean;
   /** Whether the group has an outage at the end of the run. */
   readonly isInOutage: boolean;
 };
@@ -67,6 +68,8 @@ export type Finding = {
   /** The change of a share, or for `slower` of the mean delay in ms. Below 0 it is an improvement. */
   readonly size: number;
   readonly lateAfterMs: number;
+  /** A run ends with a growing queue, whose units are overdue before their deadline. */
+  readonly hasBacklog?: true;
   readonly without: GroupCounts;
   readonly with: GroupCounts;
 };

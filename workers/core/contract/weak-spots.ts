@@ -97,6 +97,7 @@ export type Fix = Pick<Spot, 'failedShare' | 'recoversAfterMs'> & {
   readonly set: readonly string[];
   /** The share of the work that is lost for good, without and with the change. */
   readonly lostShares: readonly [before: number, after: number];
+  readonly findings?: Spot['findings'];
 };
 
 /** The changes that were tried against one failure. */

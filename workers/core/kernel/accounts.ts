@@ -10,6 +10,7 @@ import {
   type Headline,
   type HeadlineReading,
   type HeadlineSubject,
+  type Statistic,
   type WorkReport,
 } from '../model/headline.ts';
 import type { Fold, Trigger, WorldView } from '../model/invariant.ts';
@@ -30,19 +31,11 @@ import {
   type WorkListener,
 } from '../model/work/account.ts';
 import { deadlineOf } from '../model/work/judge.ts';
+import { measureWork } from '../model/work/measure.ts';
 import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
-import {
-  readAccount,
-  recentFigures,
-  summariseWork,
-  sumOutcomes,
-  windowStart,
-  type AccountReading,
-  type GroupReading,
-} from '../model/work/reading.ts';
+import { readAccount, type AccountReading, type GroupReading } from '../model/work/reading.ts';
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
-import { tableForEach, tableKeys } from '../util/table.ts';
 import type { ClusterEntry } from './clusters.ts';
 import type { World } from './world.ts';
 
@@ -149,14 +142,16 @@ export class AccountFold implements Fold<Kept> {
     // A group's expected latency is the maximum that any protocol layer declares for it. A higher layer may declare
     // more, as a service does when it adds its processing time to a broker's delivery time. A message that is not
     // routed yet waits for no consumer, however slow its own will be.
-    const needs = (group: string): Nanoseconds => {
+    const needs = (group: string, statistic: Statistic): Nanoseconds => {
       const name = destinationOf(group) === null ? this.#nameOf(group) : '';
-      return Math.max(0, ...entries.map((entry) => entry.headline?.needs?.(scenario, name) ?? 0));
+      const declared = entries.map((entry) => entry.headline?.needs?.(scenario, name, statistic) ?? 0);
+      return Math.max(0, ...declared) || longestRoundTrip(scenario);
     };
     this.#rules = {
       window: windowOfScenario(scenario),
       terms: (group) => ({
-        unloaded: needs(group) || longestRoundTrip(scenario),
+        unloaded: needs(group, 'p99'),
+        unloadedMean: needs(group, 'mean'),
         overdueAfter: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
         startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
         isAsync: this.#detailOf(group) === 'async',
@@ -209,11 +204,16 @@ export class AccountFold implements Fold<Kept> {
     }
   }
 
-  read(shared: Kept, time: Nanoseconds): Reading {
+  #accountAt(shared: Kept, time: Nanoseconds, listener?: WorkListener): Account {
     const kept = this.copy(shared);
-    this.#countUnheard(kept, time);
-    this.#countTimetable(kept, time);
-    const reading = readAccount(kept.account, this.#rules, time);
+    this.#countUnheard(kept, time, listener);
+    this.#countTimetable(kept, time, listener);
+    return kept.account;
+  }
+
+  read(kept: Kept, time: Nanoseconds, start?: { readonly from: Nanoseconds; readonly kept: Kept }): Reading {
+    const before = start && { from: start.from, account: this.#accountAt(start.kept, start.from - 1) };
+    const reading = readAccount(this.#accountAt(kept, time), this.#rules, time, before);
     const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
     const groups: GroupReading[] = [];
     const details: Reading['details'][number][] = [];
@@ -226,16 +226,14 @@ export class AccountFold implements Fold<Kept> {
   }
 
   /** Tells a listener of the units that no event has ended by a time. @returns the groups so far */
-  readOpen(shared: Kept, time: Nanoseconds, listener: WorkListener) {
-    const kept = this.copy(shared);
-    this.#countUnheard(kept, time, listener);
-    this.#countTimetable(kept, time, listener);
-    tableForEach(kept.account.open, ({ group, since, count }) =>
-      listener({ group, how: 'waiting', since, time, count }),
-    );
-    return tableKeys(kept.account.groups).map((group) => {
+  readOpen(kept: Kept, time: Nanoseconds, listener: WorkListener) {
+    const account = this.#accountAt(kept, time, listener);
+    return readAccount(account, this.#rules, time).groups.map(({ name: group, open, tally }) => {
+      for (const { since, count, overdueAt } of open) {
+        listener({ group, how: 'waiting', since, time, count, isLate: overdueAt < time });
+      }
       const name = this.#nameOf(group);
-      return { group, name, detail: this.#detailOf(name), terms: this.#rules.terms(group) };
+      return { group, name, detail: this.#detailOf(name), terms: tally.history.terms };
     });
   }
 
@@ -274,10 +272,10 @@ export function createAccounts(
 type Circumstances = {
   /** The readings, one per group of requests or messages, that are summed into the live metrics. */
   readonly counted: readonly GroupReading[];
-  readonly unavailable: readonly RunOutage[];
+  /** The top layer's reading, and those of the layers without which it cannot serve. */
+  readonly needed: readonly AccountReading[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
-  readonly window: Nanoseconds;
   readonly metrics: HeadlineReading['metrics'];
 };
 
@@ -310,6 +308,7 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
   const stalls = unavailable.map(({ from, to }): Period => ({ from, to, state: 'stalled' }));
   const hasAgreed = (own!.agreement?.value ?? null) !== null;
   return {
+    stalls,
     otherwise: hasAgreed ? 'healthy' : worstOf(groups.map(({ otherwise }) => otherwise)),
     periods: [...stalls, ...groups.flatMap(({ periods }) => periods)],
     outages: mergeOutages([
@@ -328,7 +327,7 @@ const highest = (values: readonly number[]): number | null => (values.length ===
  */
 export function reportWork(
   readings: readonly Reading[],
-  { counted, unavailable, time, lastEventAt, window, metrics }: Circumstances,
+  { counted, needed, time, lastEventAt, metrics }: Circumstances,
 ): WorkReport {
   const own = readings[0]!;
   const lastDoneAt = highest(
@@ -337,11 +336,15 @@ export function reportWork(
   const endedAt = Math.max(lastEventAt, lastDoneAt ?? 0);
   // Throughput is averaged up to the end of the work, or up to now if requests or messages are still pending.
   const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : endedAt;
-  const summarise = (groups: readonly GroupReading[], state: WorkState) => ({
-    ...summariseWork(sumOutcomes(groups.map(({ whole }) => whole)), elapsed),
-    state,
-    recent: recentFigures(groups, time - windowStart(time, window)),
-  });
+  const summarise = (groups: readonly GroupReading[], state: WorkState) => {
+    const whole = groups.map((group) => group.whole);
+    const recent = groups.map((group) => group.recent);
+    const total = measureWork(whole, { from: 0, to: elapsed });
+    const lately = measureWork(recent, own.recent);
+    const hasStopped = total.offered > 0 && lately.done === 0;
+    return { ...total, state, recent: hasStopped ? { ...lately, throughputPerS: 0 } : lately };
+  };
+  const unavailable = needed.flatMap((reading) => reading.unavailable);
   const run = judgeRun(readings, unavailable);
   const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
   const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
@@ -362,6 +365,8 @@ export function reportWork(
     },
     groups: groups.map(({ summary }) => summary),
     outages: run.outages,
+    lacking: needed.find(({ agreement }) => agreement?.value === null)?.agreement?.on ?? null,
+    ownPeriods: [...run.stalls, ...counted.flatMap(({ periods }) => periods)],
     periods: [
       ...run.periods.map((period) => ({ ...period, group: null })),
       ...groups.flatMap(({ periods, summary }) => periods.map((period) => ({ ...period, group: summary.name }))),

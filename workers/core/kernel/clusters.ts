@@ -138,7 +138,7 @@ class Cluster {
     return {
       ...headline,
       ...(concerns && { concerns: () => concerns(scenario) }),
-      ...(needs && { needs: (_whole, group) => needs(scenario, group) }),
+      ...(needs && { needs: (_whole, group, statistic) => needs(scenario, group, statistic) }),
       ...(startsAtOnce && { startsAtOnce: () => startsAtOnce(scenario) }),
       ...(isUnread && { isUnread: (_whole, group) => isUnread(scenario, group) }),
       ...(isNeededAbove && { isNeededAbove: () => isNeededAbove(scenario) }),

@@ -8,7 +8,8 @@ import type { SystemFold, SystemLoad, SystemQuery, SystemTimes } from '../model/
 import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
 import { unavailableUntil } from '../model/work/account.ts';
-import { countByWindow, sumOutcomes, type AccountReading, type Outcomes } from '../model/work/reading.ts';
+import { sumOutcomes, type Outcomes } from '../model/work/measure.ts';
+import { countByWindow, type AccountReading } from '../model/work/reading.ts';
 import type { Invariant, WorldView, Metric } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
@@ -24,6 +25,9 @@ import type { Setup, World } from './world.ts';
 
 /** The fields that a metric, a chart and an account have in common. */
 type Reader = Pick<ChartFold, 'on' | 'initial' | 'step' | 'copy'>;
+
+/** The start of a period, and the world just before it. */
+export type PeriodStart = { readonly from: Nanoseconds; readonly world: World };
 
 type Broken = Parameters<Invariant['step']>[3];
 
@@ -82,7 +86,7 @@ export class Folds {
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
     this.#system = system;
     const needs = entries.find((entry) => entry.system)?.headline?.needs;
-    this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part) };
+    this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part, 'p99') };
     this.checks = new Checks(setup, wanted === 'none' ? [] : entries);
     this.metrics = measures ? measured.map(({ metric }) => metric) : [];
     // Charts are listed from the highest protocol layer down, and those of stream transports such as TCP last.
@@ -205,8 +209,9 @@ export class Folds {
     return this.#accounts.map((account, index) => ({ account, kept: this.#kept(world, index) }));
   }
 
-  #readAccount(world: World, index: number, time: Nanoseconds): ReturnType<AccountFold['read']> {
-    return this.#accounts[index]!.read(this.#kept(world, index), time);
+  #readAccount(world: World, index: number, time: Nanoseconds, start?: PeriodStart): ReturnType<AccountFold['read']> {
+    const before = start && { from: start.from, kept: this.#kept(start.world, index) };
+    return this.#accounts[index]!.read(this.#kept(world, index), time, before);
   }
 
   /**
@@ -219,9 +224,9 @@ export class Folds {
     );
   }
 
-  #countedGroups(world: World, time: Nanoseconds): AccountReading['groups'] {
+  #countedGroups(world: World, time: Nanoseconds, start?: PeriodStart): AccountReading['groups'] {
     return this.#accounts.flatMap((account, index) =>
-      index === 0 || this.#isCountedToo(account, index) ? this.#readAccount(world, index, time).groups : [],
+      index === 0 || this.#isCountedToo(account, index) ? this.#readAccount(world, index, time, start).groups : [],
     );
   }
 
@@ -290,13 +295,14 @@ export class Folds {
   /**
    * The run's live metrics, in total and by group, with its outages; null if the run computes no metrics.
    * @param time not before the last event, and not after the next
+   * @param start of the recent period; by default that of the sliding window
    */
-  report(world: World, time = world.time): WorkReport | null {
+  report(world: World, time = world.time, start?: PeriodStart): WorkReport | null {
     if (this.#accounts.length === 0) return null;
     const below = this.#accounts.flatMap(({ countsBelow }, index) =>
-      index > 0 && countsBelow ? [this.#readAccount(world, index, time)] : [],
+      index > 0 && countsBelow ? [this.#readAccount(world, index, time, start)] : [],
     );
-    const { keyMetric, idleMetrics, resultMetrics, window } = this.subject;
+    const { keyMetric, idleMetrics, resultMetrics } = this.subject;
     const read = this.#metricReader(world, time);
     const metrics = Object.fromEntries(
       this.metrics.flatMap(({ name }, index) =>
@@ -306,20 +312,18 @@ export class Folds {
     const key = this.metrics.findIndex(({ name }) => name === keyMetric);
     const from = this.metrics[key]?.countedFrom?.(this.#recorded(world, key));
     if (from !== undefined) metrics['countedFromMs'] = from / MILLISECOND;
-    const own = this.#readAccount(world, 0, time);
+    const own = this.#readAccount(world, 0, time, start);
     const counted = this.#accounts.some((account, index) => this.#isCountedToo(account, index))
-      ? this.#countedGroups(world, time)
+      ? this.#countedGroups(world, time, start)
       : own.groups;
     const needed = this.#accounts.flatMap(({ isNeededAbove }, index) =>
       index > 0 && isNeededAbove ? [this.#readAccount(world, index, time)] : [],
     );
-    const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
     const report = reportWork([own, ...below], {
       counted,
-      unavailable,
+      needed: [own, ...needed],
       time,
       lastEventAt: world.time,
-      window,
       metrics,
     });
     return resultMetrics ? { ...report, headline: { ...report.headline, leaders: leadersOf(world) } } : report;

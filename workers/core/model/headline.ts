@@ -9,11 +9,17 @@ import type { Scenario, WorkloadRequest } from './scenario.ts';
 import type { Nanoseconds } from './time.ts';
 import type { NodeId } from './topology.ts';
 import type { AccountDraft, Agreement, DroppedPacket } from './work/account.ts';
-import { joinOutages, type RunOutage } from './work/outages.ts';
-import type { HeadlineFigures, RecentFigures, WorkCounts, WorkSummary } from './work/reading.ts';
-import { isWell, stateAt, type Period } from './work/state.ts';
+import type { HeadlineFigures, MeasuredWork, WorkCounts } from './work/measure.ts';
+import type { RunOutage } from './work/outages.ts';
+import type { Period, WorkState } from './work/state.ts';
 
-export type { HeadlineFigures, RecentFigures, RunOutage, WorkCounts, WorkSummary };
+export type { HeadlineFigures, MeasuredWork, RunOutage, WorkCounts };
+
+/** What `run --json` prints under `headline`, and for each of its `groups`. */
+export type WorkSummary = Omit<MeasuredWork, 'period'> & { readonly state: WorkState };
+
+/** The whole run so far, and the recent period. */
+type LiveSummary = WorkSummary & { readonly recent: MeasuredWork };
 
 /** The fields of `headline` in `run --json`, and of each of its `groups`. */
 export const summaryFields = [
@@ -29,7 +35,11 @@ export const summaryFields = [
   'overdue',
   'pending',
   'state',
+  'late',
+  'onTime',
 ] as const;
+
+export const shareFields = ['reliability', 'onTime'] as const;
 
 /**
  * What the live metrics count. Each unit has the translation keys `headline.<unit>.*`. `packets` is the fallback for
@@ -49,6 +59,8 @@ export const headlineUnits = [
   'batches',
 ] as const;
 export type HeadlineUnit = (typeof headlineUnits)[number];
+
+export type Statistic = 'mean' | 'p99';
 
 /** An event, the simulation state after it, and the packet that it dropped, if any. */
 export type Observed = {
@@ -91,10 +103,10 @@ export interface Headline<Memory extends Json = Json> {
   /** Whether users of the layer above have an outage while this protocol is unavailable, as a store's users do. */
   readonly isNeededAbove?: (scenario: Scenario) => boolean;
   /**
-   * The time that a slow unit of the named group takes without queueing. Its deadline is derived from this. Default:
+   * The time that a unit of the named group takes without queueing. Its deadline is derived from this. Default:
    * the longest round trip over a link.
    */
-  readonly needs?: (scenario: Scenario, group: string) => Nanoseconds;
+  readonly needs?: (scenario: Scenario, group: string, statistic: Statistic) => Nanoseconds;
   /**
    * Whether the protocol can serve requests from time 0. By default, extra time is allowed at the start for elections,
    * connections and subscriptions.
@@ -148,9 +160,8 @@ export function hasOngoingWork({ unit, resultMetrics }: HeadlineSubject): boolea
 }
 
 /** The live metrics at one time: for the whole run so far, and for the trailing window. */
-export type HeadlineReading = WorkSummary & {
+export type HeadlineReading = LiveSummary & {
   readonly time: Nanoseconds;
-  readonly recent: RecentFigures;
   /** The time at which the run stalled, or began to fail or to fall behind; null while it is well. */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
@@ -174,40 +185,18 @@ export type HeadlineReading = WorkSummary & {
  */
 export type WorkReport = {
   readonly headline: HeadlineReading;
-  readonly groups: readonly (WorkSummary & { readonly name: string; readonly recent: RecentFigures })[];
+  readonly groups: readonly (LiveSummary & { readonly name: string })[];
   readonly outages: readonly RunOutage[];
   /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];
+  /** Those of the work that the headline counts, without the consumers and async callees behind it. */
+  readonly ownPeriods: readonly Period[];
+  /** What the nodes do not agree on, in this layer or in one that it needs. */
+  readonly lacking: Agreement['on'] | null;
 };
 
 export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: string | null): readonly Period[] {
   return periods.filter(({ group }) => group === name);
-}
-
-/**
- * An earlier report, with its states and outages corrected by hindsight from the whole run: a unit that is going to
- * time out is bad from the start. All counts stay those of the earlier time, and so does the state of a backlog that
- * they show as overdue, even if it is worked off before its deadline.
- */
-export function judgedBy(report: WorkReport, whole: Pick<WorkReport, 'outages' | 'periods'>): WorkReport {
-  const { headline, groups } = report;
-  const { time } = headline;
-  const soFar = ({ from, to, cause, groups: names }: RunOutage): RunOutage => {
-    const begun = { from, to: to !== null && to <= time ? to : null, cause };
-    const known = report.outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
-    return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: names }, ...known]), ...begun };
-  };
-  const corrected = <Then extends WorkSummary>(then: Then, later: Pick<WorkSummary, 'state'>): Then =>
-    then.state === 'falling-behind' && then.overdue > 0 && isWell(later.state) ? then : { ...then, ...later };
-  return {
-    headline: corrected(headline, stateAt(periodsOfGroup(whole, null), headline)),
-    groups: groups.map((group) => {
-      const { state } = stateAt(periodsOfGroup(whole, group.name), { time, state: group.state });
-      return corrected(group, { state });
-    }),
-    outages: whole.outages.filter(({ from }) => from <= time).map(soFar),
-    periods: whole.periods,
-  };
 }
 
 /**

@@ -3,6 +3,7 @@ import { judgeRun } from '../../analysis/figures.ts';
 import type { LargePart, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
+import { reportLive } from '../../core/tape/live-report.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
@@ -84,7 +85,8 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       // The page may still poll a run that is being closed.
       const tape = runs.tape(run, branch);
       if (!tape) return null;
-      const kernel = await jobs.newest(`${run}/measure/${where}`, Urgency.answer, tape.kernelAt(event + 1));
+      const job = `${run}/measure/${where}`;
+      const kernel = await jobs.newest(job, Urgency.answer, tape.kernelAt(event + 1));
       if (!kernel) return null;
       const { world, folds, worldView } = kernel;
       tape.leave(world);
@@ -92,7 +94,9 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const hasEnded = kernel.nextTime === null && !kernel.halt;
       const time = hasEnded ? Math.max(world.time, playhead ?? 0) : kernel.readingTime(playhead);
       const readAt = Math.min(kernel.readingTime(playhead), playhead === undefined ? Infinity : time);
-      const work = folds.report(world, Math.max(readAt, time))!;
+      const reporting = reportLive(tape, kernel, Math.max(readAt, time));
+      const work = await jobs.newest(`${job}/report`, Urgency.answer, reporting);
+      if (!work) return null;
       const system = folds.system(world, 'recent', work);
       const charts = folds.chartReading(world, worldView, time);
       return {

@@ -8,17 +8,24 @@ const times = (count: number, milliseconds: number): number[] => Array.from({ le
 type Given = Partial<GroupRecord> & { done?: number[]; waiting?: number[]; failed?: number };
 
 /** A group whose units took or have waited these milliseconds; by default 100 units of 10 ms. */
-function group({ done = times(100, 10), waiting = [], failed = 0, ...rest }: Given = {}): GroupRecord {
+function group({
+  done = times(100, 10),
+  waiting = [],
+  failed = 0,
+  overdueAfter = 1e9,
+  ...rest
+}: Given = {}): GroupRecord {
   const counter = new UnitsCounter();
   for (const [how, delays] of [
     ['done', done],
     ['waiting', waiting],
     ['failed', times(failed, 0)],
   ] as const) {
-    for (const delay of delays) counter.add({ group: '', how, since: 0, time: delay * 1e6, count: 1 });
+    for (const delay of delays)
+      counter.add({ group: '', how, since: 0, time: delay * 1e6, count: 1, isLate: delay * 1e6 > overdueAfter });
   }
-  const usual = { name: 'users', kind: 'headline', unit: 'requests', overdueAfter: 60e9 } as const;
-  return { ...usual, isDeadlineStated: false, isInOutage: false, isCallee: false, units: counter.record, ...rest };
+  const usual = { name: 'users', kind: 'headline', unit: 'requests', overdueAfter } as const;
+  return { ...usual, isInOutage: false, isCallee: false, units: counter.record, ...rest };
 }
 
 const run = (...groups: Given[]) => ({ failedChecks: [], groups: groups.map(group) });
@@ -32,14 +39,10 @@ test('each group is judged alone, so a large healthy one hides no small one', ()
 });
 
 describe('a unit is late', () => {
-  test('beyond ten times the median of the quicker run, and at least 1 s', () => {
-    expect(judge({ done: times(100, 300) }, { done: times(100, 900) }).lateAfterMs).toBeCloseTo(3000, -2);
-    expect(judge({}, {}).lateAfterMs).toBe(1000);
-  });
-
-  test('beyond the deadline that the scenario states', () => {
-    const stated = { overdueAfter: 5e9, isDeadlineStated: true };
-    expect(judge(stated, stated).lateAfterMs).toBe(5000);
+  test('beyond the shorter of the deadlines of two designs', () => {
+    const slow = { done: times(100, 3000), overdueAfter: 5e9 };
+    expect(judge(slow, slow)).toMatchObject({ lateAfterMs: 5000, with: { late: 0 } });
+    expect(judge({ overdueAfter: 2e9 }, slow)).toMatchObject({ lateAfterMs: 2000, with: { late: 100 } });
   });
 
   test('when the live metrics call it overdue, even if both runs are overloaded', () => {

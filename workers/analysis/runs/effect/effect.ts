@@ -19,13 +19,10 @@ import {
   type UnitsRecord,
   type WorkGroup,
 } from '../../../core/contract/effect.ts';
-import { countAbove, percentile } from '../../../core/model/histogram.ts';
+import { countAbove } from '../../../core/model/histogram.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { DEADLINE_MIN } from '../../../core/model/work/judge.ts';
 import { addUnits, noUnits, varianceOfMean } from './units.ts';
 
-/** A unit is late beyond this multiple of the median delay. A hang would raise a higher percentile, and so hide itself. */
-const TIMES_MEDIAN = 10;
 /** Chance explains a difference of up to this many standard errors. */
 const CHANCE = 2.5;
 /** A time must also change by this factor. */
@@ -52,20 +49,21 @@ export function isUnawaited({ kind, unit }: WorkGroup): boolean {
 
 export const losesFailed = (group: WorkGroup): boolean => isUnawaited(group) && !group.hasDeadLetters;
 
-/** Work beyond the deadline of the live metrics is late here too, however slow the median of an overloaded run is. */
-function lateAfter({ units, overdueAfter, isDeadlineStated }: GroupRecord): Nanoseconds {
-  if (isDeadlineStated) return overdueAfter;
-  const median = percentile(units.done, 50) ?? Infinity;
-  return Math.min(overdueAfter, Math.max(DEADLINE_MIN, TIMES_MEDIAN * median));
-}
-
-export function countUnits({ failed, done, waiting, sum }: UnitsRecord, deadline: Nanoseconds): GroupCounts {
-  const overdue = countAbove(waiting, deadline);
+/** Two designs are compared under the shorter of their deadlines, so the other's late units are counted anew. */
+export function countUnits(
+  { units, overdueAfter }: Pick<GroupRecord, 'units' | 'overdueAfter'>,
+  deadline: Nanoseconds,
+): GroupCounts {
+  const { failed, done, waiting, sum } = units;
+  const { late, overdue } =
+    deadline < overdueAfter
+      ? { late: countAbove(done, deadline), overdue: Math.max(units.overdue, countAbove(waiting, deadline)) }
+      : units;
   return {
     offered: failed + done.count + waiting.count,
     judged: failed + done.count + overdue,
     failed,
-    late: countAbove(done, deadline) + overdue,
+    late: late + overdue,
     delayMeanMs: done.count === 0 ? null : sum / done.count / MILLISECOND,
   };
 }
@@ -90,13 +88,15 @@ function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
 }
 
 function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
-  const deadline = Math.min(lateAfter(a), lateAfter(b));
-  const counts = [countUnits(a.units, deadline), countUnits(b.units, deadline)] as const;
+  const deadline = Math.min(a.overdueAfter, b.overdueAfter);
+  const counts = [countUnits(a, deadline), countUnits(b, deadline)] as const;
+  const hasBacklog = [a, b].some(({ units }) => units.overdue > countAbove(units.waiting, deadline));
   const found = (kind: Finding['kind'], size = 0): Finding => ({
     kind,
     group,
     size,
     lateAfterMs: deadline / MILLISECOND,
+    ...(hasBacklog && { hasBacklog }),
     without: counts[0],
     with: counts[1],
   });

@@ -14,8 +14,10 @@ export const texts = {
   'effect.from': '{unit} from {group}',
   'effect.to': '{unit} to {group}',
   'effect.failed': 'fail',
-  'effect.failed-or-late': 'fail or wait over {time}',
+  'effect.failed-or-late': 'fail or {wait}',
   'effect.lost': 'are lost',
-  'effect.lost-or-late': 'are lost or wait over {time}',
-  'effect.late': 'wait over {time}',
+  'effect.lost-or-late': 'are lost or {wait}',
+  'effect.late': '{wait}',
+  'effect.wait': 'wait over {time}',
+  'effect.wait.backlog': 'wait too long',
 } as const;

@@ -13,8 +13,10 @@ export const texts = {
   'effect.from': '来自 {group} 的{unit}',
   'effect.to': '发往 {group} 的{unit}',
   'effect.failed': '失败',
-  'effect.failed-or-late': '失败或等待 {time} 以上',
+  'effect.failed-or-late': '失败或{wait}',
   'effect.lost': '丢失',
-  'effect.lost-or-late': '丢失或等待 {time} 以上',
-  'effect.late': '等待 {time} 以上',
+  'effect.lost-or-late': '丢失或{wait}',
+  'effect.late': '{wait}',
+  'effect.wait': '等待 {time} 以上',
+  'effect.wait.backlog': '等待过久',
 } as const;

@@ -10,6 +10,8 @@ const BATCH = 10;
 
 export const noUnits: UnitsRecord = {
   failed: 0,
+  late: 0,
+  overdue: 0,
   done: emptyHistogram,
   waiting: emptyHistogram,
   sum: 0,
@@ -22,13 +24,15 @@ export class UnitsCounter {
   #batch: Nanoseconds[] = [];
   #lastMean: Nanoseconds | null = null;
 
-  add({ how, since, time, count }: UnitsFate): void {
+  add({ how, since, time, count, isLate }: UnitsFate): void {
     const { record } = this;
     const delay = time - since;
     // A unit that turns up may have been lost before the counting began.
     if (how === 'failed') record.failed = Math.max(0, record.failed + count);
     else record[how] = withSample(record[how], delay, count);
+    if (how === 'waiting' && isLate) record.overdue += count;
     if (how !== 'done') return;
+    if (isLate) record.late += count;
     record.sum += count * delay;
     record.squares += count * delay ** 2;
     if (this.#batch.push(delay) === BATCH) this.#endBatch();
@@ -50,6 +54,8 @@ function addBatches(a: Batches, b: Batches): Batches {
 export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
   return {
     failed: a.failed + b.failed,
+    late: a.late + b.late,
+    overdue: a.overdue + b.overdue,
     done: mergedHistograms(a.done, b.done),
     waiting: mergedHistograms(a.waiting, b.waiting),
     sum: a.sum + b.sum,

@@ -31,11 +31,15 @@ export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEach
 }
 
 /** `fail or wait over 1 s`: what becomes of the units that `countHarmed` counts. */
-export function nameHarm({ kind, group, lateAfterMs, without, with: now }: Finding): InEachLanguage {
+export function nameHarm({ kind, group, lateAfterMs, hasBacklog, without, with: now }: Finding): InEachLanguage {
   const failed = losesFailed(group) || group.unit === 'probes' ? 'lost' : 'failed';
   const hasLate = kind !== 'lost' && without.late + now.late > 0;
   const late = without.failed + now.failed > 0 ? (`${failed}-or-late` as const) : 'late';
-  return inEachLanguage((text) => text(`effect.${hasLate ? late : failed}`, { time: formatTime(lateAfterMs) }));
+  const time = formatTime(lateAfterMs);
+  return inEachLanguage((text) => {
+    const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time });
+    return text(`effect.${hasLate ? late : failed}`, { wait });
+  });
 }
 
 export function countHarmed(finding: Finding, run: 'without' | 'with'): number {

@@ -27,7 +27,8 @@ function pool(pairs: readonly RunPair[], side: 0 | 1): RunRecord {
 /** The figure of a finding in one run. */
 function readFinding(finding: Finding, { work }: Measurement): number | null {
   if (!work) return null;
-  const counts = countUnits(findGroup(work, finding.group)?.units ?? noUnits, finding.lateAfterMs * MILLISECOND);
+  const group = findGroup(work, finding.group) ?? { units: noUnits, overdueAfter: 0 };
+  const counts = countUnits(group, Math.round(finding.lateAfterMs * MILLISECOND));
   if (finding.kind === 'slower') return counts.delayMeanMs;
   return countHarmed({ ...finding, with: counts }, 'with') / Math.max(1, counts.judged);
 }

@@ -1,12 +1,13 @@
 /** Weak spots in words. All results are plain text. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Baseline, Failure, Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
+import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { countBad, FEW_UNITS, isUnserved } from '../../runs/effect/effect.ts';
+import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
 import { formatShare, formatTime, nameHarm, nameWork } from '../../runs/effect/words.ts';
 import { findWorst, sortOut } from './ranking.ts';
-import { missingOf, riseOf } from './shares.ts';
+import { costOf, listTold, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -53,7 +54,6 @@ export class Sentences {
     ].filter((harm) => harm !== false);
   }
 
-  /** The weightiest harm, and that to the clients if it is another. */
   #work(spot: Spot): string[] {
     const [{ findings, failedShare, addedDelayMs }, { unit, forMs }] = [spot, this.#baseline];
     if (findings.length === 0 && failedShare > 0) {
@@ -64,9 +64,7 @@ export class Sentences {
     if (findings.length === 0 && addedDelayMs > 0) {
       return [this.#text('spots.effect.p99', { time: formatTime(addedDelayMs) })];
     }
-    const harmful = findings.filter((finding) => finding.size > 0 || riseOf(finding) > 0);
-    const told = new Set([harmful[0], harmful.find(({ group }) => group.kind === 'headline')]);
-    return [...told].flatMap((finding) => (finding ? this.#harms(finding, spot) : []));
+    return listTold(spot).flatMap((finding) => this.#harms(finding, spot));
   }
 
   /** A failure's effects, the gravest first. */
@@ -104,27 +102,51 @@ export class Sentences {
       : [this.#text('spots.effect.recovers', { time: formatTime(recoversAfterMs) })];
   }
 
+  /** Says what `reliability` is judged by, since `run` counts late work as done. */
+  missed(expectations: readonly string[]): string {
+    const ofShare = (missed: string) => parseExpectation(missed)?.figure === 'reliability';
+    const told = expectations.map((missed) =>
+      ofShare(missed) ? this.#text('spots.effect.on-time', { missed }) : missed,
+    );
+    return this.#text('spots.effect.missed', { missed: told.join(', ') });
+  }
+
+  /** The share of each told group's work that a failure costs, and what a fix leaves of it. */
+  shares(spot: Spot, fix?: Fix): string {
+    const change = (before: number, after: number) => (fix ? [before, after] : [before]).map(formatShare).join(' → ');
+    const told = listTold(spot).filter((finding) => costOf(finding) > 0);
+    const hasGroups = told.some(({ group }) => spot.findings.some((other) => !isSameGroup(group, other.group)));
+    // The saved fixes of 1.1.0 have no findings.
+    if (!hasGroups || (fix && !fix.findings)) return change(spot.failedShare, fix?.failedShare ?? 0);
+    const shares = told.map((finding) => {
+      const after = fix?.findings?.find(({ group }) => isSameGroup(group, finding.group));
+      const work = nameWork(finding.group, spot.findings)[this.#language];
+      return this.#text('spots.share', { share: change(costOf(finding), after ? costOf(after) : 0), work });
+    });
+    return shares.join(this.#text('spots.effect.separator'));
+  }
+
   /** `92% of requests fail; recovers 2 s after the repair` */
   effect(spot: Spot): string {
     const missed = spot.missed.filter((each) => !this.#baseline.missed.includes(each));
     const parts = [
       ...this.#effects(spot),
       ...this.#recovery(spot),
-      ...(missed.length > 0 ? [this.#text('spots.effect.missed', { missed: missed.join(', ') })] : []),
+      ...(missed.length > 0 ? [this.missed(missed)] : []),
     ];
     return parts.join(this.#text('spots.effect.separator')) || this.#withoutHarm(spot);
   }
 
   /** The figure that labels a node or a link; empty if there is none. */
-  figure({ failedShare, addedDelayMs, findings }: Spot): string {
+  figure(spot: Spot): string {
+    const { failedShare, addedDelayMs } = spot;
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `+${formatTime(addedDelayMs)}`;
-    const isLate =
-      findings.some((each) => each.with.late > 0) && findings.every((each) => each.with.failed <= each.without.failed);
-    return failedShare > 0
-      ? this.#text(isLate ? 'spots.figure.late' : 'spots.figure', { share: formatShare(failedShare) })
-      : '';
+    const told = listTold(spot).find((finding) => costOf(finding) > 0);
+    const isLate = told && told.with.late > 0 && told.with.failed <= told.without.failed;
+    const share = formatShare(told ? costOf(told) : failedShare);
+    return failedShare > 0 ? this.#text(isLate ? 'spots.figure.late' : 'spots.figure', { share }) : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */
@@ -132,7 +154,7 @@ export class Sentences {
     const recovery = ({ recoversAfterMs: ms }: Fix | Spot) =>
       ms === null ? this.#text('spots.gain.never') : formatTime(ms);
     const [earlier = 0, later = 0] = [before, after].map(({ recoversAfterMs }) => recoversAfterMs ?? Infinity);
-    const change = `${formatShare(before.failedShare)} → ${formatShare(after.failedShare)}`;
+    const change = this.shares(before, after);
     const hasLoss = Math.max(...after.lostShares) > 0;
     return [
       hasLoss ? this.#text('spots.gain.bad', { change }) : change,

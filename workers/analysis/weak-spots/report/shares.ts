@@ -26,6 +26,13 @@ export function failedShareOf(findings: readonly Finding[]): number {
   return Math.max(bad / Math.max(1, offered), ...behind.map(costOf));
 }
 
+/** The findings that a spot's row tells: the weightiest harm, and that to the clients if it is another. */
+export function listTold({ findings }: Spot): Finding[] {
+  const harmful = findings.filter((finding) => finding.size > 0 || riseOf(finding) > 0);
+  const ofClients = harmful.find(({ group }) => group.kind === 'headline');
+  return harmful.filter((finding, at) => at === 0 || finding === ofClients);
+}
+
 export function lostShareOf({ findings }: Spot): number {
   return Math.max(0, ...findings.map(({ kind, size }) => (kind === 'lost' ? size : 0)));
 }

@@ -34,6 +34,8 @@ export const texts = {
   'spots.effect.violation': 'the check {check} fails',
   'spots.effect.loss': 'data is lost ({check})',
   'spots.effect.missed': 'misses {missed}',
+  'spots.effect.on-time': '{missed} (on time during the failure)',
+  'spots.share': '{share} of {work}',
   'spots.effect.recovers': 'recovers {time} after the repair',
   'spots.effect.lasts': 'has not recovered {time} after the repair',
   'spots.effect.none': 'no clear difference',

@@ -33,6 +33,8 @@ export const texts = {
   'spots.effect.violation': '检查 {check} 不通过',
   'spots.effect.loss': '数据丢失（{check}）',
   'spots.effect.missed': '不满足 {missed}',
+  'spots.effect.on-time': '{missed}（按故障期间准时完成的比例计）',
+  'spots.share': '{work} {share}',
   'spots.effect.recovers': '修复后 {time} 恢复',
   'spots.effect.lasts': '修复后 {time} 仍未恢复',
   'spots.effect.none': '没有明显差别',

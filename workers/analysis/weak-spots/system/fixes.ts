@@ -117,6 +117,7 @@ function describeFix(remedies: readonly Remedy[], before: Spot, after: Spot): Fi
     note: joinClauses([...new Map(remedies.map(({ note }) => [JSON.stringify(note), note ? [note] : []])).values()]),
     set: listSettings(remedies).map((setting) => setting.join('=')),
     failedShare: after.failedShare,
+    findings: after.findings,
     recoversAfterMs: after.recoversAfterMs,
     lostShares: [lostShareOf(before), lostShareOf(after)],
   };

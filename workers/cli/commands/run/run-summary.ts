@@ -109,12 +109,16 @@ function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineS
   return [...elected, ...measured, ...arrived].join(' ') || 'No work was offered.';
 }
 
+/** Rounded down: 100% means all. */
+const percentOf = (share: number): string => `${Math.floor(share * 10_000 + 1e-9) / 100}%`;
+
 function workLine(summary: WorkSummary): string {
   const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;
-  // Rounded down: 100% means that nothing has failed.
-  const share = reliability === null ? '' : ` Reliability ${Math.floor(reliability * 10_000 + 1e-9) / 100}%.`;
+  const late = summary.late > 0 ? ` (${summary.late} late)` : '';
+  const onTime = late && `, ${percentOf(summary.onTime ?? 0)} on time`;
+  const share = reliability === null ? '' : ` Reliability ${percentOf(reliability)}${onTime}.`;
   const delay = delayP50Ms === null ? '' : ` Delay p50 ${rounded(delayP50Ms)} ms, p99 ${rounded(delayP99Ms)} ms.`;
-  const counts = `${offered} offered, ${done} done, ${failed} failed, ${overdue} overdue, ${pending} pending.`;
+  const counts = `${offered} offered, ${done} done${late}, ${failed} failed, ${overdue} overdue, ${pending} pending.`;
   return `${counts}${share}${delay} ${rounded(throughputPerS)} done a second.`;
 }
 
@@ -132,9 +136,11 @@ function outageLine(outage: RunOutage, { interventions, report }: RunStory): str
   const action = interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
   const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
-  const blocked = report.headline.agreement?.on === 'lock' ? 'no running client held the lock' : 'no leader';
-  const harm = failed + late + overdue === 0 ? blocked : `${failed} failed, ${late} late${unanswered}`;
-  return `Outage ${span}${after}: ${harm}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
+  const harm = `${failed} failed, ${late} late${unanswered}`;
+  const { agreement } = report.headline;
+  const blocked = agreement && (agreement.on === 'lock' ? 'no running client held the lock' : 'no leader');
+  const told = failed + late + overdue === 0 ? (blocked ?? harm) : harm;
+  return `Outage ${span}${after}: ${told}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 
 function bottleneckLine({ name, instance, kind, reason, failed, utilisation }: Bottleneck): string {

@@ -1,6 +1,7 @@
 import type { Answered } from '../../../analysis/answer/answer.ts';
 import { answerSuggestion } from '../../../analysis/answer/suggestion.ts';
 import { texts } from '../../../analysis/answer/text.en.ts';
+import { plainText } from '../../../analysis/key-steps/plain-text.ts';
 import {
   formatFigure,
   slotsOf,
@@ -11,10 +12,8 @@ import {
 import { textInLanguage } from '../../../core/model/presentation/lesson.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { lookUp } from '../../../core/util/names.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import { filled } from '../../../io/text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
 import { CommandError, jsonText, table, type Terminal } from '../../system/terminal.ts';
@@ -40,20 +39,11 @@ function searchHint(name: string, { suggestion }: Scenario): string {
 
 /** A sentence without the page's markup. The command line shows a check by its name alone. */
 function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string {
-  const [key, args] = [sentence.key, slotsOf(sentence, 'en')];
-  const nameOf = (id: unknown): string => {
-    const node = topology.nodes.find((each) => each.id === id);
-    return node?.name ?? node?.label ?? String(id);
-  };
-  const isOne = args['count'] === 1;
-  const template = lookUp<string>(texts, key) ?? lookUp<string>(texts, `${key}_${isOne ? 'one' : 'other'}`)!;
-  const nodes = [...template.matchAll(/<n>\{(\w+)/g)].map(([, slot = '']) => [
-    slot,
-    [args[slot]].flat().map(nameOf).join(', '),
-  ]);
-  const plain = template.replace(/<\/?\w>/g, '').replace(/\{count:(.*?)\|(.*?)\}/g, isOne ? '$1' : '$2');
+  const args = slotsOf(sentence, 'en');
+  const names = new Map(topology.nodes.map(({ id, name, label }) => [id, name ?? label]));
   const violation = `The check "${String(args['violation'])}" fails`;
-  return filled(plain, { ...args, ...Object.fromEntries(nodes), violation });
+  const nameOf = (id: unknown, isNode: boolean) => (isNode ? names.get(String(id)) : undefined);
+  return plainText(sentence.key, { ...args, violation }, texts, nameOf);
 }
 
 function answerText({ written, sentences }: Answered, scenario: Scenario): string {

@@ -1,6 +1,5 @@
 /** The result of a search for weak spots or of one shard: merging shards, and printing the result. */
 import * as v from 'valibot';
-import { formatShare } from '../../../analysis/runs/effect/words.ts';
 import { rankSpots } from '../../../analysis/weak-spots/report/ranking.ts';
 import { isFixable, listRows, type Row } from '../../../analysis/weak-spots/report/rows.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
@@ -51,6 +50,7 @@ const finding = object({
   }),
   size: v.number(),
   lateAfterMs: amount,
+  hasBacklog: v.exactOptional(v.literal(true)),
   without: counts,
   with: counts,
 });
@@ -70,6 +70,7 @@ const fixFields = {
   failedShare: probability,
   recoversAfterMs: v.nullable(amount),
   lostShares: v.tuple([probability, probability]),
+  findings: v.exactOptional(list(finding, 10_000)),
 };
 
 /** The optional fields are missing in the results of 1.0.0. */
@@ -175,8 +176,8 @@ function describeFixes(spot: Spot, sentences: Sentences, { item, code }: Layout)
 function describeRow({ worst, others }: Row, sentences: Sentences, layout: Layout): string[] {
   const brief = (each: Spot): string => {
     const figure = [
-      each.failedShare > 0 && formatShare(each.failedShare),
-      ...each.missed.filter((missed) => !worst.missed.includes(missed)).map((missed) => `misses ${missed}`),
+      each.failedShare > 0 && sentences.shares(each),
+      ...each.missed.filter((missed) => !worst.missed.includes(missed)).map((missed) => sentences.missed([missed])),
     ];
     return `${sentences.failure(each)} (${figure.filter(Boolean).join('; ') || sentences.effect(each)})`;
   };

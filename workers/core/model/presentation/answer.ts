@@ -59,6 +59,8 @@ export type FigureTrack = {
   /** The figure counts from the action, and not from the beginning of the run. */
   readonly isSinceAction: boolean;
   readonly metric: string | null;
+  /** The metric's value from which the figure counts. */
+  readonly atAction?: { readonly without: number; readonly with: number };
   readonly without: FigureHistory;
   readonly with: FigureHistory;
 };

@@ -109,6 +109,7 @@ export type UnitsFate = {
   readonly since: Nanoseconds;
   readonly time: Nanoseconds;
   readonly count: number;
+  readonly isLate: boolean;
 };
 
 export type WorkListener = (fate: UnitsFate) => void;
@@ -213,9 +214,9 @@ export class AccountDraft {
     const open = this.#find(key);
     const units = open ?? tableGet(this.#account.lost, key);
     if (!units || units.had.includes(this.#node!)) return;
+    this.#tell(units, 'done', 1);
     if (open) this.#tally(units.group).complete(units, planned);
     else this.#revive(units, 1, true);
-    this.#tell(units, 'done', 1);
     const table = open ? 'open' : 'lost';
     this.#account[table] =
       units.count === 1
@@ -357,8 +358,9 @@ export class AccountDraft {
     this.#tell(units, 'failed', -count);
   }
 
-  #tell({ group, since }: OpenUnits, how: UnitsFate['how'], count: number): void {
-    this.#listener?.({ group, how, since, time: this.#now, count });
+  #tell(units: OpenUnits, how: UnitsFate['how'], count: number): void {
+    const { group, since } = units;
+    this.#listener?.({ group, how, since, time: this.#now, count, isLate: this.#tally(group).isOverdue(units) });
   }
 
   #find(key: string): OpenUnits | undefined {

@@ -22,7 +22,13 @@ const burst = (count: number, change: Partial<Unit>) => (number: number) =>
   number >= 100 && number < 100 + count && change;
 
 function judged(units: readonly Unit[], untilMs: number, terms: Partial<Terms> = {}) {
-  const usual = { unloaded: 5 * MILLISECOND, overdueAfter: null, startup: 0, isAsync: false };
+  const usual = {
+    unloaded: 5 * MILLISECOND,
+    unloadedMean: 5 * MILLISECOND,
+    overdueAfter: null,
+    startup: 0,
+    isAsync: false,
+  };
   const rules: AccountRules = { window: SECOND, terms: () => ({ ...usual, ...terms }) };
   const steps = units.flatMap(({ at, takes, how = 'deliver' as const }, key) => [
     { at, act: (work: AccountDraft) => work.request(String(key)) },
@@ -41,7 +47,8 @@ function judged(units: readonly Unit[], untilMs: number, terms: Partial<Terms> =
 describe('a unit is bad', () => {
   test.each<[string, Partial<Terms>, number]>([
     ['1 s, however quick it should be', {}, 1000],
-    ['20 times its unloaded time', { unloaded: 100 * MILLISECOND }, 2000],
+    ['20 times its mean unloaded time', { unloadedMean: 100 * MILLISECOND }, 2000],
+    ['5 times the 99th percentile of that time', { unloaded: 300 * MILLISECOND }, 1500],
     ['the deadline that the scenario states', { unloaded: SECOND, overdueAfter: 50 * MILLISECOND }, 50],
   ])('after %s', (_deadline, terms, deadline) => {
     const outages = (takes: number) => judged(steady(600, burst(5, { takes })), 6000, terms).spans.length;
@@ -62,7 +69,7 @@ describe('a unit is bad', () => {
 });
 
 describe('a backlog at the end', () => {
-  const terms = { unloaded: 200 * MILLISECOND };
+  const terms = { unloaded: 200 * MILLISECOND, unloadedMean: 200 * MILLISECOND };
   const backlog = (size: number, until: number, stated: Partial<Terms> = {}) =>
     judged(
       steady(400, (number) => number >= 400 - size && HANGS),

@@ -18,8 +18,10 @@ import {
   type Score,
 } from './score.ts';
 
-/** The default deadline, as a multiple of the unloaded time. At 10, constant work at 70% load would raise alarms. */
-const TIMES_UNLOADED = 20;
+/** The default deadline, in mean unloaded times. At 10, constant work at 70% load would raise alarms. */
+const TIMES_MEAN = 20;
+/** Work with a heavy tail gets this many times its 99th percentile. */
+const TIMES_P99 = 5;
 /** The minimum deadline. Brokers have timers of their own that take nearly this long. */
 export const DEADLINE_MIN = SECOND;
 /** A group counts as having stopped after a silence of this many of its mean gaps between offers. */
@@ -29,6 +31,7 @@ const SILENT_GAPS = 10;
 export type Terms = {
   /** The time that a slow unit takes without queueing. */
   readonly unloaded: Nanoseconds;
+  readonly unloadedMean: Nanoseconds;
   /** The deadline, if the scenario states one. */
   readonly overdueAfter: Nanoseconds | null;
   /** The end of the start-up time for elections and connections. The first completed unit ends it sooner. */
@@ -97,17 +100,20 @@ export function copyHistory(history: Readonly<History>): History {
   };
 }
 
-export function deadlineOf({ overdueAfter, unloaded }: Terms): Nanoseconds {
-  return overdueAfter ?? Math.max(DEADLINE_MIN, TIMES_UNLOADED * unloaded);
+export function deadlineOf({ overdueAfter, unloaded, unloadedMean }: Terms): Nanoseconds {
+  return overdueAfter ?? Math.max(DEADLINE_MIN, TIMES_MEAN * unloadedMean, TIMES_P99 * unloaded);
 }
 
 function ageOf({ startedAt }: History, { since }: Units, time: Nanoseconds): Nanoseconds {
   return time - Math.max(since, startedAt);
 }
 
-export function isOverdue(history: History, units: Units, time: Nanoseconds): boolean {
-  return ageOf(history, units, time) > deadlineOf(history.terms);
+/** The one rule for lateness: units are on time if they are done by this time. */
+export function dueAt({ startedAt, terms }: History, { since }: Units): Nanoseconds {
+  return Math.max(since, startedAt) + deadlineOf(terms);
 }
+
+export const isOverdue = (history: History, units: Units, time: Nanoseconds): boolean => time > dueAt(history, units);
 
 const hasEnded = (units: Units | Ended): units is Ended => 'how' in units;
 
@@ -133,13 +139,13 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   const due = Math.min(at + history.terms.unloaded, at + deadlineOf(history.terms));
   if (!hasEnded(units)) {
     const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
-    return withBad(score, { at, from: due, count, hasFailed: false, hasHung });
+    return withBad(score, { at, from: due, count, how: 'late', hasHung });
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
   if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
   const from = how === 'lost' ? end : Math.min(due, end);
-  const next = withBad(score, { at, from, count, hasFailed: how !== 'done', hasHung: false });
+  const next = withBad(score, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
 
@@ -208,7 +214,7 @@ export type Verdict = {
   readonly outages: readonly GroupOutage[];
   /** The state outside an outage. */
   readonly otherwise: 'healthy' | 'idle';
-  /** The time at which a pending unit becomes overdue. */
+  /** The time at which a pending unit becomes overdue: its deadline, or sooner in a queue that grows. */
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 

@@ -2,11 +2,18 @@
 import { expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { AccountDraft, copyAccount, emptyAccount, type AccountRules } from './account.ts';
-import { computeFigures, countByWindow, readAccount, type GroupReading } from './reading.ts';
+import { measureWork } from './measure.ts';
+import { countByWindow, readAccount, type GroupReading } from './reading.ts';
 
 const rules: AccountRules = {
   window: SECOND,
-  terms: () => ({ unloaded: 5 * MILLISECOND, overdueAfter: null, startup: 0, isAsync: false }),
+  terms: () => ({
+    unloaded: 5 * MILLISECOND,
+    unloadedMean: MILLISECOND,
+    overdueAfter: null,
+    startup: 0,
+    isAsync: false,
+  }),
 };
 
 type Step = readonly [atMs: number, act: (work: AccountDraft) => void, node?: string];
@@ -33,7 +40,16 @@ test('a message is done once at each receiver, and is open until the last one ha
 
 test('there is no reliability while the only request is under way', () => {
   const { whole } = readAfter(request(0).slice(0, 1), 1);
-  expect(computeFigures(whole, MILLISECOND).reliability).toBeNull();
+  expect(measureWork([whole], { from: 0, to: MILLISECOND }).reliability).toBeNull();
+});
+
+test('a request that is answered after its deadline is done, but not on time', () => {
+  const measured = (atMs: number) => {
+    const { whole } = readAfter([request(0)[0]!, [atMs, (work) => work.deliver('0')]], 2000);
+    return measureWork([whole], { from: 0, to: 2 * SECOND });
+  };
+  expect(measured(1000)).toMatchObject({ done: 1, late: 0, reliability: 1, onTime: 1 });
+  expect(measured(1001)).toMatchObject({ done: 1, late: 1, reliability: 1, onTime: 0 });
 });
 
 test('the trailing window holds the last second, and the whole run holds everything', () => {
@@ -59,7 +75,7 @@ test('a request that its client cancels counts for nothing, unless it was overdu
 
 test('a timeout and an overdue request count in the delay, and a quick refusal does not', () => {
   const delayOf = (...ending: Step[]) =>
-    computeFigures(readAfter([request(0)[0]!, ...ending], 2000).whole, SECOND).delayMeanMs;
+    measureWork([readAfter([request(0)[0]!, ...ending], 2000).whole], { from: 0, to: 2 * SECOND }).delayMeanMs;
   const ended = (how: 'timeOut' | 'fail') => delayOf([40, (work) => work[how]('0')]);
   expect([ended('timeOut'), delayOf(), ended('fail')]).toEqual([40, 2000, null]);
 });

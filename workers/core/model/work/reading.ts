@@ -3,8 +3,8 @@
  * health state, and the outages.
  */
 import { countAt } from '../../util/counts.ts';
-import { tableValues } from '../../util/table.ts';
-import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
+import { tableGet, tableValues } from '../../util/table.ts';
+import type { Nanoseconds } from '../time.ts';
 import {
   AccountDraft,
   copyAccount,
@@ -13,51 +13,22 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { addDelays, collectDelays, delayAt, subtractDelays, type DelaySamples } from './delays.ts';
-import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
+import { DEADLINE_MIN, deadlineOf, dueAt, judge, type Units } from './judge.ts';
+import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type Fault, type RunOutage } from './outages.ts';
-import type { GroupOutage } from './score.ts';
+import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
-import { noTotals, SLOTS, windowIndex, type Tally, type Totals } from './tally.ts';
-
-/** A run's main metrics (delay, throughput, reliability), as `run --json` prints them under `headline`. */
-export type HeadlineFigures = {
-  readonly delayMeanMs: number | null;
-  readonly delayP50Ms: number | null;
-  readonly delayP95Ms: number | null;
-  readonly delayP99Ms: number | null;
-  /** Completed requests or messages per second. */
-  readonly throughputPerS: number | null;
-  /** The fraction of requests or messages that succeeded: done ÷ (done + failed + overdue). */
-  readonly reliability: number | null;
-};
-
-/** Numbers of requests or messages by outcome. `offered` (all that were submitted) is the sum of the other four. */
-export type WorkCounts = { readonly [count in 'offered' | 'done' | 'failed' | 'overdue' | 'pending']: number };
-
-/** The metrics, counts and health that `run --json` prints under `headline`, and for each of its `groups`. */
-export type WorkSummary = HeadlineFigures & WorkCounts & { readonly state: WorkState };
+import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } from './tally.ts';
 
 /**
- * The live metrics over the most recent time window. `overdue` counts the requests or messages that became overdue
- * during that window.
- */
-export type RecentFigures = HeadlineFigures & Omit<WorkCounts, 'pending'> & { readonly offeredPerS: number };
-
-/**
- * The counts and delays of a period. `waits` lists the time waited so far by each request or message that is still
- * overdue at the end of the period.
- */
-export type Outcomes = Totals & { readonly waits: readonly Nanoseconds[] };
-
-/**
- * The statistics of one group of clients or consumers, for the `whole` run and for the `recent` time window.
- * `recent.overdue` counts the requests or messages that became overdue within the window.
+ * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
+ * those whose deadline lies in it: a backlog of many seconds would outnumber its answers, and become their median.
+ * A stalled group has no answers, so all its waits are its delays.
  */
 export type GroupReading = {
   readonly name: string;
   readonly whole: Outcomes;
-  readonly recent: Outcomes & { readonly overdue: number };
+  readonly recent: Outcomes;
   /** The group's state outside the `periods`. */
   readonly otherwise: WorkState;
   readonly periods: readonly Period[];
@@ -70,29 +41,37 @@ type Open = { readonly since: Nanoseconds; readonly count: number; readonly over
 
 export type AccountReading = {
   readonly time: Nanoseconds;
+  readonly recent: Span;
   readonly groups: readonly GroupReading[];
   readonly agreement: Agreement | null;
   /** The periods in which the protocol reported that it could not serve. */
   readonly unavailable: readonly RunOutage[];
 };
 
-/**
- * The start of the sliding window that ends at `time`. The start moves in steps, so the window has 90% to 100% of its
- * nominal length.
- */
-export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds {
-  return (Math.max(0, Math.ceil((time * SLOTS) / window) - SLOTS) * window) / SLOTS;
+/** The totals at the start of the sliding window. */
+function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds): Totals {
+  const start = windowStart(time, window);
+  return time < window ? noTotals : (tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally);
 }
 
-export function readAccount(account: Account, rules: AccountRules, time: Nanoseconds): AccountReading {
+/** @param start of the recent period, with the account just before it; by default that of the sliding window */
+export function readAccount(
+  account: Account,
+  rules: AccountRules,
+  time: Nanoseconds,
+  start?: { readonly from: Nanoseconds; readonly account: Account },
+): AccountReading {
+  const recent = { from: start?.from ?? windowStart(time, rules.window), to: time };
   const groups = new AccountDraft(copyAccount(account), rules, time).allGroups();
   const open = new Map<string, Units[]>(groups.map(({ group }) => [group, []]));
   for (const units of tableValues(account.open)) open.get(units.group)!.push(units);
   return {
     time,
-    groups: groups.map(({ group, draft: { tally } }) =>
-      readGroup(group, tally, open.get(group)!, { faults: account.faults, window: rules.window, time }),
-    ),
+    recent,
+    groups: groups.map(({ group, draft: { tally } }) => {
+      const before = start ? tableGet(start.account.groups, group) : totalsBeforeWindow(tally, time, rules.window);
+      return readGroup(group, tally, open.get(group)!, { ...recent, faults: account.faults, before });
+    }),
     agreement: account.agreement,
     unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
       return {
@@ -108,7 +87,7 @@ export function readAccount(account: Account, rules: AccountRules, time: Nanosec
   };
 }
 
-type Moment = { readonly faults: readonly Fault[]; readonly window: Nanoseconds; readonly time: Nanoseconds };
+type RecentPeriod = Span & { readonly faults: readonly Fault[]; readonly before: Totals | undefined };
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
 function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
@@ -118,99 +97,31 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
   return { failed, late: late - overdue, overdue };
 }
 
-function readGroup(name: string, tally: Tally, units: readonly Units[], moment: Moment): GroupReading {
-  const { faults, window, time } = moment;
-  const { outages, otherwise, overdueAt } = judge(tally.history, units, time);
+function readGroup(name: string, tally: Tally, units: readonly Units[], period: RecentPeriod): GroupReading {
+  const { faults, before = noTotals, to: time } = period;
+  const { offered, done, late, failed, delays, history } = tally;
+  const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
-  const waitsFrom = (from: Nanoseconds): Nanoseconds[] => {
+  const withOverdueSince = (from: Nanoseconds, timeOf: typeof overdueAt): Outcomes => {
     const waits: Nanoseconds[] = [];
-    for (const { since, count, overdueAt: at } of open) {
-      if (from <= at && at < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
+    for (const each of units) {
+      const at = timeOf(each);
+      if (from <= at && at < time) for (let unit = 0; unit < each.count; unit++) waits.push(time - each.since);
     }
-    return waits;
+    const overdue = waits.length;
+    return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
-  const start = windowStart(time, window);
-  const before = time < window ? noTotals : (tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally);
-  // A backlog of many seconds would outnumber the window's answers and become their median. So count only the requests
-  // that became overdue in the sliding window or, while none is answered, during the ongoing outage.
-  const lasting = outages.at(-1)?.to === null && tally.done === before.done ? outages.at(-1)!.from : start;
-  const recent = { ...totalsBetween(before, tally), waits: waitsFrom(lasting), overdue: waitsFrom(start).length };
-  const whole = { ...totalsBetween(noTotals, tally), waits: waitsFrom(0) };
+  const whole = withOverdueSince(0, overdueAt);
+  const lately = withOverdueSince(period.from, (each) => dueAt(history, each));
+  const inPeriod = outcomesSince(before, lately);
+  const isStalled = outages.at(-1)?.to === null && inPeriod.done === 0;
+  const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   const told = outages.map((outage) => {
-    const cause = causeOf(faults, outage.firstAt - deadlineOf(tally.history.terms), outage.from);
+    const cause = causeOf(faults, outage.firstAt - deadlineOf(history.terms), outage.from);
     return { from: outage.from, to: outage.to, ...splitLateUnits(outage, open, time), cause, groups: [] };
   });
   return { name, whole, recent, otherwise, periods, outages: told, tally, open };
-}
-
-export function totalsBetween(first: Totals, last: Totals): Totals {
-  // A message counted as lost may arrive after all. `offered` stays negative where messages have moved to another
-  // group, so that a sum over the groups does not count them anew.
-  return {
-    offered: last.offered - first.offered,
-    done: last.done - first.done,
-    failed: Math.max(0, last.failed - first.failed),
-    delays: subtractDelays(last.delays, first.delays),
-  };
-}
-
-export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
-  const totals = all.reduce<Totals>(
-    (sum, { offered, done, failed, delays }) => ({
-      offered: sum.offered + offered,
-      done: sum.done + done,
-      failed: sum.failed + failed,
-      delays: addDelays(sum.delays, delays),
-    }),
-    noTotals,
-  );
-  return { ...totals, waits: ([] as Nanoseconds[]).concat(...all.map(({ waits }) => waits)) };
-}
-
-/** The delays of finished requests or messages, plus the time that each overdue one has waited so far. */
-export function allDelays({ delays, waits }: Outcomes): DelaySamples {
-  return addDelays(delays, collectDelays(waits));
-}
-
-/**
- * The delay, throughput and reliability of a period.
- * @param span the length of the period
- */
-export function computeFigures(
-  outcomes: Outcomes,
-  span: Nanoseconds,
-  overdue = outcomes.waits.length,
-): HeadlineFigures {
-  const { offered, done, failed, waits } = outcomes;
-  const delays = allDelays(outcomes);
-  const { count } = delays.histogram;
-  const msAt = (percent: number): number | null => (count === 0 ? null : delayAt(delays, percent)! / MILLISECOND);
-  const judged = done + failed + overdue;
-  return {
-    delayMeanMs: count === 0 ? null : delays.sum / count / MILLISECOND,
-    delayP50Ms: msAt(50),
-    delayP95Ms: msAt(95),
-    delayP99Ms: msAt(99),
-    throughputPerS: offered + judged + count === 0 || span === 0 ? null : (done * SECOND) / span,
-    reliability: judged > 0 ? done / judged : waits.length > 0 ? 0 : null,
-  };
-}
-
-export function summariseWork(outcomes: Outcomes, span: Nanoseconds): Omit<WorkSummary, 'state'> {
-  const { offered, done, failed, waits } = outcomes;
-  const pending = offered - done - failed - waits.length;
-  return { ...computeFigures(outcomes, span), offered, done, failed, overdue: waits.length, pending };
-}
-
-/** @param span the length of the sliding window so far */
-export function recentFigures(groups: readonly GroupReading[], span: Nanoseconds): RecentFigures {
-  const outcomes = sumOutcomes(groups.map(({ recent }) => recent));
-  const overdue = groups.reduce((sum, { recent }) => sum + recent.overdue, 0);
-  const { done, failed } = outcomes;
-  const offered = Math.max(0, outcomes.offered);
-  const offeredPerS = span === 0 ? 0 : (offered * SECOND) / span;
-  return { ...computeFigures({ ...outcomes, offered }, span, overdue), offered, done, failed, overdue, offeredPerS };
 }
 
 /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */

@@ -48,11 +48,12 @@ export type BadUnits = {
   readonly at: Nanoseconds;
   readonly from: Nanoseconds;
   readonly count: number;
-  readonly hasFailed: boolean;
+  /** `queued`: done within their deadline, but held up by a backlog. */
+  readonly how: 'failed' | 'late' | 'queued';
   readonly hasHung: boolean;
 };
 
-export function withBad(score: Score, { at, from, count, hasFailed, hasHung }: BadUnits): Score {
+export function withBad(score: Score, { at, from, count, how, hasHung }: BadUnits): Score {
   const before = score.stretch ?? { from, until: from, firstAt: at, lastAt: at, all: 0, bad: 0, failed: 0, late: 0 };
   const stretch = {
     from: before.from,
@@ -61,8 +62,8 @@ export function withBad(score: Score, { at, from, count, hasFailed, hasHung }: B
     lastAt: Math.max(before.lastAt, at),
     all: before.all + count,
     bad: before.bad + count,
-    failed: before.failed + (hasFailed ? count : 0),
-    late: before.late + (hasFailed ? 0 : count),
+    failed: before.failed + (how === 'failed' ? count : 0),
+    late: before.late + (how === 'late' ? count : 0),
   };
   // A hang fills the score at once, because closed-loop clients never have ALARM units pending.
   const points = hasHung ? FULL : Math.min(FULL, score.points + BAD * count);
@@ -85,7 +86,7 @@ export function withGood(score: Score, end: Nanoseconds, count: number): Score {
 export function withSilence(score: Score, since: Nanoseconds | null, to: Nanoseconds): Score {
   const { stretch, outage, silence } = score;
   if (!stretch || (outage && outage.to !== null)) return score;
-  const from = Math.max(since ?? 0, stretch.from);
+  const from = Math.max((since ?? -1) + 1, stretch.from);
   return to - from > silence.to - silence.from ? { ...score, silence: { from, to } } : score;
 }
 

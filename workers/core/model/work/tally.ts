@@ -23,11 +23,12 @@ import {
 export type Totals = {
   readonly offered: number;
   readonly done: number;
+  readonly late: number;
   readonly failed: number;
   readonly delays: DelaySamples;
 };
 
-export const noTotals: Totals = { offered: 0, done: 0, failed: 0, delays: noDelays };
+export const noTotals: Totals = { offered: 0, done: 0, late: 0, failed: 0, delays: noDelays };
 
 export type Tally = Totals & {
   readonly history: Readonly<History>;
@@ -45,6 +46,14 @@ export type Tally = Totals & {
 /** The sliding window is divided into this many time slots, and advances one slot at a time. */
 export const SLOTS = 10;
 
+/**
+ * The start of the sliding window that ends at `time`. The start moves in steps, so the window has 90% to 100% of its
+ * nominal length.
+ */
+export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds {
+  return (Math.max(0, Math.ceil((time * SLOTS) / window) - SLOTS) * window) / SLOTS;
+}
+
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
   return copyTally({
@@ -60,9 +69,9 @@ export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
 
 /** Copies field by field, so that all tallies have one hidden class. */
 export function copyTally(tally: Tally): Tally {
-  const { offered, done, failed, delays, pauseMax, lastPacketAt, slots, offeredIn, failedIn } = tally;
+  const { offered, done, late, failed, delays, pauseMax, lastPacketAt, slots, offeredIn, failedIn } = tally;
   const history = copyHistory(tally.history);
-  return { offered, done, failed, delays, history, pauseMax, lastPacketAt, slots, offeredIn, failedIn };
+  return { offered, done, late, failed, delays, history, pauseMax, lastPacketAt, slots, offeredIn, failedIn };
 }
 
 /**
@@ -108,7 +117,7 @@ export class TallyDraft {
   complete(units: Units, planned: Nanoseconds): void {
     const { tally } = this;
     tally.pauseMax = Math.max(tally.pauseMax, this.#now - (tally.history.lastDoneAt ?? this.#now));
-    this.#countDone(units.since - planned);
+    this.#countDone(units.since - planned, this.isOverdue(units));
     recordEnd(tally.history, units, 1, 'done', this.#now);
   }
 
@@ -141,10 +150,12 @@ export class TallyDraft {
    * Undoes the failure of `count` messages that were counted as lost but have turned up. If `isDone` they count as
    * completed; otherwise they are removed from this group's counts, because other groups track them from now on.
    */
-  revive({ since }: Units, count: number, isDone: boolean): void {
+  revive(units: Units, count: number, isDone: boolean): void {
+    const { since } = units;
+    const isLate = isDone && this.isOverdue(units);
     this.#countFailed(since, -count);
-    recount(this.tally.history, since, -count, isDone ? count : 0);
-    if (isDone) this.#countDone(since);
+    recount(this.tally.history, since, -count, isLate ? count : 0);
+    if (isDone) this.#countDone(since, isLate);
     else this.#countOffered(since, -count);
   }
 
@@ -158,17 +169,20 @@ export class TallyDraft {
     tally.offered++;
     if (delay === null) tally.failed++;
     else {
-      this.#countDone(this.#now - delay);
+      this.#countDone(this.#now - delay, false);
       tally.lastPacketAt = this.#now;
     }
   }
 
   #beginSlot(): void {
-    const { slots, offered, done, failed, delays } = this.tally;
+    const { slots, offered, done, late, failed, delays } = this.tally;
     // A slot holds its last instant and not its first: a window with both ends would count periodic work once too often.
     const slot = Math.ceil((this.#now * SLOTS) / this.#window) - 1;
     if (slots.at(-1)?.slot === slot) return;
-    this.tally.slots = [...slots.filter((each) => each.slot >= slot - SLOTS), { slot, offered, done, failed, delays }];
+    this.tally.slots = [
+      ...slots.filter((each) => each.slot >= slot - SLOTS),
+      { slot, offered, done, late, failed, delays },
+    ];
   }
 
   #countOffered(since: Nanoseconds, count: number): void {
@@ -181,8 +195,9 @@ export class TallyDraft {
     this.tally.failedIn = this.#added(this.tally.failedIn, since, count);
   }
 
-  #countDone(since: Nanoseconds): void {
+  #countDone(since: Nanoseconds, isLate: boolean): void {
     this.tally.done++;
+    if (isLate) this.tally.late++;
     this.tally.delays = withDelay(this.tally.delays, this.#now - since);
   }
 

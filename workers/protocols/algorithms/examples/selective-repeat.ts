@@ -56,10 +56,12 @@ export default defineProtocol<State, Message>({
     transmit(self, Number(timer));
     return state;
   },
-  table({ first, base, next, ahead }) {
+  table({ first, base, next, ahead, delivered }) {
     const sent = Array.from({ length: Math.max(0, next - base) }, (_packet, at) => base + at);
     const unacknowledged = sent.filter((number) => !ahead.includes(number));
-    return next > first ? { acknowledged: base, unacknowledged } : { expects: base, buffered: ahead };
+    if (next > first) return { acknowledged: base, unacknowledged };
+    const buffered = ahead.filter((number) => !delivered.includes(number));
+    return { expects: base, buffered, delivered: delivered.slice(-5) };
   },
   invariants: {
     'packets are delivered in order, each once': (states) =>
@@ -84,6 +86,7 @@ export default defineProtocol<State, Message>({
     acknowledged: { en: 'acknowledged below', zh: '此前均已确认' },
     unacknowledged: { en: 'unacknowledged', zh: '未确认' },
     expects: { en: 'expects', zh: '期待' },
+    delivered: { en: 'last delivered', zh: '最近交付' },
     buffered: { en: 'buffered', zh: '已缓存' },
     buffers: {
       en: '{node} still lacks packet {base}, and buffers {number}.',

@@ -1,7 +1,7 @@
 /** Headlines (live metrics) for protocols whose notes mark when each unit of work begins and ends, and metrics. */
 import { keysOfReaders, readNote, type NoteReaders } from './notes.ts';
 import type { NoteArgs } from '../../../core/model/event.ts';
-import type { Headline, Observed } from '../../../core/model/headline.ts';
+import type { Headline, HeadlineFigures, Observed } from '../../../core/model/headline.ts';
 import type { Metric, Trigger } from '../../../core/model/invariant.ts';
 import { isNote } from '../../../core/model/note.ts';
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
@@ -10,14 +10,8 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { delayAt, type DelaySamples } from '../../../core/model/work/delays.ts';
-import {
-  allDelays,
-  recentFigures,
-  type HeadlineFigures,
-  sumOutcomes,
-  type AccountReading,
-  type Outcomes,
-} from '../../../core/model/work/reading.ts';
+import { allDelays, measureWork, sumOutcomes, type Outcomes } from '../../../core/model/work/measure.ts';
+import type { AccountReading } from '../../../core/model/work/reading.ts';
 import { joinNames } from '../../../core/util/names.ts';
 
 type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
@@ -95,7 +89,10 @@ export function delayPercentileMetric(name: MetricName, percent: number): Metric
   return delayMetric(name, (delays) => delayAt(delays, percent)!);
 }
 
-/** A figure of the sliding window, as the strip shows it. Rates are left out: they need the window's length. */
+/** A figure of the sliding window. */
 export function recentMetric(name: MetricName, read: (figures: HeadlineFigures) => number | null): Metric<null> {
-  return workMetric(name, (_outcomes, { groups }) => read(recentFigures(groups, 0)));
+  return workMetric(name, (_outcomes, account) => {
+    const groups = account.groups.map(({ recent }) => recent);
+    return read(measureWork(groups, account.recent));
+  });
 }

@@ -1,9 +1,10 @@
-/** The latency of a slow request that never queues, computed from the service times in the scenario. */
+/** The latency of a request that never queues, computed from the service times in the scenario. */
+import type { Statistic } from '../../../core/model/headline.ts';
 import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { keyOf } from '../../shared/folds/headline.ts';
-import { timeAtShare } from '../../shared/measured-times.ts';
+import { meanOfPercentiles, timeAtShare } from '../../shared/measured-times.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
 import { slowVariate } from '../../shared/variates.ts';
 import { groupOfCall, isAsync, listSteps } from './endpoints.ts';
@@ -16,14 +17,20 @@ function slowWork({ distribution, shape }: Config, { work = 0, percentiles = [] 
   return percentiles.length > 0 ? timeAtShare(percentiles, 0.99) : slowVariate(distribution, work, shape);
 }
 
-/** Each step's 99th percentile and the round trips, summed along the calls that are awaited. */
+function meanWork(_config: Config, { work = 0, percentiles = [] }: Step): Nanoseconds {
+  return percentiles.length > 0 ? meanOfPercentiles(percentiles) : work;
+}
+
+/** Each step's work and the round trips, summed along the calls that are awaited. */
 class UnloadedTimes {
   readonly #configs: ReadonlyMap<NodeId, Config>;
   readonly #links = new Map<string, Scenario['topology']['links'][number]>();
   readonly #longestRoundTrip: Nanoseconds;
   readonly #known = new Map<string, Nanoseconds>();
+  readonly #workOf: typeof slowWork;
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, statistic: Statistic) {
+    this.#workOf = statistic === 'mean' ? meanWork : slowWork;
     this.#configs = configsOf(scenario, 'service', serviceSettings);
     for (const link of scenario.topology.links) this.#links.set(keyOf(...link.ends.toSorted()), link);
     this.#longestRoundTrip = longestRoundTrip(scenario);
@@ -61,7 +68,9 @@ class UnloadedTimes {
       const { otherwise = place } = call;
       return this.#ofCall(node, call) + (otherwise > place ? withFallback(otherwise) : 0);
     };
-    return (config.clients.includes(node) ? 0 : slowWork(config, step)) + longest((step.calls ?? []).map(withFallback));
+    return (
+      (config.clients.includes(node) ? 0 : this.#workOf(config, step)) + longest((step.calls ?? []).map(withFallback))
+    );
   }
 
   #ofCall(from: NodeId, { nodes, endpoint = '' }: Pick<Target, 'nodes' | 'endpoint'>): Nanoseconds {
@@ -81,8 +90,9 @@ class UnloadedTimes {
 const known = new WeakMap<Scenario, Map<string, Nanoseconds>>();
 
 /** @param group a part, an endpoint or an async callee; any other name means the slowest consumer */
-export function unloadedTime(scenario: Scenario, group: string): Nanoseconds {
+export function unloadedTime(scenario: Scenario, group: string, statistic: Statistic = 'p99'): Nanoseconds {
   const times = known.get(scenario) ?? known.set(scenario, new Map()).get(scenario)!;
-  if (!times.has(group)) times.set(group, Math.round(new UnloadedTimes(scenario).ofGroup(group)));
-  return times.get(group)!;
+  const key = keyOf(group, statistic);
+  if (!times.has(key)) times.set(key, Math.round(new UnloadedTimes(scenario, statistic).ofGroup(group)));
+  return times.get(key)!;
 }

@@ -1,7 +1,7 @@
 /** The latency percentiles. They come from the live metrics' account, so the chart and the strip show the same p99. */
 import type { ChartFold } from '../../../../core/model/presentation/chart.ts';
 import { delayAt } from '../../../../core/model/work/delays.ts';
-import { allDelays, sumOutcomes } from '../../../../core/model/work/reading.ts';
+import { allDelays, sumOutcomes } from '../../../../core/model/work/measure.ts';
 
 const PERCENTS = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99];
 

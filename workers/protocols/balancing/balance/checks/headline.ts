@@ -1,5 +1,5 @@
 /** The live metrics time a request from its arrival at the client to the answer, including all queues and retries. */
-import type { Observed } from '../../../../core/model/headline.ts';
+import type { Observed, Statistic } from '../../../../core/model/headline.ts';
 import { longestRoundTrip, type Scenario } from '../../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -12,15 +12,16 @@ import type { Message } from '../state.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
 import { forEachLostWithServer, waitsForEver } from './metrics.ts';
 
-/** The latency without queueing: a slow request on the slowest server, plus the round trips on both legs. */
-function unloadedTime(scenario: Scenario): Nanoseconds {
+/** The latency without queueing: a request on the slowest server, plus the round trips on both legs. */
+function unloadedTime(scenario: Scenario, _group: string, statistic: Statistic): Nanoseconds {
   const [config] = configsOf(scenario, 'balance', balanceSettings).values();
   if (!config) return 0;
   const traced = config.trace.map((entry) => (typeof entry === 'object' ? (entry.work ?? 0) : 0));
   const speeds = config.speeds.filter((speed) => speed > 0);
   const drawn = slowVariate(config.service, config.serviceMean, config.serviceShape);
-  const longest = traced.reduce((most, work) => Math.max(most, work), drawn);
-  return Math.round(longest / Math.min(1, ...speeds)) + 2 * longestRoundTrip(scenario);
+  const slow = traced.reduce((most, work) => Math.max(most, work), drawn);
+  const mean = traced.reduce((sum, work) => sum + work / traced.length, 0) || config.serviceMean;
+  return Math.round((statistic === 'mean' ? mean : slow) / Math.min(1, ...speeds)) + 2 * longestRoundTrip(scenario);
 }
 
 /**

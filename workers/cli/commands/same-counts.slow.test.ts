@@ -1,0 +1,90 @@
+// Every command, and the page, gives the same counts for the same group and period.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { readWork, runBoth } from '../../analysis/answer/two-runs.ts';
+import { findEffect } from '../../analysis/runs/effect/effect.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { WorkSummary } from '../../core/model/headline.ts';
+import { KeyframeStore } from '../../core/tape/keyframes.ts';
+import { reportLive } from '../../core/tape/live-report.ts';
+import { Tape } from '../../core/tape/tape.ts';
+import { faultySystems } from '../../dev/testing/faulty-systems.ts';
+import { finish } from '../../dev/testing/small.ts';
+import { readShort } from '../../io/scenarios/short/yaml.ts';
+import { registry } from '../../protocols/registry.ts';
+import { say, temporaryFile } from '../testing/terminal.ts';
+
+async function ask(command: string, system: object, ...options: string[]) {
+  return JSON.parse(
+    (await say([command, temporaryFile('system.yaml', JSON.stringify(system)), '--json', ...options])).out,
+  );
+}
+
+function setupOf(system: object) {
+  const { scenario } = readShort(JSON.stringify(system), registry);
+  return { scenario, registry, seed: scenario.seed, interventions: scenario.interventions };
+}
+
+function reportOnPage(tape: Tape, time: number) {
+  return finish(reportLive(tape, finish(tape.kernelAt(finish(tape.locate(time)) + 1))!, time));
+}
+
+const countsOf = ({ offered, failed, late, overdue }: WorkSummary) => ({ offered, failed, late: late + overdue });
+
+const systems = fc.sample(faultySystems, 10);
+
+test.each(systems)('run, an answer and the page count the work of each group alike: system %#', async (system) => {
+  const { groups } = await ask('run', system);
+  const setup = setupOf(system);
+  const kernels = [new Kernel({ ...setup, interventions: [] }), new Kernel(setup)] as const;
+  const runs = finish(runBoth(kernels, { time: 0, done: 0, order: 0 }, { facts: [], figures: [] }, Infinity));
+  const { findings } = findEffect(...readWork(runs));
+  const onPage = reportOnPage(Tape.start(setup, new KeyframeStore()), runs.until).groups;
+  expect(onPage.map(({ name }) => name)).toEqual(Object.keys(groups));
+  for (const group of onPage) {
+    expect(countsOf(group)).toEqual(countsOf(groups[group.name]));
+    expect(findings.find((each) => each.group.name === group.name)!.with).toMatchObject(countsOf(group));
+  }
+});
+
+test.each(systems)('the strip counts what has ended since its period began: system %#', (system) => {
+  const tape = Tape.start(setupOf(system), new KeyframeStore());
+  finish(tape.locate(10e9));
+  for (const time of [2.77e9, 3.93e9, 5.61e9]) {
+    const now = reportOnPage(tape, time).headline;
+    const before = reportOnPage(tape, now.recent.period.from - 1).headline;
+    for (const count of ['done', 'late', 'failed'] as const) expect(now.recent[count]).toBe(now[count] - before[count]);
+  }
+});
+
+// With workers to spare, only the requests of the failure's period are harmed, so the whole run has the same counts.
+test('run counts the harm of a weak spot as its row does', async () => {
+  const cases = fc.record({
+    fault: fc.constantFrom('crash', 'pause'),
+    work: fc.integer({ min: 5, max: 150 }),
+    rate: fc.integer({ min: 8, max: 20 }),
+  });
+  const property = fc.asyncProperty(cases, async ({ fault, work, rate }) => {
+    const users = { is: 'clients', rate: `${rate}/s`, calls: 'api', timeout: '30s' };
+    const parts = { users, api: { is: 'service', work: `${work}ms`, workers: 200 } };
+    const { spots, baseline } = await ask('weak-spots', { parts }, '--faults', fault, '--for', '8s');
+    const events = [{ at: `${baseline.fromMs}ms`, [fault]: 'api', for: '8s' }];
+    const { headline, outages } = await ask('run', { parts, events, until: `${spots[0].untilMs}ms` });
+    expect(spots[0].findings[0].with).toMatchObject({ failed: headline.failed, late: headline.late });
+    expect(outages).toHaveLength(1);
+  });
+  await fc.assert(property, { numRuns: 6, endOnFailure: true });
+});
+
+test('a weak spot and its fix speak of the same group', async () => {
+  const clients = (rate: string, calls: string) => ({ is: 'clients', rate, calls, timeout: '1s' });
+  const parts = {
+    visitors: clients('30/s', 'site'),
+    buyers: clients('10/s', 'checkout'),
+    site: { is: 'service' },
+    checkout: { is: 'service', count: 2 },
+  };
+  const file = temporaryFile('shop.yaml', JSON.stringify({ parts, accept: ['site'] }));
+  const { out } = await say(['weak-spots', file, '--faults', 'crash', '--fixes']);
+  expect(out).toMatch(/: (\d+%) of requests from buyers fail.*Fix: [^\n]*: \1 → 0% of requests from buyers/s);
+});

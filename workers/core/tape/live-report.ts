@@ -1,0 +1,55 @@
+/** The live metrics at the playhead. An outage is known only some time after it began, so the tape's end supplies them. */
+import type { PeriodStart } from '../kernel/folds.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { MeasuredWork, RunOutage, WorkReport } from '../model/headline.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import { joinOutages } from '../model/work/outages.ts';
+import { covers, lastChange, stateAt } from '../model/work/state.ts';
+import type { Pausable, Tape } from './tape.ts';
+
+/** A period that is cut short gives a rate once this many units have ended in it. */
+const RATE_UNITS_MIN = 10;
+
+/** A period keeps its start for a whole window of playback, and finding the world there takes a replay. */
+const starts = new WeakMap<Tape, PeriodStart>();
+
+function* findStart(tape: Tape, from: Nanoseconds) {
+  if (starts.get(tape)?.from !== from) {
+    const kernel = yield* tape.kernelAt((yield* tape.locate(from - 1)) + 1);
+    starts.set(tape, { from, world: kernel!.world });
+  }
+  return starts.get(tape);
+}
+
+/** An outage of the whole run, with the counts of an earlier report. */
+function outageSoFar({ from, to, cause, groups }: RunOutage, { headline, outages }: WorkReport): RunOutage {
+  const begun = { from, to: to !== null && to <= headline.time ? to : null, cause };
+  const known = outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
+  return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups }, ...known]), ...begun };
+}
+
+/** In a short period, a gap between two answers is not yet a rate of 0, unless it begins a stall. */
+function withSoundRate(work: MeasuredWork, isStall: boolean): MeasuredWork {
+  if (isStall && work.done === 0) return { ...work, throughputPerS: 0 };
+  return work.done + work.failed < RATE_UNITS_MIN ? { ...work, throughputPerS: null } : work;
+}
+
+/** The recent figures never reach back across the start or the end of an outage, so they mix no good times with bad. */
+export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseconds): Pausable<WorkReport> {
+  const plain = folds.report(world, time)!;
+  // A finite job has a result, and no outages.
+  if (folds.subject.resultMetrics) return { ...plain, outages: [] };
+  const { head } = tape;
+  const { outages, periods, ownPeriods } = head.folds.report(head.world, Math.max(time, head.readingTime()))!;
+  const begun = outages.filter(({ from }) => from <= time);
+  const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, plain)) };
+  // Without a leader, the stall begins after the answers that were still under way.
+  const isBlocked = plain.lacking !== null && stateAt(ownPeriods, plain.headline).state === 'stalled';
+  const silentFrom = isBlocked ? (plain.headline.lastDoneAt ?? -1) + 1 : 0;
+  const from = Math.max(lastChange(ownPeriods, time), Math.min(silentFrom, time));
+  if (from <= plain.headline.recent.period.from) return { ...plain, ...hindsight };
+  const report = folds.report(world, time, yield* findStart(tape, from))!;
+  const isStall = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
+  const recent = withSoundRate(report.headline.recent, isStall);
+  return { ...report, ...hindsight, headline: { ...report.headline, recent } };
+}
