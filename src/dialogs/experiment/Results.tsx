@@ -11,7 +11,7 @@ import {
   type Point,
 } from '../../../workers/analysis/sweep/report/points.ts';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
-import { useText, type Translate } from '../../base/i18n/text.ts';
+import { useLanguage, useText, type Translate } from '../../base/i18n/text.ts';
 import { download } from '../../base/ui/download.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Curves } from './Curves.tsx';
@@ -54,6 +54,7 @@ function cautionsOf(points: readonly Point[], metric: string, text: Translate): 
 
 /** The curves, the table and the files of an experiment. */
 export function Results({ experiment, open, scrollsIntoView = false }: Props): ReactNode {
+  const language = useLanguage();
   const text = useText();
   const { scenario, plan, runs } = experiment;
   const [metric, setMetric] = useState('delayP99Ms');
@@ -77,7 +78,7 @@ export function Results({ experiment, open, scrollsIntoView = false }: Props): R
   return (
     <section ref={section} className="experimentresults" aria-label={text('experiment.results')}>
       <p className="experimentfinding">
-        {experiment.limit ? describeLimit(experiment.limit, titles.x, text) : null}
+        {experiment.limit ? describeLimit(experiment.limit, titles.x, text, language) : null}
         {experiment.isSearch ? experiment.isRunning && text('experiment.limit.searching') : findingOf(chart, text)}
       </p>
       <div className="experimenttools">

@@ -1,5 +1,6 @@
 import { KEEPS_UP } from '../../../workers/analysis/sweep/report/limit.ts';
 import { spreadOf } from '../../../workers/analysis/sweep/report/points.ts';
+import { explainLimit } from '../../../workers/analysis/sweep/report/prediction-text.ts';
 import { parseExpectation } from '../../../workers/core/model/expectation.ts';
 import type { Limit } from '../../../workers/service/contract.ts';
 import type { Translate } from '../../base/i18n/text.ts';
@@ -32,11 +33,8 @@ function wordExpectation(expectation: string): string {
   return name ? expectation.replace(name, () => metricName(name)) : expectation;
 }
 
-export function describeLimit(
-  { isHighest, label, throughputPerS, requestsPerS, beyond, band, startsCold }: Limit,
-  setting: string,
-  text: Translate,
-): string {
+export function describeLimit(found: Limit, setting: string, text: Translate, language: 'en' | 'zh'): string {
+  const { isHighest, label, throughputPerS, requestsPerS, beyond, band } = found;
   const holds = beyond === null ? 'everywhere' : isHighest ? 'up-to' : 'down-to';
   const missed = beyond?.missed.filter((each) => each !== KEEPS_UP).map(wordExpectation) ?? [];
   const edge = (limit: Limit): string =>
@@ -49,8 +47,8 @@ export function describeLimit(
           rate: figure(throughputPerS),
         })
       : text('experiment.limit.handles', { rate: figure(requestsPerS) }),
-    beyond?.bottleneck && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
-    startsCold === false && text('experiment.limit.cold'),
+    beyond?.bottleneck && !beyond.cause && text('experiment.limit.bottleneck', { part: beyond.bottleneck }),
+    ...explainLimit(found, language),
     missed.length > 0 && text('experiment.limit.missed', { missed: missed.join(', ') }),
     band && text('experiment.limit.band', { fewest: edge(band.fewest), twice: edge(band.twice) }),
   ];

@@ -37,7 +37,6 @@ export const texts = {
   'experiment.limit.nowhere': '{setting}: the expectations hold at no value that was tried.',
   'experiment.limit.missed': 'Beyond that it misses {missed}.',
   'experiment.limit.bottleneck': 'The limit is {part}.',
-  'experiment.limit.cold': 'It could not start cold at that load: raise the load gradually.',
   'experiment.limit.band':
     'This rests on assumed numbers of workers: the limit is about {fewest} with the fewest that the recording allows, and about {twice} with twice the assumed.',
   'experiment.limit.searching': 'Searching for the limit…',

@@ -34,8 +34,7 @@ export const texts = {
   'experiment.limit.everywhere': '{setting}：试过的值都满足条件，一直到 {value}（每秒 {rate} 个请求）。',
   'experiment.limit.nowhere': '{setting}：试过的值都不满足条件。',
   'experiment.limit.missed': '超出之后无法满足：{missed}。',
-  'experiment.limit.bottleneck': '最先撑不住的是 {part}。',
-  'experiment.limit.cold': '冷启动时扛不住这个负载，需要逐步放量。',
+  'experiment.limit.bottleneck': '瓶颈是 {part}。',
   'experiment.limit.band':
     '这个结果依赖假设的线程数：取记录允许的最少线程数时，上限约为 {fewest}；取假设值的两倍时，约为 {twice}。',
   'experiment.limit.searching': '正在查找极限值…',

@@ -2,7 +2,7 @@
 import type { SweepMethod } from '../../core/contract/sweep.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { Saturation } from '../../core/model/presentation/system.ts';
+import { BUSY, type Saturation } from '../../core/model/presentation/system.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isGrowing } from '../../core/model/work/queue.ts';
@@ -21,8 +21,6 @@ const SETTLING = 10 * SECOND;
 const HOPELESS = 0.1;
 /** A run is not extended beyond this many events. */
 const EVENTS_MAX = 1_000_000;
-/** At or above this utilisation, a part must itself receive `REQUESTS` requests, however small its share. */
-const BUSY = 0.7;
 /** A run is checked each time its length has grown by this factor. */
 const GROWTH = 1.1;
 
@@ -72,6 +70,7 @@ function hasSeenEnough(
   isPilot = false,
 ): boolean {
   if (isPilot) return offered >= PILOT.requests || events >= PILOT.events;
+  // A busy part must itself receive `REQUESTS` requests, however small its share.
   const seen = parts.filter(({ utilisationMax }) => utilisationMax >= BUSY).map((part) => part.done + part.failed);
   return (Math.min(offered, ...seen) >= REQUESTS && saturations.every(isMeasured)) || events >= EVENTS_MAX;
 }

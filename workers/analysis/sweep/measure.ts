@@ -152,13 +152,14 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],
   );
   const report = kernel.folds.report(kernel.world, measuredAt(kernel, end))!;
-  const bottleneck = kernel.folds.system(kernel.world, 'whole', report)?.bottleneck?.name;
+  const { bottleneck, cause, limit, warning } = kernel.folds.system(kernel.world, 'whole', report) ?? {};
   const missed = judged.filter(({ met }) => !met).map(({ text }) => text);
   if (missed.length === 0 && method.start && expectsUsual(scenario)) missed.push(...listUnserved(kernel));
   const steady = isSteady(measured.map(({ delays }) => ({ count: delays.histogram.count, sum: delays.sum })));
   return {
-    ...(capacity && { capacity: { ...capacity, isWarmed } }),
-    ...(bottleneck !== undefined && { bottleneck }),
+    ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
+    ...(bottleneck && { bottleneck: bottleneck.name }),
+    ...(cause && warning && { cause: warning.text }),
     ...(recorder && { work: recorder.read(measuredAt(kernel, end)) }),
     metrics: {
       ...readAsked(kernel, measuredAt(kernel, end), method),

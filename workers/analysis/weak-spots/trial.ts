@@ -3,7 +3,7 @@ import type { Finding } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
-import { shareFields } from '../../core/model/headline.ts';
+import { shareFields, type RunOutage, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
@@ -15,8 +15,9 @@ import { outagesSince, recoveredAt, sumOutages } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
-import { CauseFinder } from './system/cause.ts';
+import { explainHarm } from './system/cause.ts';
 import { isUpdating, withSpareNodes } from './system/faults.ts';
+import { observe } from './system/observation.ts';
 
 /** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
 const CALM = 2 * SECOND;
@@ -43,6 +44,14 @@ function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: N
 
 const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;
 
+/** A long deadline keeps a trial going after it has recovered. An outage that begins then is not due to the failure. */
+function untilCalm(report: WorkReport, repair: Nanoseconds): WorkReport {
+  const isAfterCalm = ({ from }: RunOutage, at: number): boolean =>
+    from > CALM + Math.max(repair, report.outages[at - 1]?.to ?? 0);
+  const first = report.outages.findIndex(isAfterCalm);
+  return first < 0 ? report : { ...report, outages: report.outages.slice(0, first) };
+}
+
 /** @param kernel paused one deadline after the repair */
 function awaitRecovery(
   kernel: Kernel,
@@ -56,7 +65,7 @@ function awaitRecovery(
   let [backlogMax, disturbedUntil] = [0, repair];
   for (let waited = roundUp(deadline, DURATION_STEP); ; waited = roundUp(waited + 1, SECOND)) {
     const until = repair + waited;
-    const report = runUntil(kernel, until);
+    const report = untilCalm(runUntil(kernel, until), updated ? until : repair);
     const outages = outagesSince(report, from);
     const wellSince = recoveredAt(kernel, report, repair);
     // A later step of a rolling update may do the harm that its first step did not.
@@ -94,16 +103,18 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const { unit, fromMs, forMs, delayP99Ms: usualP99Ms } = terms.baseline;
   const period = { from: fromMs * MILLISECOND, to: (fromMs + forMs) * MILLISECOND };
   const kernel = forkSettled(trial.updated ? withSpareNodes(subject, trial.updated) : subject, trial, period.from);
-  const causes = new CauseFinder(kernel, trial.failure, period);
-  const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline, () => causes.noteRepair());
+  const observations = [observe(kernel, period.from)];
+  const atRepair = () => observations.push(observe(kernel, period.to));
+  const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline, atRepair);
   const { until, outages, recovery } = awaitRecovery(kernel, period, terms, trial);
   const findings = unit === 'time' ? [] : findEffect(terms.work, recorder.read(until)).findings;
   const harms = findings.filter(({ size }) => size > 0);
   const isFelt = harms.some(({ group }) => group.kind !== 'background');
   const outageShare = sumOutages(outages, period.from, period.to) / (period.to - period.from);
   const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
-  const isLasting = (recovery ?? Infinity) > period.to - period.from;
-  const cause = causes.find([...harms, ...findings.filter((finding) => costOf(finding) > 0)], isLasting ? until : null);
+  if ((recovery ?? Infinity) > period.to - period.from) observations.push(observe(kernel, until));
+  const costly = findings.filter((finding) => costOf(finding) > 0);
+  const cause = explainHarm(trial.failure, [...harms, ...costly], observations, kernel.worldView);
   return {
     ...trial.failure,
     cause,

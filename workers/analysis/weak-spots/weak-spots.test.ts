@@ -105,7 +105,10 @@ parts:
   bots: { is: clients, rate: 2/s, calls: lb/export, timeout: 60s }
   lb: { is: balancer, calls: app }
   app: { is: service, count: 3, endpoints: { page: [{ work: 20ms }], export: [{ work: 2500ms }] }, distribution: constant }`;
-  expect(search(mixed, 'crash').baseline.outage).toBeNull();
+  const { baseline, spot } = search(mixed, 'crash');
+  expect(baseline.outage).toBeNull();
+  // The first export after the repair takes 2.5 s. The late requests come 11 s after it, as without the crash.
+  expect(spot('lb').recoversAfterMs).toBeLessThan(5000);
 });
 
 test('a violated invariant is reported, and ranks first', () => {

@@ -1,5 +1,6 @@
 /** Sweeps: runs of one scenario over the values of one or two settings, and over seeds. */
 import type { HeadlineUnit } from '../model/headline.ts';
+import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { Prediction } from '../model/prediction.ts';
 import type { Parameter } from '../model/scenario.ts';
 import type { Nanoseconds } from '../model/time.ts';
@@ -73,8 +74,9 @@ export type Measurement = {
   readonly missed?: readonly string[];
   /** What the run has left unchecked, in English sentences. */
   readonly gaps?: readonly string[];
-  /** For a system of services: the component at which requests failed or were held up most. */
+  /** For a system of services: the place of its cause, or else its limit; and the cause in words. */
   readonly bottleneck?: string;
+  readonly cause?: InEachLanguage;
   /** In a search for capacity: the busiest component's load as a fraction of its capacity, and the run's end. */
   readonly capacity?: {
     readonly load: number;
@@ -82,7 +84,9 @@ export type Measurement = {
     readonly unit: HeadlineUnit;
     /** That component, if the load was steady and the run chose its length. */
     readonly busiest?: string;
-    /** A queue was longer than chance explains. */
+    /** What saturates first. */
+    readonly limit?: string;
+    /** A queue was growing. */
     readonly isBehind?: boolean;
     /** Caches were filled, or autoscalers set to their maximum. */
     readonly isWarmed?: boolean;
@@ -101,7 +105,7 @@ export type SweepRun = Measurement & { readonly point: number; readonly seed: nu
 /**
  * The result of searching for the highest or lowest value of a setting at which the scenario's assertions still hold.
  * `value` is that limit; null if they hold at no value tried. `beyond` is the nearest failing value, with the failed
- * assertions and the bottleneck there.
+ * assertions and the limit there. With a `cause`, `bottleneck` is the place of that instead.
  */
 export type Limit = {
   readonly name: string;
@@ -118,11 +122,13 @@ export type Limit = {
   readonly requestsPerS?: number;
   /** Whether that load also holds from empty caches and the first instances. Absent without a cache or an autoscaler. */
   readonly startsCold?: boolean;
+  readonly isWarmed?: boolean;
   readonly beyond: {
     readonly value: number;
     readonly label: string;
     readonly missed: readonly string[];
     readonly bottleneck: string | null;
+    readonly cause?: InEachLanguage;
   } | null;
   /**
    * An uncertainty range for the limit, if the model's worker counts were guessed from recorded traffic. The limit is

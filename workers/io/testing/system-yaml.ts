@@ -14,10 +14,13 @@ export function runYaml(text: string, keys: readonly string[] = [], set: JsonObj
   );
   const { folds, world } = run.kernel;
   const report = folds.report(world)!;
+  const { cause, limit, bottleneck } = folds.system(world, 'whole', report)!;
   return {
     ...run,
     report,
-    bottleneck: folds.system(world, 'whole', report)!.bottleneck,
+    cause,
+    limit,
+    bottleneck,
     group: (name: string) => report.groups.find((group) => group.name === name)!,
     part: (name: string) => run.parts.find((part) => part.name === name)!,
   };

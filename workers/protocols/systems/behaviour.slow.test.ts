@@ -368,7 +368,7 @@ test('the page’s warning names the part at which the requests fail', () => {
   );
   const { folds, world } = kernel;
   expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject({
-    key: 'service.bottleneck.part.down',
+    key: 'service.cause.part.down',
     args: { part: 'a' },
   });
 });

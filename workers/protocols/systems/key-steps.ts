@@ -43,8 +43,8 @@ export const keySteps: FamilySteps = {
       '连接被拒绝或重置，{node} 的一个请求失败。',
     ),
     'service.fail_overload': say(
-      'A request of {node} fails: a part is overloaded or unavailable.',
-      '有组件过载或不可用，{node} 的一个请求失败。',
+      'A request of {node} fails: a part refuses it or is unavailable.',
+      '有组件拒绝请求或不可用，{node} 的一个请求失败。',
     ),
     'service.fail_error': say('A request of {node} fails with an error.', '{node} 的一个请求出错失败。'),
     'service.return_timeout': say('{node} gives up waiting for {part}.', '{node} 等不到 {part} 的应答，调用超时。'),

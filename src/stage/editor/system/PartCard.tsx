@@ -146,7 +146,7 @@ function Heading(props: Props & { readonly length: number; readonly isBottleneck
       </b>
       {count ? <span> {count}</span> : null}
       <span className="unseen">
-        , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text('system.bottleneck')}, ` : null}
+        , {kindName(kind?.name ?? '')}, {isBottleneck ? `${text(bottleneckWord(props))}, ` : null}
       </span>
     </span>
   );
@@ -200,4 +200,8 @@ export function PartDetails(props: Props): ReactNode {
       </span>
     </>
   );
+}
+
+function bottleneckWord({ measures }: Props) {
+  return measures?.system?.cause ? 'system.cause' : 'system.limit';
 }

@@ -1,13 +1,14 @@
 /** "How much can it take?": the search for the last value of a setting at which the expectations hold. */
 import type { Limit, Measurement, SweepAxis, SweepMethod, SweepRun } from '../../../core/contract/sweep.ts';
 import { predict } from '../../../core/model/prediction.ts';
+import { SATURATED } from '../../../core/model/presentation/system.ts';
 import { objectIn } from '../../../core/model/recorded.ts';
 import type { Parameter, Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { quantityOf, writeQuantity } from '../../../core/model/units.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { BAND_CURVES, findSteadyLoad, isUnlimited, listBandSettings, type BandCurve } from './prediction.ts';
-import { LOAD_MAX, LOAD_MIN, solveForLoad } from './solve.ts';
+import { LOAD_MAX, solveForLoad } from './solve.ts';
 
 export const RELIABILITY_MIN = 0.99;
 export const RELIABLE = `reliability >= ${100 * RELIABILITY_MIN}%`;
@@ -101,7 +102,7 @@ class CurveSearch {
       const { busiest, load = 0 } = run?.capacity ?? {};
       // A run that keeps its length is no shorter as a pilot.
       if (run && isPilot) (busiest ? this.pilots : this.runs).set(value, [run]);
-      const givesWaySooner = run && load < LOAD_MIN && !(keepsUp(run) && meets(run));
+      const givesWaySooner = run && load < SATURATED && !(keepsUp(run) && meets(run));
       return busiest && load > 0 && (isPilot || !givesWaySooner) ? { value, load } : null;
     });
     this.#solved = solved && fit(solved);
@@ -200,7 +201,7 @@ class CurveSearch {
     const { name } = this.#parameter;
     const holds = await this.#judge(first, [seed]);
     if (holds === null) return;
-    const full = this.runs.get(first)?.find(({ capacity }) => capacity && capacity.load >= LOAD_MIN);
+    const full = this.runs.get(first)?.find(({ capacity }) => capacity && capacity.load >= SATURATED);
     if (holds && full && this.#goesByLoad) {
       this.#objections.set(fitted(this.#parameter, first * MARGIN), [full]);
       return;
@@ -249,14 +250,9 @@ function readLimit(parameter: Parameter, objections: RunsByValue, runs: RunsByVa
     label: value === null ? null : labelValue(parameter, value),
     throughputPerS,
     ...(isAnswer && throughputPerS !== null && { requestsPerS: roundRate(throughputPerS) }),
+    ...([...runs.values()].flat().some(({ capacity }) => capacity?.isWarmed) && { isWarmed: true }),
     beyond: next === undefined ? null : readBeyond(parameter, missing, objections, runs),
   };
-}
-
-/** Requests may wait longest at a slow part, while a quick one is nearer to its capacity. */
-function nameLimit(run: Run): string | undefined {
-  const { busiest, load = 0, isBehind } = run.capacity ?? {};
-  return (meets(run) && !isBehind && load >= LOAD_MIN ? busiest : undefined) ?? run.bottleneck;
 }
 
 /** @param missing the values that do not hold, the nearest first */
@@ -271,17 +267,16 @@ function readBeyond(
   const missed = objections
     .get(value)!
     .flatMap((run) => (keepsUp(run) || runs.get(value)?.includes(run) ? missedIn(run) : []));
-  // The bottleneck may show clearly only at a value further beyond the limit.
-  const bottleneck =
-    missing
-      .flatMap((each) => objections.get(each)!)
-      .map(nameLimit)
-      .find(Boolean) ?? null;
+  // The limit may show clearly only at a value further beyond it. Where no value holds, there is only a cause.
+  const failing = missing.flatMap((each) => objections.get(each)!);
+  const [limit] = missing.length < objections.size ? failing.flatMap(({ capacity }) => capacity?.limit ?? []) : [];
+  const { bottleneck = null, cause } = failing.find((run) => run.bottleneck) ?? {};
   return {
     value,
     label: labelValue(parameter, value),
     missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
-    bottleneck,
+    bottleneck: limit ?? bottleneck,
+    ...(!limit && cause && { cause }),
   };
 }
 

@@ -10,7 +10,7 @@ type Language = keyof InEachLanguage;
 
 const wordsIn = (language: Language) => translator<keyof typeof en>({ en, zh }, language);
 
-/** Names the first bottleneck, or states that the recording shows no limit. */
+/** Names the first limit, or states that the recording shows no limit. */
 export function describeKnownLimit({ limit }: Prediction, language: Language): string {
   const text = wordsIn(language);
   if (!limit) return text('limit.none');
@@ -28,6 +28,12 @@ export function introduceNeeds({ requestsPerS }: Prediction, language: Language)
   return wordsIn(language)('need.all', { rate: requestsPerS, s: requestsPerS === 1 ? '' : 's' });
 }
 
-export function describeColdStart({ startsCold }: Limit, language: Language): string[] {
-  return startsCold === false ? [wordsIn(language)('limit.cold')] : [];
+/** Why no value holds, or what goes wrong beyond the last one if nothing saturates; and how the runs' start matters. */
+export function explainLimit({ value, beyond, startsCold, isWarmed }: Limit, language: Language): string[] {
+  const text = wordsIn(language);
+  return [
+    ...(beyond?.cause ? [text('limit.cause', { cause: beyond.cause[language] })] : []),
+    ...(value === null && isWarmed ? [text('limit.warm')] : []),
+    ...(startsCold === false ? [text('limit.cold')] : []),
+  ];
 }

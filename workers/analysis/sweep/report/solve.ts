@@ -1,7 +1,7 @@
 /** Solves for the value of a setting at which the busiest part of a system has about 10% to spare. */
+import { SATURATED } from '../../../core/model/presentation/system.ts';
 
-/** A run measures a load to about 2%, so any load between these bounds is taken. */
-export const LOAD_MIN = 0.86;
+/** A run measures a load to about 2%, so any load from `SATURATED` up to this is taken. */
 export const LOAD_MAX = 0.93;
 const TARGET = 0.9;
 const STEPS_MAX = 5;
@@ -22,7 +22,7 @@ export async function solveForLoad(present: number, measure: MeasureLoad): Promi
     const value = Math.max(last.value / 4, last.value + (TARGET - last.load) / slope);
     const next = await measure(value, false);
     if (!next || next.value === last.value || step === STEPS_MAX) return next?.value ?? value;
-    if (next.load >= LOAD_MIN && next.load <= LOAD_MAX) return next.value;
+    if (next.load >= SATURATED && next.load <= LOAD_MAX) return next.value;
     // Behind a cache the load rises more slowly than the rate. Between close values a secant is mostly noise.
     const [secant, proportional] = [(next.load - last.load) / (next.value - last.value), next.load / next.value];
     slope = Math.min(proportional, Math.max(proportional / 2, secant));

@@ -1,5 +1,7 @@
-/** Sentences on a capacity, and on the bottlenecks and the unknowns of a model that was fitted to a recording. */
+/** Sentences on a capacity, and on the limits and the unknowns of a model that was fitted to a recording. */
 export const texts = {
+  'limit.cause': '{cause}.',
+  'limit.warm': 'Each load was tried with autoscalers at their maximum, and caches full.',
   'limit.cold': 'It could not start cold at that load: raise the load gradually.',
   'limit.none': 'The recording shows no limit, so it does not say how much load the system takes.',
   'limit.first':

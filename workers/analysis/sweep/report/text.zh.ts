@@ -1,6 +1,8 @@
 import type { texts as english } from './text.en.ts';
 
 export const texts: { readonly [key in keyof typeof english]: string } = {
+  'limit.cause': '{cause}。',
+  'limit.warm': '测试每个负载时，自动扩容都已到上限，缓存也已预热。',
   'limit.cold': '冷启动时扛不住这个负载，需要逐步放量。',
   'limit.none': '记录中看不出任何上限，因此无法判断系统能承受多大负载。',
   'limit.first': '在已知的上限中，{what}（{name}={value}）最先饱和：按记录的耗时推算，约在每秒 {rate} 个请求时。',

@@ -5,7 +5,7 @@ import { translator } from '../../../core/model/presentation/language.ts';
 import { withoutSuggestion, type Parameter, type Scenario } from '../../../core/model/scenario.ts';
 import { LimitSearch, roundRate, usualExpectations, type MeasureSeeds } from '../../sweep/report/limit.ts';
 import { pointsOf } from '../../sweep/report/points.ts';
-import { describeColdStart, describeKnownLimit } from '../../sweep/report/prediction-text.ts';
+import { explainLimit, describeKnownLimit } from '../../sweep/report/prediction-text.ts';
 import type { Language } from './sentences.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
@@ -46,7 +46,7 @@ export async function searchCapacity(scenario: Scenario, scale: Parameter, measu
 
 export const formatRate = (perSecond: number): string => formatFigure('', Number(perSecond.toPrecision(3)));
 
-export function describeCapacity({ limit, expect }: Capacity, language: Language): string {
+function describeRate({ limit, expect }: Capacity, language: Language): string {
   const text = translator<keyof typeof en>({ en, zh }, language);
   const { value, throughputPerS, beyond } = limit;
   if (value === null || throughputPerS === null) {
@@ -55,8 +55,13 @@ export function describeCapacity({ limit, expect }: Capacity, language: Language
   const rate = formatRate(roundRate(throughputPerS));
   if (!beyond && limit.prediction?.limit === null) return describeKnownLimit(limit.prediction, language);
   if (!beyond) return text('spots.capacity.at-least', { rate });
-  const answer = beyond.bottleneck
+  return beyond.bottleneck && !beyond.cause
     ? text('spots.capacity.part', { rate, part: beyond.bottleneck })
     : text('spots.capacity', { rate });
-  return [answer, ...describeColdStart(limit, language)].join(language === 'zh' ? '' : ' ');
+}
+
+export function describeCapacity(capacity: Capacity, language: Language): string {
+  return [describeRate(capacity, language), ...explainLimit(capacity.limit, language)].join(
+    language === 'zh' ? '' : ' ',
+  );
 }

@@ -44,6 +44,10 @@ const withApi = (api: string, others = '', users = '') => `parts:
   ${others}`;
 
 const CONSUMER = 'job: { is: service, consumes: bus, calls: db }';
+const POOLS = withApi(
+  'count: { min: 2, max: 6, startup: 1s, period: 1s, stabilisation: 1s }, work: 80ms, pool: 10, calls: db',
+  'db: { is: database, connections: 20 }',
+);
 const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
 describe('the reason', () => {
@@ -54,6 +58,13 @@ describe('the reason', () => {
     ['errors', 'api-1', 'Calls from lb to api-1 get errors; they are not retried at another instance.', SHOP],
     ['crash', 'api-1', 'The other instance of api gets 30 requests a second and serves 20.', NO_SPARE],
     ['burst', 'users', 'api gets 90 requests a second and serves 40.', NO_SPARE],
+    ['burst', 'users', 'db has too few connections for its callers’ pools', POOLS],
+    [
+      'crash',
+      'api',
+      'After the repair, api has no ready instance yet',
+      withApi('restartBackOff: 10s, readyAfter: 20s'),
+    ],
     ['pause', 'db', 'that holds up all workers of api', withApi('blocking: true, calls: db', 'db: database')],
     [
       'crash',
@@ -130,6 +141,10 @@ describe('a fix', () => {
         .map(({ text }) => text)
         .join(),
     ).toContain('Timeout');
+  });
+
+  test('shrinks pools that together exceed the connections of a database', () => {
+    expect(search(POOLS, 'burst').fix('users').fixes[0]!.set).toContain('api.pool=3');
   });
 
   test('enlarges a database whose overload a consumer’s prefetch hides', () => {

@@ -6,7 +6,7 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { tableGet, tableValues } from '../../../core/util/table.ts';
 import { configOf, stateOf } from '../../../protocols/shared/folds/access.ts';
-import { locateBacklog } from '../../../protocols/systems/service/load/bottleneck.ts';
+import { locateBacklog } from '../../../protocols/systems/service/load/cause.ts';
 import {
   takeSnapshot,
   type CallCounts,

@@ -136,7 +136,7 @@ function describeGap(
 ): Clause[] {
   const callee = scene.parts.find(({ name }) => name === place.part);
   if (!callee || !isNeeded) return [];
-  const isRefused = ['down', 'erring'].includes(place.reason);
+  const isRefused = ['down', 'not-ready', 'erring'].includes(place.reason);
   const hasEnded = isRefused || timeout < scene.finding.lateAfterMs * MILLISECOND;
   const isCalled = (node: NodeId): boolean => rateOfCalls(scene.usual, 'calls', ({ to }) => to === node) > 0;
   const instances = isBalancer ? config.servers : callee.nodes;
@@ -159,7 +159,7 @@ function describeCall(place: Place, scene: Scene): Clause[] {
   if (!call) return [{ key: 'reason.waits', slots: { node: place.node } }];
   const { slots, timeout } = call;
   const gap = describeLostRegion(place, scene) ?? describeGap(place, call, scene);
-  if (place.reason === 'down' || place.reason === 'erring') {
+  if (place.reason === 'down' || place.reason === 'not-ready' || place.reason === 'erring') {
     return [{ key: `reason.${place.reason}`, slots, label: place.reason }, ...gap];
   }
   if (timeout === Infinity) return [{ key: 'reason.no-timeout', slots, label: 'no-timeout' }, ...gap];
@@ -192,14 +192,12 @@ function describeTakenOut({ failure, stretch, parts }: Scene): Clause[] {
 function describeEnd(place: Place, scene: Scene): Clause[] {
   const { part, node, reason, via } = place;
   if (reason === 'pool') return [{ key: 'reason.blocked.pool', slots: { part }, label: 'pool' }];
+  if (reason === 'connections') return [{ key: 'reason.connections', slots: { part }, label: 'refusing' }];
+  if (reason === 'none-ready') return [{ key: 'reason.none-ready', slots: { part }, label: 'not-ready' }];
   if (via.length === 0 && scene.finding.group.unit === 'messages') return describeMessages(place, scene);
   if (!configOf(service, scene.worldView, node)) {
     const slots = { part, caller: partName(scene.worldView, via.at(-1) ?? node) };
     return [{ key: findCall(place, scene) ? 'reason.store' : 'reason.publish', slots }];
-  }
-  // A stopping instance refuses requests too, although it has no queue.
-  if (reason === 'refusing' && place.blocked?.what === 'servers') {
-    return describeCall({ ...place, reason: 'down' }, scene);
   }
   return isQueue(place) ? describeQueue(place, scene) : describeCall(place, scene);
 }
@@ -229,8 +227,12 @@ export function describePlace(place: Place, scene: Scene): Clause[] {
   return [...describeEnd(place, scene).toSpliced(1, 0, ...describeTakenOut(scene)), ...spread].slice(0, 3);
 }
 
-/** An overload that goes on after the repair. */
+/** What requests still meet after the repair. */
 export function describeAftermath(place: Place, scene: Scene): Clause[] {
+  const { reason, part, node } = place;
+  if (reason === 'connections' || reason === 'not-ready' || reason === 'none-ready') {
+    return [{ key: `reason.afterwards.${reason}`, slots: { part, node } }];
+  }
   const overload = findOverload(place, { ...scene, failure: { ...scene.failure, target: '' } });
   return overload ? [{ key: 'reason.afterwards', slots: overload.slots }, ...describeRetries(place, scene)] : [];
 }

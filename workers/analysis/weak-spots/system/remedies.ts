@@ -255,6 +255,14 @@ function largerPool(part: Part, factor: number): Remedy | null {
   return pool > 0 ? atEach([part], 'fix.pool', { pool }) : null;
 }
 
+/** Pools that fit into a database's connections, also with all instances of an autoscaler. */
+function smallerPools({ parts }: Design, database: Part): Remedy | null {
+  const callers = callersOf(parts, database);
+  const pool = Math.floor(numberOf(database, 'connections') / callers.flatMap((each) => instancesOf(each)).length);
+  const tooLarge = callers.filter((each) => numberOf(each, 'pool') > pool);
+  return pool > 0 ? atEach(tooLarge, 'fix.pool', { pool }) : null;
+}
+
 function listForOverload(design: Design, part: Part, factor: number, path: readonly Part[]): Combination[] {
   const retrying = path.filter(
     (each) =>
@@ -303,6 +311,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   );
   const retried = atEach(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, { key: 'note.waits' });
   const combinations = [
+    ...path.flatMap((part) => endsOf(design.parts, part, 'calls')).map((callee) => [smallerPools(design, callee)]),
     ...named([owners.at(-1), cause?.path.at(-1)]).flatMap((part) => [
       ...listAt(design, part, isSilent),
       [retried, retried && instances(design, part)],

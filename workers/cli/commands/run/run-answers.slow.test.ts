@@ -250,7 +250,7 @@ test('the text begins with the answer', async () => {
     'Stalled since 5.043 s.',
     expect.stringContaining('Requests: 188 offered, 97 done, 91 failed'),
     'Outage from 5.043 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
-    'Bottleneck: db is down.',
+    'Cause: db is down.',
   ]);
 });
 

@@ -9,6 +9,6 @@ parts:
   billing: { is: service, consumes: orders, workers: 1, work: 200ms, count: { min: 1, max: 4 } }
 until: 5s`;
   const { out } = await say(['run', temporaryFile('system.yaml', system)]);
-  expect(out).toMatch(/Bottleneck: .*billing/);
+  expect(out).toMatch(/Cause: .*billing/);
   expect(out).not.toContain('is down');
 });

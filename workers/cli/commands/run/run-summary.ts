@@ -13,7 +13,7 @@ import {
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../../core/model/invariant.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
-import type { Bottleneck, PartLoad } from '../../../core/model/presentation/system.ts';
+import type { PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isWell } from '../../../core/model/work/state.ts';
@@ -25,7 +25,7 @@ type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 export type RunStory = {
   readonly report: WorkReport;
   readonly subject: HeadlineSubject;
-  readonly bottleneck: Bottleneck | null;
+  readonly system: SystemLoad | null;
   readonly interventions: readonly AddressedIntervention[];
   readonly registry: Registry;
 };
@@ -143,24 +143,10 @@ function outageLine(outage: RunOutage, { interventions, report }: RunStory): str
   return `Outage ${span}${after}: ${told}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 
-function bottleneckLine({ name, instance, kind, reason, failed, utilisation }: Bottleneck): string {
-  const why = {
-    down: 'is down',
-    'was-down': 'was down',
-    paused: 'is paused',
-    'was-paused': 'was paused',
-    unreachable: kind === 'link' ? 'is cut' : 'was slow or impossible to reach',
-    leaderless: 'has no leader with a majority',
-    erring: 'answered with errors',
-    refusing: 'refused requests',
-    waiting: 'kept requests waiting in its queue',
-    pool: 'kept requests waiting for its pool of connections',
-    slow: kind === 'link' ? 'delayed or lost packets' : 'took too long',
-    busy: `is ${Math.round(100 * utilisation)}% busy`,
-  };
-  const harm =
-    failed > 0 && reason !== 'down' ? `, and ${failed} ${failed === 1 ? 'request' : 'requests'} failed there` : '';
-  return `Bottleneck: ${kind === 'link' ? 'the link ' : ''}${instance ?? name} ${why[reason]}${harm}.`;
+function bottleneckLines({ cause, warning }: SystemLoad): readonly string[] {
+  const failed = cause && cause.reason !== 'down' ? cause.failed : 0;
+  const harm = failed > 0 ? `, and ${failed} ${failed === 1 ? 'request' : 'requests'} failed there` : '';
+  return warning ? [`${warning.text.en}${harm}.`] : [];
 }
 
 function expectationLine({ text, value, met }: JudgedExpectation, groups: readonly string[]): string {
@@ -170,7 +156,7 @@ function expectationLine({ text, value, met }: JudgedExpectation, groups: readon
 
 function answerLines(summary: Summary, story: RunStory): readonly string[] {
   const { violations, losses, unknown, expectations, halted, time } = summary;
-  const { report, subject, bottleneck } = story;
+  const { report, subject, system } = story;
   const { unit, resultMetrics } = subject;
   const { headline, groups } = report;
   const outages = resultMetrics ? [] : report.outages;
@@ -192,7 +178,7 @@ function answerLines(summary: Summary, story: RunStory): readonly string[] {
       : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
-    ...(bottleneck ? [bottleneckLine(bottleneck)] : []),
+    ...(system ? bottleneckLines(system) : []),
     ...expectations.map((judged) =>
       expectationLine(
         judged,
@@ -234,7 +220,7 @@ export function summaryText(summary: Summary, story: RunStory): string {
     ),
     ['drops', entriesText(Object.entries(summary.drops))],
     ['headline', entriesText(Object.entries(summary.headline))],
-    ...(summary.parts ? [['bottleneck', story.bottleneck?.instance ?? summary.bottleneck ?? 'none'] as const] : []),
+    ...(summary.parts ? [['bottleneck', summary.bottleneckInstance ?? summary.bottleneck ?? 'none'] as const] : []),
     ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];

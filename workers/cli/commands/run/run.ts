@@ -125,8 +125,8 @@ function addedInterventions(file: string | undefined, scenario: Scenario, regist
 function storyOf(kernel: Kernel, end: End): RunStory {
   const { folds, world, setup } = kernel;
   const report = folds.report(world, measuredAt(kernel, end))!;
-  const bottleneck = folds.system(world, 'whole', report)?.bottleneck ?? null;
-  return { report, subject: folds.subject, bottleneck, interventions: setup.interventions, registry: setup.registry };
+  const system = folds.system(world, 'whole', report);
+  return { report, subject: folds.subject, system, interventions: setup.interventions, registry: setup.registry };
 }
 
 function checkOptions(options: RunOptions): void {

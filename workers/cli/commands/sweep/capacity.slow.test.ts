@@ -4,6 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import shop from '../../../dev/bench/peers/shop.yaml?raw';
+import { runYaml } from '../../../io/testing/system-yaml.ts';
 
 async function findLimit(system: string, ...args: string[]) {
   return JSON.parse((await say(['sweep', temporaryFile('system.yaml', system), '--limit', '--json', ...args])).out);
@@ -76,6 +77,67 @@ test.each(cases)(
     expect(limit.beyond.bottleneck).toBe('narrow');
   },
 );
+
+const NAMES = ['a', 'b', 'c'];
+
+const chains = fc.record({
+  rates: fc.shuffledSubarray([100, 170, 2000], { minLength: 3 }),
+  workers: fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 3, maxLength: 3 }),
+  /** The workers of a `front` that holds one during its calls. */
+  threads: fc.constantFrom(2, 30, 1000),
+  erring: fc.constantFrom(...NAMES),
+  expected: fc.constantFrom('delayP99Ms < 300', 'reliability > 90%'),
+});
+
+test.each(fc.sample(chains, { seed: 1, numRuns: 5, unbiased: true }))(
+  'doubling the limit raises the capacity most: rates $rates behind $threads threads, with errors at $erring',
+  async ({ rates, workers, threads, erring, expected }) => {
+    const callees = NAMES.map((name, at) => [
+      name,
+      { ...service(workers[at]!, rates[at]!), errors: name === erring ? '2%' : 0 },
+    ]);
+    const front = { is: 'service', workers: threads, blocking: true, steps: NAMES };
+    const services: Record<string, { workers: number }> = { front, ...Object.fromEntries(callees) };
+    const system = (rate: string) => ({
+      parts: { users: { is: 'clients', rate, calls: 'front' }, ...services },
+      links: { latency: 0 },
+    });
+    // The oracle counts what is done under overload.
+    const capacityWithTwice = (name: string): number =>
+      runYaml(JSON.stringify({ ...system('220/s'), until: '3s' }), [], {
+        [`${name}.workers`]: 2 * services[name]!.workers,
+      }).headline.done;
+    const { limit } = await findLimit(
+      JSON.stringify(system('50/s')),
+      '--seeds',
+      '1..1',
+      '--until',
+      '10s',
+      '--expect',
+      expected,
+    );
+    const others = Object.keys(services).filter((name) => name !== limit.beyond.bottleneck);
+    expect(capacityWithTwice(limit.beyond.bottleneck)).toBeGreaterThan(Math.max(...others.map(capacityWithTwice)));
+  },
+);
+
+test('where no load holds there is a cause, and no limit', async () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 15/s, calls: api }
+  api: { is: service, count: { min: 2, max: 8 }, workers: 2, work: 100ms, pool: 10, calls: db }
+  db: { is: database, connections: 30 }`;
+  const { out } = await say([
+    'sweep',
+    temporaryFile('system.yaml', system),
+    '--limit',
+    '--until',
+    '12s',
+    '--seeds',
+    '1..1',
+  ]);
+  expect(out).toMatch(/^Cause: db had too few connections for its callers’ pools\. .* autoscalers at their maximum/);
+});
 
 const cached = (connections: number) => `
 parts:

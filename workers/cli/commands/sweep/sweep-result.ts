@@ -1,6 +1,6 @@
 /** The result of a sweep or of one shard: merging shards, and printing a table and a chart. */
 import { KEEPS_UP } from '../../../analysis/sweep/report/limit.ts';
-import { describeColdStart } from '../../../analysis/sweep/report/prediction-text.ts';
+import { explainLimit } from '../../../analysis/sweep/report/prediction-text.ts';
 import * as v from 'valibot';
 import { RUNS_MAX, VALUES_MAX } from '../../../analysis/sweep/plan.ts';
 import { printPalette, sweepChart } from '../../../analysis/sweep/report/chart.ts';
@@ -42,6 +42,7 @@ const run = object({
   missed: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
   gaps: checkFields.gaps,
   bottleneck: v.exactOptional(v.string()),
+  cause: v.exactOptional(object({ en: v.string(), zh: v.string() })),
   violation: v.nullable(name),
   halted: v.nullable(name),
 });
@@ -133,8 +134,8 @@ function limitAnswer(limit: Limit): string {
   const { requestsPerS, beyond } = limit;
   const sentences = [
     ...(requestsPerS === undefined ? [] : [`It handles about ${requestsPerS} requests a second.`]),
-    ...(beyond?.bottleneck ? [`The limit is ${beyond.bottleneck}.`] : []),
-    ...describeColdStart(limit, 'en'),
+    ...(beyond?.bottleneck && !beyond.cause ? [`The limit is ${beyond.bottleneck}.`] : []),
+    ...explainLimit(limit, 'en'),
   ];
   return sentences.length === 0 ? '' : `${table([sentences.join(' ')], [])}\n`;
 }

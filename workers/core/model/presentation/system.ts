@@ -4,6 +4,7 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Nanoseconds } from '../time.ts';
+import type { InEachLanguage } from './language.ts';
 import type { TextRef } from './view.ts';
 
 /**
@@ -37,7 +38,7 @@ export function partFigures(system: SystemLoad | null): { readonly [name: string
   );
 }
 
-/** The component or link at which requests failed or were held up most. `failed`: the requests that failed there. */
+/** A component or link that is a system's cause or its limit. `failed`: the requests that failed there. */
 export type Bottleneck = {
   readonly name: string;
   readonly kind: 'part' | 'link';
@@ -46,16 +47,19 @@ export type Bottleneck = {
     | 'was-down'
     | 'paused'
     | 'was-paused'
+    | 'not-ready'
+    | 'none-ready'
     | 'unreachable'
     | 'leaderless'
     | 'refusing'
+    | 'connections'
     | 'erring'
     | 'waiting'
     | 'pool'
     | 'slow'
     | 'busy';
   readonly failed: number;
-  readonly utilisation: number;
+  readonly utilisation?: number;
   /** The instance, if one of the component's several accounts for most of the waiting and failures. */
   readonly instance?: string;
 };
@@ -71,18 +75,28 @@ export type PartFlow = {
   readonly pending: number;
 };
 
-/** A component's load as a fraction of its capacity, and the number of requests on which that figure rests. */
-export type Saturation = { readonly name: string; readonly load: number; readonly requests: number };
+/** `utilisation` is the share of a capacity that is in use. `load` includes the queue, and rests on so many `requests`. */
+export type Saturation = Pick<Bottleneck, 'name' | 'kind'> & Record<'utilisation' | 'load' | 'requests', number>;
+
+/** At or above this utilisation, queues grow fast. */
+export const BUSY = 0.7;
+/** At or above this load there is about 10% to spare at most. */
+export const SATURATED = 0.86;
 
 export type SystemLoad = {
   /** The load on each component, the bottleneck first. */
   readonly parts: readonly PartLoad[];
+  /** Where requests failed or were held up. */
+  readonly cause: Bottleneck | null;
+  /** What saturates first, if anything is near that. */
+  readonly limit: Bottleneck | null;
+  /** The cause, or else the limit. */
   readonly bottleneck: Bottleneck | null;
-  /** Only of a whole run; the highest first. */
+  /** The highest load first. */
   readonly saturations: readonly Saturation[];
   readonly flows: readonly PartFlow[];
-  /** A sentence for the user that describes the bottleneck. */
-  readonly warning: TextRef | null;
+  /** The sentence on the bottleneck. `text` is for use outside the page. */
+  readonly warning: (TextRef & { readonly text: InEachLanguage }) | null;
 };
 
 export type SystemTimes = {

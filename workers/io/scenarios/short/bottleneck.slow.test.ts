@@ -83,9 +83,27 @@ test.each(fc.sample(systems, { seed: 1, numRuns: 14 }))(
       const { failed, overdue } = run(system, place).headline;
       return failed + overdue;
     };
-    const named = run(system).bottleneck!.name;
+    const named = run(system).cause!.name;
     const others = [...NAMES, 'ads', linkTo(system, system.at).join('-')].filter((place) => place !== named);
     expect(harmWithHelp(named)).toBeLessThan(Math.min(...others.map(harmWithHelp)));
+  },
+);
+
+const MET = {
+  crash: /down/,
+  pause: /paused/,
+  slow: /slow/,
+  errors: /erring/,
+  small: /waiting|refusing|slow/,
+  'slow link': /slow/,
+  cut: /unreachable|slow/,
+};
+
+test.each(fc.sample(systems, { seed: 2, numRuns: 24, unbiased: true }))(
+  'the cause is the injected fault: $fault at service $at',
+  (system) => {
+    const [name] = listEvents(system)[1]!;
+    expect(run(system).cause).toMatchObject({ name, reason: expect.stringMatching(MET[system.fault]) });
   },
 );
 
@@ -94,6 +112,19 @@ describe('the bottleneck', () => {
     runYaml(
       `{ parts: { users: { is: clients, rate: 40/s, timeout: 1s, calls: api }, ${parts} }, events: [${events}], until: ${until} }`,
     ).bottleneck;
+
+  test.each([
+    ['none-ready', 'rolling-update', 'maxSurge: 0, maxUnavailable: 1'],
+    ['not-ready', 'crash', 'restartBackOff: 1s'],
+  ])('is a part that is %s after a %s, and not the link to it', (reason, event, settings) => {
+    const parts = `api: { is: service, readyAfter: 20s, ${settings} }`;
+    expect(find(parts, `{ at: 1s, ${event}: api }`, '12s')).toMatchObject({ name: 'api', reason });
+  });
+
+  test('is a limit and no cause while its queue does no harm', () => {
+    const parts = 'users: { is: clients, rate: 80/s, calls: api }, api: { is: service, workers: 1, work: 10ms }';
+    expect(runYaml(`parts: { ${parts} }`)).toMatchObject({ cause: null, limit: { name: 'api' } });
+  });
 
   test('is the shard that stands out, behind blocked workers', () => {
     const parts = 'api: { is: service, blocking: true, calls: db }, db: { is: database, shards: 2, workers: 2 }';

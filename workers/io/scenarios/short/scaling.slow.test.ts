@@ -162,7 +162,7 @@ until: 60s`;
     expect(runYaml(system(4, 5))).toMatchObject({ headline: { failed: 0 }, bottleneck: null });
     const { headline, bottleneck } = runYaml(system(5, 5));
     expect(error(headline.reliability, 0.8)).toBeLessThan(0.02);
-    expect(bottleneck).toMatchObject({ name: 'db', reason: 'refusing' });
+    expect(bottleneck).toMatchObject({ name: 'db', reason: 'connections' });
   });
 });
 

@@ -4,7 +4,7 @@ import { serviceBugs, serviceInvariants, serviceMetrics } from './checks.ts';
 import { hasNodeWithWorkers, serviceHeadline } from './headline.ts';
 import { loadCharts } from './load/charts.ts';
 import { serviceView } from './panels.ts';
-import { systemLoad } from './load/bottleneck.ts';
+import { systemLoad } from './load/system-load.ts';
 import { service } from './protocol.ts';
 import { rateCharts } from './rate-charts.ts';
 import { serviceRequests, serviceSettings } from './settings.ts';

@@ -3,7 +3,8 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 import { texts as balancerTexts } from '../../balancing/balance/text.en.ts';
 import { texts as policyTexts } from '../../balancing/text.en.ts';
 
-/** English captions and labels for services, caches and databases. */
+/** English captions and labels for services, caches and databases. */ import { texts as loadTexts } from './load/text.en.ts';
+
 export const texts = {
   'service.layer': 'Service',
   'service.message.Response.refused': 'Error',
@@ -31,7 +32,7 @@ export const texts = {
   'service.return.sentence': '<n>{node}</n> gets the answer of {part}.',
   'service.return.sentence_timeout': 'The call from <n>{node}</n> to {part} fails: it has timed out.',
   'service.return.sentence_overload':
-    'The call from <n>{node}</n> to {part} fails: that part, or one behind it, is overloaded or unavailable.',
+    'The call from <n>{node}</n> to {part} fails: that part, or one behind it, refuses it or is unavailable.',
   'service.return.sentence_rate-limit': 'The call from <n>{node}</n> to {part} fails: it is over the rate limit (429).',
   'service.return.sentence_error':
     'The call from <n>{node}</n> to {part} fails: that part, or one behind it, has an error (500).',
@@ -56,7 +57,7 @@ export const texts = {
   'service.refuse.sentence': '<n>{node}</n> answers with an error.',
   'service.refuse.sentence_timeout': '<n>{node}</n> fails the request because of a timeout.',
   'service.refuse.sentence_overload':
-    '<n>{node}</n> fails the request: it, or a part behind it, is overloaded or unavailable (503).',
+    '<n>{node}</n> fails the request: it, or a part behind it, refuses it or is unavailable (503).',
   'service.refuse.sentence_rate-limit': '<n>{node}</n> fails the request: a rate limit is exceeded (429).',
   'service.refuse.sentence_error': '<n>{node}</n> fails the request with an error (500).',
   'service.refuse.sentence_connection': '<n>{node}</n> fails the request: a connection was refused or reset.',
@@ -67,7 +68,7 @@ export const texts = {
   'service.done.why': '<v>request</v>= {trace}, <v>took</v>= <b>{took}</b> ms',
   'service.fail.sentence': 'A request of <n>{node}</n> has failed.',
   'service.fail.sentence_timeout': 'A request of <n>{node}</n> fails: it has timed out.',
-  'service.fail.sentence_overload': 'A request of <n>{node}</n> fails: a part on its way is overloaded or unavailable.',
+  'service.fail.sentence_overload': 'A request of <n>{node}</n> fails: a part on its way refuses it or is unavailable.',
   'service.fail.sentence_rate-limit': 'A request of <n>{node}</n> fails: it is over the rate limit (429).',
   'service.fail.sentence_error': 'A request of <n>{node}</n> fails: a part on its way has an error (500).',
   'service.fail.sentence_connection': 'A request of <n>{node}</n> fails: a connection was refused or reset.',
@@ -201,21 +202,7 @@ export const texts = {
   'service.line.part': '{part}',
   'service.finding.busiest': '<b>{part}</b> is the busiest, at {percent}%.',
   'service.finding.part': '{part}: {percent}% busy',
-  'service.bottleneck.part.down': '<b>{part}</b> is down',
-  'service.bottleneck.part.was-down': '<b>{part}</b> was down a moment ago',
-  'service.bottleneck.part.paused': '<b>{part}</b> is paused',
-  'service.bottleneck.part.was-paused': '<b>{part}</b> was paused a moment ago',
-  'service.bottleneck.part.unreachable': '<b>{part}</b> is slow or impossible to reach',
-  'service.bottleneck.part.leaderless': '<b>{part}</b> has no leader with a majority',
-  'service.bottleneck.part.erring': '<b>{part}</b> is the bottleneck: it answers with errors',
-  'service.bottleneck.part.refusing': '<b>{part}</b> is the bottleneck: it refuses requests',
-  'service.bottleneck.part.waiting': '<b>{part}</b> is the bottleneck: requests wait in its queue',
-  'service.bottleneck.part.pool': '<b>{part}</b> is the bottleneck: requests wait for its connection pool',
-  'service.bottleneck.part.slow': '<b>{part}</b> is the bottleneck: it takes too long',
-  'service.bottleneck.part.busy': '<b>{part}</b> is near its limit: its busiest node was lately {percent}% busy',
-  'service.bottleneck.link.unreachable': 'The link <b>{part}</b> is cut',
-  'service.bottleneck.link.slow': 'The link <b>{part}</b> is the bottleneck: it delays or loses packets',
-  'service.bottleneck.link.busy': 'The link <b>{part}</b> is near its limit: lately {percent}% busy',
+  ...loadTexts,
   'invariant.service.conservation': 'No request goes uncounted: arrived = done + failed + in flight',
   'invariant.service.conservation.violated': 'A request went uncounted',
   'invariant.service.conservation.broken':

@@ -3,6 +3,7 @@ import type { texts as english } from './text.en.ts';
 
 import { texts as balancerTexts } from '../../balancing/balance/text.zh.ts';
 import { texts as policyTexts } from '../../balancing/text.zh.ts';
+import { texts as loadTexts } from './load/text.zh.ts';
 
 export const texts = {
   'service.layer': '服务',
@@ -30,7 +31,7 @@ export const texts = {
   'service.call.why': '<v>请求</v>= <b>{trace}</b>，<v>尝试次数</v>= {attempt}',
   'service.return.sentence': '<n>{node}</n> 收到 {part} 的响应。',
   'service.return.sentence_timeout': '<n>{node}</n> 对 {part} 的调用失败：已超时。',
-  'service.return.sentence_overload': '<n>{node}</n> 对 {part} 的调用失败：它或它的下游过载或不可用。',
+  'service.return.sentence_overload': '<n>{node}</n> 对 {part} 的调用失败：它或它的下游拒绝请求或不可用。',
   'service.return.sentence_rate-limit': '<n>{node}</n> 对 {part} 的调用失败：超过了限流阈值（429）。',
   'service.return.sentence_error': '<n>{node}</n> 对 {part} 的调用失败：它或它的下游出错（500）。',
   'service.return.sentence_connection': '<n>{node}</n> 对 {part} 的调用失败：连接被拒绝或重置。',
@@ -50,7 +51,7 @@ export const texts = {
   'service.answer.why': '<v>请求</v>= {trace}，<v>耗时</v>= <b>{took}</b> ms',
   'service.refuse.sentence': '<n>{node}</n> 返回错误。',
   'service.refuse.sentence_timeout': '<n>{node}</n> 返回错误：已超时。',
-  'service.refuse.sentence_overload': '<n>{node}</n> 返回错误：它自己或下游过载或不可用（503）。',
+  'service.refuse.sentence_overload': '<n>{node}</n> 返回错误：它自己或下游拒绝请求或不可用（503）。',
   'service.refuse.sentence_rate-limit': '<n>{node}</n> 返回错误：超过了限流阈值（429）。',
   'service.refuse.sentence_error': '<n>{node}</n> 返回错误（500）。',
   'service.refuse.sentence_connection': '<n>{node}</n> 返回错误：连接被拒绝或重置。',
@@ -61,7 +62,7 @@ export const texts = {
   'service.done.why': '<v>请求</v>= {trace}，<v>耗时</v>= <b>{took}</b> ms',
   'service.fail.sentence': '<n>{node}</n> 的请求失败了。',
   'service.fail.sentence_timeout': '<n>{node}</n> 的请求失败：已超时。',
-  'service.fail.sentence_overload': '<n>{node}</n> 的请求失败：途经的某个组件过载或不可用。',
+  'service.fail.sentence_overload': '<n>{node}</n> 的请求失败：途经的某个组件拒绝请求或不可用。',
   'service.fail.sentence_rate-limit': '<n>{node}</n> 的请求失败：超过了限流阈值（429）。',
   'service.fail.sentence_error': '<n>{node}</n> 的请求失败：途经的某个组件出错（500）。',
   'service.fail.sentence_connection': '<n>{node}</n> 的请求失败：连接被拒绝或重置。',
@@ -188,21 +189,7 @@ export const texts = {
   'service.line.part': '{part}',
   'service.finding.busiest': '<b>{part}</b> 最忙，利用率 {percent}%。',
   'service.finding.part': '{part}：利用率 {percent}%',
-  'service.bottleneck.part.down': '<b>{part}</b> 已宕机',
-  'service.bottleneck.part.was-down': '<b>{part}</b> 刚才宕机过',
-  'service.bottleneck.part.paused': '<b>{part}</b> 已暂停',
-  'service.bottleneck.part.was-paused': '<b>{part}</b> 刚才暂停过',
-  'service.bottleneck.part.unreachable': '通往 <b>{part}</b> 的网络很慢或不通',
-  'service.bottleneck.part.leaderless': '<b>{part}</b> 没有得到多数支持的领导者',
-  'service.bottleneck.part.erring': '<b>{part}</b> 是瓶颈：它在返回错误',
-  'service.bottleneck.part.refusing': '<b>{part}</b> 是瓶颈：它在拒绝请求',
-  'service.bottleneck.part.waiting': '<b>{part}</b> 是瓶颈：请求在这里排队',
-  'service.bottleneck.part.pool': '<b>{part}</b> 是瓶颈：请求在等它的连接池',
-  'service.bottleneck.part.slow': '<b>{part}</b> 是瓶颈：它处理得太慢',
-  'service.bottleneck.part.busy': '<b>{part}</b> 接近上限：最忙的节点近来利用率 {percent}%',
-  'service.bottleneck.link.unreachable': '链路 <b>{part}</b> 已断开',
-  'service.bottleneck.link.slow': '链路 <b>{part}</b> 是瓶颈：时延太高或在丢包',
-  'service.bottleneck.link.busy': '链路 <b>{part}</b> 接近上限：近来利用率 {percent}%',
+  ...loadTexts,
   'invariant.service.conservation': '每个请求都有着落：到达数 = 完成数 + 失败数 + 进行中',
   'invariant.service.conservation.violated': '有请求没有计入',
   'invariant.service.conservation.broken': '<n>{node}</n> 在等 {waiting} 个请求，计数里却有 {counted} 个在进行中。',

@@ -8,11 +8,11 @@ import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { Mutable } from '../../../../core/util/json.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableMap, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
-import { stateOf } from '../../../shared/folds/access.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import { chargeEvent, noCharges, type Charges } from './charges.ts';
 import { failureNotes, isFailedCall } from './failures.ts';
-import { accrued } from './utilisation.ts';
+import { busyTimes, type BusyTimes } from './utilisation.ts';
 
 /** `peak`: the utilisation of the busiest second. */
 export type NodeCounts = { readonly [count in 'done' | 'failed' | 'peak']: number };
@@ -31,7 +31,7 @@ export type Counts = { readonly nodes: Table<NodeCounts>; readonly calls: Table<
 /** The counts at one time, with data from the world view: each instance's busy time, and each link's counters. */
 export type Snapshot = Counts & {
   readonly time: Nanoseconds;
-  readonly busy: Table<Nanoseconds>;
+  readonly busy: Table<BusyTimes>;
   readonly traffic: Table<readonly Traffic[]>;
   readonly charges: Charges['byPlace'];
 };
@@ -114,8 +114,9 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
   const { links, traffic } = worldView;
   const busy = worldView.nodes.reduce((table, node) => {
     const state = stateOf(service, worldView, node);
-    return state && state.role !== 'balancer' ? tableSet(table, node, accrued(state, time).total) : table;
-  }, emptyTable<Nanoseconds>());
+    if (!state || state.role === 'balancer') return table;
+    return tableSet(table, node, busyTimes(state, configOf(service, worldView, node)!, time));
+  }, emptyTable<BusyTimes>());
   const byLink = links.reduce((table, { id }, at) => tableSet(table, id, traffic[at]!), firstSnapshot.traffic);
   return { time, nodes, calls, busy, traffic: byLink, charges: counters.charges.byPlace };
 }

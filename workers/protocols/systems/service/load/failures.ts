@@ -7,9 +7,10 @@ import { isObject } from '../../../../core/util/json.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { durationInNote } from '../../../shared/folds/notes.ts';
-import { configOf } from '../../../shared/folds/access.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
 import { service } from '../protocol.ts';
+import type { InstanceState } from '../state.ts';
 import { spanOf } from '../trace.ts';
 import { reachedFrom, type Locator, type Place } from './locate.ts';
 
@@ -94,17 +95,26 @@ export class FailureTracer {
   }
 
   #ofUntried(key: NoteKey, calls: string): Place | undefined {
-    const place = this.#recall(calls)?.place ?? this.#stoppedServer();
-    return place && key === 'balance.nobody' ? { ...place, blocked: { node: this.#node, what: 'servers' } } : place;
+    const earlier = this.#recall(calls)?.place;
+    if (key !== 'balance.nobody') return earlier;
+    const { servers } = configOf(service, this.#locator.worldView, this.#node)!;
+    const [first = this.#node] = servers;
+    if (servers.every((server) => this.#isUnready(server))) return this.#locator.place(first, 'none-ready');
+    const place = earlier ?? this.#locator.stopped(first);
+    return place && { ...place, blocked: { node: this.#node, what: 'servers' } };
   }
 
-  #stoppedServer(): Place | undefined {
-    return this.#locator.stopped(configOf(service, this.#locator.worldView, this.#node)!.servers[0] ?? this.#node);
+  #isUnready(node: NodeId): boolean {
+    const state = stateOf(service, this.#locator.worldView, node);
+    return state !== undefined && state.role !== 'balancer' && (state.isStopping || state.phase !== 'ready');
   }
 
   #ofOwn({ form = 'error', status }: NoteArgs): Place {
     if (form === 'error') return this.#locator.place(this.#node, 'erring');
     if (form === 'rate-limit' || status === 429) return this.#locator.place(this.#node, 'refusing');
+    const lacksConnection = this.#event.effects.some((effect) => isNote(effect, ['service.no-connection']));
+    if (lacksConnection) return this.#locator.place(this.#node, 'connections');
+    if (this.#isUnready(this.#node)) return this.#locator.place(this.#node, 'not-ready');
     const reason = form === 'timeout' ? 'waiting' : 'refusing';
     return this.#search(reason, () => this.#locator.behindQueue(this.#node, reason, this.#event.time));
   }
@@ -115,6 +125,7 @@ export class FailureTracer {
     const nodes = target?.nodes ?? [String(args.target)];
     if (target?.route === 'kv') return { ...locator.place(nodes[0]!, 'slow'), part: target.part };
     if (key === 'service.pool') return this.#search('pool', () => locator.behindPool(node, nodes, time));
+    if (input.kind === 'timer' && args.form === 'connection') return this.#ofRejected(nodes);
     if (input.kind === 'timer') return this.#search(`timeout ${nodes[0]!}`, () => this.#ofTimeout(nodes, args));
     if (input.kind === 'receive' && isObject(input.message) && input.message['kind'] === 'Response') {
       return this.#recall('answers', input.from)?.place ?? locator.place(input.from, 'erring');
@@ -122,6 +133,14 @@ export class FailureTracer {
     if (input.kind === 'receive') return locator.place(input.from, 'down');
     const peer = (input.kind === 'told' && (input.data as ConnectionEnded).peer) || nodes[0]!;
     return locator.stopped(peer) ?? locator.place(peer, 'slow', node);
+  }
+
+  /** A call is not sent if its callee has no ready instance, or its channel backs off after a refusal. */
+  #ofRejected(nodes: readonly NodeId[]): Place {
+    const { absent } = stateOf(service, this.#locator.worldView, this.#node) as InstanceState;
+    const [stopped] = nodes.flatMap((node) => this.#locator.stopped(node) ?? []);
+    const isNoneReady = nodes.every((node) => absent.includes(node));
+    return stopped ?? this.#locator.place(nodes[0]!, isNoneReady ? 'none-ready' : 'down');
   }
 
   /** A call that timed out is gone from its caller's state, so its callee is inferred from the remaining state. */

@@ -84,7 +84,7 @@ export class Locator {
   }
 
   /** The nodes of a client's broker that are down or paused, or else all of them. */
-  atBroker(client: NodeId): readonly Place[] {
+  atBroker(client: NodeId, reason: Place['reason'] = 'slow'): readonly Place[] {
     const protocol = configOf(service, this.worldView, client)!.broker;
     const { broker, brokers = [broker!] } = this.worldView.config(client, protocol) as {
       readonly broker?: NodeId;
@@ -93,7 +93,7 @@ export class Locator {
     // The instances of a part are called NAME-1, NAME-2, and so on.
     const part = brokers.length > 1 ? brokers[0]!.replace(/-\d+$/, '') : brokers[0]!;
     const stopped = brokers.flatMap((node) => this.stopped(node) ?? []);
-    const places = stopped.length > 0 ? stopped : brokers.map((node) => this.place(node, 'slow'));
+    const places = stopped.length > 0 ? stopped : brokers.map((node) => this.place(node, reason));
     return places.map((place) => ({ ...place, part }));
   }
 

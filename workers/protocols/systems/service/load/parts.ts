@@ -11,7 +11,7 @@ import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
 import { partName } from './locate.ts';
-import { accrued, utilisationOf } from './utilisation.ts';
+import { accrued, utilisationOf, type BusyTimes } from './utilisation.ts';
 
 /** The time between two snapshots. */
 export type Period = { readonly first: Snapshot; readonly last: Snapshot; readonly query: SystemQuery };
@@ -128,15 +128,15 @@ function backlogOf(part: Part, instances: readonly InstanceState[], query: Syste
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
 
-function measureBusyTime({ first, last }: Period, node: NodeId): Nanoseconds {
-  const [before, now] = [tableGet(first.busy, node) ?? 0, tableGet(last.busy, node) ?? 0];
+export function shareOfPeriod({ first, last }: Period, node: NodeId, of: keyof BusyTimes): number {
+  const before = tableGet(first.busy, node)?.[of] ?? 0;
+  const now = tableGet(last.busy, node)?.[of] ?? 0;
   // An instance that has restarted counts from 0 again.
-  return now >= before ? now - before : now;
+  return Math.min(1, (now >= before ? now - before : now) / Math.max(1, last.time - first.time));
 }
 
 function utilisationInPeriod(period: Period, node: NodeId, state: InstanceState): number {
-  if (period.query.period === 'whole') return utilisationOf(state.load);
-  return Math.min(1, measureBusyTime(period, node) / Math.max(1, period.last.time - period.first.time));
+  return period.query.period === 'whole' ? utilisationOf(state.load) : shareOfPeriod(period, node, 'workers');
 }
 
 export function measurePart(part: Part, period: Period): PartLoad {

@@ -1,6 +1,7 @@
 /** Utilisation: the share of an instance's workers that are busy, or of its cores if that is more, over time. */
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { Instance, InstanceState, Load, Process } from '../state.ts';
+import { poolFor, timeInUse } from '../pools.ts';
+import type { Config, Instance, InstanceState, Load, Process } from '../state.ts';
 
 /** Utilisation is averaged over at most this many seconds. */
 const WINDOW = 60;
@@ -22,6 +23,21 @@ export function accrued({ load, busy, calling, workers, cores }: InstanceState, 
     calling: load.calling + calling.size * (now - load.at),
     seconds: load.seconds,
   };
+}
+
+/** For how long an instance's workers, and the scarcest of its workers and pools, have been in full use. */
+export type BusyTimes = { readonly workers: Nanoseconds; readonly scarcest: Nanoseconds };
+
+export function busyTimes(state: InstanceState, { calls, consumes, blocking }: Config, time: Nanoseconds): BusyTimes {
+  const { total, calling } = accrued(state, time);
+  const pools = calls.flatMap(({ nodes, pool: size }) =>
+    size
+      ? nodes.map((node) => poolFor(state, node)).map((pool) => timeInUse(pool, time) / (pool.capped.size || size))
+      : [],
+  );
+  // The broker hands a consumer its next message only after the calls for the last one, blocking or not.
+  const held = consumes && !blocking ? calling / state.workers : 0;
+  return { workers: total, scarcest: Math.max(total + held, ...pools) };
 }
 
 /** Closes a second, and reports it as a metrics endpoint would. */

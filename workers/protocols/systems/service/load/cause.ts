@@ -1,0 +1,126 @@
+/** The cause of failures and delays: where the requests waited or failed, and what they met there. */
+import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { isWell } from '../../../../core/model/work/state.ts';
+import { tableForEach, tableGet } from '../../../../core/util/table.ts';
+import type { Charge } from './charges.ts';
+import type { Locator, Place } from './locate.ts';
+import { findConsumerGroup, type Part, type Period } from './parts.ts';
+
+/** A failed request weighs as much as a wait for the usual timeout. */
+const FAILURE_WEIGHT = 10 * SECOND;
+/** An instance or link with at least this fraction of its part's charges is named instead of the part. */
+const STANDS_OUT = 0.75;
+
+const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
+  charges.reduce((total, each) => total + of(each), 0);
+const weigh = ({ time, failed }: Charge): Nanoseconds => time + failed * FAILURE_WEIGHT;
+
+/** Groups the charges by key, the group with the largest sum first. */
+function rank(charges: readonly Charge[], keyOf: (charge: Charge) => string): readonly (readonly Charge[])[] {
+  const byKey = new Map<string, Charge[]>();
+  for (const each of charges) byKey.set(keyOf(each), [...(byKey.get(keyOf(each)) ?? []), each]);
+  return [...byKey.values()].sort((a, b) => sum(b) - sum(a));
+}
+
+/** `charges`: those of one part, or of the network on the way to it. `standsOut`: one instance or link has most of them. */
+type Ranked = {
+  readonly place: Place;
+  readonly charges: readonly Charge[];
+  readonly standsOut: boolean;
+  readonly failed: number;
+};
+
+/** The one rule for where requests were held up, in a run and in the trial of a failure; the worst place first. */
+export function rankPlaces(all: readonly Charge[]): readonly Ranked[] {
+  const unusual = all.filter((charge) => charge.reason !== 'usual' && weigh(charge) > 0);
+  return rank(unusual, ({ part, caller }) => `${part} ${caller === null}`).map((charges) => {
+    const [largest = []] = rank(charges, ({ node, caller }) => `${node} ${caller}`);
+    const standsOut = sum(largest) >= STANDS_OUT * sum(charges);
+    const named = standsOut ? largest : charges;
+    const [ofReason = []] = rank(named, ({ reason }) => reason);
+    const place = ofReason.reduce((worst, each) => (weigh(each) > weigh(worst) ? each : worst));
+    return { place, charges, standsOut, failed: sum(named, ({ failed }) => failed) };
+  });
+}
+
+export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>): readonly Charge[] {
+  const charges: Charge[] = [];
+  tableForEach(last.charges, (now, key) => {
+    const { time = 0, failed = 0 } = tableGet(first.charges, key) ?? {};
+    charges.push({ ...now, time: now.time - time, failed: now.failed - failed });
+  });
+  return charges;
+}
+
+/** A backlog of messages is at the consumers' workers or, if those are idle, at the broker. */
+export function locateBacklog(part: Part, locator: Locator): readonly Place[] {
+  const locateWorkers = (node: NodeId) =>
+    locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
+  const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
+  const held = wanted.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
+  return held.length > 0 ? held : locator.atBroker(part.nodes[0]!, 'waiting');
+}
+
+function chargeBacklog(part: Part, { query }: Period, locator: Locator): readonly Charge[] {
+  const group = findConsumerGroup(part, query);
+  if (!group || isWell(group.state)) return [];
+  const places = locateBacklog(part, locator);
+  const time = ((group.recent.failed + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
+  return places.map((place) => ({ ...place, time, failed: 0 }));
+}
+
+function measureOutages({ first, last, query }: Period): Nanoseconds {
+  const lengths = query.report.outages.map(({ from, to }) => (to ?? last.time) - Math.max(from, first.time));
+  return lengths.reduce((total, length) => total + Math.max(0, length), 0);
+}
+
+/** Whether a charge is worth reporting: it explains an outage, or 1% of the requests, or a third of their time. */
+function isNotable(own: readonly Charge[], all: readonly Charge[], period: Period): boolean {
+  const { first, last, query } = period;
+  const { headline } = query.report;
+  const outageTime = measureOutages(period);
+  if (outageTime > 0) return sum(own) >= outageTime / 2;
+  const { offered } = query.period === 'whole' ? headline : headline.recent;
+  const waited = sum(own, ({ time }) => time);
+  // A single failure, or a queue that is mostly empty, is noise.
+  const isQueueing = waited >= Math.max(last.time - first.time, sum(all, ({ time }) => time) / 3);
+  return isQueueing || sum(own, ({ failed }) => failed) > Math.max(1, offered / 100);
+}
+
+function nameHoldUp(
+  { place, standsOut, failed }: Ranked,
+  parts: readonly Part[],
+  { query }: Period,
+  locator: Locator,
+): Bottleneck {
+  const { part, node, caller, reason } = place;
+  const found = { name: part, kind: 'part', failed } as const;
+  const link = query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller!));
+  if (link && standsOut) {
+    const isCut = link.ends.some((end) => !query.worldView.isLinkUsable(link.id, end));
+    return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
+  }
+  if (query.leaderless.includes(node)) return { ...found, reason: 'leaderless' };
+  const isOneOfSeveral = standsOut && (parts.find(({ name }) => name === part)?.nodes.length ?? 0) > 1;
+  const isOver = (reason === 'down' || reason === 'paused') && locator.stopped(node)?.reason !== reason;
+  return {
+    ...found,
+    reason: caller !== null ? 'unreachable' : isOver ? `was-${reason}` : (reason as Bottleneck['reason']),
+    ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
+  };
+}
+
+/** The places at which a notable share of the requests waited or failed, the worst first. */
+export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
+  const all = [...chargesInPeriod(period), ...parts.flatMap((part) => chargeBacklog(part, period, locator))];
+  const notable = rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
+  return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
+}
+
+/** A queue without failures or an outage has caused nothing. It only shows the limit. */
+export function findCause(holdUps: readonly Bottleneck[], period: Period): Bottleneck | null {
+  const hasOutage = measureOutages(period) > 0;
+  return holdUps.find(({ reason, failed }) => hasOutage || failed > 0 || !['waiting', 'pool'].includes(reason)) ?? null;
+}

@@ -1,0 +1,52 @@
+/** The limit of a system: the part or link that saturates first. */
+import {
+  BUSY,
+  SATURATED,
+  type Bottleneck,
+  type PartLoad,
+  type Saturation,
+} from '../../../../core/model/presentation/system.ts';
+import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { tableGet } from '../../../../core/util/table.ts';
+import { shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
+
+/** A part's capacity is that of its workers, its pools or its rate limit. */
+export function saturationOfPart({ name, nodes, config }: Part, counts: PartLoad, period: Period): Saturation {
+  const { first, last, query } = period;
+  const requests = Math.max(1, counts.done + counts.failed);
+  const working = nodes.filter((node) => workingInstances(query.worldView, [node]).length > 0);
+  const shares = working.map((node) => shareOfPeriod(period, node, 'scarcest'));
+  const mean = shares.reduce((sum, share) => sum + share / shares.length, 0);
+  // Chance alone makes one of several equal instances the busiest, so a standard error is taken off.
+  const highest = Math.max(0, ...shares) * (1 - Math.sqrt((2 * shares.length) / requests));
+  const rate = (counts.done * SECOND) / Math.max(1, last.time - first.time);
+  const share = Math.max(mean, highest, config.rateLimit && rate / nodes.length / config.rateLimit);
+  const utilisation = Math.min(1, Math.max(share, counts.utilisationMax));
+  return { name, kind: 'part', requests, utilisation, load: share * (1 + counts.waiting / requests) };
+}
+
+/** One for each direction. */
+export function saturationsOfLink(name: string, { first, last }: Period): readonly Saturation[] {
+  return tableGet(last.traffic, name)!.map((now, direction) => {
+    const { transmission = 0, packets = 0 } = tableGet(first.traffic, name)?.[direction] ?? {};
+    // At the start of a run, a single packet would fill the whole period.
+    const load = (now.transmission - transmission) / Math.max(MILLISECOND, last.time - first.time);
+    return { name, kind: 'link', requests: Math.max(1, now.packets - packets), utilisation: Math.min(1, load), load };
+  });
+}
+
+const isFull = ({ reason }: Bottleneck): boolean => ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
+
+/**
+ * A caller that waits for a saturated callee is saturated too, and a balancer or a broker has no load to measure. In
+ * both cases the queue shows the limit.
+ * @param saturations the highest load first
+ * @param holdUps the places at which requests waited or failed, the worst first
+ */
+export function findLimit(saturations: readonly Saturation[], holdUps: readonly Bottleneck[]): Bottleneck | null {
+  const saturated = saturations.filter(({ load, utilisation }) => Math.min(load, utilisation) >= SATURATED);
+  const isSaturated = ({ name }: Bottleneck): boolean => saturated.some((each) => each.name === name);
+  const full = holdUps.find(saturated.length > 0 ? isSaturated : isFull);
+  const busiest = saturations.find(({ utilisation }) => utilisation >= BUSY);
+  return full ?? (busiest ? { ...busiest, reason: 'busy', failed: 0 } : null);
+}

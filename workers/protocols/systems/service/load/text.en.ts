@@ -1,0 +1,23 @@
+/** The cause and the limit of a system, for the page, the command line and the report. */
+export const texts = {
+  'service.cause.part.down': 'Cause: <b>{part}</b> is down',
+  'service.cause.part.was-down': 'Cause: <b>{part}</b> was down',
+  'service.cause.part.paused': 'Cause: <b>{part}</b> is paused',
+  'service.cause.part.was-paused': 'Cause: <b>{part}</b> was paused',
+  'service.cause.part.not-ready': 'Cause: <b>{part}</b> was not ready',
+  'service.cause.part.none-ready': 'Cause: <b>{part}</b> had no ready instance',
+  'service.cause.part.unreachable': 'Cause: <b>{part}</b> was slow or impossible to reach',
+  'service.cause.part.leaderless': 'Cause: <b>{part}</b> has no leader with a majority',
+  'service.cause.part.erring': 'Cause: <b>{part}</b> answered with errors',
+  'service.cause.part.refusing': 'Cause: <b>{part}</b> refused requests',
+  'service.cause.part.connections': 'Cause: <b>{part}</b> had too few connections for its callers’ pools',
+  'service.cause.part.waiting': 'Cause: <b>{part}</b> kept requests waiting in its queue',
+  'service.cause.part.pool': 'Cause: <b>{part}</b> had no free connection in its pool',
+  'service.cause.part.slow': 'Cause: <b>{part}</b> took too long',
+  'service.cause.link.unreachable': 'Cause: the link <b>{part}</b> is cut',
+  'service.cause.link.slow': 'Cause: the link <b>{part}</b> delayed or lost packets',
+  'service.limit.part.waiting': 'Limit: <b>{part}</b> kept requests waiting in its queue',
+  'service.limit.part.pool': 'Limit: <b>{part}</b> kept requests waiting for its pool',
+  'service.limit.part.busy': 'Limit: <b>{part}</b> is at {percent}% of its capacity',
+  'service.limit.link.busy': 'Limit: the link <b>{part}</b> is {percent}% busy',
+} as const;
