@@ -20,7 +20,7 @@ import type { ServeOptions } from './commands/serve/serve.ts';
 import type { CompareOptions } from './commands/compare/compare.ts';
 import type { SweepOptions } from './commands/sweep/sweep.ts';
 import type { WeakSpotsOptions } from './commands/weak-spots/weak-spots.ts';
-import { EFFORT_USUAL, faultKinds, singleFaults, USUAL_DURATION } from '../core/model/fault.ts';
+import { EFFORT_USUAL, faultKinds, singleFaults } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, escaping } from './system/terminal.ts';
 import type { TryOptions } from './commands/run/try.ts';
@@ -285,7 +285,7 @@ function withFailureFlags(command: Command): Command {
   return command
     .option('--faults <kinds>', 'what is tried; there are also errors, deploy, burst and all', singleFaults.join(','))
     .option('--fixes', 'for a system: try remedies against each weak spot, and show those that help')
-    .option('--for <time>', 'how long each failure lasts', `${USUAL_DURATION / 1e9}s`)
+    .option('--for <time>', 'how long each failure lasts (default: 5s, or longer for slow work)')
     .option('--seeds <range>', 'try each failure with these seeds, and keep its worst run (default: the scenario’s)')
     .option('--set <name=value>', 'a setting of the scenario; may repeat', repeated)
     .option('--bug <name>', 'turn a bug switch on; may repeat', repeated)

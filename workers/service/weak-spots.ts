@@ -2,13 +2,13 @@
 import { writeReport } from '../analysis/report/report.ts';
 import { planWeakSpots } from '../analysis/weak-spots/plan.ts';
 import { tryFailure } from '../analysis/weak-spots/trial.ts';
-import { allSingleFaults, USUAL_DURATION } from '../core/model/fault.ts';
+import { allSingleFaults } from '../core/model/fault.ts';
 import { registryFor } from '../io/scenarios/needs.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { Fixes, OpenRequest, ReportRequest, Spot, FailureTrial, TrialTerms, WeakSpotPlan } from './contract.ts';
 import { requestedScenario } from './requested-scenario.ts';
 
-const method = { faults: allSingleFaults, duration: USUAL_DURATION };
+const method = { faults: allSingleFaults };
 
 export async function planRequested(request: OpenRequest, catalog: Catalog): Promise<WeakSpotPlan> {
   return planWeakSpots(await requestedScenario(request, catalog), method);

@@ -76,7 +76,9 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
     name: text('headline.throughput'),
     period,
     definition: text('headline.throughput.definition'),
-    series: [{ name: '', value: ({ recent }) => recent.throughputPerS }],
+    series: [
+      { name: '', value: ({ recent, offered }) => (offered > 0 && recent.done === 0 ? 0 : recent.throughputPerS) },
+    ],
     format: (value) => formatAmount(value, 'rate'),
     shown: ({ recent }) =>
       recent.throughputPerS === null ? null : { number: rate(recent.throughputPerS), unit: perSecond },

@@ -13,8 +13,15 @@ function sessionOf(playing: boolean) {
   const questions: { readonly event: number; readonly answer: (measures: Measures | null) => void }[] = [];
   let playhead = { event: 0, time: 0 };
   let state: State = { info: { run: 'run1' }, branches: [{ branch: 0 }], playing, stoppedAt: null, index: null };
+  let onChange = (): void => {};
   const session: Measurable = {
-    store: { getState: () => state, subscribe: () => () => {} },
+    store: {
+      getState: () => state,
+      subscribe: (changed) => {
+        onChange = changed;
+        return () => {};
+      },
+    },
     simulator: { measure: (_run, _branch, event) => new Promise((answer) => questions.push({ event, answer })) },
     player: {
       get playhead() {
@@ -40,7 +47,7 @@ function sessionOf(playing: boolean) {
     await vi.advanceTimersByTimeAsync(0);
   };
   const asked = (): number[] => questions.map(({ event }) => event);
-  return { session, set, move, answer, asked, followers: frames };
+  return { session, set, announce: () => onChange(), move, answer, asked, followers: frames };
 }
 
 test('nothing is measured while nobody looks', () => {
@@ -52,6 +59,20 @@ test('nothing is measured while nobody looks', () => {
   move(1);
   vi.advanceTimersByTime(1000);
   expect(asked()).toEqual([0]);
+});
+
+test('a paused run is measured again when an outage is found that has already begun', async () => {
+  const { session, asked, set, announce, answer } = sessionOf(false);
+  measuresOf(session).subscribe(() => {});
+  await answer(0);
+  const findOutage = (from: number): number[] => {
+    set({ index: { periods: [{ from, to: null, state: 'stalled', group: null }] } });
+    announce();
+    vi.advanceTimersByTime(1000);
+    return asked();
+  };
+  expect(findOutage(5)).toEqual([0]);
+  expect(findOutage(0)).toEqual([0, 0]);
 });
 
 test('a step is measured at once, and told when it is known', async () => {

@@ -14,7 +14,6 @@ import type {
   Simulator,
   TapeIndex,
 } from '../../../workers/service/contract.ts';
-import { lastChange } from '../../../workers/core/model/work/state.ts';
 import { delayWork } from '../../base/util/pending-work.ts';
 import type { Playhead, Session } from './types.ts';
 
@@ -62,8 +61,8 @@ type Place = {
   readonly event: number;
   /** The playhead's time. Metrics change even between events, as unanswered requests become overdue. */
   readonly time: number | undefined;
-  /** The last start or end of an outage by then. Computing further may find one that lies in the past. */
-  readonly change: number;
+  /** The outages that are known. Computing further may find one that began before the playhead. */
+  readonly outages: string;
   readonly parts: readonly LargePart[];
 };
 
@@ -125,8 +124,8 @@ class RunMeasures implements MeasuresStore {
     }
     const parts = [...this.listeners.values()].filter((part) => part !== undefined);
     const time = this.where === 'playhead' ? this.session.player.playhead.time : undefined;
-    const change = lastChange(index?.periods ?? [], time ?? 0);
-    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), time, change, parts };
+    const outages = JSON.stringify(index?.periods?.filter(({ from }) => from <= (time ?? 0)) ?? []);
+    return { run: chunk.run, branch: chunk.branch, event: this.eventNow(), time, outages, parts };
   }
 
   private update(): void {
@@ -163,9 +162,9 @@ class RunMeasures implements MeasuresStore {
   }
 }
 
-function covers(asked: Place, { run, branch, event, time, change, parts }: Place): boolean {
+function covers(asked: Place, { run, branch, event, time, outages, parts }: Place): boolean {
   const isSame = asked.run === run && asked.branch === branch && asked.event === event && asked.time === time;
-  return isSame && asked.change === change && parts.every((part) => asked.parts.includes(part));
+  return isSame && asked.outages === outages && parts.every((part) => asked.parts.includes(part));
 }
 
 /**

@@ -14,6 +14,7 @@ import type { Runnable } from '../runs/run.ts';
 
 /** A failure's duration is a multiple of this. */
 export const DURATION_STEP = 100 * MILLISECOND;
+export const DURATION_MAX = 300 * SECOND;
 
 export function startKernel({ scenario, registry }: Runnable, interventions: readonly AddressedIntervention[]): Kernel {
   // A recovery is looked for in windows of a second. The horizon sets their length, and changes no event.

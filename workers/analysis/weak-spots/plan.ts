@@ -4,6 +4,7 @@ import { findEntry } from '../../core/kernel/create.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { KernelWorldView } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import { USUAL_DURATION } from '../../core/model/fault.ts';
 import { hasOngoingWork, type WorkReport } from '../../core/model/headline.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
@@ -19,7 +20,7 @@ import { isOfferedSince, outagesSince } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { countPacketsAt, listFailures } from './failures.ts';
-import { listMissed, runPeriod, runUntil, startKernel } from './period.ts';
+import { DURATION_MAX, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { withOwners } from './system/owners.ts';
 
 /** Queues fill for a quarter of the scenario's length, but at most this long. */
@@ -32,6 +33,13 @@ const ROUTES_STABLE = 11 * SECOND;
 const SETTLING_MAX = 30 * SECOND;
 /** The run without a failure goes on for this long after the time of the repair. */
 const AFTERWARDS = 5 * SECOND;
+
+/** A hang makes nothing late unless it outlasts the deadline. A stated deadline says that such a wait is accepted. */
+function chooseDuration({ scenario }: Runnable, { headline }: WorkReport): Nanoseconds {
+  const deadline = scenario.overdueAfter === undefined ? (headline.overdueAfter ?? 0) : 0;
+  const outlasting = Math.ceil((1.25 * deadline) / SECOND) * SECOND;
+  return Math.min(DURATION_MAX, Math.max(USUAL_DURATION, outlasting));
+}
 
 function isServing({ headline, groups }: WorkReport): boolean {
   const hasLeader = headline.agreement?.on === 'leader' && headline.agreement.value !== null;
@@ -110,7 +118,7 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
 }
 
 /** @throws InputError for a run without ongoing work, and where it halts */
-export function planWeakSpots(subject: Runnable, { faults, duration }: WeakSpotMethod): WeakSpotPlan {
+export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSpotPlan {
   const { interventions, horizon } = subject.scenario;
   const kept = interventions.filter(({ at }) => at.time === 0);
   const endless = withActions(kept, 0, listEndlessLoads(subject));
@@ -122,6 +130,7 @@ export function planWeakSpots(subject: Runnable, { faults, duration }: WeakSpotM
   );
   if (isFixed || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report } = settle(kernel, horizon);
+  const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration);
   const eventsBefore = kernel.world.event;
   const packetsBefore = failures.map(({ failure }) => countPacketsAt(kernel, failure));

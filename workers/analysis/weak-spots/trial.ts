@@ -90,6 +90,7 @@ function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
   return Object.fromEntries([
     ...lowered('', failedShareOf(findings)),
     ...findings.flatMap((finding) => lowered(`${finding.group.name}.`, costOf(finding))),
+    // A clear harm fails this check, also where it is too thin for an outage.
     ['outages', whole['outages'] || Number(findings.some(isUnserved))],
   ]);
 }

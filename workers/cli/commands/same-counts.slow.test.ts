@@ -88,3 +88,21 @@ test('a weak spot and its fix speak of the same group', async () => {
   const { out } = await say(['weak-spots', file, '--faults', 'crash', '--fixes']);
   expect(out).toMatch(/: (\d+%) of requests from buyers fail.*Fix: [^\n]*: \1 → 0% of requests from buyers/s);
 });
+
+test('the windows of an overloaded run show the work that its headline calls overdue', async () => {
+  const api = { is: 'service', workers: 1, work: '200ms', distribution: 'constant' };
+  const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '5s' };
+  expect((await ask('run', system)).headline.reliability).toBeLessThan(0.5);
+  expect(reportOnPage(Tape.start(setupOf(system), new KeyframeStore()), 5e9).headline.recent.reliability).toBeLessThan(
+    0.5,
+  );
+});
+
+test('a hang outlasts the deadline of slow work, and so misses the expectation', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '5/s', calls: 'api', timeout: '60s' },
+    api: { is: 'service', work: '500ms', workers: 50 },
+  };
+  const { spots } = await ask('weak-spots', { parts, expect: ['onTime >= 99%'] }, '--faults', 'pause');
+  expect(spots[0].missed).toEqual(['onTime >= 99%']);
+});

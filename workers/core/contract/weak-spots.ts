@@ -8,7 +8,7 @@ import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { Finding, RunRecord } from './effect.ts';
 import type { Limit, SweepRun } from './sweep.ts';
 
-export type WeakSpotMethod = { readonly faults: readonly SingleFault[]; readonly duration: Nanoseconds };
+export type WeakSpotMethod = { readonly faults: readonly SingleFault[]; readonly duration?: Nanoseconds };
 
 /** One fault at one target. */
 export type Failure = {

@@ -339,10 +339,7 @@ export function reportWork(
   const summarise = (groups: readonly GroupReading[], state: WorkState) => {
     const whole = groups.map((group) => group.whole);
     const recent = groups.map((group) => group.recent);
-    const total = measureWork(whole, { from: 0, to: elapsed });
-    const lately = measureWork(recent, own.recent);
-    const hasStopped = total.offered > 0 && lately.done === 0;
-    return { ...total, state, recent: hasStopped ? { ...lately, throughputPerS: 0 } : lately };
+    return { ...measureWork(whole, { from: 0, to: elapsed }), state, recent: measureWork(recent, own.recent) };
   };
   const unavailable = needed.flatMap((reading) => reading.unavailable);
   const run = judgeRun(readings, unavailable);

@@ -1,10 +1,10 @@
 /** The live metrics at the playhead. An outage is known only some time after it began, so the tape's end supplies them. */
 import type { PeriodStart } from '../kernel/folds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { MeasuredWork, RunOutage, WorkReport } from '../model/headline.ts';
+import type { HeadlineReading, RunOutage, WorkReport } from '../model/headline.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { joinOutages } from '../model/work/outages.ts';
-import { covers, lastChange, stateAt } from '../model/work/state.ts';
+import { covers, stateAt, type Period } from '../model/work/state.ts';
 import type { Pausable, Tape } from './tape.ts';
 
 /** A period that is cut short gives a rate once this many units have ended in it. */
@@ -21,6 +21,12 @@ function* findStart(tape: Tape, from: Nanoseconds) {
   return starts.get(tape);
 }
 
+/** The last start or end of a period by a time; 0 if there is none. */
+function lastChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
+  const changes = periods.flatMap(({ from, to }) => [from, to ?? Infinity]);
+  return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
+}
+
 /** An outage of the whole run, with the counts of an earlier report. */
 function outageSoFar({ from, to, cause, groups }: RunOutage, { headline, outages }: WorkReport): RunOutage {
   const begun = { from, to: to !== null && to <= headline.time ? to : null, cause };
@@ -28,10 +34,12 @@ function outageSoFar({ from, to, cause, groups }: RunOutage, { headline, outages
   return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups }, ...known]), ...begun };
 }
 
-/** In a short period, a gap between two answers is not yet a rate of 0, unless it begins a stall. */
-function withSoundRate(work: MeasuredWork, isStall: boolean): MeasuredWork {
-  if (isStall && work.done === 0) return { ...work, throughputPerS: 0 };
-  return work.done + work.failed < RATE_UNITS_MIN ? { ...work, throughputPerS: null } : work;
+/** @param isShort in such a period, a few answers or a gap between two give no rate yet */
+function withRate(headline: HeadlineReading, isShort: boolean): HeadlineReading {
+  const { recent, offered } = headline;
+  const isUnknown = offered === 0 || (isShort && recent.done + recent.failed < RATE_UNITS_MIN);
+  const rate = recent.done === 0 ? 0 : recent.throughputPerS;
+  return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate } };
 }
 
 /** The recent figures never reach back across the start or the end of an outage, so they mix no good times with bad. */
@@ -39,17 +47,17 @@ export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseco
   const plain = folds.report(world, time)!;
   // A finite job has a result, and no outages.
   if (folds.subject.resultMetrics) return { ...plain, outages: [] };
-  const { head } = tape;
-  const { outages, periods, ownPeriods } = head.folds.report(head.world, Math.max(time, head.readingTime()))!;
+  const { outages, periods, ownPeriods } = tape.reportAtEnd(time)!;
   const begun = outages.filter(({ from }) => from <= time);
   const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, plain)) };
   // Without a leader, the stall begins after the answers that were still under way.
   const isBlocked = plain.lacking !== null && stateAt(ownPeriods, plain.headline).state === 'stalled';
   const silentFrom = isBlocked ? (plain.headline.lastDoneAt ?? -1) + 1 : 0;
   const from = Math.max(lastChange(ownPeriods, time), Math.min(silentFrom, time));
-  if (from <= plain.headline.recent.period.from) return { ...plain, ...hindsight };
+  if (from <= plain.headline.recent.period.from) {
+    return { ...plain, ...hindsight, headline: withRate(plain.headline, false) };
+  }
   const report = folds.report(world, time, yield* findStart(tape, from))!;
   const isStall = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
-  const recent = withSoundRate(report.headline.recent, isStall);
-  return { ...report, ...hindsight, headline: { ...report.headline, recent } };
+  return { ...report, ...hindsight, headline: withRate(report.headline, !isStall || report.headline.recent.done > 0) };
 }

@@ -5,6 +5,7 @@
 import type { BranchEdit, Mark, Problem, TapeIndex } from '../contract/types.ts';
 import type { Check } from '../contract/tape.ts';
 import type { TapeEvent } from '../model/event.ts';
+import type { WorkReport } from '../model/headline.ts';
 import {
   compareAddresses,
   actionIdOf,
@@ -50,6 +51,7 @@ export class Tape {
   readonly #head: Kernel;
   readonly #rates: TapeRates;
   #headlines: HeadlineHistory;
+  #endReport: { readonly key: string; readonly report: WorkReport | null } | undefined;
   #marks: Mark[];
   readonly #moments: Moments;
   /** The digest after each block of events hashed so far. A forked branch inherits those before the fork. */
@@ -294,6 +296,15 @@ export class Tape {
     return this.#blocks.length * BLOCK_EVENTS;
   }
 
+  /** The live metrics at the last computed event, or at a playhead beyond it. */
+  reportAtEnd(playhead = 0): WorkReport | null {
+    const { world, folds } = this.#head;
+    const time = Math.max(playhead, this.#head.readingTime());
+    const key = `${world.event} ${time}`;
+    if (this.#endReport?.key !== key) this.#endReport = { key, report: folds.report(world, time) };
+    return this.#endReport.report;
+  }
+
   /**
    * A summary of the branch as far as it has been simulated, for the timeline and the list of checks.
    * @param computing whether the worker is still simulating ahead
@@ -307,7 +318,7 @@ export class Tape {
       id: violation.invariant,
     }));
     const [{ undecided }, reached] = [this.#head, folds.checks.reached(world)];
-    const report = folds.report(world, this.#head.readingTime());
+    const report = this.reportAtEnd();
     return {
       branch,
       events: world.event,

@@ -1,7 +1,7 @@
 import { splitIntoClusters } from '../../core/kernel/clusters.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
-import { summaryFields } from '../../core/model/headline.ts';
+import { shareFields, summaryFields } from '../../core/model/headline.ts';
 import { partFields } from '../../core/model/presentation/system.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -26,7 +26,7 @@ export function checkExpectation(text: string, scenario: Scenario, registry: Reg
     if (meant === null) throw new InputError('expect.figure', { path, found: shown(figure), known: summaryFields });
     throw new InputError('scenario.reference-nearest', { path, found: shown(figure), nearest: meant });
   }
-  const isShare = figure === 'reliability' || figure === 'busy';
+  const isShare = [...shareFields, 'busy'].includes(figure);
   if (isShare && Number(bound) > 1) throw new InputError('expect.share', { path, found: shown(text) });
 }
 

@@ -30,6 +30,13 @@ function describeSide({ name, result, sentences }: Side): string {
   return `${name}${isBroken(result) ? ' fails its check' : ''}${missed && ` (${missed})`}: ${sentences.verdict(result.spots)}`;
 }
 
+/** The design that is checked chooses the failures' length for both. */
+async function searchBoth([first, second]: readonly [Design, Design], options: WeakSpotsOptions, context: Context) {
+  const b = await search(second, options, context);
+  const alike = { ...options, for: `${b.result.baseline.forMs}ms` };
+  return [b.result.interrupted ? b : await search(first, alike, context), b] as const;
+}
+
 /** Sets the weak spots of two designs side by side. @returns the status of `weak-spots` for the second */
 export async function compareWeakSpots(
   designs: readonly [Design, Design],
@@ -37,9 +44,8 @@ export async function compareWeakSpots(
   context: Context,
 ): Promise<number> {
   const layout = readLayout(options);
-  const a = await search(designs[0], options, context);
-  const b = a.result.interrupted ? a : await search(designs[1], options, context);
-  if (b.result.interrupted) return interruptedStatus(context.signal);
+  const [a, b] = await searchBoth(designs, options, context);
+  if (a.result.interrupted || b.result.interrupted) return interruptedStatus(context.signal);
   const changes = listChanges(a.result, b.result);
   const answer = `Weak spots of ${b.name}: ${countChanges(changes)}.`;
   const cell = ({ sentences }: Side, spot: Spot | null) =>

@@ -19,7 +19,7 @@ import { readUntil, RUNS_MAX } from '../../../analysis/sweep/plan.ts';
 import type { Measurement, SweepMethod } from '../../../core/contract/sweep.ts';
 import { headlineSubject } from '../../../core/kernel/accounts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
-import { singleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
+import { singleFaults } from '../../../core/model/fault.ts';
 import { hasOngoingWork, summaryFields, type HeadlineSubject } from '../../../core/model/headline.ts';
 import { writeDuration } from '../../../core/model/time.ts';
 import { lookUp } from '../../../core/util/names.ts';
@@ -269,7 +269,7 @@ export async function compare(
   };
   const designs = [await load(names[0]), await load(names[1])] as const;
   const context = createContext(terminal, newWorkerPool);
-  const usual = { faults: singleFaults.join(), for: writeDuration(USUAL_DURATION) };
+  const usual = { faults: singleFaults.join() };
   if (options.weakSpots) return compareWeakSpots(designs, { ...usual, ...options }, context);
   if (options.faults ?? options.for) throw new CommandError('--faults and --for go with --weak-spots');
   return compareFigures(designs, options, context);

@@ -8,7 +8,7 @@ import { csvOf } from '../../../core/util/csv.ts';
 const COUNTS = ['offered', 'done', 'failed', 'overdue'] as const;
 const FIGURES = ['throughputPerS', 'reliability', 'delayP50Ms', 'delayP99Ms'] as const;
 
-/** `--timeseries`: a row for each window of a run, as the strip shows it at the window's end. */
+/** `--timeseries`: a row for each window of a run. */
 export class Timeseries {
   readonly #kernel: Kernel;
   readonly #readings: { readonly headline: HeadlineReading; readonly parts: ReturnType<typeof partFigures> }[] = [];

@@ -192,7 +192,9 @@ export function searchStatus(
   const isJudged = (text: string) => expect.some((each) => isSameJson(parseExpectation(each), parseExpectation(text)));
   const unjudged = (options.expect ?? []).filter((text) => !isJudged(text));
   for (const text of unjudged) {
-    terminal.fail(`netsplit: Missed: ${text}. The shards have not judged it: give --expect to each of them.`);
+    terminal.fail(
+      `netsplit: Missed: ${text}. The shards hold no verdict on it: make each of them again with --expect.`,
+    );
   }
   if (unjudged.length > 0) return 1;
   if (interrupted) return interruptedStatus(signal);

@@ -1,5 +1,5 @@
 import { version } from '../../../../package.json';
-import { DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
+import { DURATION_MAX, DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
 import {
   compareTrials,
   describeLongJob,
@@ -12,9 +12,9 @@ import { isBroken, rankSpots, sortOut } from '../../../analysis/weak-spots/repor
 import { isFixable, listRows } from '../../../analysis/weak-spots/report/rows.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import type { FailureTrial, Fixes, Spot, WeakSpotMethod, WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
-import { allSingleFaults } from '../../../core/model/fault.ts';
+import { allSingleFaults, USUAL_DURATION } from '../../../core/model/fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { parseDuration, SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, parseDuration } from '../../../core/model/time.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -44,7 +44,7 @@ import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 export type WeakSpotsOptions = StrictOptions &
   FormatOptions & {
     readonly faults: string;
-    readonly for: string;
+    readonly for?: string;
     readonly seeds?: string;
     readonly set?: readonly string[];
     readonly bug?: readonly string[];
@@ -54,7 +54,6 @@ export type WeakSpotsOptions = StrictOptions &
     readonly fixes?: true;
   };
 
-const DURATION_MAX = 300 * SECOND;
 const SEEDS_MAX = 1000;
 /** The number of rows that a terminal shows during the search. */
 const ROWS_SHOWN = 8;
@@ -69,12 +68,19 @@ function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
     const args = { unknown: shown(unknown), known: [...allSingleFaults, 'all'] };
     throw new CommandError('--faults names {unknown}; there are: {known}', args);
   }
+  const faults = allSingleFaults.filter((fault) => names.includes(fault));
+  if (options.for === undefined) return { faults };
   const duration = parseDuration(options.for);
   if (!duration || duration % DURATION_STEP !== 0 || duration > DURATION_MAX) {
     const args = { text: shown(options.for) };
     throw new CommandError('--for is {text}; a time from 100ms to 300s is expected, in steps of 100ms', args);
   }
-  return { faults: allSingleFaults.filter((fault) => names.includes(fault)), duration };
+  return { faults, duration };
+}
+
+/** The first plan chooses the failures' length for all seeds and fixes. */
+function methodOf(asked: WeakSpotMethod, first: WeakSpotPlan | undefined): WeakSpotMethod {
+  return first ? { ...asked, duration: first.terms.baseline.forMs * MILLISECOND } : asked;
 }
 
 /** Plans in a thread of the pool, which is then warm for the trials. The first plan shows whether the job is long. */
@@ -88,7 +94,7 @@ async function planSeeds(
   const plans: SeedPlan[] = [];
   for (const scenario of scenarios) {
     terminal.progress?.(`seed ${scenario.seed} without any failure`);
-    const plan = await workerPool.planWeakSpots(scenario, method);
+    const plan = await workerPool.planWeakSpots(scenario, methodOf(method, plans[0]));
     const runs = Math.ceil((scenarios.length * plan.trials.length) / shardCount);
     if (plans.length === 0 && runs * plan.eventsPerTrial > LONG_JOB_EVENTS) {
       terminal.fail(`netsplit: ${describeLongJob(runs, 'en')}`);
@@ -150,9 +156,10 @@ export async function findWeakSpots(
   options: WeakSpotsOptions,
   context: Context,
 ): Promise<WeakSpotsResult> {
-  const [method, shard] = [readMethod(options), shardOf(options.shard)];
+  const asked = readMethod(options);
+  const shard = shardOf(options.shard);
   const seeds = seedsOf(options.seeds ?? String(scenario.seed), SEEDS_MAX);
-  checkHeap(scenario, registry, method.duration);
+  checkHeap(scenario, registry, asked.duration ?? USUAL_DURATION);
   const written = warn([...warnings, ...warningsOf(scenario, registry)], context.terminal);
   if (options.fixes && !isSystem(scenario)) {
     const text = noEffect('--fixes', 'here: fixes are only for systems of parts');
@@ -160,9 +167,10 @@ export async function findWeakSpots(
     written.push({ code: 'no-fixes', text });
   }
   const scenarios = share(seeds, shardOf(undefined)).map((seed) => ({ ...scenario, seed }));
-  const plans = await planSeeds(scenarios, method, shard.count, context);
+  const plans = await planSeeds(scenarios, asked, shard.count, context);
   const unwell = plans.find(({ terms }) => terms.baseline.outage);
   const { baseline } = (unwell ?? plans.find(({ terms }) => terms.baseline.missed.length > 0) ?? plans[0]!).terms;
+  const method = methodOf(asked, plans[0]);
   const all = unwell ? [] : plans.flatMap((plan) => plan.trials.map((trial) => ({ ...plan, trial })));
   const mine = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
   const spots = await tryFailures(mine, new Sentences(baseline, 'en'), context);

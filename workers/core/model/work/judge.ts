@@ -108,12 +108,9 @@ function ageOf({ startedAt }: History, { since }: Units, time: Nanoseconds): Nan
   return time - Math.max(since, startedAt);
 }
 
-/** The one rule for lateness: units are on time if they are done by this time. */
-export function dueAt({ startedAt, terms }: History, { since }: Units): Nanoseconds {
-  return Math.max(since, startedAt) + deadlineOf(terms);
+export function isOverdue(history: History, units: Units, time: Nanoseconds): boolean {
+  return ageOf(history, units, time) > deadlineOf(history.terms);
 }
-
-export const isOverdue = (history: History, units: Units, time: Nanoseconds): boolean => time > dueAt(history, units);
 
 const hasEnded = (units: Units | Ended): units is Ended => 'how' in units;
 

@@ -13,7 +13,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { DEADLINE_MIN, deadlineOf, dueAt, judge, type Units } from './judge.ts';
+import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type Fault, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
@@ -22,7 +22,7 @@ import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } fr
 
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
- * those whose deadline lies in it: a backlog of many seconds would outnumber its answers, and become their median.
+ * those that became overdue in it: a backlog of many seconds would outnumber its answers, and become their median.
  * A stalled group has no answers, so all its waits are its delays.
  */
 export type GroupReading = {
@@ -102,18 +102,16 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const { offered, done, late, failed, delays, history } = tally;
   const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
-  const withOverdueSince = (from: Nanoseconds, timeOf: typeof overdueAt): Outcomes => {
+  const withOverdueSince = (from: Nanoseconds): Outcomes => {
     const waits: Nanoseconds[] = [];
-    for (const each of units) {
-      const at = timeOf(each);
-      if (from <= at && at < time) for (let unit = 0; unit < each.count; unit++) waits.push(time - each.since);
+    for (const { since, count, overdueAt: at } of open) {
+      if (from <= at && at < time) for (let unit = 0; unit < count; unit++) waits.push(time - since);
     }
     const overdue = waits.length;
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
-  const whole = withOverdueSince(0, overdueAt);
-  const lately = withOverdueSince(period.from, (each) => dueAt(history, each));
-  const inPeriod = outcomesSince(before, lately);
+  const whole = withOverdueSince(0);
+  const inPeriod = outcomesSince(before, withOverdueSince(period.from));
   const isStalled = outages.at(-1)?.to === null && inPeriod.done === 0;
   const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
   const periods = outages.flatMap((outage) => periodsOf(outage, time));

@@ -28,12 +28,6 @@ export function covers({ from, to }: Omit<Period, 'state'>, time: Nanoseconds): 
   return from <= time && time < (to ?? Infinity);
 }
 
-/** The last start or end of a period by a time; 0 if there is none. */
-export function lastChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
-  const changes = periods.flatMap(({ from, to }) => [from, to ?? Infinity]);
-  return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
-}
-
 /**
  * The worst state of the periods that cover a time, and since when. A stall counts only as `failing` while other groups
  * are served, that is, if a unit was completed in its latter half.

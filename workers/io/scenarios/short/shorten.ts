@@ -216,14 +216,25 @@ function fromFullForm(scenario: Scenario, registry: Registry): JsonObject {
 }
 
 /** The keys that may change when a network is redrawn. */
-const REDRAWN_KEYS = ['nodes', 'regions', 'links', 'run', 'events', 'workload', 'opening', 'seed', 'bugs'];
+const REDRAWN_KEYS = [
+  'nodes',
+  'regions',
+  'links',
+  'run',
+  'events',
+  'workload',
+  'opening',
+  'seed',
+  'bugs',
+  'suggestion',
+];
 
 /** The earlier source with the redrawn network. Each key that still gives the same run stays as it was written. */
 function redrawnSource(earlier: Source, scenario: Scenario, registry: Registry): Source {
   const full = fromFullForm(scenario, registry);
   const run = ['topology', 'processes', 'interventions', 'workload', 'seed', 'bugs', 'horizon'] as const;
   const fits = (document: JsonObject): boolean => expandsTo(document, scenario, run, registry);
-  const redrawn = { ...omitted(earlier.document, [...REDRAWN_KEYS, 'suggestion']), ...picked(full, REDRAWN_KEYS) };
+  const redrawn = { ...omitted(earlier.document, REDRAWN_KEYS), ...picked(full, REDRAWN_KEYS) };
   const document = REDRAWN_KEYS.reduce((before, key) => {
     const kept = { ...omitted(before, [key]), ...picked(earlier.document, [key]) };
     return fits(kept) ? kept : before;

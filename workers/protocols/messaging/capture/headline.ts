@@ -24,11 +24,12 @@ function listHttpWork(scenario: Scenario): TimedWork[] {
 export const captureHeadline = timedByNotes({
   unit: 'requests',
   concerns: ({ processes }) => processes.some(({ config }) => hasServices(config) || httpRequestsIn(config).length > 0),
-  needs(scenario) {
+  // The slowest requests must not set their own deadline, so the median and p95 stand for the mean and p99.
+  needs(scenario, _group, statistic) {
     const config = configIn(scenario);
     const answered = httpRequestsIn(config).filter((request) => !hasFailed(request));
     const delays = [...callsIn(config).roots, ...answered].map(delayOf).sort((a, b) => a - b);
-    return delays[Math.floor(0.95 * delays.length)] ?? 0;
+    return delays[Math.floor((statistic === 'mean' ? 0.5 : 0.95) * (delays.length - 1))] ?? 0;
   },
   startsAtOnce: () => true,
   timetable: listHttpWork,
