@@ -34,11 +34,12 @@ export function readFigures({ world, folds }: Kernel, time: Nanoseconds = world.
   };
 }
 
+export const isRecorded = ({ scenario, registry }: Pick<Kernel['setup'], 'scenario' | 'registry'>): boolean =>
+  protocolsOf(scenario, registry).some(({ view }) => view.recorded);
+
 /** Recorded packets can all arrive while the requests in them, which could not be read, fail. */
 export function hasUnreadRequests({ folds, setup }: Kernel): boolean {
-  return (
-    folds.subject.unit === 'packets' && protocolsOf(setup.scenario, setup.registry).some(({ view }) => view.recorded)
-  );
+  return folds.subject.unit === 'packets' && isRecorded(setup);
 }
 
 /** @param replaced figures that override those of the whole run */

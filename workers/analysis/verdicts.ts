@@ -10,6 +10,7 @@ import { protocolsOf } from '../core/kernel/protocols.ts';
 import { parseExpectation } from '../core/model/expectation.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from './run-to-end.ts';
+import { listUnjudgedWork } from './runs/unjudged-work.ts';
 
 type WrittenWarning = { readonly code: string; readonly text: string };
 
@@ -58,8 +59,10 @@ export function listRunGaps(kernel: Kernel, end: End): string[] {
   const usual = usualEnd(kernel.setup.scenario);
   const hasEventsLeft = (kernel.nextTime ?? Infinity) <= nextEventBy(kernel, usual);
   const isCutShort = hasEventsLeft || measuredAt(kernel, end) < measuredAt(kernel, usual);
+  const hasLateEvents = kernel.world.intervention < kernel.setup.interventions.length;
   return [
-    ...(isCutShort ? ['The run was stopped before the end of the scenario.'] : []),
+    ...(isCutShort || hasLateEvents ? ['The run was stopped before the end of the scenario or its last event.'] : []),
+    ...listUnjudgedWork(kernel, measuredAt(kernel, end)),
     ...kernel.undecided.map(({ invariant }) => `“${invariant}” was not judged.`),
     ...unsentWarnings(kernel).map(({ text }) => text),
   ];

@@ -18,6 +18,17 @@ const designs: { readonly [name: string]: string } = {
   GOOD: good,
   LATE_CRASH: `${good}events: [{ at: 7s, crash: api }]`,
   EARLY_CRASH: `${good}events: [{ at: 1ms, crash: api }, { at: 500ms, restart: api }]`,
+  CRASH_AFTER_END: `${good}events: [{ at: 30s, crash: api }]`,
+  LATE_PAUSE: `${bare.replace('200ms', '10s')}events: [{ at: 7100ms, pause: api }]`,
+  ALWAYS_PENDING: good.replace('200ms', '10s').replace('5ms', '300ms, workers: 50'),
+  UNACCEPTED: bare.replace('accept: [api]', ''),
+  NO_CONSUMER: `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: bus/orders }
+  bus: { is: rabbitmq }
+  mailer: { is: service, consumes: bus/orders }
+events: [{ at: 0s, crash: mailer }]
+until: 3s`,
   RARE_CALL: `parts:
   users: { is: clients, rate: 20/s, calls: { api/browse: 99%, api/buy: 1% }, timeout: 1s }
   api: { is: service, endpoints: { browse: [{ work: 5ms }], buy: [pay] } }
@@ -37,6 +48,14 @@ test.each([
   ['run BARE', 'needs "expect"'],
   ['run LATE_CRASH --until 2s', 'before the end'],
   ['run LATE_CRASH --events 100', 'before the end'],
+  ['run CRASH_AFTER_END', 'last event'],
+  ['run LATE_PAUSE --expect delayP99Ms<300', 'still waits'],
+  ['run LATE_PAUSE --expect users.reliability>=99%', 'still waits'],
+  ['sweep LATE_PAUSE --vary users.rate=20,30 --seeds 1 --expect delayP99Ms<300', 'still waits'],
+  ['compare GOOD LATE_PAUSE --seeds 1..2 --expect delayP99Ms<300', 'still waits'],
+  ['run NO_CONSUMER --expect outages==0', 'work of mailer'],
+  ['weak-spots UNACCEPTED --faults crash --expect state==healthy', 'is missed when api'],
+  ['weak-spots UNACCEPTED --faults crash --expect api.instances>=1', 'is missed when api'],
   ['run algorithm-flooding --expect outages==0', 'on packets'],
   ['sweep LATE_CRASH --vary users.rate=20,30 --seeds 1 --until 2s', 'before the end'],
   ['sweep EARLY_CRASH --vary users.rate=20,30 --seeds 1 --warm-up 4s', 'if the warm-up counts'],
@@ -60,6 +79,8 @@ test.each([
 test.each([
   'run GOOD',
   'run GOOD --until 9s',
+  'run ALWAYS_PENDING --expect delayP50Ms<400 --expect failed==0',
+  'weak-spots GOOD --faults crash --expect state==healthy',
   'run raft-election',
   'compare LATE_CRASH GOOD --seeds 1..2 --expect failed==0',
   'explore commit-count',
@@ -75,7 +96,10 @@ test('a recording that misses its expectation fails a strict replay', async () =
   const file = temporaryFile('failure.json', '');
   await say([...argsOf('hunt LATE_CRASH --seeds 1 --faults none --out'), file]);
   expect((await say(['replay', file])).status).toBe(0);
-  expect((await say(['replay', file, '--strict'])).status).toBe(1);
+  expect(await say(['replay', file, '--strict'])).toMatchObject({
+    status: 1,
+    error: expect.stringContaining('The recorded run misses'),
+  });
 });
 
 describe.each([

@@ -3,6 +3,7 @@ import type { Finding } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
+import { parseExpectation } from '../../core/model/expectation.ts';
 import { shareFields, type RunOutage, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
@@ -95,6 +96,15 @@ function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
   ]);
 }
 
+const isOfMoment = (expectation: string): boolean =>
+  /^(state|instances|waiting|pending|overdue)$/.test(parseExpectation(expectation)!.figure);
+
+/** The last unhealthy state of the run and of each group. An outage can end before the repair, or begin after it. */
+function statesSince({ periods }: WorkReport, from: Nanoseconds): Figures {
+  const since = periods.filter(({ to }) => (to ?? Infinity) > from);
+  return Object.fromEntries(since.map(({ group, state }) => [group === null ? 'state' : `${group}.state`, state]));
+}
+
 function findFirstSince(violations: readonly Violation[], from: Nanoseconds): string | null {
   return violations.find(({ time }) => time >= from)?.invariant ?? null;
 }
@@ -105,7 +115,11 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const period = { from: fromMs * MILLISECOND, to: (fromMs + forMs) * MILLISECOND };
   const kernel = forkSettled(trial.updated ? withSpareNodes(subject, trial.updated) : subject, trial, period.from);
   const observations = [observe(kernel, period.from)];
-  const atRepair = () => observations.push(observe(kernel, period.to));
+  const missedAtRepair: string[] = [];
+  const atRepair = () => {
+    observations.push(observe(kernel, period.to));
+    missedAtRepair.push(...listMissed(kernel, period.to - 1));
+  };
   const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline, atRepair);
   const { until, outages, recovery } = awaitRecovery(kernel, period, terms, trial);
   const findings = unit === 'time' ? [] : findEffect(terms.work, recorder.read(until)).findings;
@@ -116,6 +130,8 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   if ((recovery ?? Infinity) > period.to - period.from) observations.push(observe(kernel, until));
   const costly = findings.filter((finding) => costOf(finding) > 0);
   const cause = explainHarm(trial.failure, [...harms, ...costly], observations, kernel.worldView);
+  const missedInOutage = listMissed(kernel, until, statesSince(runUntil(kernel, until), period.from));
+  const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isOfMoment);
   return {
     ...trial.failure,
     cause,
@@ -132,6 +148,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     outageMs: sumOutages(outages, period.from, until) / MILLISECOND,
     groups: [...new Set(outages.flatMap(({ groups }) => groups))],
     missed: listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings)),
+    ...(missedDuring.length > 0 && { missedDuring }),
     violation: findFirstSince(kernel.world.violations, period.from),
     loss: findFirstSince(kernel.world.losses, period.from),
     events: writeEventsLine(trial.interventions, subject.registry, trial.updated),

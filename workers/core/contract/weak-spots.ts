@@ -135,6 +135,8 @@ export type Spot = Failure & {
   readonly groups: readonly string[];
   /** The expectations that are missed at `untilMs`. */
   readonly missed: readonly string[];
+  /** The expectations about a moment, such as `state == healthy`, that are missed before the recovery. */
+  readonly missedDuring?: readonly string[];
   /** The first invariant that is violated, and the first check that reports lost data. */
   readonly violation: string | null;
   readonly loss: string | null;

@@ -79,7 +79,7 @@ export type Detail = 'share' | 'async' | 'inner';
 export type TimedWork = {
   readonly time: Nanoseconds;
   readonly key: string;
-  readonly does: 'request' | 'deliver' | 'fail';
+  readonly does: 'request' | 'deliver' | 'fail' | 'timeOut';
 };
 
 /**

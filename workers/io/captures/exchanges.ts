@@ -33,6 +33,7 @@ export type Exchange = {
   last: Nanoseconds | null;
   response: HttpMessage | null;
   grpcStatus?: string | undefined;
+  isBrokenOff?: true;
 };
 
 /** A packet, with the messages that end in it. */
@@ -47,6 +48,7 @@ export type Passing = {
     readonly fields?: JsonObject;
     readonly length?: number;
     readonly unanswered?: number;
+    readonly isBrokenOff?: boolean;
   }[];
 };
 
@@ -110,12 +112,20 @@ const isFinal = ({ status }: HttpMessage): boolean => status >= 200 || status ==
 
 /** Types of frames (RFC 9113, section 6). */
 const [DATA, HEADERS] = [0, 1];
+const RST_STREAM = 3;
+
+const serverOf = ({ to, header }: Passing): string => `${to} ${header.dstPort}`;
 
 const noHeaders: readonly HttpHeader[] = [];
 
 export class Exchanges {
   readonly all: Exchange[] = [];
   readonly #connections = new Map<string, Connection>();
+  /** The first SYN of each connection that is not accepted yet. */
+  readonly #attempts = new Map<Connection, Passing>();
+  readonly #servers = new Set<string>();
+  /** The responses of HTTP/2 that have begun and not ended. */
+  readonly #streaming = new Set<Exchange>();
   readonly #isBrief: boolean;
 
   /** @param detail `brief` keeps no bodies, and headers only of a request for the root, which is named after its host */
@@ -134,14 +144,33 @@ export class Exchanges {
     const { time, header, sender, format, messages } = packet;
     if (!header.tcp?.flags.syn && (!isHttp(format) || header.length + messages.length === 0)) return;
     const connection = this.#connectionOf(packet);
+    this.#trackAttempt(packet, connection);
     if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
       connection.waiting[0].first ??= time;
     }
-    for (const { fields, length = 0, unanswered = 0 } of messages) {
+    for (const { fields, length = 0, unanswered = 0, isBrokenOff } of messages) {
       for (const skipped of connection.waiting.splice(0, unanswered)) skipped.first = null;
-      if (fields && format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
-      else if (fields && isHttp(format)) this.#frame(packet, connection, fields, length);
+      if (isBrokenOff && sender === 'server' && connection.waiting[0]) connection.waiting[0].isBrokenOff = true;
+      if (!fields) continue;
+      if (format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
+      else if (isHttp(format)) this.#frame(packet, connection, fields, length);
     }
+  }
+
+  /**
+   * Adds a request without a response for each connection that a server of HTTP did not accept.
+   * @returns how many other connections were not accepted, and how many responses have no end
+   */
+  finish(): number {
+    const failed = [...this.#attempts].filter(([, syn]) => this.#servers.has(serverOf(syn)));
+    for (const [connection, syn] of failed) this.#ask(syn, connection, firstVersion({}, 0));
+    return this.#attempts.size - failed.length + this.#streaming.size;
+  }
+
+  #trackAttempt(packet: Passing, connection: Connection): void {
+    const { header } = packet;
+    if (!header.tcp?.flags.syn || header.tcp.flags.ack) this.#attempts.delete(connection);
+    else if (!this.#attempts.has(connection)) this.#attempts.set(connection, packet);
   }
 
   #connectionOf({ time, from, to, header: { srcPort, dstPort, tcp } }: Passing): Connection {
@@ -160,7 +189,9 @@ export class Exchanges {
     return connection;
   }
 
-  #ask({ time, from, to }: Passing, connection: Connection, request: HttpMessage): Exchange {
+  #ask(packet: Passing, connection: Connection, request: HttpMessage): Exchange {
+    const { time, from, to } = packet;
+    this.#servers.add(serverOf(packet));
     const exchange = {
       client: from,
       server: to,
@@ -189,7 +220,9 @@ export class Exchanges {
   }
 
   #frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {
-    const { type, streamid } = frame;
+    const { type, streamid, flags } = frame;
+    const reset = type === RST_STREAM && packet.sender === 'server' && connection.streams.get(streamid);
+    if (reset && this.#streaming.delete(reset)) reset.isBrokenOff = true;
     if (type !== DATA && type !== HEADERS) return;
     const head = secondVersion(frame);
     if (head.method !== '') connection.streams.set(streamid, this.#ask(packet, connection, head));
@@ -200,7 +233,10 @@ export class Exchanges {
     const message = packet.sender === 'client' ? exchange.request : exchange.response;
     if (!message) return;
     message.bytes += length;
-    if (packet.sender === 'server') exchange.last = packet.time;
-    else if (!this.#isBrief) message.body += textOf(frame['data']);
+    if (packet.sender === 'server') {
+      exchange.last = packet.time;
+      if (isObject(flags) && flags['end_stream']) this.#streaming.delete(exchange);
+      else this.#streaming.add(exchange);
+    } else if (!this.#isBrief) message.body += textOf(frame['data']);
   }
 }

@@ -4,6 +4,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Config, Sighting } from '../../protocols/messaging/capture/state.ts';
+import { hasFailed } from '../../protocols/messaging/capture/traces.ts';
 import { hexOf } from '../../wire/kinds/hex.ts';
 import { encodeUtf8 } from '../../wire/kinds/utf8.ts';
 import type { Warning } from '../scenarios/warnings.ts';
@@ -61,15 +62,25 @@ function phasesOf(entry: Json): readonly number[] {
       ? ssl > connect
       : Math.abs(time - sum - ssl) < Math.min(ssl / 2, 1 + ssl / 10) || (ssl > connect && time > sum + ssl / 2);
   const tls = isBeside ? ssl : Math.min(ssl, connect);
-  return [blocked, dns, isBeside ? connect : connect - tls, tls, send + wait, receive];
+  // `time` is the whole, also where a phase is missing. Less than a millisecond is rounding.
+  const rest = Math.max(0, Math.floor((time ?? 0) - sum - (isBeside ? ssl : 0)));
+  return [blocked, dns, isBeside ? connect : connect - tls, tls, send + wait, receive + rest];
+}
+
+/** Chrome and Playwright name the error that broke a response off. Chrome also "aborts" a 204, which has no body. */
+function readOutcome(response: Json | undefined): ReturnType<typeof outcomeOf> {
+  const status = Math.floor(timeAt(response, 'status') ?? 0);
+  if (status !== 204 && (textAt(response, '_error') || textAt(response, '_failureText'))) return { status: 0 };
+  const grpcStatus = listAt(at(response, 'headers')).find((header) => /^grpc-status$/i.test(textAt(header, 'name')));
+  return outcomeOf(status, textAt(grpcStatus, 'value'));
 }
 
 /** Chrome and Safari mark cached responses; in Firefox such an entry has no time and no head. */
 function isCached({ entry, phases }: Exchange): boolean {
   const response = at(entry, 'response');
   const transferred = timeAt(response, '_transferSize');
-  const status = timeAt(response, 'status') ?? 0;
-  if (status < 200 || status === 304 || transferred) return false;
+  const { status } = readOutcome(response);
+  if (status < 200 || status === 304 || hasFailed({ status }) || transferred) return false;
   const isMarked = Boolean(at(entry, '_fromCache')) || /cache/i.test(textAt(entry, '_fetchType'));
   const isInstant = phases.every((phase) => phase === 0) && !timeAt(response, 'headersSize');
   return isMarked || transferred === 0 || isInstant;
@@ -221,11 +232,9 @@ function requestOf(
 ): Config['requests'][number] {
   const { pathname, host } = new URL(textAt(at(entry, 'request'), 'url'));
   const status = Math.floor(timeAt(at(entry, 'response'), 'status') ?? 0);
-  const headers = listAt(at(at(entry, 'response'), 'headers'));
-  const grpcStatus = headers.find((header) => textAt(header, 'name').toLowerCase() === 'grpc-status');
   return {
     name: nameOfRequest(maskUrls(pathname), host),
-    ...outcomeOf(status, textAt(grpcStatus, 'value')),
+    ...readOutcome(at(entry, 'response')),
     start: (started - first) * MILLISECOND,
     phases: phases.map((phase) => Math.round(phase * MILLISECOND)),
     call: { from: idOf(client), to: idOf(server), bytes: status > 0 ? responseSizeOf(at(entry, 'response')) : 0 },

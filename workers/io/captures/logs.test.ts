@@ -23,7 +23,7 @@ const said = (scenario: Scenario) => told(scenario).map(({ from, to, name }) => 
 
 const entry = (url: string, started: string, timings: object, status = 200): object => ({
   startedDateTime: started,
-  time: 100,
+  time: Object.values(timings).reduce((sum: number, phase) => sum + Math.max(0, Number(phase)), 0),
   request: {
     method: 'GET',
     url,

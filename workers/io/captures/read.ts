@@ -71,14 +71,14 @@ function settle({ drafts, flowNumbers, flows, ways }: Sightings): {
 /** The HTTP requests as their clients saw them: each response is later by the round trip to the capture point. */
 function requestsOf({ ways, exchanges }: Sightings, begin: Nanoseconds): Config['requests'] {
   const requests = exchanges.map(
-    ({ client, server, request: { path, headers }, response, grpcStatus, sent, connect, first, last }) => {
+    ({ client, server, request: { path, headers }, response, grpcStatus, isBrokenOff, sent, connect, first, last }) => {
       const way = ways.to(client, server);
       const connecting = connect === null ? 0 : connect + 2 * way;
       const [wait, receive] = first === null ? [0, 0] : [first - sent + 2 * way, (last ?? first) - first];
       const name = nameOfRequest(path, headerIn(headers, 'host') ?? headerIn(headers, ':authority') ?? server);
       return {
         name,
-        ...outcomeOf(response?.status ?? 0, grpcStatus),
+        ...outcomeOf(response && !isBrokenOff ? response.status : 0, grpcStatus),
         start: Math.max(0, sent - way - connecting - begin),
         phases: [0, 0, connecting, 0, wait, receive],
       };

@@ -16,6 +16,7 @@ const kinds = [
   'gaps',
   'truncated',
   'incomplete',
+  'unfinished',
   'malformed',
   'fragments',
   'tunnels',

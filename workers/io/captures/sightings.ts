@@ -201,6 +201,7 @@ export function* sightingsOf(packets: PacketIndex, survey: Survey, as: DecodeAs,
     reader.take(packets.at(indices[index]!));
   }
   const { drafts, flowNumbers, flows, ways, exchanges } = reader;
+  report.count('unfinished', exchanges.finish());
   drafts.forEach((draft, index) => settleSender(draft, places[index] ?? null));
   return { drafts, flowNumbers, flows: flows.all, ways, exchanges: exchanges.all };
 }

@@ -82,8 +82,11 @@ export class Streams {
       if (typeof piece === 'number') splitter.miss(piece);
       else conversation.take(side, piece, ofPort);
     }
-    if ((flags.fin || flags.reset) && !direction.isWaiting) splitter.end();
-    const messages = conversation.drain();
+    let messages = conversation.drain();
+    if ((flags.fin || flags.reset) && !direction.isWaiting) {
+      splitter.end();
+      messages = [...messages, ...conversation.drain().map((message) => ({ ...message, isBrokenOff: true }))];
+    }
     const format = messages.find(({ source }) => source)?.source?.format ?? conversation.format ?? before;
     return { messages, format, sender: senderOf(place), position };
   }

@@ -32,7 +32,7 @@ function readRequest(line: string) {
       path === undefined
         ? (valueOf(entry, ['request']) ?? '').split(' ', 2).join(' ')
         : `${method ?? ''} ${path}`.trim(),
-    status: valueOf(entry, ['status', 'response_code', 'DownstreamStatus']) ?? '',
+    status: valueOf(entry, ['status', 'status_code', 'statusCode', 'response_code', 'DownstreamStatus']) ?? '',
     duration: readDuration(entry),
     isStampedAtStart: valueOf(entry, ['start_time', 'StartUTC']) !== undefined,
   };

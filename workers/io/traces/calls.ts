@@ -2,6 +2,7 @@
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { grouped } from '../../core/util/list.ts';
 import type { Config } from '../../protocols/messaging/capture/state.ts';
+import { hasFailed as hasFailedStatus } from '../../protocols/messaging/capture/traces.ts';
 import type { Span } from './spans.ts';
 import type { Placed } from './tree.ts';
 import { maskTokens, maskUrls } from '../text/secrets.ts';
@@ -42,7 +43,7 @@ export const statusOf = (span: Span): string | undefined =>
 /** A client's span has the status ERROR after a 404 too, which is an answer. */
 function hasFailed(span: Span): boolean {
   const status = Number(statusOf(span));
-  return status >= 500 || (span.failed && !(status >= 400));
+  return hasFailedStatus({ status }) || (span.failed && !(status >= 400));
 }
 
 /** The conventions have renamed this attribute twice. */
@@ -137,9 +138,11 @@ function isUntracedCall(at: Placed): boolean {
   return isInnermost && !isPartOfCall && !isCheckout(at);
 }
 
-function callOf(at: Placed): Omit<SpanCall, 'facts'> | null {
-  const { span, parent } = at;
-  const own = {
+function callFromClients(at: Placed): Omit<SpanCall, 'facts'> {
+  const { span } = at;
+  return {
+    from: CLIENTS,
+    to: span.service,
     arrow: 'calls',
     kind: 'service',
     at,
@@ -147,14 +150,27 @@ function callOf(at: Placed): Omit<SpanCall, 'facts'> | null {
     duration: span.duration,
     failed: hasFailed(span),
     roundTrip: null,
-  } as const;
+  };
+}
+
+/** A trace's first span is a request even if it names no callee, unless it only wraps calls, connects or polls. */
+function isRequest(at: Placed): boolean {
+  const { span, parent, children } = at;
+  return (
+    !parent && (hasFailed(span) || (children.length === 0 && !isCheckout(at) && !span.tags.has('messaging.system')))
+  );
+}
+
+function callOf(at: Placed): Omit<SpanCall, 'facts'> | null {
+  const { span, parent } = at;
+  const own = callFromClients(at);
   const isNested = parent?.span.service === span.service;
   if (span.kind === 'producer' || span.kind === 'consumer') {
     return isNested && parent.span.kind === span.kind ? null : transferOf(at);
   }
   if (span.kind === 'client' && span.tags.has('messaging.system')) return isSending(at) ? transferOf(at) : null;
   if (parent && !isNested) {
-    const call = { ...own, from: parent.span.service, to: span.service };
+    const call = { ...own, from: parent.span.service };
     if (parent.span.kind !== 'client' || findServed(parent) !== at) return call;
     const { duration } = parent.span;
     // A caller that has given up has failed, whatever its callee answered later.
@@ -162,7 +178,7 @@ function callOf(at: Placed): Omit<SpanCall, 'facts'> | null {
     const roundTrip = duration >= span.duration ? duration - span.duration : null;
     return { ...call, at: parent, duration, failed, roundTrip };
   }
-  if (span.kind !== 'client') return parent ? null : { ...own, from: CLIENTS, to: span.service };
+  if (span.kind !== 'client') return parent ? null : own;
   const peer = isUntracedCall(at) ? peerOf(span) : null;
   return peer && { ...own, from: span.service, served: null, ...peer };
 }
@@ -201,7 +217,11 @@ function separateStores(calls: readonly SpanCall[]): readonly SpanCall[] {
 
 export function callsOf(spans: readonly Placed[]): readonly SpanCall[] {
   const calls = spans.flatMap((span) => callOf(span) ?? []).filter(({ from, to }) => from !== to);
-  return separateStores(calls.map((call) => ({ ...call, facts: describeCall(call) })));
+  const covered = new Set(calls.map(({ at }) => at));
+  const others = spans.filter((at) => !covered.has(at) && at.span.service !== CLIENTS && isRequest(at));
+  return separateStores(
+    [...others.map(callFromClients), ...calls].map((call) => ({ ...call, facts: describeCall(call) })),
+  );
 }
 
 /** The route; or else the span's name, or the path where the name is only a method, without ids. */

@@ -91,6 +91,7 @@ function otlpSpans(content: JsonObject): readonly Span[] {
     return scopes.flatMap(({ scope, spans }) =>
       objectsOf(spans).map((span): Span => {
         const start = timeOf(field(span, 'startTimeUnixNano'));
+        const end = timeOf(field(span, 'endTimeUnixNano'));
         return {
           trace: idOf(field(span, 'traceId')),
           id: idOf(field(span, 'spanId')),
@@ -102,8 +103,8 @@ function otlpSpans(content: JsonObject): readonly Span[] {
           name: textOf(span['name']),
           kind: kindOf(span['kind']),
           start,
-          duration: timeOf(field(span, 'endTimeUnixNano')) - start,
-          failed: /^2$|error/i.test(textOf(objectOf(span['status'])['code'])),
+          duration: end - start,
+          failed: Number.isNaN(end) || /^2$|error/i.test(textOf(objectOf(span['status'])['code'])),
           tags: tagsOf(span['attributes']),
         };
       }),
@@ -177,6 +178,7 @@ export function spansIn(document: Json, format: TraceFormat): readonly Span[] {
         ...span,
         service: maskUrls(span.service).slice(0, NAME_LENGTH_MAX) || 'unknown_service',
         name: name.slice(0, NAME_LENGTH_MAX) || span.kind,
+        failed: span.failed || Number(span.tags.get('rpc.grpc.status_code')) > 0,
         isMasked: name !== span.name,
         duration: Number.isFinite(span.duration) ? Math.max(0, span.duration) : 0,
       };

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { pcapOf, segments, text, u16, u32, type Write } from '../../../io/captures/testing/packets.ts';
+import { pcapOf, segments, text, u16, u32, type Bytes, type Write } from '../../../io/captures/testing/packets.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 
 /** Two requests, of which the second has this response. Each takes 1 s, mostly after its last packet. */
-function archive(response: object): string {
+function archive(response: object, time = 1000): string {
   const entries = [{ status: 200 }, response].map((each, at) => ({
     startedDateTime: new Date(5000 * at).toISOString(),
     request: { method: 'GET', url: 'http://shop.example/' },
     response: each,
+    time: at === 0 ? 1000 : time,
     timings: { dns: 80, wait: 20, receive: 900 },
   }));
   return temporaryFile('shop.har', JSON.stringify({ log: { entries } }));
@@ -20,7 +21,7 @@ const answer = (status: number): Write => ['<', text(`HTTP/1.1 ${status} X\r\nCo
 function headers(stream: number, fields: { readonly [name: string]: string }): number[] {
   const literal = (word: string) => [word.length, ...text(word)];
   const block = Object.entries(fields).flatMap(([name, value]) => [0, ...literal(name), ...literal(value)]);
-  return [0, ...u16(block.length), 1, 4, ...u32(stream), ...block];
+  return [0, ...u16(block.length), 1, 'grpc-status' in fields ? 5 : 4, ...u32(stream), ...block];
 }
 
 const preface: Write = ['>', text('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n')];
@@ -29,6 +30,29 @@ const call = (stream: number, status: string): Write[] => [
   ['<', headers(stream, { ':status': '200' })],
   ['<', headers(stream, { 'grpc-status': status })],
 ];
+
+const SYN = 0x02;
+const FIN = 0x11;
+const half: Write = ['<', text('HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nok')];
+const reset: Write = ['<', [0, 0, 4, 3, 0, ...u32(3), ...u32(2)]];
+const unended = [preface, ...call(1, '0'), ...call(3, '0').slice(0, 2)];
+const afterAnswer = (packets: readonly Bytes[]): string =>
+  temporaryFile('shop.pcap', pcapOf([...segments(80, [get, answer(200)]), ...packets]));
+
+/** Two traces, of which the second has these fields. */
+function traces(fields: object): string {
+  const usual = { spanId: '1', kind: 2, startTimeUnixNano: 1e9, endTimeUnixNano: 1.02e9 };
+  const spans = [
+    { ...usual, traceId: 'a' },
+    { ...usual, traceId: 'b', ...fields },
+  ];
+  return temporaryFile('shop.json', JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans }] }] }));
+}
+
+const line = (status: number, seconds: string): string =>
+  `10.0.0.1 - - [01/Jan/2024:00:00:40 +0000] "GET / HTTP/1.1" ${status} 5 "-" "curl" ${seconds}\n`;
+const log = (status: number, seconds = '0.020'): string =>
+  temporaryFile('access.log', line(200, '0.020') + line(status, seconds));
 
 test.each([
   ['an archive with a 404', 0, () => archive({ status: 404 })],
@@ -39,6 +63,16 @@ test.each([
     1,
     () => archive({ status: 200, headers: [{ name: 'Grpc-Status', value: '14' }] }),
   ],
+  ['an archive with half a response', 1, () => archive({ status: 200, _error: 'net::ERR_CONNECTION_RESET' })],
+  ['an archive with a 503 of no bytes', 1, () => archive({ status: 503, _transferSize: 0 })],
+  ['a log with a 499', 1, () => log(499)],
+  ['a trace of a client', 0, () => traces({ kind: 3 })],
+  ['a trace of a failed client', 1, () => traces({ kind: 3, status: { code: 2 } })],
+  ['a trace without an end', 1, () => traces({ endTimeUnixNano: '0' })],
+  ['a trace with an error of gRPC', 1, () => traces({ attributes: [{ key: 'rpc.grpc.status_code', value: 14 }] })],
+  ['a capture with an unanswered SYN', 1, () => afterAnswer(segments(80, [['>', []]], SYN))],
+  ['a capture with half a response', 1, () => afterAnswer(segments(80, [get, answer(200), get, half], FIN).slice(2))],
+  ['a capture with a reset stream', 1, () => capture(...unended, reset)],
   ['a capture of HTTP', 0, () => capture(get, answer(200), get, answer(200))],
   ['a capture with a 503', 1, () => capture(get, answer(200), get, answer(503))],
   ['a capture without a response', 1, () => capture(get, answer(200), get)],
@@ -51,6 +85,47 @@ test.each([
     const { status } = await say([...command, file, '--expect', 'reliability>=99%']);
     expect({ command, status }).toEqual({ command, status: failed });
   }
+});
+
+test.each([
+  ['a slow failure', 'delayP99Ms<2000', () => archive({ status: 504 }, 3000)],
+  ['a failure within its deadline', 'delayP99Ms<300', () => log(504, '0.500')],
+  ['a time beyond its timings', 'delayP99Ms<2000', () => archive({ status: 200 }, 30_000)],
+  ['one slow answer', 'onTime>=99%', () => archive({ status: 200 }, 30_000)],
+])('a recording with %s misses %s', async (_title, expected, write) => {
+  expect((await say(['run', write(), '--expect', expected])).status).toBe(1);
+});
+
+test.each([
+  ['a whole archive', [], () => archive({ status: 200 })],
+  ['a whole log', [], () => log(200)],
+  ['gRPC without its handshake', ['began before'], () => capture(preface, ...call(1, '0'))],
+  ['a response without an end', ['began before', 'without an end'], () => capture(...unended)],
+  ['a span without a time', ['left out'], () => traces({ startTimeUnixNano: '0' })],
+  [
+    'TLS beside HTTP',
+    ['messages: TLS', 'began before'],
+    () => afterAnswer(segments(443, [['>', [23, 3, 3, 0, 32, ...text('x'.repeat(32))]]])),
+  ],
+  [
+    'an unanswered SYN to another port',
+    ['began before', 'not accepted'],
+    () => afterAnswer(segments(81, [['>', []]], SYN)),
+  ],
+])('--strict names the gaps of %s', async (_title, gaps, write) => {
+  const args = ['run', write(), '--expect', 'reliability>=99%'];
+  expect((await say(args)).status).toBe(0);
+  const { error } = await say([...args, '--strict']);
+  expect(error.match(/--strict: .*/g) ?? []).toEqual(gaps.map((gap) => expect.stringContaining(gap)));
+});
+
+test('--strict does not judge delays without the requests that got no response', async () => {
+  const { error } = await say(['run', capture(get, answer(200), get), '--expect', 'delayP99Ms<300', '--strict']);
+  expect(error).toContain('without a duration (1)');
+});
+
+test('--seed is named as having no effect', async () => {
+  expect((await say(['run', log(200), '--seed', '4'])).error).toContain('--seed has no effect');
 });
 
 test('the delay of a request covers all its phases', async () => {

@@ -125,6 +125,8 @@ export async function replay(
     options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
   );
   if (!result.same) return 1;
-  const own = options.strict ? await judgeAsWritten(loaded, createContext(terminal, newWorkerPool)) : [];
+  const own = options.strict
+    ? await judgeAsWritten(loaded, createContext(terminal, newWorkerPool), 'The recorded run')
+    : [];
   return strictStatus([...gaps, ...own], options, terminal);
 }

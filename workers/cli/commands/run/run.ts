@@ -30,8 +30,9 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import type { Recording } from '../../../service/contract.ts';
 import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
+import { noEffect } from '../../unused-options.ts';
 import { listScenarioGaps } from '../shared/gaps.ts';
-import { hasUnreadRequests } from '../../../analysis/figures.ts';
+import { hasUnreadRequests, isRecorded } from '../../../analysis/figures.ts';
 
 export type RunOptions = StrictOptions &
   CaptureFlags &
@@ -190,6 +191,10 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
     [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
     terminal,
   );
+  // An added fault, such as loss on a link, does draw random numbers.
+  if (options.seed !== undefined && interventions.length === 0 && isRecorded({ scenario, registry })) {
+    terminal.fail(`netsplit: ${noEffect('--seed', 'on recorded traffic')}`);
+  }
   const kernel = kernelOf(scenario, interventions, registry, isUnwatched(options));
   const signal = terminal.catchInterrupt?.();
   const reader = stepsReaderOf(kernel, options);

@@ -2,20 +2,31 @@
 import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
+import { countUntimedFailures } from '../../../protocols/messaging/capture/headline.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { withWorkerPool, type Context } from './shards.ts';
-import { warningsOf, writtenWarning } from '../../../io/scenarios/warnings.ts';
+import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../../io/scenarios/warnings.ts';
 
-/** The warnings about a part of a recording that was not read, and may hold failed requests. */
-const UNREAD = /^(spans-latest|capture-(cut-off|data|gaps|malformed|fragments))$/;
+/** The warnings about a recording that hide no request. Any other is a gap. */
+const HARMLESS =
+  /[.-](read|masked|pauses|tunnels|duplicates|not-ip|selected|estimated|saved-whole|no-traffic|no-delay|sizes|orphans|skewed)$/;
+
+function listRecordingGaps({ key, args }: Warning): string[] {
+  if (RECORDED_KEY.test(key) && !HARMLESS.test(key)) return [writtenWarning({ key, args }).text];
+  const protocols = key === 'warning.capture-read' ? [args['names']].flat().map(String) : [];
+  const others = protocols.filter((name) => !/^(HTTP|gRPC|DNS)/.test(name));
+  return others.length > 0
+    ? [`Only unencrypted HTTP and gRPC are judged, not these messages: ${others.join(', ')}.`]
+    : [];
+}
 
 /** A system's invariants hold even while all its requests fail. */
 export function listScenarioGaps({ scenario, registry }: LoadedScenario): string[] {
   if (scenario.expect?.length) {
-    const unread = warningsOf(scenario, registry)
-      .map(writtenWarning)
-      .filter(({ code }) => UNREAD.test(code));
-    return [...unread, ...packetWarnings(scenario, registry)].map(({ text }) => text);
+    const unread = warningsOf(scenario, registry).flatMap(listRecordingGaps);
+    const untimed = scenario.expect.some((text) => text.startsWith('delay')) ? countUntimedFailures(scenario) : 0;
+    if (untimed > 0) unread.push(`The delays leave out failed requests without a duration (${untimed}).`);
+    return [...unread, ...packetWarnings(scenario, registry).map(({ text }) => text)];
   }
   const hasInvariants = protocolsOf(scenario, registry).some(({ invariants }) => invariants.length > 0);
   if (hasInvariants && !isSystem(scenario) && scenario.family !== 'system') return [];
@@ -23,13 +34,17 @@ export function listScenarioGaps({ scenario, registry }: LoadedScenario): string
 }
 
 /** Searches change a scenario's events, load, length or seed, so its expectations are also judged as `run` does it. */
-export async function judgeAsWritten({ scenario }: LoadedScenario, context: Context): Promise<string[]> {
+export async function judgeAsWritten(
+  { scenario }: LoadedScenario,
+  context: Context,
+  subject = 'Run as it is written, the scenario',
+): Promise<string[]> {
   if (!scenario.expect?.length) return [];
   const method = { until: null, warmUp: { share: 0 }, metrics: [] };
   const run = await withWorkerPool(context, async (workerPool) => workerPool.measure(scenario, method));
   if (!run) return ['The run of the scenario as it is written was interrupted.'];
   const failed = (run.missed ?? []).concat(run.violation ?? []);
-  return [...failed.map((text) => `Run as it is written, the scenario misses "${text}".`), ...(run.gaps ?? [])];
+  return [...failed.map((text) => `${subject} misses "${text}".`), ...(run.gaps ?? [])];
 }
 
 /** The fields of a search's result that `--strict` and `--merge` need. Only they are worth the further run. */

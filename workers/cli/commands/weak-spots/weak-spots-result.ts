@@ -97,6 +97,7 @@ const spotSchema = object({
   outageMs: amount,
   groups: texts,
   missed: texts,
+  missedDuring: v.exactOptional(texts),
   violation: v.nullable(v.string()),
   loss: v.nullable(v.string()),
   events: v.string(),

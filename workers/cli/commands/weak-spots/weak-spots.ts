@@ -199,7 +199,10 @@ export function weakSpotsStatus(result: WeakSpotsResult, options: WeakSpotsOptio
   const sentences = new Sentences(result.baseline, 'en');
   const untested = result.spots.filter(({ tested, accepted }) => !tested && !accepted);
   const gaps = untested.map((spot) => `Not tested: ${sentences.failure(spot)}. Raise --for or the load.`);
-  return searchStatus(result, gaps, options, context);
+  const missed = result.spots
+    .filter(({ accepted }) => !accepted)
+    .flatMap((spot) => (spot.missedDuring ?? []).map((text) => `"${text}" is missed when ${sentences.failure(spot)}.`));
+  return searchStatus(result, [...gaps, ...missed], options, context);
 }
 
 /** Ranks the single failures of a scenario, or merges the results of shards. */

@@ -31,6 +31,8 @@ export type Message = Named & {
   readonly source?: Source;
   /** Why it was read only in part: bytes of it were not captured, or they are not what its codec expects. */
   readonly flaw?: 'incomplete' | 'malformed';
+  /** Its sender closed the connection before its end. */
+  readonly isBrokenOff?: boolean;
   /** As `Part.unanswered`. */
   readonly unanswered?: number;
 };

@@ -409,6 +409,7 @@ export const texts = {
     'Messages of which only the beginning could be read, because bytes are missing: {count}.',
   'warning.capture-malformed':
     'Messages that are malformed or of a form that is not supported, and were read only in part: {count} ({names}).',
+  'warning.capture-unfinished': 'Connections that were not accepted, and HTTP/2 responses without an end: {count}.',
   'warning.capture-fragments': 'IP datagrams that lack a fragment, and were not read: {count}.',
   'warning.capture-tunnels': 'Packets in tunnels ({names}) are shown between their inner addresses.',
   'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',

@@ -331,6 +331,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.capture-truncated': '有 {count} 个数据包被截断，只抓到了开头。',
   'warning.capture-incomplete': '有 {count} 条消息缺少字节，只能解析开头。',
   'warning.capture-malformed': '有 {count} 条消息格式有误或暂不支持，只解析了一部分（{names}）。',
+  'warning.capture-unfinished': '未能建立的连接和没有结束的 HTTP/2 响应共 {count} 个。',
   'warning.capture-fragments': '有 {count} 个 IP 数据报缺少分片，没有解析。',
   'warning.capture-tunnels': '隧道（{names}）里的数据包按内层地址显示。',
   'warning.capture-duplicates': '在多处抓到的同一个包只算一次（{count} 个）。',

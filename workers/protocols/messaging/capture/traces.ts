@@ -13,13 +13,23 @@ type Calls = {
   readonly roots: readonly Row[];
   readonly byDelay: readonly Row[];
   readonly caused: ReadonlyMap<number, readonly Row[]>;
+  /** The numbers of the roots that are slow failures. */
+  readonly timedOut: ReadonlySet<number>;
 };
 
 const SPANS_MAX = 120;
 
 export const delayOf = ({ phases }: Row): Nanoseconds => phases.reduce((sum, phase) => sum + phase, 0);
-export const hasFailed = ({ status }: Row): boolean => status === 0 || status >= 500;
+/** 0 stands for no response, and nginx's 499 for a client that gave up waiting. */
+export const hasFailed = ({ status }: Pick<Row, 'status'>): boolean => status === 0 || status >= 499;
 export const hasServices = ({ services = [] }: Partial<Config>): boolean => services.length > 0;
+
+/** A failure that took longer than the median answer counts in the delays, as a timeout does. */
+export function listSlowFailures(rows: readonly Row[]): Row[] {
+  const answered = rows.filter((row) => !hasFailed(row));
+  const median = answered.map(delayOf).sort((a, b) => a - b)[Math.floor(answered.length / 2)] ?? 0;
+  return rows.filter((row) => hasFailed(row) && delayOf(row) > median);
+}
 
 const known = new WeakMap<readonly Row[], Calls>();
 
@@ -32,7 +42,8 @@ export function callsIn(config: Partial<Config>): Calls {
     if (cause === undefined) roots.push(row);
     else if (!caused.get(cause)?.push(row)) caused.set(cause, [row]);
   }
-  known.set(requests, { roots, byDelay: roots.toSorted((a, b) => delayOf(a) - delayOf(b)), caused });
+  const timedOut = new Set(listSlowFailures(roots).map(({ call }) => call!.span!.id));
+  known.set(requests, { roots, byDelay: roots.toSorted((a, b) => delayOf(a) - delayOf(b)), caused, timedOut });
   return known.get(requests)!;
 }
 
