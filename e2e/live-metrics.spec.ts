@@ -57,7 +57,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
 });
 
 for (const [scenario, at, says] of [
-  ['system-metastable', '12s', /stuck .*Stalled\s*outage since 3/s],
+  ['system-metastable', '12s', /none done.*Stalled\s*outage since 3/s],
   ['paxos-two-proposers', '5s', /Outcome\s*none/],
   ['raft-election', '2s', /State.*Idle/],
   ['routing-textbook', '1s', /Nodes settled\s*\d/],

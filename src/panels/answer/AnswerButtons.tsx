@@ -33,9 +33,9 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   if (!followed?.isOwn) return null;
   const state = session.store.getState();
   const edit = findBranch(state.branches, state.branch)?.edit;
-  // Of several faults at one instant, the first is followed, but the card is about the last action.
+  // The card is about the last action, also where a later event of the scenario is followed.
   const faults =
-    edit?.kind === 'add' && edit.at.time === followed.fault.time ? listLastAction(state) : [followed.action];
+    edit?.kind === 'add' && edit.at.time <= followed.fault.time ? listLastAction(state) : [followed.action];
   const repairs = faults.flatMap((each) => repairOf(each) ?? []);
   const [repair] = repairs;
   if (!repair) return null;

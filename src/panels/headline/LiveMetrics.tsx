@@ -86,7 +86,7 @@ function State({ run }: { readonly run: RunHeadline }): ReactNode {
       <span className="figurevalues" data-run={letter} data-state={look} title={detail}>
         <RunLabel session={session} />
         <Icon name={stateIcons[look]} /> <b className={word && counts && 'summary'}>{word ?? counts}</b>{' '}
-        {word && counts ? <span className="counts">{counts} </span> : null}
+        {word && counts ? <b className="counts">{counts} </b> : null}
         {letter && look === 'idle' ? <small>{detail}</small> : null}
       </span>
       {letter ? null : <small className="statedetail">{detail}</small>}

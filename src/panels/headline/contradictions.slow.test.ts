@@ -28,7 +28,7 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
     state === 'Idle' && (rate > 0 || percent >= 0),
     state.startsWith('Failing') && percent === 100,
     Math.abs(100 - (100 * numberIn(failed)) / numberIn(all) - percent) > 0.11,
-    delay.startsWith('stuck') && rate > 0,
+    delay === 'none done' && rate > 0,
     edge > seconds,
   ].includes(true);
 }

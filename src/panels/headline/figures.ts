@@ -44,14 +44,8 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     ],
     format: inMilliseconds,
     shown(reading) {
-      const { time, lastDoneAt, recent } = reading;
-      if (isSilent(reading)) {
-        const silence = formatAmount(time - (lastDoneAt ?? 0), 'time');
-        return {
-          number: text(lastDoneAt === null ? 'headline.never-done' : 'headline.none-done', { silence }),
-          unit: '',
-        };
-      }
+      const { recent } = reading;
+      if (isSilent(reading)) return { number: text('headline.none-done'), unit: '' };
       return recent.delayP99Ms === null ? null : latency(recent.delayP99Ms * MILLISECOND);
     },
     isAlarming: isSilent,

@@ -86,7 +86,7 @@ test('while nothing is done, the waits of overdue work are not shown as delays',
   const reading = folds.headline(world, 18 * SECOND)!;
   expect(reading).toMatchObject({ state: 'failing', recent: { done: 0 } });
   const [delay] = figuresOf(folds.subject, [], translate);
-  expect(delay!.shown(reading)).toEqual({ number: expect.stringMatching(/^stuck 1\.\d+\ss$/u), unit: '' });
+  expect(delay!.shown(reading)).toEqual({ number: 'none done', unit: '' });
 });
 
 test('the throughput so far counts the pause since the last message', () => {

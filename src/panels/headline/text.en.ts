@@ -8,8 +8,7 @@ export const texts = {
   'headline.entries.left-out':
     '{formula}. Not counted: requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
   'headline.delay': 'Delay p99',
-  'headline.none-done': 'stuck {silence}',
-  'headline.never-done': 'none done',
+  'headline.none-done': 'none done',
   'headline.delay.definition': '99% take no longer from {span}.',
   'headline.delay.plain': 'From {span}: {mean} on average so far. Percentiles are up to 1% high.',
   'headline.delay.formula':

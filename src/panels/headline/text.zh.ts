@@ -7,8 +7,7 @@ export const texts = {
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
   'headline.delay': 'p99 时延',
-  'headline.none-done': '停滞 {silence}',
-  'headline.never-done': '尚无完成',
+  'headline.none-done': '无一完成',
   'headline.delay.definition': '从{span}，99% 不超过这个时间。',
   'headline.delay.plain': '从{span}，累计平均 {mean}。百分位数至多偏高 1%。',
   'headline.delay.formula':

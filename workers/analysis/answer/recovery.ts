@@ -19,6 +19,8 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   const last = outages.at(-1);
   if (!last || !(isNew || findings.some(isUnserved))) return [];
   if (end < Infinity) {
+    // A new leader is no recovery for clients whose work has all failed.
+    if (findings.some((finding) => isUnserved(finding) && finding.with.failed === finding.with.offered)) return [];
     return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(outages, from, end)) } }];
   }
   // A cluster that agrees again, and is given no more work, may well have recovered.

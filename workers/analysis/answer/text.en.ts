@@ -43,7 +43,7 @@ export const texts = {
   'answer.replicas.differ': 'The replicas end with <b>different data</b>.',
   'answer.partition.none': '<b>No running broker</b> leads {partitions}.',
   'answer.partition.new': '<n>{node}</n> now leads the partition {partition}.',
-  'answer.partition.same': 'The partitions have the same leaders.',
+  'answer.partition.same': 'The partitions end with the same leaders.',
   'answer.balancer.none': '<b>No balancer</b> is running.',
   'answer.balancer.unaware': '<n>{node}</n> has not taken <n>{nodes}</n> out of rotation.',
   'answer.balancer.down': 'The balancer <n>{node}</n> is <b>not running</b>.',

@@ -42,7 +42,7 @@ export const texts = {
   'answer.replicas.differ': '各副本最终<b>数据不一致</b>。',
   'answer.partition.none': '分区 {partitions} <b>没有在运行的领导者</b>。',
   'answer.partition.new': '分区 {partition} 的领导者换成了 <n>{node}</n>。',
-  'answer.partition.same': '各分区的领导者不变。',
+  'answer.partition.same': '最终各分区的领导者与原来相同。',
   'answer.balancer.none': '<b>没有负载均衡器</b>在运行。',
   'answer.balancer.unaware': '<n>{node}</n> 没有摘除无法应答的 <n>{nodes}</n>。',
   'answer.balancer.down': '负载均衡器 <n>{node}</n> <b>没有在运行</b>。',

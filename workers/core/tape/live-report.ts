@@ -28,10 +28,10 @@ function lastChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds 
 }
 
 /** An outage of the whole run, with the counts of an earlier report. */
-function outageSoFar({ from, to, cause, groups }: RunOutage, { headline, outages }: WorkReport): RunOutage {
+function outageSoFar({ from, to, cause }: RunOutage, { headline, outages }: WorkReport): RunOutage {
   const begun = { from, to: to !== null && to <= headline.time ? to : null, cause };
   const known = outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
-  return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups }, ...known]), ...begun };
+  return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: [] }, ...known]), ...begun };
 }
 
 /** @param isShort in such a period, a few answers or a gap between two give no rate yet */

@@ -135,7 +135,7 @@ export const texts = {
   'service.field.absent': 'Not called',
   'service.field.pool': 'Waiting for a connection',
   'service.field.held': 'Connections held by pools',
-  'service.load.sentence': '<n>{node}</n> was {percent}% busy in the last second.',
+  'service.load.sentence': '<n>{node}</n> was {percent}% busy in the second before this step.',
   'service.load.why': '<v>waiting</v>= <b>{waiting}</b>',
   'connection.send.sentence': '<n>{node}</n> sends messages to <n>{peer}</n>.',
   'connection.send.sentence_waited':

@@ -126,7 +126,7 @@ export const texts = {
   'service.field.absent': '不接收调用',
   'service.field.pool': '等待连接的调用',
   'service.field.held': '连接池占用的连接',
-  'service.load.sentence': '<n>{node}</n> 上一秒的利用率是 {percent}%。',
+  'service.load.sentence': '<n>{node}</n> 在这一步之前一秒内的利用率是 {percent}%。',
   'service.load.why': '<v>排队数</v>= <b>{waiting}</b>',
   'connection.send.sentence': '<n>{node}</n> 向 <n>{peer}</n> 发送消息。',
   'connection.send.sentence_waited': '连接可用了，<n>{node}</n> 把积压的消息发给 <n>{peer}</n>。',
