@@ -21,6 +21,14 @@ const designs: { readonly [name: string]: string } = {
   CRASH_AFTER_END: `${good}events: [{ at: 30s, crash: api }]`,
   LATE_PAUSE: `${bare.replace('200ms', '10s')}events: [{ at: 7100ms, pause: api }]`,
   ALWAYS_PENDING: good.replace('200ms', '10s').replace('5ms', '300ms, workers: 50'),
+  HUNG: `${bare.replace('200ms', '30s')}overdueAfter: 30s\nevents: [{ at: 5s, pause: api }]`,
+  DEAD: `${bare}events: [{ at: 5s, crash: api }]`,
+  OPTIONAL_CALL: `parts:
+  users: { is: clients, rate: 20/s, calls: api/page }
+  api: { is: service, endpoints: { page: [{ call: ads/pick, optional: true, timeout: 100ms }] } }
+  ads: { is: service, endpoints: { pick: [{ work: 5ms }], count: [{ work: 5ms }] } }
+accept: [api]
+until: 5s`,
   UNACCEPTED: bare.replace('accept: [api]', ''),
   NO_CONSUMER: `parts:
   users: { is: clients, rate: 20/s, calls: api }
@@ -53,6 +61,10 @@ test.each([
   ['run LATE_PAUSE --expect users.reliability>=99%', 'still waits'],
   ['sweep LATE_PAUSE --vary users.rate=20,30 --seeds 1 --expect delayP99Ms<300', 'still waits'],
   ['compare GOOD LATE_PAUSE --seeds 1..2 --expect delayP99Ms<300', 'still waits'],
+  ['run HUNG --expect state==healthy', 'still waits'],
+  ['sweep HUNG --seeds 1..2 --expect outages==0', 'still waits'],
+  ['run HUNG --expect api.waiting<5', 'paused or down'],
+  ['run DEAD --expect api.waiting<5', 'paused or down'],
   ['run NO_CONSUMER --expect outages==0', 'work of mailer'],
   ['weak-spots UNACCEPTED --faults crash --expect state==healthy', 'is missed when api'],
   ['weak-spots UNACCEPTED --faults crash --expect api.instances>=1', 'is missed when api'],
@@ -81,11 +93,24 @@ test.each([
   'run GOOD --until 9s',
   'run ALWAYS_PENDING --expect delayP50Ms<400 --expect failed==0',
   'weak-spots GOOD --faults crash --expect state==healthy',
+  'run ALWAYS_PENDING --expect state==healthy --expect outages==0 --expect api.waiting<5',
   'run raft-election',
   'compare LATE_CRASH GOOD --seeds 1..2 --expect failed==0',
   'explore commit-count',
 ])('`%s --strict` passes', async (line) => {
   expect(await say(argsOf(`${line} --strict`))).toMatchObject({ status: 0, error: '' });
+});
+
+test('weak-spots names an expectation that a failure misses without harm to the clients', async () => {
+  const { out } = await say(argsOf('weak-spots OPTIONAL_CALL --faults crash --expect ads/pick.reliability>=99%'));
+  expect(out).toMatch(/ads crashes.*ads\/pick.reliability>=99%/);
+  expect(out).not.toContain('without a clear difference');
+});
+
+test('a request log that a rate replaces is named as having no effect', async () => {
+  const args = [...argsOf('run BARE --set'), `users.trace=@${temporaryFile('log.csv', 'time\n1\n2\n')}`];
+  expect((await say([...args, '--set', 'users.rate=10'])).error).toContain('users.trace has no effect');
+  expect((await say(args)).error).not.toContain('users.trace has no effect');
 });
 
 test('compare fails where the second design misses --expect', async () => {

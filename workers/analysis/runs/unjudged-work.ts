@@ -2,18 +2,37 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation } from '../../core/model/expectation.ts';
 import { MILLISECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
+import { advance, judge } from '../../core/model/work/judge.ts';
 import { measureWork, type Outcomes } from '../../core/model/work/measure.ts';
 import type { GroupReading } from '../../core/model/work/reading.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { partName } from '../../protocols/systems/service/load/locate.ts';
 import { judgedAccounts } from './recorder.ts';
+
+const longWaitOf = ({ delays }: Outcomes): Nanoseconds => 2 * delays.max || Infinity;
 
 /** The outcomes if each pending unit failed that has waited longer than `limit`, or twice as long as any before it. */
 function failLongWaits({ whole, open }: GroupReading, limit: Nanoseconds, time: Nanoseconds): Outcomes {
-  const longest = Math.min(limit, 2 * whole.delays.max || Infinity);
+  const longest = Math.min(limit, longWaitOf(whole));
   const waits = open
     .filter(({ since, overdueAt }) => overdueAt >= time && time - since > longest)
     .flatMap(({ since, count }) => Array.from({ length: count }, () => time - since));
   return { ...whole, failed: whole.failed + waits.length, waits: [...whole.waits, ...waits] };
+}
+
+/** Whether a further outage would have begun if the long waits were overdue. */
+function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds): boolean {
+  const history = { ...tally.history, terms: { ...tally.history.terms, overdueAfter: longWaitOf(whole) } };
+  advance(history, time);
+  return judge(history, [], time).outages.length > outages.length;
+}
+
+/** Requests to a paused or dead part wait outside its queue. */
+function hasHiddenQueue({ worldView }: Kernel, expectation: string): boolean {
+  const { group, figure } = parseExpectation(expectation)!;
+  const nodes = figure === 'waiting' ? worldView.nodes.filter((node) => partName(worldView, node) === group) : [];
+  const isDown = nodes.length > 0 && !nodes.some((node) => worldView.isUp(node));
+  return isDown || nodes.some((node) => worldView.isPaused(node));
 }
 
 export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
@@ -27,21 +46,28 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
       .filter(({ tally }) => tally.history.terms.overdueAfter !== TIME_MAX)
       .map((group) => ({ ...group, isInHeadline: isCounted && groups.includes(group) }));
   });
+  const report = kernel.folds.report(kernel.world, time)!;
   const undecided = scenario.expect.filter((text) => {
     const { group, figure, bound } = parseExpectation(text)!;
     const own = readings.filter(({ name, isInHeadline }) => (group === null ? isInHeadline : name === group));
     const limit = figure.startsWith('delay') ? Number(bound) * MILLISECOND : Infinity;
     const outcomes = own.map((reading) => failLongWaits(reading, limit, time));
-    const value = lookUp(measureWork(outcomes, { from: 0, to: time }), figure);
-    const isAffected = /^(delay|reliability|onTime|failed)/.test(figure) && typeof value === 'number';
+    const ofOutage = own.some((reading) => hidesOutage(reading, time)) && {
+      state: 'stalled',
+      outages: report.outages.length + 1,
+    };
+    const value = lookUp({ ...measureWork(outcomes, { from: 0, to: time }), ...ofOutage }, figure);
+    const isAffected =
+      /^(delay|reliability|onTime|failed|state|outages)/.test(figure) &&
+      (typeof value === 'number' || typeof value === 'string');
     return isAffected && !judgeExpectations([text], () => value)[0]!.met;
   });
-  const unjudged = kernel.folds
-    .report(kernel.world, time)!
-    .groups.filter(
-      ({ name, offered, pending }) => pending > 0 && pending === offered && readings.some((each) => each.name === name),
-    );
+  const unjudged = report.groups.filter(
+    ({ name, offered, pending }) => pending > 0 && pending === offered && readings.some((each) => each.name === name),
+  );
+  const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, text));
   return [
+    ...hidden.map((text) => `"${text}" leaves out what waits for an instance that is paused or down.`),
     ...undecided.map((text) => `"${text}" holds only without the work that still waits at the end. Run for longer.`),
     ...unjudged.map(
       ({ name }) => `All the work of ${name} still waits at the end, and was not judged. Run for longer.`,

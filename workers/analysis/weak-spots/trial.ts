@@ -130,6 +130,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   if ((recovery ?? Infinity) > period.to - period.from) observations.push(observe(kernel, until));
   const costly = findings.filter((finding) => costOf(finding) > 0);
   const cause = explainHarm(trial.failure, [...harms, ...costly], observations, kernel.worldView);
+  const missed = listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings));
   const missedInOutage = listMissed(kernel, until, statesSince(runUntil(kernel, until), period.from));
   const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isOfMoment);
   return {
@@ -147,7 +148,8 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     untilMs: until / MILLISECOND,
     outageMs: sumOutages(outages, period.from, until) / MILLISECOND,
     groups: [...new Set(outages.flatMap(({ groups }) => groups))],
-    missed: listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings)),
+    missed,
+    ...(missed.some((text) => !terms.baseline.missed.includes(text)) && { breaksExpectation: true }),
     ...(missedDuring.length > 0 && { missedDuring }),
     violation: findFirstSince(kernel.world.violations, period.from),
     loss: findFirstSince(kernel.world.losses, period.from),

@@ -137,6 +137,8 @@ export type Spot = Failure & {
   readonly missed: readonly string[];
   /** The expectations about a moment, such as `state == healthy`, that are missed before the recovery. */
   readonly missedDuring?: readonly string[];
+  /** One of `missed` is met without any failure. */
+  readonly breaksExpectation?: boolean;
   /** The first invariant that is violated, and the first check that reports lost data. */
   readonly violation: string | null;
   readonly loss: string | null;

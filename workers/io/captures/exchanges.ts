@@ -6,6 +6,7 @@ import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Sender } from '../../wire/wire.ts';
 import type { Header } from './headers.ts';
+import type { Message } from './transport/conversation.ts';
 
 export type HttpHeader = { readonly name: string; readonly value: string };
 
@@ -32,6 +33,7 @@ export type Exchange = {
   first: Nanoseconds | null;
   last: Nanoseconds | null;
   response: HttpMessage | null;
+  readonly isGrpc: boolean;
   grpcStatus?: string | undefined;
   isBrokenOff?: true;
 };
@@ -44,17 +46,16 @@ export type Passing = {
   readonly header: Header;
   readonly sender: Sender;
   readonly format: string | null;
-  readonly messages: readonly {
-    readonly fields?: JsonObject;
-    readonly length?: number;
-    readonly unanswered?: number;
-    readonly isBrokenOff?: boolean;
-  }[];
+  readonly messages: readonly Partial<Message>[];
 };
 
 type Connection = {
   opened: Nanoseconds | null;
   connect: Nanoseconds | null;
+  /** The SYN, until either end sends data or closes. */
+  unused?: Passing | null;
+  /** The response whose body ends with the connection. */
+  untilClose?: Exchange | undefined;
   readonly waiting: Exchange[];
   readonly streams: Map<Json | undefined, Exchange>;
 };
@@ -116,15 +117,23 @@ const RST_STREAM = 3;
 
 const serverOf = ({ to, header }: Passing): string => `${to} ${header.dstPort}`;
 
+function isRelevant({ header: { tcp, length }, format, messages }: Passing): boolean {
+  const hasData = length + messages.length > 0;
+  return tcp ? hasData || tcp.flags.syn || tcp.flags.fin || tcp.flags.reset : hasData && isHttp(format);
+}
+
+const isRefusal = ({ sender, header, format, messages }: Passing): boolean =>
+  sender === 'server' && (header.tcp?.flags.reset || (isHttp(format) && Number(messages[0]?.fields?.['code']) >= 500));
+
 const noHeaders: readonly HttpHeader[] = [];
 
 export class Exchanges {
   readonly all: Exchange[] = [];
   readonly #connections = new Map<string, Connection>();
-  /** The first SYN of each connection that is not accepted yet. */
+  /** The first SYN of each connection that is not accepted yet, or was refused after its handshake. */
   readonly #attempts = new Map<Connection, Passing>();
   readonly #servers = new Set<string>();
-  /** The responses of HTTP/2 that have begun and not ended. */
+  /** The responses that have begun, and whose stream or connection has not ended. */
   readonly #streaming = new Set<Exchange>();
   readonly #isBrief: boolean;
 
@@ -142,19 +151,21 @@ export class Exchanges {
 
   take(packet: Passing): void {
     const { time, header, sender, format, messages } = packet;
-    if (!header.tcp?.flags.syn && (!isHttp(format) || header.length + messages.length === 0)) return;
+    if (!isRelevant(packet)) return;
     const connection = this.#connectionOf(packet);
     this.#trackAttempt(packet, connection);
     if (format === 'http-1.1' && sender === 'server' && header.length > 0 && connection.waiting[0]) {
       connection.waiting[0].first ??= time;
     }
-    for (const { fields, length = 0, unanswered = 0, isBrokenOff } of messages) {
+    for (const { fields, length = 0, unanswered = 0, isBrokenOff, endsAtClose } of messages) {
       for (const skipped of connection.waiting.splice(0, unanswered)) skipped.first = null;
       if (isBrokenOff && sender === 'server' && connection.waiting[0]) connection.waiting[0].isBrokenOff = true;
       if (!fields) continue;
+      if (endsAtClose) connection.untilClose = connection.waiting[0];
       if (format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
       else if (isHttp(format)) this.#frame(packet, connection, fields, length);
     }
+    if (sender === 'server') this.#extendBody(packet, connection);
   }
 
   /**
@@ -168,9 +179,23 @@ export class Exchanges {
   }
 
   #trackAttempt(packet: Passing, connection: Connection): void {
-    const { header } = packet;
-    if (!header.tcp?.flags.syn || header.tcp.flags.ack) this.#attempts.delete(connection);
-    else if (!this.#attempts.has(connection)) this.#attempts.set(connection, packet);
+    const { syn, ack } = packet.header.tcp?.flags ?? {};
+    if (syn && !ack) this.#attempts.set(connection, (connection.unused ??= packet));
+    else if (connection.unused && isRefusal(packet)) this.#attempts.set(connection, connection.unused);
+    else if (syn || (packet.sender === 'client' && packet.header.length > 0)) this.#attempts.delete(connection);
+    if (!syn) connection.unused = null;
+  }
+
+  #extendBody({ time, header }: Passing, connection: Connection): void {
+    const exchange = connection.untilClose;
+    if (!exchange) return;
+    const { fin, reset } = header.tcp?.flags ?? {};
+    exchange.last = time;
+    if (reset) exchange.isBrokenOff = true;
+    if (fin || reset) {
+      this.#streaming.delete(exchange);
+      connection.untilClose = undefined;
+    } else this.#streaming.add(exchange);
   }
 
   #connectionOf({ time, from, to, header: { srcPort, dstPort, tcp } }: Passing): Connection {
@@ -196,6 +221,7 @@ export class Exchanges {
       client: from,
       server: to,
       request: this.#kept(request),
+      isGrpc: /^application\/grpc(?!-web)/.test(headerIn(request.headers, 'content-type') ?? ''),
       sent: time,
       connect: connection.connect,
       first: null,
@@ -220,7 +246,7 @@ export class Exchanges {
   }
 
   #frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {
-    const { type, streamid, flags } = frame;
+    const { type, streamid } = frame;
     const reset = type === RST_STREAM && packet.sender === 'server' && connection.streams.get(streamid);
     if (reset && this.#streaming.delete(reset)) reset.isBrokenOff = true;
     if (type !== DATA && type !== HEADERS) return;
@@ -235,8 +261,16 @@ export class Exchanges {
     message.bytes += length;
     if (packet.sender === 'server') {
       exchange.last = packet.time;
-      if (isObject(flags) && flags['end_stream']) this.#streaming.delete(exchange);
-      else this.#streaming.add(exchange);
+      this.#trackStreamEnd(exchange, frame);
     } else if (!this.#isBrief) message.body += textOf(frame['data']);
+  }
+
+  /** Trailers may hold a `grpc-status` that could not be decoded. A stream that ends with data has none. */
+  #trackStreamEnd(exchange: Exchange, { type, flags }: JsonObject): void {
+    const hasEnded = isObject(flags) && flags['end_stream'];
+    const lacksStatus = exchange.isGrpc && exchange.grpcStatus === undefined;
+    if (hasEnded && lacksStatus && type === DATA) exchange.isBrokenOff = true;
+    if (hasEnded && (!lacksStatus || type === DATA)) this.#streaming.delete(exchange);
+    else this.#streaming.add(exchange);
   }
 }

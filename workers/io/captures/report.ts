@@ -12,6 +12,7 @@ import type { Heard } from './streams.ts';
 const kinds = [
   'read',
   'data',
+  'unused-ports',
   'guessed',
   'gaps',
   'truncated',

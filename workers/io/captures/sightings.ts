@@ -102,6 +102,7 @@ class Reader {
   readonly flows = new Flows();
   readonly ways = new Ways();
   readonly exchanges = new Exchanges('brief');
+  readonly ports = new Set<number>();
   readonly #streams = new Streams('brief');
   readonly #fragments = new Fragments();
   readonly #queues = new Queues();
@@ -125,6 +126,7 @@ class Reader {
     const { header: addressed, payload } = this.#datagramIn(packet);
     const header = apart(addressed);
     const hints = hintsOf(header, place, this.#survey.gaps.get(index), this.#decodeAs);
+    this.ports.add(header.srcPort).add(header.dstPort);
     const heard = this.#hear(header, payload, place, hints);
     const { messages, format, sender } = heard;
     this.#report.take(header, place, heard, hints);
@@ -202,6 +204,7 @@ export function* sightingsOf(packets: PacketIndex, survey: Survey, as: DecodeAs,
   }
   const { drafts, flowNumbers, flows, ways, exchanges } = reader;
   report.count('unfinished', exchanges.finish());
+  for (const port of as.keys()) if (!reader.ports.has(port)) report.count('unused-ports', 1, String(port));
   drafts.forEach((draft, index) => settleSender(draft, places[index] ?? null));
   return { drafts, flowNumbers, flows: flows.all, ways, exchanges: exchanges.all };
 }

@@ -93,6 +93,7 @@ function reportOf(format: string, { spans, leftOut, orphans, skewed }: Forest, c
   const traces = new Set(spans.map(({ span }) => span.trace)).size;
   const counted = [
     ['warning.spans-left-out', leftOut],
+    ['warning.spans-unended', spans.filter(({ span, parent }) => !parent && span.isUnended).length],
     ['warning.spans-orphans', orphans],
     ['warning.spans-skewed', skewed],
     ['warning.spans-masked', spans.filter(({ span }) => span.isMasked).length],

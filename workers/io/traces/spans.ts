@@ -22,6 +22,8 @@ export type Span = {
   /** Since 1970; NaN if the file has no time. */
   readonly start: Nanoseconds;
   readonly duration: Nanoseconds;
+  /** The file has no end of it, or one before its start. */
+  readonly isUnended?: boolean;
   readonly failed: boolean;
   readonly tags: ReadonlyMap<string, string>;
   readonly namespace?: string | undefined;
@@ -129,7 +131,7 @@ function jaegerSpans({ spans, processes }: JsonObject): readonly Span[] {
       name: textOf(span['operationName']),
       kind: kindOf(tags.get('span.kind')),
       start: timeOf(span['startTime']) * MICROSECOND,
-      duration: timeOf(span['duration']) * MICROSECOND,
+      duration: Number.parseFloat(textOf(span['duration'])) * MICROSECOND,
       failed: tags.get('error') === 'true' || tags.get('otel.status_code') === 'ERROR',
       tags,
     };
@@ -154,7 +156,7 @@ function zipkinSpans(span: JsonObject): readonly Span[] {
       name: textOf(span['name']),
       kind: kindOf(span['kind']),
       start: timeOf(span['timestamp']) * MICROSECOND,
-      duration: timeOf(span['duration']) * MICROSECOND,
+      duration: Number.parseFloat(textOf(span['duration'])) * MICROSECOND,
       failed: tags.has('error'),
       tags,
     },
@@ -168,6 +170,9 @@ function maskName({ name, tags }: Span): string {
   return maskStatement(isCommand ? maskCommand(name) : name);
 }
 
+const hasRpcError = ({ tags }: Span): boolean =>
+  !/^(0|ok|)$/i.test(tags.get('rpc.response.status_code') ?? tags.get('rpc.grpc.status_code') ?? '');
+
 /** @throws InputError */
 export function spansIn(document: Json, format: TraceFormat): readonly Span[] {
   return contentsOf(document)
@@ -178,7 +183,8 @@ export function spansIn(document: Json, format: TraceFormat): readonly Span[] {
         ...span,
         service: maskUrls(span.service).slice(0, NAME_LENGTH_MAX) || 'unknown_service',
         name: name.slice(0, NAME_LENGTH_MAX) || span.kind,
-        failed: span.failed || Number(span.tags.get('rpc.grpc.status_code')) > 0,
+        failed: span.failed || hasRpcError(span),
+        isUnended: !(span.duration >= 0),
         isMasked: name !== span.name,
         duration: Number.isFinite(span.duration) ? Math.max(0, span.duration) : 0,
       };

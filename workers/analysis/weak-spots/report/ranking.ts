@@ -1,7 +1,7 @@
 /** Ranks weak spots, and rates their severity. */
 import type { Spot, WeakSpots } from '../../../core/contract/weak-spots.ts';
 
-/** 0: no effect. 1: delay, or a few failures. 2: many failures, or an outage of some. 3: most work fails. */
+/** 0: no effect. 1: delay, a few failures, a missed expectation. 2: many failures, or an outage of some. 3: most fail. */
 export type Severity = 0 | 1 | 2 | 3;
 
 /** The order of the findings: a broken check, work that is lost for good, an outage that lasts, and then the rest. */
@@ -15,7 +15,9 @@ export function severityOf(spot: Spot): Severity {
   const { failedShare, addedDelayMs, recoversAfterMs, outageMs, violation, findings, growingQueue } = spot;
   if (failedShare > 0.5 || recoversAfterMs === null || violation !== null) return 3;
   if (failedShare >= 0.1 || gravityOf(spot) > 0 || growingQueue !== null) return 2;
-  return failedShare + addedDelayMs + outageMs > 0 || findings.some(({ size }) => size > 0) ? 1 : 0;
+  return failedShare + addedDelayMs + outageMs > 0 || findings.some(({ size }) => size > 0) || spot.breaksExpectation
+    ? 1
+    : 0;
 }
 
 /** The spots that do harm, accepted or not, those of which nothing can be said, and the others. */

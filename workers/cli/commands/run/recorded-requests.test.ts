@@ -36,6 +36,15 @@ const FIN = 0x11;
 const half: Write = ['<', text('HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nok')];
 const reset: Write = ['<', [0, 0, 4, 3, 0, ...u32(3), ...u32(2)]];
 const unended = [preface, ...call(1, '0'), ...call(3, '0').slice(0, 2)];
+const endOfData: Write = ['<', [0, 0, 0, 0, 1, ...u32(3)]];
+const untilClose: Write = ['<', text('HTTP/1.1 200 OK\r\n\r\nok')];
+const RST = 0x14;
+const handshake = [...segments(80, [['>', []]], SYN), ...segments(80, [['<', []]], SYN | 0x10)];
+/** The server's last segment has these flags. */
+const endedBy = (flags: number, ...writes: readonly Write[]): Bytes[] => [
+  ...segments(80, writes),
+  segments(80, [...writes, ['<', []]], flags).at(-1)!,
+];
 const afterAnswer = (packets: readonly Bytes[]): string =>
   temporaryFile('shop.pcap', pcapOf([...segments(80, [get, answer(200)]), ...packets]));
 
@@ -48,6 +57,8 @@ function traces(fields: object): string {
   ];
   return temporaryFile('shop.json', JSON.stringify({ resourceSpans: [{ scopeSpans: [{ spans }] }] }));
 }
+
+const zipkinSpan = { traceId: 'a', id: '1', kind: 'SERVER', timestamp: 1e6, localEndpoint: { serviceName: 'api' } };
 
 const line = (status: number, seconds: string): string =>
   `10.0.0.1 - - [01/Jan/2024:00:00:40 +0000] "GET / HTTP/1.1" ${status} 5 "-" "curl" ${seconds}\n`;
@@ -73,6 +84,17 @@ test.each([
   ['a capture with an unanswered SYN', 1, () => afterAnswer(segments(80, [['>', []]], SYN))],
   ['a capture with half a response', 1, () => afterAnswer(segments(80, [get, answer(200), get, half], FIN).slice(2))],
   ['a capture with a reset stream', 1, () => capture(...unended, reset)],
+  ['a capture of gRPC without a status', 1, () => capture(...unended, endOfData)],
+  ['a body that ends at the close', 0, () => afterAnswer(endedBy(FIN, get, answer(200), get, untilClose).slice(2))],
+  ['a body that ends at a reset', 1, () => afterAnswer(endedBy(RST, get, answer(200), get, untilClose).slice(2))],
+  ['a reset after the handshake', 1, () => afterAnswer([...handshake, ...endedBy(RST)])],
+  // The SYN takes the place of one byte.
+  ['a 503 after the handshake', 1, () => afterAnswer([...handshake, segments(80, [['<', [0]], answer(503)])[1]!])],
+  [
+    'a trace with a named error',
+    1,
+    () => traces({ attributes: [{ key: 'rpc.response.status_code', value: 'ABORTED' }] }),
+  ],
   ['a capture of HTTP', 0, () => capture(get, answer(200), get, answer(200))],
   ['a capture with a 503', 1, () => capture(get, answer(200), get, answer(503))],
   ['a capture without a response', 1, () => capture(get, answer(200), get)],
@@ -91,6 +113,7 @@ test.each([
   ['a slow failure', 'delayP99Ms<2000', () => archive({ status: 504 }, 3000)],
   ['a failure within its deadline', 'delayP99Ms<300', () => log(504, '0.500')],
   ['a time beyond its timings', 'delayP99Ms<2000', () => archive({ status: 200 }, 30_000)],
+  ['a late close', 'delayP99Ms<15', () => temporaryFile('shop.pcap', pcapOf(endedBy(FIN, get, untilClose)))],
   ['one slow answer', 'onTime>=99%', () => archive({ status: 200 }, 30_000)],
 ])('a recording with %s misses %s', async (_title, expected, write) => {
   expect((await say(['run', write(), '--expect', expected])).status).toBe(1);
@@ -101,6 +124,10 @@ test.each([
   ['a whole log', [], () => log(200)],
   ['gRPC without its handshake', ['began before'], () => capture(preface, ...call(1, '0'))],
   ['a response without an end', ['began before', 'without an end'], () => capture(...unended)],
+  ['a body without its close', ['began before', 'without an end'], () => capture(get, untilClose)],
+  ['an idle connection', ['began before'], () => afterAnswer([...handshake, ...endedBy(FIN)])],
+  ['a span that ends before it starts', ['no valid end'], () => traces({ endTimeUnixNano: 1 })],
+  ['a span without a duration', ['no valid end'], () => temporaryFile('zipkin.json', JSON.stringify([zipkinSpan]))],
   ['a span without a time', ['left out'], () => traces({ startTimeUnixNano: '0' })],
   [
     'TLS beside HTTP',
@@ -122,6 +149,16 @@ test.each([
 test('--strict does not judge delays without the requests that got no response', async () => {
   const { error } = await say(['run', capture(get, answer(200), get), '--expect', 'delayP99Ms<300', '--strict']);
   expect(error).toContain('without a duration (1)');
+});
+
+test('--strict does not judge lateness by a deadline that the recording sets', async () => {
+  const { error } = await say(['run', log(200), '--expect', 'onTime>=99%', '--strict']);
+  expect(error).toMatch(/--strict: .*Bound the delay/);
+});
+
+test('--decode-as is named as having no effect on a port without packets', async () => {
+  const { error } = await say(['run', capture(get, answer(200)), '--decode-as', '80=http', '--decode-as', '99=kafka']);
+  expect(error).toMatch(/--decode-as has no effect.*: 99\./);
 });
 
 test('--seed is named as having no effect', async () => {

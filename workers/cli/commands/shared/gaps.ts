@@ -1,5 +1,6 @@
 /** The gaps that a check of any scenario can have, for `--strict`. */
 import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
+import { isRecorded } from '../../../analysis/figures.ts';
 import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { countUntimedFailures } from '../../../protocols/messaging/capture/headline.ts';
@@ -9,7 +10,7 @@ import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../..
 
 /** The warnings about a recording that hide no request. Any other is a gap. */
 const HARMLESS =
-  /[.-](read|masked|pauses|tunnels|duplicates|not-ip|selected|estimated|saved-whole|no-traffic|no-delay|sizes|orphans|skewed)$/;
+  /[.-](read|masked|pauses|tunnels|duplicates|not-ip|unused-ports|selected|estimated|saved-whole|no-traffic|no-delay|sizes|orphans|skewed)$/;
 
 function listRecordingGaps({ key, args }: Warning): string[] {
   if (RECORDED_KEY.test(key) && !HARMLESS.test(key)) return [writtenWarning({ key, args }).text];
@@ -26,6 +27,10 @@ export function listScenarioGaps({ scenario, registry }: LoadedScenario): string
     const unread = warningsOf(scenario, registry).flatMap(listRecordingGaps);
     const untimed = scenario.expect.some((text) => text.startsWith('delay')) ? countUntimedFailures(scenario) : 0;
     if (untimed > 0) unread.push(`The delays leave out failed requests without a duration (${untimed}).`);
+    const ofDeadline = scenario.expect.find((text) => /^(onTime|late|overdue|state|outages)\b/.test(text));
+    if (ofDeadline && scenario.overdueAfter === undefined && isRecorded({ scenario, registry })) {
+      unread.push(`A recording sets its own deadline for "${ofDeadline}". Bound the delay instead: delayP99Ms<500.`);
+    }
     return [...unread, ...packetWarnings(scenario, registry).map(({ text }) => text)];
   }
   const hasInvariants = protocolsOf(scenario, registry).some(({ invariants }) => invariants.length > 0);

@@ -37,6 +37,8 @@ export function settingsOf(
   );
 }
 
+const hasItems = (value: Json | undefined): boolean => Array.isArray(value) && value.length > 0;
+
 /**
  * The scenario with the options applied.
  * @throws CommandError or InputError for an invalid option
@@ -58,5 +60,9 @@ export function prepared(
   // Applying settings checks the whole scenario again, which takes long for the packets of a capture.
   const isChanged = Object.keys(set).length + bugs.length > 0;
   const changed = isChanged ? applySettings(scenario, { seed, set, bugs }, registry) : { ...scenario, seed };
+  for (const { name, type, default: now } of changed.parameters) {
+    const isReplaced = type === 'trace' && hasItems(set[name]) && !hasItems(now);
+    if (isReplaced) warnings.push({ key: 'warning.trace-replaced', args: { name } });
+  }
   return { scenario: withExpectations(changed, options.expect ?? [], registry), registry, warnings };
 }

@@ -97,6 +97,7 @@ const spotSchema = object({
   outageMs: amount,
   groups: texts,
   missed: texts,
+  breaksExpectation: v.exactOptional(v.boolean()),
   missedDuring: v.exactOptional(texts),
   violation: v.nullable(v.string()),
   loss: v.nullable(v.string()),

@@ -13,6 +13,8 @@ export type Part = {
   readonly conversation?: Json;
   /** For a response: the number of earlier requests whose responses fell into a gap of the capture. */
   readonly unanswered?: number;
+  /** For a response: its body goes on until the server closes the connection. */
+  readonly endsAtClose?: boolean;
   /** Whether the part continues a message that has already been reported. */
   readonly isTail?: true;
 };

@@ -114,8 +114,10 @@ export class Http1Framer implements Framer {
     const conversation = { methods: this.#methods.slice(0, 1), later: null };
     const body = isResponse ? this.#response(head) : this.#request(head, end === bytes.length);
     this.#bodies[sender] = body;
-    const isLast = body === null || body === 'close' || (sender === 'client' && this.#isBodyLater);
-    return { length: (body === 'close' ? bytes.length : end) - at, isLast, head: end - at, conversation, unanswered };
+    const endsAtClose = body === 'close';
+    const isLast = body === null || endsAtClose || (sender === 'client' && this.#isBodyLater);
+    const length = (endsAtClose ? bytes.length : end) - at;
+    return { length, isLast, head: end - at, conversation, unanswered, endsAtClose };
   }
 
   #request(head: string, isAlone: boolean): Body {

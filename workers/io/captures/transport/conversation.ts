@@ -33,8 +33,9 @@ export type Message = Named & {
   readonly flaw?: 'incomplete' | 'malformed';
   /** Its sender closed the connection before its end. */
   readonly isBrokenOff?: boolean;
-  /** As `Part.unanswered`. */
+  /** As in `Part`. */
   readonly unanswered?: number;
+  readonly endsAtClose?: boolean;
 };
 
 type Side = 0 | 1;
@@ -152,7 +153,7 @@ export class Conversation {
   #read({ pieces, length, position, isWhole, first }: Span, side: Side): void {
     const { format } = this;
     if (format === null) return;
-    const { conversation = this.#state, head = Infinity, unanswered = 0 } = first ?? {};
+    const { conversation = this.#state, head = Infinity, unanswered = 0, endsAtClose = false } = first ?? {};
     const bytes = this.#isBrief ? headOf(pieces, head) : joined(pieces);
     const isCut = !isWhole || bytes.length < length;
     const found = decodeBeginning(codecs.get(format)!, bytes, this.#senderAt(side), conversation, isCut);
@@ -162,7 +163,7 @@ export class Conversation {
     const flaw: Message['flaw'] | false = isWhole ? found.isMalformed && 'malformed' : 'incomplete';
     const source = { format, conversation, pieces, length, position };
     const named = first === null && format !== 'http-1.1' ? nameOfData(bytes) : nameOf(format, fields);
-    const message: Message = Object.assign(named, { length, source, unanswered });
+    const message: Message = Object.assign(named, { length, source, unanswered, endsAtClose });
     this.#messages.push(flaw ? { ...message, flaw } : message);
     if (!flaw) this.#isByPort = false;
     this.#follow(fields);

@@ -16,6 +16,7 @@ export const texts = {
     'The column “work” of {part}.trace is not used: the services have their own times of work.',
   'warning.late-load': 'The load is described up to {end}, but the run ends at {until}; raise “until”.',
   'warning.parts-unread': '{part} consumes the topic {topic}, to which nobody publishes.',
+  'warning.trace-replaced': '{name} has no effect: the rate that is set after it replaces it.',
   'warning.parts-setting': '{part}.{name} has no effect without “{needs}”.',
   'warning.imported':
     'The {from} file says nothing about traffic: the clients, their rate, the time of work and the links are assumed.',
@@ -393,6 +394,7 @@ export const texts = {
     'Spans that repeat another, have no time or are their own ancestors are left out ({count}).',
   'warning.spans-masked':
     'Strings, long numbers and tokens in the names of spans are masked ({count}); spans that differ only in those count as one endpoint. A secret that looks like a word stays: read the names before you share the run.',
+  'warning.spans-unended': 'Traces whose first span has no valid end count as taking no time ({count}).',
   'warning.spans-orphans': 'Spans whose parent is not in the file begin a trace of their own ({count}).',
   'warning.spans-skewed': 'Spans that lay outside their caller’s were moved, as their clocks must differ ({count}).',
   'warning.pauses': 'Pauses of more than a day are shortened to a minute ({count}).',
@@ -409,7 +411,8 @@ export const texts = {
     'Messages of which only the beginning could be read, because bytes are missing: {count}.',
   'warning.capture-malformed':
     'Messages that are malformed or of a form that is not supported, and were read only in part: {count} ({names}).',
-  'warning.capture-unfinished': 'Connections that were not accepted, and HTTP/2 responses without an end: {count}.',
+  'warning.capture-unfinished': 'Connections that were not accepted, and responses without an end: {count}.',
+  'warning.capture-unused-ports': '“Decode as” or --decode-as has no effect on ports without packets: {names}.',
   'warning.capture-fragments': 'IP datagrams that lack a fragment, and were not read: {count}.',
   'warning.capture-tunnels': 'Packets in tunnels ({names}) are shown between their inner addresses.',
   'warning.capture-duplicates': 'Packets that were captured in several places count once ({count}).',
