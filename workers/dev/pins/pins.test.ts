@@ -36,6 +36,7 @@ const failsByItself = new Set([
   'raft-membership',
   'raft-transfer',
   'system-cache-stampede',
+  'system-grpc-one-pod',
   'system-late-autoscaler',
   'system-scale-out',
 ]);
@@ -57,6 +58,7 @@ const neverRecovers = new Set([
   'message-storm',
   'paxos-two-proposers',
   'raft-disruptive',
+  'system-grpc-one-pod',
   'system-metastable',
   'system-scale-out',
 ]);
