@@ -221,12 +221,13 @@ export default defineConfig({
             // Nearly every protocol needs most of these, and each request costs a round trip.
             {
               name: 'shared',
-              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds|decoder|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|givens|reachability)))/,
+              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds|decoder|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|conflicts|givens|reachability)))/,
             },
             // Small modules that load together compress better as one.
             ...Object.entries({
               grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|consensus-services|protobuf|http2-windows)\.ts/,
-              brokers: /protocols[\\/]brokers[\\/](workload|requests|public|\w+[\\/](settings|field-table))\.ts/,
+              brokers:
+                /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|\w+[\\/](settings|field-table))\.ts/,
               consensus:
                 /protocols[\\/](consensus[\\/](public|nodes|(raft|kv)[\\/]settings)|.*(election-timing|command-text))\.ts/,
               coordination: /protocols[\\/]coordination[\\/](\w+[\\/]settings|warnings)\.ts/,
@@ -236,6 +237,8 @@ export default defineConfig({
                 /protocols[\\/]routing[\\/]([\w-]+[\\/]settings|nodes|route-oracle|judge-routes|forwarding-panel)\.ts/,
               paxos: /protocols[\\/]paxos[\\/](?!.*(scenarios|key-steps|text\.))/,
               web: /workers[\\/](protocols[\\/]messaging[\\/](dns|tls|quic|udp)[\\/](?!text\.)|wire[\\/]codecs[\\/]web[\\/]tls)/,
+              service:
+                /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|trace|ids|warnings|view)\.ts|.*text\.)/,
               tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
               traffic:
                 /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,
