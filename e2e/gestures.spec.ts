@@ -214,8 +214,7 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
   await cutAndPaste(part(page, 'api'));
   await expect(arrow(page, 'api', 'db')).toBeAttached(WORK);
   await expect(arrow(page, 'users', 'api')).toBeAttached();
-  // The pasted part is the last of the document.
-  await expect.poll(async () => placesIn(page)).toEqual([places[0], places[2], places[1]]);
+  await expect.poll(async () => placesIn(page)).toEqual(places);
 });
 
 test('a cut part that is pasted at the pointer returns to its place by Undo', async ({ page }) => {
