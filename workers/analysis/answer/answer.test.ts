@@ -193,7 +193,7 @@ until: 8s
 `;
     const { sentences, until } = answerFile(queue, '{ at: 2s, do: { crash: billing } }');
     const { args, words } = sentences.find(({ key }) => key === 'answer.work.worse')!;
-    expect(words).toMatchObject({ work: { en: 'messages to billing' }, harm: { en: 'wait over 1 s' } });
+    expect(words).toMatchObject({ work: { en: 'messages to billing' }, harm: { en: 'wait too long' } });
     expect([args['now'], until]).toEqual([args['all'], 8e9]);
   });
 

@@ -30,13 +30,13 @@ With \`--strict\`, status 0 means that everything was checked, and holds. Each o
 
 | command | fails also if |
 | --- | --- |
-| \`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\` | a system or a scenario without invariants has no \`expect\`; delay or reliability is judged on packets; a part of a recording could not be read |
+| \`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\` | a system or a scenario without invariants has no \`expect\`; delay or reliability is judged on packets; a part of a recording is left out, unfinished, encrypted or of another protocol than HTTP, gRPC and DNS; \`onTime\`, \`late\`, \`overdue\`, \`state\` or \`outages\` is expected of a recording, which sets its own deadline |
 | \`sweep\` without \`--vary\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\`, \`try\`, \`replay\` | the scenario misses its expectations when it is run as written, with its own events, load, length and seed. This takes one more run |
-| \`run\`, \`sweep\`, \`compare\`, \`hunt\` | an invariant has no verdict, or \`--until\` or \`--events\` ends a run early |
+| \`run\`, \`sweep\`, \`compare\`, \`hunt\` | an invariant has no verdict; a run ends early, or before its last event; all the work of a group still waits; an expectation is missed if the pending work fails that has waited beyond the expected delay, or twice as long as any other; \`waiting\` is expected of a part that is down or has a paused instance |
 | \`sweep\`, \`hunt\`, \`weak-spots\` | a shard is missing. Give \`--strict\` to \`--merge\`, and not to the shards |
 | \`sweep\`, \`compare\` | an expectation holds only without the warm-up, or \`--limit\` finds no limit |
 | \`compare\` | the second scenario breaks an invariant or its own \`expect\` |
-| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is neither tested nor accepted |
+| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is not accepted, and is either not tested or misses an expected \`state\`, \`instances\`, \`waiting\`, \`pending\` or \`overdue\` before the recovery (\`missedDuring\` in the JSON) |
 | \`explore\` | the search is not complete, has no invariant, or leaves an invariant or an expectation unjudged |
 | \`replay\` | the recording has a violation, an error, a second run, or no digest |
 | \`try\`, \`check\`, \`grade\` | there is nothing to judge, or lines or steps were left out |
