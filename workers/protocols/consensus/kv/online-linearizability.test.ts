@@ -143,7 +143,13 @@ describe('the live check', () => {
       live.keys[0]?.closed,
       kvMetrics
         .find(({ name }) => name === 'linearizabilityUnknown')
-        ?.read(value, nowhere, () => ({ time: 0, recent: { from: 0, to: 0 }, groups: [], agreement: null, unavailable: [] })),
+        ?.read(value, nowhere, () => ({
+          time: 0,
+          recent: { from: 0, to: 0 },
+          groups: [],
+          agreement: null,
+          unavailable: [],
+        })),
       kvInvariants[0]?.unknown?.(value),
     ]).toEqual([[], 'unknown', 1, true]);
   });
