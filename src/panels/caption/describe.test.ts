@@ -13,7 +13,7 @@ import { translate } from '../../base/i18n/text.ts';
 import type { Sentence } from '../../run/interventions/sentences.ts';
 import { describe, describeNext, type CaptionContext } from './describe.ts';
 
-const slotsOf = (written: string) => [...new Set(listSlots(written).map(({ slot }) => slot))];
+const slotsOf = (wording: string) => [...new Set(listSlots(wording).map(({ slot }) => slot))];
 
 const chinese = await importAllTexts('zh');
 const protocols = ['link-state', 'dijkstra', 'probe'];

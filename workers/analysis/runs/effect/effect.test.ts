@@ -21,8 +21,9 @@ function group({
     ['waiting', waiting],
     ['failed', times(failed, 0)],
   ] as const) {
-    for (const delay of delays)
+    for (const delay of delays) {
       counter.add({ group: '', how, since: 0, time: delay * 1e6, count: 1, isLate: delay * 1e6 > overdueAfter });
+    }
   }
   const usual = { name: 'users', kind: 'headline', unit: 'requests', overdueAfter } as const;
   return { ...usual, isInOutage: false, isCallee: false, units: counter.record, ...rest };
