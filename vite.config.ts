@@ -237,7 +237,7 @@ export default defineConfig({
                 /protocols[\\/]routing[\\/]([\w-]+[\\/]settings|nodes|route-oracle|judge-routes|forwarding-panel)\.ts/,
               paxos: /protocols[\\/]paxos[\\/](?!.*(scenarios|key-steps|text\.))/,
               web: /workers[\\/](protocols[\\/]messaging[\\/](dns|tls|quic|udp)[\\/](?!text\.)|wire[\\/]codecs[\\/]web[\\/]tls)/,
-              service: /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|trace)\.ts|text\.)/,
+              'definition-service': /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|trace)\.ts|text\.)/,
               tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
               traffic:
                 /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,
