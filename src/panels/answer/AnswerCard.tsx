@@ -16,6 +16,7 @@ import { AnswerButtons } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
+import { Hint } from './Hint.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
 import { useActionAnswer, useAnswerInStrip, useBranchAnswer } from './useBranchAnswer.ts';
 import './answer.css';
@@ -67,7 +68,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       // The card takes the focus from a button that disappears when pressed.
       tabIndex={-1}
     >
-      {isUnchanged && question === '' ? <p className="hint">{text('answer.hint')}</p> : <h2>{keepUnits(heading)}</h2>}
+      {isUnchanged && question === '' ? <Hint session={session} /> : <h2>{keepUnits(heading)}</h2>}
       {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}

@@ -3,6 +3,8 @@ export const texts = {
   'answer.title': 'Answer',
   'answer.question': 'What changed?',
   'answer.hint': 'Cut a link, crash a node or change a setting, and see here what it does.',
+  'answer.unlinked': 'The servers are not linked, so no message can arrive.',
+  'answer.connect': 'Connect them all',
   'answer.working': 'Comparing both runs…',
   'answer.show': 'Show the answer',
   'answer.compare': 'Compare the two runs',
