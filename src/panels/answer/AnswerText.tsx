@@ -21,10 +21,11 @@ export function AnswerText({ answer: { written, sentences } }: { readonly answer
   }
   return sentences.map((sentence, at) => {
     const { key, args } = sentence;
-    const { violation, outcome, before = null } = args;
+    const { violation, outcome, needs, before = null } = args;
     const named = {
       ...slotsOf(sentence, language),
       ...(typeof violation === 'string' && { violation: violationText(violation, text) }),
+      ...(typeof needs === 'string' && { needs: translateOr(`setting.${needs.replace(': ', '.')}`, needs) }),
       ...(typeof outcome === 'string' && { outcome: outcomeText(outcome), before: outcomeText(String(before)) }),
     };
     return (

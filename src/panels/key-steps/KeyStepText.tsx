@@ -1,13 +1,24 @@
 import { use, type ReactNode } from 'react';
+import type { Configure } from '../../../workers/core/model/intervention.ts';
 import type { StepText } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { NamesContext, type DisplayNames } from '../../base/i18n/names.ts';
 import { currentLanguage, hasText, translate, useText } from '../../base/i18n/text.ts';
+import { actionLabel } from '../../run/interventions/sentences.ts';
+
+/** The same change of a setting at one or more nodes, in the words of the inspector. Null if the setting has none. */
+function changeText(changes: readonly Configure[], names: DisplayNames): string | null {
+  const label = changes[0] && actionLabel(changes[0]);
+  if (!label || label.key === 'action.configure') return null;
+  if (label.key === 'action.set-of') return translate('key-steps.set-of', label.args, names);
+  const nodes = changes.flatMap(({ node }) => node ?? []);
+  return translate(nodes.length > 0 ? 'key-steps.set-at' : 'key-steps.set', { ...label.args, nodes }, names);
+}
 
 /** A key step's sentence or reason in the current language. Empty where there is none. */
 export function keyStepText(text: StepText | null, names: DisplayNames): string {
   if (text === null) return '';
-  if (!('key' in text)) return text[currentLanguage()];
+  if (!('key' in text)) return changeText(text.changes ?? [], names) ?? text[currentLanguage()];
   const { key, args } = text;
   return hasText(key) ? translate(key, args, names) : '';
 }

@@ -5,6 +5,9 @@ export const texts = {
   'key-steps.back': 'Back',
   'key-steps.answer': 'Go to the result',
   'key-steps.at-answer': 'The stage now shows the result.',
+  'key-steps.set': 'From now on, {set}.',
+  'key-steps.set-at': 'From now on, {set} at {nodes}.',
+  'key-steps.set-of': '{node}’s {setting} is now {value}.',
 } as const;
 
 declare module '../../base/i18n/keys.ts' {

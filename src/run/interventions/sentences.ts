@@ -1,6 +1,6 @@
 import { DRIFT_MIN, type ClockError } from '../../../workers/core/model/clock.ts';
 import type { NoteArgs } from '../../../workers/core/model/event.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Configure, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import { textInLanguage } from '../../../workers/core/model/presentation/lesson.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
@@ -234,8 +234,6 @@ function directionText(set: Partial<LinkDirection>): string {
     })
     .join(', ');
 }
-
-type Configure = Extract<Intervention, { kind: 'configure' }>;
 
 /**
  * The last part of the translation key for a change of settings:

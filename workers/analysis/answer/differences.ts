@@ -1,7 +1,10 @@
 /** The answer to any change: the checks, the protocol's result, and what became of the work. */
 import type { Effect, RunRecord } from '../../core/contract/effect.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isNotable } from '../runs/effect/effect.ts';
 import { tellResults } from './result.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
@@ -41,8 +44,20 @@ function tellCost(runs: TwoRuns, { findings }: Effect): Told {
   return work.figures.length === 0 && end !== nothing ? end : work;
 }
 
+const packetsSent = ({ world }: Kernel): number[] => world.nodes.map(({ sent }) => sent);
+
+/** A warning alone is no proof: round-robin ignores weights, but still skips a server of weight 0. */
+function tellIgnored({ from, without, with: { kernel } }: TwoRuns): AnswerSentence | null {
+  if (!isSameJson(packetsSent(kernel), packetsSent(without.kernel))) return null;
+  const action = kernel.setup.interventions.findLast(({ at }) => at.time === from);
+  const needs = action && findUnmetNeed(action, kernel.setup);
+  return needs ? { key: 'answer.ignored', args: { needs } } : null;
+}
+
 export function tellDifferences(runs: TwoRuns): Told {
   const [without, changed] = readWork(runs);
+  const ignored = tellIgnored(runs);
+  if (ignored && isSameJson(without, changed)) return { sentences: [ignored], figures: [] };
   const effect = findEffect(without, changed);
   const cost = tellCost(runs, effect);
   const sentences = [tellChecks(effect, changed), ...tellResults(runs), ...cost.sentences].filter(

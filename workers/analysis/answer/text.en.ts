@@ -1,5 +1,6 @@
 /** Sentences that describe the difference between two runs. */
 export const texts = {
+  'answer.ignored': 'This setting is <b>ignored</b> here. It takes effect with “{needs}”.',
   'answer.check.fails': '<b>{violation}</b>.',
   'answer.check.same': '{violation}, as in the other run.',
   'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',

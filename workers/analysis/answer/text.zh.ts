@@ -1,4 +1,5 @@
 export const texts = {
+  'answer.ignored': '这项设置在这里<b>不起作用</b>，配合“{needs}”就会生效。',
   'answer.check.fails': '<b>{violation}</b>。',
   'answer.check.same': '两次运行都有这个问题：{violation}。',
   'answer.check.mended': '这个问题不再出现：<b>{violation}</b>。',

@@ -8,6 +8,7 @@ import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
+import { writeSettings } from '../runs/changed-settings.ts';
 
 const PAUSE_EVENTS = 64;
 const NAME_MAX = 40;
@@ -49,7 +50,10 @@ function actionArgs(action: Intervention, world: World): NoteArgs {
   if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
   if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
   if (action.kind === 'set-link') return { link: action.link, ...linkChange(action.set) };
-  if (action.kind === 'configure') return { node: action.node ?? action.process };
+  if (action.kind === 'configure') {
+    const declared = world.processes.find(({ name }) => name === action.process)?.entry.settings;
+    return { node: action.node ?? action.process, set: writeSettings(action.set, declared) };
+  }
   return Object.fromEntries(Object.entries(action).filter(([, value]) => typeof value === 'string')) as NoteArgs;
 }
 

@@ -6,6 +6,7 @@ import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/mo
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { findUnmetNeed } from '../runs/changed-settings.ts';
 import type { Period } from '../runs/recorder.ts';
 import { deadlineAfter } from '../runs/run.ts';
 import {
@@ -19,7 +20,7 @@ import {
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
 import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
-import { changesNothing, isScripted, usuallyAt } from './sentences.ts';
+import { changesNothing, isIgnored, isScripted, usuallyAt } from './sentences.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
 import { wordingOf, type Sentences } from './wording.ts';
@@ -94,10 +95,10 @@ function isAlike(told: readonly Candidate[], [run, without]: Readings, setup: Se
 }
 
 /** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
-function explainAction({ event: { input } }: Happening, { scenario }: Setup, isIdle: boolean): Partial<StepWording> {
+function explainAction({ event: { input } }: Happening, setup: Setup, isIdle: boolean): Partial<StepWording> {
   if (input.kind !== 'intervention') return {};
-  if (scenario.interventions.some(({ id }) => id === input.intervention.id)) return { why: isScripted };
-  return isIdle ? { why: changesNothing } : {};
+  if (setup.scenario.interventions.some(({ id }) => id === input.intervention.id)) return { why: isScripted };
+  return isIdle ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
 /** @param isActed whether the period begins with a user's action */

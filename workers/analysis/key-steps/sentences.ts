@@ -15,6 +15,7 @@ export const changesNothing = {
   zh: '没有这个操作，后面几步也照样发生。',
 };
 export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
+export const isIgnored = { en: 'This setting is ignored here.', zh: '这项设置在这里不起作用。' };
 
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);
@@ -52,7 +53,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     '{link+} 的带宽变为 {value} kb/s。',
   ),
   'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
-  'action.configure': say('The settings of {node+} change.', '{node+} 的设置改变。'),
+  'action.configure': say('{node+} now {node+:runs|run} with {set}.', '{node+} 的设置改为 {set}。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
   'action.join': say('{node+} {node+:is|are} added and linked.', '新增 {node+}，并接入网络。'),
   'action.leave': say('{node+} {node+:is|are} told to leave.', '{node+} 收到退出命令。'),

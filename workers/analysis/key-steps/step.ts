@@ -6,6 +6,7 @@ import type { StepLabel, StepLabels, StepWording } from '../../core/model/presen
 import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
+import { generalSentences } from './sentences.ts';
 import { fillIn, nameOf, slotsOf, valuesIn } from './wording.ts';
 import { changesIn, withAdded } from '../../core/model/members.ts';
 
@@ -70,6 +71,13 @@ function captionOf({ source, key, args }: Happening): Pick<KeyStep, 'sentence' |
   return { sentence: text(String(args['sentence'] ?? `invariant.${String(args['invariant'])}.broken`)), reason: null };
 }
 
+function sentenceOf(says: StepWording['says'], members: readonly Happening[], topology: Topology): KeyStep['sentence'] {
+  const text = fillIn(says, members, topology);
+  if (says !== generalSentences['action.configure']?.says) return text;
+  const changes = members.flatMap(({ event: { input } }) => ('intervention' in input ? input.intervention.do : []));
+  return { ...text, changes: changes.filter((each) => each.kind === 'configure') };
+}
+
 function labelOf(happening: Happening, labels: StepLabels): StepLabel | undefined {
   const label = lookUp(labels, nameOf(happening));
   return typeof label === 'function' ? label(happening.args, happening.event.process) : label;
@@ -105,7 +113,9 @@ export function makeSteps(
       last: placeOf(members.at(-1)!.event),
       ...litBy(members, topology),
       labels: members.flatMap((member) => placeLabel(member, label ?? labelOf(member, labels), topology)),
-      ...(says === undefined ? captionOf(members[0]!) : { sentence: fillIn(says, members, topology), reason: null }),
+      ...(says === undefined
+        ? captionOf(members[0]!)
+        : { sentence: sentenceOf(says, members, topology), reason: null }),
       ...(why !== undefined && { reason: fillIn(why, members, topology) }),
     });
   }

@@ -1,12 +1,15 @@
 /** The few events that tell what happens in a run, or in two runs side by side. */
 import type { NoteArgs } from '../model/event.ts';
+import type { Configure } from '../model/intervention.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 
-/** Plain text, or a translation key with the values of its slots. */
-export type StepText = InEachLanguage | { readonly key: string; readonly args: NoteArgs };
+/** Plain text, or a translation key with the values of its slots. The page has its own words for `changes`. */
+export type StepText =
+  | (InEachLanguage & { readonly changes?: readonly Configure[] })
+  | { readonly key: string; readonly args: NoteArgs };
 
 type EventPlace = { readonly event: number; readonly time: Nanoseconds };
 

@@ -91,6 +91,8 @@ export type Intervention =
       readonly of?: { readonly node: NodeId; readonly place?: number };
     };
 
+export type Configure = Extract<Intervention, { kind: 'configure' }>;
+
 /**
  * When an intervention is applied: at `time`, after `done` ordinary events of that same instant, and after
  * interventions with a lower `order`. An event number would not do, because it shifts when an earlier intervention is
