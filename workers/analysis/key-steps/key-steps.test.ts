@@ -128,15 +128,12 @@ describe('named steps', () => {
   });
 
   test('are not told of the same action at another time', async () => {
-    const change: Suggestion = {
-      without: ['crash-1'],
-      do: [
-        { kind: 'crash', node: 'S1' },
-        { kind: 'drop', packet: 'S1.137' },
-      ],
-    };
+    const change: Suggestion = { do: [{ kind: 'drop', packet: 'S1.137' }] };
     const firstAt = async (ms: number) => (await tell('raft-leader-crash', { ...change, at: ms * MILLISECOND })).en[0];
-    expect([await firstAt(2005), await firstAt(1990)]).toEqual(['S1 crashes just after sending x ← 7.', 'S1 crashes.']);
+    expect([await firstAt(2005), await firstAt(2003)]).toEqual([
+      'The message with x ← 7 for S2 is lost.',
+      'A message is dropped.',
+    ]);
   });
 
   test('end where the picture shows the answer, also beyond a broken rule', async () => {

@@ -212,19 +212,14 @@ export const keySteps: FamilySteps = {
           '领导者 S1 把 x ← 7 写入日志，发给跟随者。',
         ),
         step('raft.append', {}, '{node+} copy x ← 7.', '{node+} 复制了 x ← 7。'),
-        step(
-          'action.crash',
-          {},
-          'In this scenario S1 crashes by itself, before it can commit x ← 7.',
-          '按场景的设定，S1 还没提交 x ← 7 就崩溃了。',
-        ),
+        step('action.crash', {}, 'S1 crashes before it can commit x ← 7.', 'S1 还没提交 x ← 7 就崩溃了。'),
         step('raft.election'),
         step('raft.vote'),
         step('raft.leader'),
         seventhCommitted,
       ],
       steps: [
-        step('action.crash', {}, 'S1 crashes just after sending x ← 7.', 'S1 刚发出 x ← 7 就崩溃了。'),
+        step('action.drop', {}, 'The message with x ← 7 for S2 is lost.', '发给 S2 的 x ← 7 在途中丢失。'),
         step(
           'raft.append',
           { last: 8 },
@@ -233,6 +228,7 @@ export const keySteps: FamilySteps = {
           'It is not committed yet: only a leader can do that.',
           '它还没有提交，只有领导者才能提交。',
         ),
+        step('action.crash'),
         step('raft.election'),
         step(
           'raft.vote-refused-log',

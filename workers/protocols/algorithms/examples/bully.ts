@@ -102,7 +102,10 @@ export default defineProtocol<State, Message>({
       en: 'A node that misses the leader challenges all higher nodes, and if none answers in time, halts the lower ones and leads. n5 crashes at 1 s, and n4 takes over.',
       zh: '发现领导者失联的节点向所有编号更大的节点发起选举，超时无人应答，就叫停编号更小的节点，自己当选。n5 在 1 s 时崩溃，n4 接任。',
     },
-    try: { en: 'The network splits in two. How many leaders are there?', zh: '网络被分成两半。会有几个领导者？' },
+    try: {
+      en: 'n4 replaces the crashed n5. If the network then splits in two, how many leaders are there?',
+      zh: 'n4 接替了崩溃的 n5。如果网络再被分成两半，会有几个领导者？',
+    },
     suggestion: {
       label: { en: 'Cut n1 and n2 off', zh: '隔开 n1 和 n2' },
       at: '2s',

@@ -84,8 +84,8 @@ export default defineProtocol<State, Message>({
       zh: '写入沿着链逐台传递，所以链尾有的数据，链上每台服务器都有。s2 在 500 ms 时崩溃，此后 s1 改发给 s3。',
     },
     try: {
-      en: 's2 has been down for a while. Can it simply rejoin the chain?',
-      zh: 's2 停机了一段时间。它能直接回到链上吗？',
+      en: 's2 is down for a while. If it restarts, can it simply rejoin the chain?',
+      zh: 's2 停机了一段时间。如果它重启，能直接回到链上吗？',
     },
     suggestion: {
       at: '800ms',

@@ -45,8 +45,8 @@ export default defineProtocol<State, 'Flood'>({
       zh: '每个节点第一次收到消息时转发给其余所有邻居，之后的副本直接丢弃。最先到达的那些副本连成一棵生成树。',
     },
     try: {
-      en: 'A link breaks while the message spreads. Does every node still get it?',
-      zh: '消息扩散时断了一条链路。每个节点还收得到吗？',
+      en: 'If a link breaks while the message spreads, does every node still get it?',
+      zh: '如果消息扩散时断了一条链路，每个节点还收得到吗？',
     },
     suggestion: {
       at: '30ms',

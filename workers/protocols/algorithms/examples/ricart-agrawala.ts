@@ -100,8 +100,8 @@ export default defineProtocol<State, Message>({
       zh: '节点收齐其他所有节点的回复后才进入临界区。手上有更早请求的节点会扣下回复，等自己用完再发。',
     },
     try: {
-      en: 'One node crashes. Can the others still enter the critical section?',
-      zh: '一个节点崩溃了。其他节点还能进入临界区吗？',
+      en: 'If one node crashes, can the others still enter the critical section?',
+      zh: '如果一个节点崩溃，其他节点还能进入临界区吗？',
     },
     suggestion: {
       at: '10ms',

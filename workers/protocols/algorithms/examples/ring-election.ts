@@ -76,8 +76,8 @@ export default defineProtocol<State, Message>({
       zh: '每个节点把自己的编号发给下一个节点，并且只转发更大的编号。谁收回了自己的编号，谁就是领导者，再绕一圈通知大家。',
     },
     try: {
-      en: 'A node crashes during the election. Do all the others learn who leads?',
-      zh: '选举途中有一个节点崩溃。其余节点都能知道谁当选吗？',
+      en: 'If a node crashes during the election, do all the others learn who leads?',
+      zh: '如果选举途中有一个节点崩溃，其余节点都能知道谁当选吗？',
     },
     suggestion: {
       at: '110ms',

@@ -79,7 +79,7 @@ export const fleetBroker = scenarioOf(
         title: 'MQTT 物联网：告警卡在 TCP 的退避上',
         watch:
           '三千个传感器的读数通过 TCP 发送，由 MQTT broker 转发。10 s 到 14 s 之间日志服务器断线，却直到 17.3 s 才重新收到数据。',
-        try: '读数被断开的链路挡住了。早一秒修好，它们就早一秒到吗？',
+        try: '读数被断开的链路挡住了。如果早一秒修好，它们就早一秒到吗？',
       },
     },
     suggestion: {

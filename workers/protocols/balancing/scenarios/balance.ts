@@ -8,12 +8,12 @@ export const balance = balanceScenario({
     en: {
       title: 'Load balancing: how each server is picked',
       watch: 'LB chooses a server for each request. Step forward to see the arithmetic of each choice.',
-      try: 'S1 gets a weight of 5, and the others keep 1. How are the requests shared out?',
+      try: 'If S1 gets a weight of 5 and the others keep 1, how are the requests shared out?',
     },
     zh: {
       title: '负载均衡：每一次怎样选服务器',
       watch: 'LB 为每个请求选择一台服务器。单步前进，可以看到每次选择的计算过程。',
-      try: '把 S1 的权重设为 5，其余仍是 1。请求会怎样分配？',
+      try: '如果把 S1 的权重设为 5，其余仍是 1，请求会怎样分配？',
     },
   },
   suggestion: {

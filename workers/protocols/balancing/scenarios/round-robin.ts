@@ -9,12 +9,12 @@ export const roundRobin = balanceScenario({
       title: 'Round-robin: servers take turns',
       watch:
         'The servers take turns: S1, S2, S3, and then S1 again. Servers and requests are all alike, so no request waits long.',
-      try: 'S3 becomes half as fast. Does round-robin send it fewer requests?',
+      try: 'If S3 becomes half as fast, does round-robin send it fewer requests?',
     },
     zh: {
       title: '轮询：服务器轮流接请求',
       watch: '服务器轮流得到请求：S1、S2、S3，然后又是 S1。服务器都一样，请求也一样，所以请求都不会久等。',
-      try: 'S3 的速度减半，轮询会少给它一些请求吗？',
+      try: '如果 S3 的速度减半，轮询会少给它一些请求吗？',
     },
   },
   suggestion: {

@@ -11,12 +11,12 @@ export const turns = balanceScenario({
       title: 'Load balancing: one request at a time',
       watch:
         'Five requests a second reach the load balancer LB, which gives them to S1, S2 and S3 in turn. It also checks the health of each server every 300 ms.',
-      try: 'S2 crashes. Does LB stop sending it requests at once?',
+      try: 'If S2 crashes, does LB stop sending it requests at once?',
     },
     zh: {
       title: '负载均衡：一次看一个请求',
       watch: '每秒有五个请求到达负载均衡器 LB，它依次交给 S1、S2、S3，并每隔 300 ms 对各服务器做一次健康检查。',
-      try: 'S2 崩溃了，LB 会立刻停止向它发请求吗？',
+      try: '如果 S2 崩溃了，LB 会立刻停止向它发请求吗？',
     },
   },
   suggestion: {

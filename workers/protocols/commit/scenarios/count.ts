@@ -17,13 +17,13 @@ export const count = commitScenario({
       title: 'Two-phase commit: model checking every order',
       watch:
         'R1, R2 and R3 vote, and the coordinator TM decides, as Gray and Lamport specify it. “Try every order” in the ⋯ menu visits every state that they can reach.',
-      try: 'R3 restarts before it has voted. What if TM commits with only a majority of the votes?',
+      try: 'What if R3 restarts before it has voted, and TM commits with only a majority of the votes?',
     },
     zh: {
       title: '两阶段提交：用模型检测穷举所有顺序',
       watch:
         '按 Gray 和 Lamport 的规约，R1、R2、R3 投票，协调者 TM 作决定。⋯ 菜单里的“穷举所有顺序”会访问它们能到达的每一个状态。',
-      try: 'R3 还没投票就重启了。如果 TM 只凭多数赞成票就提交呢？',
+      try: '如果 R3 还没投票就重启，而 TM 只凭多数赞成票就提交呢？',
     },
   },
   suggestion: {

@@ -10,12 +10,12 @@ export const twoPhase = commitScenario({
       title: 'Two-phase commit: all or nothing',
       watch:
         'The coordinator TM asks three resource managers, such as databases, to do their part of a transaction and to vote. When all have voted yes, it decides to commit and tells them.',
-      try: 'R3 crashes before it has voted. Do the other two commit?',
+      try: 'If R3 crashes before it has voted, do the other two commit?',
     },
     zh: {
       title: '两阶段提交：要么全做，要么全不做',
       watch: '协调者 TM 请三个资源管理器（例如数据库）执行事务中各自的部分并投票。全部赞成后，它决定提交，并通知它们。',
-      try: 'R3 还没投票就崩溃了。另外两个会提交吗？',
+      try: '如果 R3 还没投票就崩溃了，另外两个会提交吗？',
     },
   },
   suggestion: {
@@ -90,12 +90,12 @@ export const blocked = commitScenario({
       title: 'Two-phase commit: a crashed coordinator blocks all',
       watch:
         'The coordinator TM crashes after the databases R1, R2 and R3 have voted yes. They ask each other for the outcome, but none knows it. They hold their locks and wait.',
-      try: 'R1, R2 and R3 are blocked, although all voted yes. What does TM decide when it returns?',
+      try: 'R1, R2 and R3 are blocked, although all voted yes. What does TM decide if it returns?',
     },
     zh: {
       title: '两阶段提交：协调者崩溃，全体阻塞',
       watch: '数据库 R1、R2、R3 都投了赞成票，协调者 TM 就崩溃了。它们互相询问结果，但谁也不知道，只能持锁等待。',
-      try: '资源管理器都投了赞成票，却被阻塞。TM 恢复后会怎样决定？',
+      try: '资源管理器都投了赞成票，却被阻塞。如果 TM 恢复，它会怎样决定？',
     },
   },
   suggestion: {
@@ -160,13 +160,13 @@ export const backup = commitScenario({
       title: 'Three-phase commit: a backup coordinator takes over',
       watch:
         'The coordinator TM crashes while it announces that all have voted yes (the pre-commit), and only R3 hears it. R1 takes over, and asks the others how far they have got.',
-      try: 'Only R3 has the pre-commit, and now it crashes too. What do R1 and R2 decide?',
+      try: 'TM crashes, and only R3 has the pre-commit. What do R1 and R2 decide if R3 crashes too?',
     },
     zh: {
       title: '三阶段提交：后备协调者接手',
       watch:
         '协调者 TM 正在宣布全体赞成（预提交）时崩溃，只有 R3 收到。R1 作为后备协调者接手，询问其他节点各自进行到了哪一步。',
-      try: '只有 R3 收到了预提交，现在它也崩溃了。R1 和 R2 会怎样决定？',
+      try: 'TM 崩溃了，只有 R3 收到预提交。如果 R3 也崩溃，R1 和 R2 会怎样决定？',
     },
   },
   suggestion: {
@@ -198,12 +198,12 @@ export const split = commitScenario({
       title: 'Three-phase commit: a network partition',
       watch:
         'Three-phase commit takes a timeout for a crash, but a cut link causes timeouts too. The coordinator TM has just announced that all have voted yes: the pre-commit.',
-      try: 'R3 is cut off before the pre-commit reaches it. Do all still decide the same?',
+      try: 'If R3 is cut off before the pre-commit reaches it, do all still decide the same?',
     },
     zh: {
       title: '三阶段提交：网络分区',
       watch: '三阶段提交把超时当作崩溃，但链路断开同样会导致超时。协调者 TM 刚刚宣布全体赞成，即发出了预提交。',
-      try: '预提交还没送到，R3 就被隔开了。各节点的决定还会一致吗？',
+      try: '如果预提交还没送到，R3 就被隔开，各节点的决定还会一致吗？',
     },
   },
   suggestion: {

@@ -21,13 +21,13 @@ export const backbone = raftScenario({
       title: 'Raft: five cities over a routed backbone',
       watch:
         'Five Raft servers in five cities, connected by a network with Link-State routing. At 14 s the fibre from Denver (DNVR) to Kansas City (KSCY) is cut.',
-      try: 'A fibre is cut, and the routers take 1 s to reroute. Does Raft lose its leader?',
+      try: 'A fibre is cut. If the routers take 1 s to reroute, does Raft lose its leader?',
     },
     zh: {
       title: 'Raft：跨骨干网的五个城市',
       watch:
         '五台 Raft 服务器位于五座城市，由运行链路状态路由的网络相连。14 s 时，Denver（DNVR）到 Kansas City（KSCY）的光纤被切断。',
-      try: '光纤断了，路由器要 1 s 才改道。Raft 会失去领导者吗？',
+      try: '光纤断了。如果路由器要 1 s 才改道，Raft 会失去领导者吗？',
     },
   },
   // Set from the start, the delay would also decide the first election, and the client would write to a follower.

@@ -24,13 +24,13 @@ export const chaos = raftScenario({
       title: 'Raft: try to break a linearizable store',
       watch:
         'Three clients read and write two keys on five servers. A linearizable store behaves like a single copy. “Find a bug…” in the ⋯ menu tests that with random faults.',
-      try: 'The leader crashes while clients read and write. Do they ever see a wrong value?',
+      try: 'Clients read and write. If the leader crashes, do they ever see a wrong value?',
     },
     zh: {
       title: 'Raft：试着破坏线性一致的存储',
       watch:
         '三个客户端读写五台服务器上的两个键。线性一致的存储用起来就像只有一份数据。⋯ 菜单里的“找出错误…”会用随机故障检验这一点。',
-      try: '客户端正在读写，领导者崩溃了。它们会读到错误的值吗？',
+      try: '客户端正在读写。如果领导者崩溃，它们会读到错误的值吗？',
     },
   },
   suggestion: {

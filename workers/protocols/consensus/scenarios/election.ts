@@ -13,13 +13,13 @@ export const election = raftScenario({
       title: 'Raft: how a leader is elected',
       watch:
         'Five servers start without a leader. The ring around each is its election timer. The server whose timer runs out first begins a new term, and asks for votes.',
-      try: 'The new leader S4 crashes. Who takes over?',
+      try: 'S4 wins the election. Who takes over if it crashes?',
     },
     zh: {
       title: 'Raft：领导者是怎样选出来的',
       watch:
         '五台服务器启动时没有领导者。服务器外的圆环是选举定时器，最先到期的服务器开始新的任期，并向其他服务器请求投票。',
-      try: '刚当选的 S4 崩溃了。谁来接替？',
+      try: 'S4 赢得选举。如果它崩溃了，谁来接替？',
     },
   },
   suggestion: {

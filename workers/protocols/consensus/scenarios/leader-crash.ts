@@ -14,26 +14,22 @@ export const leaderCrash = raftScenario({
       title: 'Raft: the leader crashes',
       watch:
         'S1 crashes at 2.02 s while it is replicating entries. The others miss its heartbeats and elect a new leader. S1 comes back as a follower.',
-      try: 'The leader sends x ← 7 and crashes. S2 misses it. Does that entry survive?',
+      try: 'The leader sends x ← 7 and crashes. Would that entry survive if S2 missed it?',
     },
     zh: {
       title: 'Raft：领导者崩溃',
       watch: 'S1 在 2.02 s 崩溃，当时还有条目正在复制。其他服务器收不到心跳，选出了新的领导者；S1 重启后成为跟随者。',
-      try: '领导者刚发出 x ← 7 就崩溃了，S2 没收到。这个条目能保住吗？',
+      try: '领导者刚发出 x ← 7 就崩溃了。如果 S2 没收到，这个条目还能保住吗？',
     },
   },
   suggestion: {
-    label: { en: 'Crash the leader', zh: '让领导者崩溃' },
+    label: { en: 'Drop the message to S2', zh: '丢弃发给 S2 的消息' },
     at: 2005 * MILLISECOND,
-    without: ['crash-1'],
     // The packet is the AppendEntries that carries x ← 7 to S2.
-    do: [
-      { kind: 'crash', node: 'S1' },
-      { kind: 'drop', packet: 'S1.137' },
-    ],
+    do: [{ kind: 'drop', packet: 'S1.137' }],
     answer: {
-      en: 'Yes. Only a server that has it can win the election, and the new leader {outcome} commits it. But x ← 8, sent to the crashed S1, is lost.',
-      zh: '能。有这个条目的服务器才能当选，新领导者 {outcome} 把它提交了。丢的只有发给已崩溃的 S1 的 x ← 8。',
+      en: 'Yes. The servers that have it refuse to vote for S2. So {outcome} wins instead, and commits it.',
+      zh: '能。有这个条目的服务器不给 S2 投票，于是 {outcome} 当选，并把它提交了。',
     },
     figures: [
       {
@@ -43,15 +39,15 @@ export const leaderCrash = raftScenario({
         label: { en: 'Servers applying x←7', zh: '执行 x←7 的服务器' },
       },
       {
-        name: 'eighth',
-        count: 'raft.apply',
-        slots: { command: 'x ← 8' },
-        label: { en: 'Servers applying x←8', zh: '执行 x←8 的服务器' },
+        name: 'refused',
+        count: 'raft.vote-refused-log',
+        slots: { for: 'S2' },
+        label: { en: 'Votes refused to S2', zh: 'S2 被拒的票数' },
       },
       // With other settings, the dropped packet is another one, and S2 may win.
       { name: 'winsOfS2', count: 'raft.leader', slots: { node: 'S2' } },
     ],
-    expect: ['seventh = 5', 'eighth = 0', 'failed = 1', 'leaderElections = 2', 'winsOfS2 = 0'],
+    expect: ['seventh = 5', 'refused = 3', 'leaderElections = 2', 'winsOfS2 = 0'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],

@@ -28,13 +28,13 @@ export const membership = raftScenario({
       title: 'Raft: adding and removing servers',
       watch:
         'Three servers at first. S4 joins at 2 s and S5 at 3 s, each after its log has caught up. At 4 s the leader S1 is asked to remove itself.',
-      try: 'Two of three servers crash. Can two new ones take their place?',
+      try: 'Two servers join three. If two old ones crash first, can the new ones take their place?',
     },
     zh: {
       title: 'Raft：增删成员',
       watch:
         '起初有三台服务器。S4 在 2 s、S5 在 3 s 请求加入，日志追上之后才成为成员。4 s 时，领导者 S1 被要求移除自己。',
-      try: '三台服务器崩溃了两台。能用两台新的顶上吗？',
+      try: '三台服务器要再添两台。如果旧的先崩溃了两台，新的能顶上吗？',
     },
   },
   suggestion: {
@@ -76,13 +76,13 @@ export const joint = raftScenario({
       title: 'Raft joint consensus: changing several members at once',
       watch:
         'At 2 s S1 is asked to replace the members S1, S2, S3 by S3, S4, S5. During the change, each decision needs a majority of the old members and a majority of the new.',
-      try: 'S4 and S5 are cut off during the change. Can the three old members go on alone?',
+      try: 'If S4 and S5 are cut off during the change, can the three old members go on alone?',
     },
     zh: {
       title: 'Raft 联合共识：一次变更多个成员',
       watch:
         '2 s 时，S1 被要求把成员从 S1、S2、S3 一次变更为 S3、S4、S5。过渡期间，每个决定都要同时得到旧成员和新成员的多数同意。',
-      try: '变更途中 S4 和 S5 被隔开。三个旧成员能自己继续吗？',
+      try: '如果变更途中 S4 和 S5 被隔开，三个旧成员能自己继续吗？',
     },
   },
   suggestion: {

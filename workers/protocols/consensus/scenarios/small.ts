@@ -14,13 +14,13 @@ export const small = raftScenario({
       title: 'Raft: model checking three servers',
       watch:
         'Three servers elect a leader; each election begins a new term. “Try every order” in the ⋯ menu goes through the orders in which messages, timeouts and one crash can happen.',
-      try: 'S1 votes for S2, restarts and forgets it. S3, cut off from S2, asks too. Can both lead one term?',
+      try: 'S1 votes for S2. If it restarts and forgets that, can S3, cut off from S2, win the same term?',
     },
     zh: {
       title: 'Raft：对三个节点做模型检测',
       watch:
         '三台服务器选举领导者，每次选举都开始一个新任期。⋯ 菜单里的“穷举所有顺序”会逐一尝试消息、超时和一次崩溃的各种先后顺序。',
-      try: 'S1 投票给 S2，重启后忘了这回事，这时与 S2 断开的 S3 也来拉票。同一任期会出现两个领导者吗？',
+      try: 'S1 投票给了 S2。如果它重启后忘了这回事，S3 又与 S2 断开，S3 能在同一任期当选吗？',
     },
   },
   suggestion: {
@@ -36,7 +36,7 @@ export const small = raftScenario({
     ],
     answer: {
       en: 'Yes. S1 votes for S2, and after its restart for S3 as well. Each has two of three votes, and both lead term 1.',
-      zh: '会。S1 先投给 S2，重启后又投给 S3。两者各得三票中的两票，都成了任期 1 的领导者。',
+      zh: '能。S1 先投给 S2，重启后又投给 S3。两者各得三票中的两票，都成了任期 1 的领导者。',
     },
     figures: [
       {

@@ -19,12 +19,12 @@ export const wrongSide = raftScenario({
       title: 'Raft: a partition cuts the leader off',
       watch:
         'S1 leads, and a client writes to it. A write is committed once three of the five servers have it. From 6 s on, other clients write to S3, S4 and S5.',
-      try: 'The leader S1 is cut off with S2. Which side can still commit?',
+      try: 'If the leader S1 is cut off with S2, which side can still commit?',
     },
     zh: {
       title: 'Raft：网络分区隔开了领导者',
       watch: 'S1 是领导者，有客户端向它写入。五台中有三台存下，写入才算提交。6 s 起，其他客户端向 S3、S4 和 S5 写入。',
-      try: '领导者 S1 和 S2 一起被隔开。哪一边还能提交？',
+      try: '如果领导者 S1 和 S2 一起被隔开，哪一边还能提交？',
     },
   },
   suggestion: {

@@ -9,13 +9,13 @@ export const gossipChaos = gossipScenario({
       title: 'Gossip: try to break the membership',
       watch:
         'Each of six members sends five probes a second. Crash them, cut them off and bring them back: 35 s after the last repair all must agree on who is alive.',
-      try: 'The cluster is cut in half. Can the members tell that from three crashes?',
+      try: 'If the cluster is cut in half, can the members tell that from three crashes?',
     },
     zh: {
       title: 'Gossip：试着打乱成员视图',
       watch:
         '六个成员各自每秒探测五次。可以让它们崩溃或断网，再恢复：最后一次恢复的 35 s 后，所有成员对谁存活的判断必须一致。',
-      try: '集群被切成两半。成员分得清这是分区还是三个成员崩溃了吗？',
+      try: '如果集群被切成两半，成员分得清这是分区还是三个成员崩溃了吗？',
     },
   },
   suggestion: {

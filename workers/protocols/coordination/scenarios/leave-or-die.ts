@@ -10,13 +10,13 @@ export const leaveOrDie = gossipScenario({
       title: 'Gossip: leaving vs failing',
       watch:
         'At 2 s m2 leaves and m6 loses power. m2 announces it, and all know within a second. m6 is declared dead only after a probe has failed and the suspicion has timed out.',
-      try: 'm6 has been declared dead. Do the others take it back when it restarts?',
+      try: 'm6 is declared dead. Do the others take it back if it restarts?',
     },
     zh: {
       title: 'Gossip：主动离开与故障',
       watch:
         '2 s 时，m2 离开，m6 断电。m2 主动通告，所有成员一秒内就知道。m6 则要等对它的探测失败、怀疑超时之后，才被判定失效。',
-      try: 'm6 已被判定失效。它重启后，其他成员还会接纳它吗？',
+      try: 'm6 被判定失效。如果它重启，其他成员还会接纳它吗？',
     },
   },
   suggestion: {

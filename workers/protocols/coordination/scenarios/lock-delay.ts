@@ -10,13 +10,13 @@ export const lockDelay = registryScenario({
       title: 'Consul: lock-delay after the holder dies',
       watch:
         'db1 and db2 compete for a lock. At 8 s the holder db1 loses power. Once the others have declared it dead, the lock stays closed for at least 5 s more: the lock-delay.',
-      try: 'db1 returns, and the new holder db2 is cut off. Does the lock-delay prevent two holders?',
+      try: 'db2 takes over the lock. If db1 returns and db2 is cut off, does the lock-delay prevent two holders?',
     },
     zh: {
       title: 'Consul：持锁者宕机后的 lock-delay',
       watch:
         'db1 和 db2 争一把锁。8 s 时，持有者 db1 断电。其他节点判定它失效后，锁至少还要再封锁 5 s，这段时间叫 lock-delay。',
-      try: 'db1 回来了，新的持锁者 db2 却被隔开。lock-delay 能避免出现两个持锁者吗？',
+      try: 'db2 接手了锁。如果 db1 回来，db2 却被隔开，lock-delay 能避免出现两个持锁者吗？',
     },
   },
   suggestion: {

@@ -10,13 +10,13 @@ export const lock = zookeeperScenario({
       title: 'ZooKeeper: clients queue for a lock',
       watch:
         'Each program creates a numbered ticket, a node in ZooKeeper. It lasts while the program keeps in touch: its session. The lowest number holds the lock; the others watch the ticket ahead.',
-      try: 'A crashes while it holds the lock. Is the lock stuck for ever?',
+      try: 'If A crashes while it holds the lock, is the lock stuck for ever?',
     },
     zh: {
       title: 'ZooKeeper：客户端排队等锁',
       watch:
         '每个程序在 ZooKeeper 里创建一个带序号的节点来排队，只要保持联系（会话），节点就在。序号最小的持有锁，其余的只监视自己前面那个。',
-      try: 'A 持锁时崩溃了。这把锁会永远被占着吗？',
+      try: '如果 A 持锁时崩溃，这把锁会永远被占着吗？',
     },
   },
   suggestion: {

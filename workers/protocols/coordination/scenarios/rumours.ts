@@ -9,13 +9,13 @@ export const rumours = gossipScenario({
       title: 'Gossip: a rumour among thirty members',
       watch:
         'At 1.1 s m1 starts a rumour. Every 200 ms, each member that knows it tells three others at random, until it has sent it eight times. The chart compares its spread with the formula.',
-      try: 'Each member tells one other per round instead of three. Does the rumour still reach everybody?',
+      try: 'If each member tells one other per round instead of three, does the rumour still reach everybody?',
     },
     zh: {
       title: 'Gossip：消息在三十个成员间传播',
       watch:
         '1.1 s 时，m1 有一条消息要让所有成员知道。每轮 200 ms，知道的成员各自随机告诉三个成员，传满八次为止。图表把实际的传播比例与公式对照。',
-      try: '每轮只告诉一个成员，而不是三个。消息还能传遍所有成员吗？',
+      try: '如果每轮只告诉一个成员，而不是三个，消息还能传遍所有成员吗？',
     },
   },
   suggestion: {

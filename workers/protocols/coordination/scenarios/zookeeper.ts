@@ -94,7 +94,7 @@ const leader = zookeeperScenario({
       title: 'ZooKeeper：客户端选主',
       watch:
         '各程序在 ZooKeeper 里领取序号，最小的是领导者。A 在 6 s 时断电；沉默太久后它的会话过期，由下一个序号接任。',
-      try: '客户端选出了 B。ZooKeeper 的服务器崩溃后，它们要重选吗？',
+      try: '客户端选出了 B。如果一台 ZooKeeper 服务器崩溃，它们要重选吗？',
     },
   },
   suggestion: {
@@ -166,17 +166,17 @@ const oldRead = zookeeperScenario({
       title: 'ZooKeeper: stale reads from an observer',
       watch:
         'The writer adds one to a counter every second. The reader, 150 ms away, asks the observer O, a nearby copy without a vote. From 6.5 s on it first makes O catch up (“sync”).',
-      try: 'The nearby observer returns old values. What if the reader makes it catch up before every read?',
+      try: 'Until 6.5 s, the nearby observer returns old values. What if the reader always made it catch up first?',
     },
     zh: {
       title: 'ZooKeeper：从观察者读到旧数据',
       watch:
         'writer 每秒把计数器加一。reader 与它相隔 150 ms，向附近的观察者 O（不参与投票的副本）读取。从 6.5 s 起，它先让 O 追上进度（sync）再读。',
-      try: '就近的观察者会返回旧值。如果 reader 每次读之前都先让它追上进度呢？',
+      try: '6.5 s 之前，就近的观察者返回的是旧值。如果 reader 从一开始就先让它追上进度再读呢？',
     },
   },
   suggestion: {
-    label: { en: 'Sync before every read', zh: '每次读之前先 sync' },
+    label: { en: 'Sync from the start', zh: '从一开始就先 sync' },
     set: { sync: true },
     answer: {
       en: 'No value is old any more. But each read now waits for the distant leader: the first one is answered {increase.firstMs} later.',

@@ -10,12 +10,12 @@ export const receipt = patternsScenario({
       title: 'Acknowledgements: a message and its receipt',
       watch:
         'Ann sends Ben a message twice a second, and Ben confirms each one. Without a receipt within 200 ms, Ann sends the message again.',
-      try: 'A receipt is lost. Does Ben handle the message twice?',
+      try: 'If a receipt is lost, does Ben handle the message twice?',
     },
     zh: {
       title: '消息确认：消息和它的回执',
       watch: 'Ann 每秒给 Ben 发两条消息，Ben 每收到一条就回一张回执。200 ms 内没有回执，Ann 就把消息再发一次。',
-      try: '一张回执丢了。Ben 会把那条消息处理两次吗？',
+      try: '如果丢了一张回执，Ben 会把那条消息处理两次吗？',
     },
   },
   suggestion: {

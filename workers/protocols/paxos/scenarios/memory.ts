@@ -15,16 +15,16 @@ export const forgetful = paxosScenario({
       title: 'Paxos: an acceptor restarts',
       watch:
         'S3 and S4 have accepted “tea”. S4 crashes and restarts with its disk intact. Then S2, which wants “coffee”, can reach only S4 and S5.',
-      try: 'Tea is chosen. Can that change if the acceptor S4 loses its disk?',
+      try: 'Tea is chosen, and the acceptor S4 crashes. Can the choice change if S4 also loses its disk?',
     },
     zh: {
       title: 'Paxos：接受者重启',
       watch: 'S3 和 S4 接受了“tea”。S4 崩溃后重启，磁盘完好。随后 S2 想提议“coffee”，它只能联系到 S4 和 S5。',
-      try: 'tea 已被选定。如果接受者 S4 丢了磁盘，结果会变吗？',
+      try: 'tea 已被选定，接受者 S4 崩溃了。如果它连磁盘也丢了，结果会变吗？',
     },
   },
   suggestion: {
-    label: { en: 'Crash S4 and wipe its disk', zh: '让 S4 崩溃并丢失磁盘' },
+    label: { en: 'Wipe the disk of S4', zh: '清空 S4 的磁盘' },
     at: 250 * MILLISECOND,
     without: ['crash'],
     do: [{ kind: 'crash', node: 'S4', disk: 'lost' }],

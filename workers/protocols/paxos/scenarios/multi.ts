@@ -26,12 +26,12 @@ export const multi = paxosScenario({
       title: 'Multi-Paxos: prepare once, accept often',
       watch:
         'The servers agree on a log of commands. The leader S1 asks for promises once, for the whole log. After that each command takes one round trip.',
-      try: 'The leader crashes. Can the next one simply go on proposing?',
+      try: 'If the leader crashes, can the next one simply go on proposing?',
     },
     zh: {
       title: 'Multi-Paxos：准备一次，接受多次',
       watch: '服务器要就一份命令日志达成一致。领导者 S1 只请求一次承诺，适用于整份日志。此后每条命令只需一次往返。',
-      try: '领导者崩溃了。继任者能直接接着提议吗？',
+      try: '如果领导者崩溃，继任者能直接接着提议吗？',
     },
   },
   suggestion: {
@@ -67,13 +67,13 @@ export const gap = paxosScenario({
       title: 'Multi-Paxos: a gap in the log',
       watch:
         'The first command of S1 reaches nobody; the second arrives. Then S1 crashes. The next leader finds a command in slot 2 of the log, but none in slot 1.',
-      try: 'Only the crashed S1 has x ← 1 in slot 1. What becomes of that command when S1 returns?',
+      try: 'Only the crashed S1 has x ← 1 in slot 1. What becomes of that command if S1 returns?',
     },
     zh: {
       title: 'Multi-Paxos：日志里的空洞',
       watch:
         'S1 的第一条命令谁也没收到，第二条正常到达，随后 S1 崩溃。新的领导者发现日志的槽位 2 有命令，槽位 1 却是空的。',
-      try: '只有已崩溃的 S1 在槽位 1 里存着 x ← 1。S1 回来后，这条命令会怎样？',
+      try: '只有已崩溃的 S1 在槽位 1 里存着 x ← 1。如果 S1 回来，这条命令会怎样？',
     },
   },
   suggestion: {
@@ -211,13 +211,13 @@ export const chaos = paxosScenario({
       title: 'Multi-Paxos: try to break a linearizable store',
       watch:
         'Three clients read and write two keys, which Multi-Paxos copies to five servers. A linearizable store behaves like a single copy. “Find a bug…” in the ⋯ menu tests that.',
-      try: 'The leader crashes while clients read and write. Do they ever see a wrong value?',
+      try: 'Clients read and write. If the leader crashes, do they ever see a wrong value?',
     },
     zh: {
       title: 'Multi-Paxos：试着破坏线性一致的存储',
       watch:
         '三个客户端读写两个键，数据由 Multi-Paxos 复制到五台服务器。线性一致的存储用起来就像只有一份数据。⋯ 菜单里的“找出错误…”会检验这一点。',
-      try: '客户端正在读写，领导者崩溃了。它们会读到错误的值吗？',
+      try: '客户端正在读写。如果领导者崩溃，它们会读到错误的值吗？',
     },
   },
   suggestion: {

@@ -12,13 +12,13 @@ export const round = paxosScenario({
       title: 'Paxos: one round, step by step',
       watch:
         'S1 wants “tea”: it collects promises, then asks the acceptors to accept the value. Once a majority has, tea is chosen. Later S2 wants “coffee”.',
-      try: 'S1 proposes tea, then crashes. Can S2 still get coffee chosen?',
+      try: 'S1 proposes tea. If it then crashes, can S2 still get coffee chosen?',
     },
     zh: {
       title: 'Paxos：一轮的完整过程',
       watch:
         'S1 想提议“tea”：它先收集承诺，再请求接受者接受这个值。多数派接受后，tea 就被选定。后来 S2 想提议“coffee”。',
-      try: 'S1 提议 tea 之后崩溃了。S2 还能让 coffee 被选定吗？',
+      try: 'S1 提议 tea。如果它随后崩溃，S2 还能让 coffee 被选定吗？',
     },
   },
   suggestion: {

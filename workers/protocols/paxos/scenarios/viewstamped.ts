@@ -15,13 +15,13 @@ export const viewChange = paxosScenario({
       title: 'Viewstamped Replication: a view change',
       watch:
         'The servers take turns as the primary, and each turn is a view. S1, the primary of view 1, crashes. A majority must agree to view 2, and send their logs to S2.',
-      try: 'The primary crashes, and so does the next in line. Who takes over?',
+      try: 'The primary crashes. Who takes over if the next in line crashes too?',
     },
     zh: {
       title: 'Viewstamped Replication：视图变更',
       watch:
         '服务器轮流担任主副本，每一任叫作一个视图。视图 1 的主副本 S1 崩溃了。多数副本要同意进入视图 2，并把日志交给 S2。',
-      try: '主副本崩溃，下一顺位也崩溃了。谁来接替？',
+      try: '主副本崩溃了。如果下一顺位也崩溃，谁来接替？',
     },
   },
   suggestion: {
@@ -74,12 +74,12 @@ export const amnesia = paxosScenario({
       title: 'Viewstamped Replication: recovery without a disk',
       watch:
         'S3 crashes, loses its disk and restarts with no state. It asks the others for the current view, and gets the log from the primary.',
-      try: 'S2 crashes just before S3 returns with an empty disk. Can S3 recover from S1 alone?',
+      try: 'S3 returns with an empty disk. If S2 crashes just before, can S3 recover from S1 alone?',
     },
     zh: {
       title: 'Viewstamped Replication：没有磁盘也能恢复',
       watch: 'S3 崩溃并丢失磁盘，重启后没有任何状态。它向其他副本询问当前视图，并从主副本取得日志。',
-      try: 'S3 即将带着空磁盘重启，S2 却崩溃了。S3 只靠 S1 能恢复吗？',
+      try: 'S3 带着空磁盘重启。如果 S2 恰好先崩溃了，S3 只靠 S1 能恢复吗？',
     },
   },
   suggestion: {
@@ -132,12 +132,12 @@ export const viewChaos = paxosScenario({
       title: 'Viewstamped Replication: which log wins?',
       watch:
         'All three replicas get requests. Only a primary accepts them, and appends them to its log. S1 is the primary of view 1.',
-      try: 'The primary S1 is cut off, and its log keeps growing. Does the longest log count?',
+      try: 'If the primary S1 is cut off and its log keeps growing, does the longest log count?',
     },
     zh: {
       title: 'Viewstamped Replication：以谁的日志为准？',
       watch: '三个副本都不断收到请求。只有主副本会接受请求，并追加到自己的日志里。S1 是视图 1 的主副本。',
-      try: '主副本 S1 被隔离，日志却还在变长。最长的日志说了算吗？',
+      try: '如果主副本 S1 被隔离，日志却还在变长，最长的日志说了算吗？',
     },
   },
   suggestion: {

@@ -37,13 +37,13 @@ export const designatedRouter = routingScenario({
       title: 'OSPF: electing a designated router',
       watch:
         'Five routers on one Ethernet elect a designated router (DR), which passes on their updates, and a backup (BDR). “10 / 0” is the cost onto the Ethernet and off it.',
-      try: 'The designated router R5 goes off, and R4 takes over. Does R5 get its role back when it returns?',
+      try: 'The designated router R5 goes off, and R4 takes over. Does R5 get its role back if it returns?',
     },
     zh: {
       title: 'OSPF：选举指定路由器',
       watch:
         '同一以太网上的五台路由器选出替大家转发更新的指定路由器（DR），以及它的备份（BDR）。“10 / 0”是进入和离开以太网的代价。',
-      try: '指定路由器 R5 关机后由 R4 接替。R5 回来后，能拿回这个角色吗？',
+      try: '指定路由器 R5 关机后由 R4 接替。如果 R5 回来，能拿回这个角色吗？',
     },
   },
   suggestion: {

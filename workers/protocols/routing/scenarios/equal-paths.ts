@@ -15,13 +15,13 @@ export const equalPaths = routingScenario({
       title: 'ECMP: six flows hashed onto three paths',
       watch:
         'L has three equal-cost paths to R. A hash of sender and receiver assigns each stream to one of them, so that its packets stay in order.',
-      try: 'The link L–M1 breaks. Are the six streams then shared evenly between M2 and M3?',
+      try: 'If the link L–M1 breaks, are the six streams shared evenly between M2 and M3?',
     },
     zh: {
       title: '等价多路径：六条流散列到三条路上',
       watch:
         '从 L 到 R 有三条等价路径。每个数据流固定走其中一条，这样数据包不会乱序；走哪条，由发送方和接收方的哈希值决定。',
-      try: '链路 L–M1 断了，六条数据流会平均分到 M2 和 M3 上吗？',
+      try: '如果链路 L–M1 断了，六条数据流会平均分到 M2 和 M3 上吗？',
     },
   },
   suggestion: {

@@ -13,12 +13,12 @@ export const europe = routingScenario({
       title: 'OSPF: link load in Europe’s research network',
       watch:
         'Five streams of data cross a simplified GÉANT network. The thicker a link is drawn, the more data it carries.',
-      try: 'Frankfurt–Geneva breaks. Which links take over the stream from Madrid to Poznań?',
+      try: 'If Frankfurt–Geneva breaks, which links take over the stream from Madrid to Poznań?',
     },
     zh: {
       title: 'OSPF：欧洲科研网的链路负载',
       watch: '五路数据流穿过一个按 GÉANT 简化的网络。链路画得越粗，承载的数据越多。',
-      try: 'Frankfurt–Geneva 断了，从 Madrid 到 Poznań 的数据流改由哪些链路承载？',
+      try: '如果 Frankfurt–Geneva 断了，从 Madrid 到 Poznań 的数据流改由哪些链路承载？',
     },
   },
   suggestion: {

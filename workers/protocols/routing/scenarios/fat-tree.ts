@@ -22,12 +22,12 @@ export const fatTree = routingScenario({
       title: 'Fat tree: ECMP in a data centre',
       watch:
         'Between two pods (a11, a12, e11 and e12 form one) there are four paths of equal cost. A hash of sender and receiver chooses one for each stream.',
-      try: 'The core switch c1 crashes. Do the streams between pods get slower?',
+      try: 'If the core switch c1 crashes, do the streams between pods get slower?',
     },
     zh: {
       title: '胖树：数据中心里的等价多路径',
       watch: '两个 Pod（如 a11、a12、e11、e12）之间有四条等价路径。每一路数据流走哪条，由发送方和接收方的哈希值决定。',
-      try: '核心交换机 c1 崩溃了，Pod 之间的数据流会变慢吗？',
+      try: '如果核心交换机 c1 崩溃了，Pod 之间的数据流会变慢吗？',
     },
   },
   suggestion: {

@@ -56,12 +56,12 @@ export const goodGadget = gadget(
       title: 'BGP: three policies converge',
       watch:
         'Network 1 prefers to reach 0 through 3, and 2 through 1. Network 3 accepts only its direct link. Arrows show each network’s choice.',
-      try: 'Network 3 loses its link to 0. Can it still reach 0 through a neighbour?',
+      try: 'If network 3 loses its link to 0, can it still reach 0 through a neighbour?',
     },
     zh: {
       title: 'BGP：三条策略最终收敛',
       watch: '去往 0 时，网络 1 优先经过 3，网络 2 优先经过 1，网络 3 只接受直连。箭头表示各网络的选择。',
-      try: '网络 3 到 0 的链路断了，它还能经邻居到达 0 吗？',
+      try: '如果网络 3 到 0 的链路断了，它还能经邻居到达 0 吗？',
     },
   },
   triangle,
@@ -94,7 +94,7 @@ export const undecidedGadget = gadget(
     zh: {
       title: 'BGP：两条策略，两种稳定结果',
       watch: '去往 0 时，网络 1 优先经过 2，网络 2 优先经过 1。两者同时如愿就成了环路，所以只有一方能如愿。',
-      try: '路由已经稳定。网络 1 重启之后，还会回到原来的路由吗？',
+      try: '路由已经稳定。如果网络 1 重启，还会回到原来的路由吗？',
     },
   },
   [
@@ -134,7 +134,7 @@ export const badGadget = gadget(
     zh: {
       title: 'BGP：永不收敛的路由振荡',
       watch: '三个网络都优先经邻居到达 0。每当一个改用这样的路由，另一个就失去自己的路由。',
-      try: '路由一直变个不停。切断链路 1–3，能稳定下来吗？',
+      try: '路由一直变个不停。如果切断链路 1–3，能稳定下来吗？',
     },
   },
   triangle,

@@ -17,12 +17,12 @@ export const grid = routingScenario({
       title: 'ECMP: many paths of equal cost in a grid',
       watch:
         'In a grid of equal links, most destinations have two next hops at the same cost. Equal-cost multipath (ECMP) keeps both in the forwarding table.',
-      try: 'r11 loses one of its two links. Do its probes to r44 take longer?',
+      try: 'If r11 loses one of its two links, do its probes to r44 take longer?',
     },
     zh: {
       title: '等价多路径：网格里有许多一样短的路',
       watch: '网格中所有链路的代价相同，到多数目的节点都有两个等价的下一跳。等价多路径（ECMP）把两个都保留在转发表里。',
-      try: 'r11 的两条链路断了一条，发往 r44 的探测包会变慢吗？',
+      try: '如果 r11 的两条链路断了一条，发往 r44 的探测包会变慢吗？',
     },
   },
   suggestion: {

@@ -10,16 +10,16 @@ export const maintenance = routingScenario({
       title: 'OSPF: draining a router for maintenance',
       watch:
         'A sends probes to B via C. C goes off without warning at 12 s and returns at 22 s. Before its second shutdown, at 42 s, it advertises the maximum cost.',
-      try: 'C is switched off at 12 s. Does it help if C warns the others first?',
+      try: 'C is switched off at 12 s without warning. Would it help if C warned the others first?',
     },
     zh: {
       title: 'OSPF：维护前排空路由器',
       watch: 'A 经过 C 向 B 发送探测包。C 在 12 s 时不加通告就关机，22 s 时恢复；42 s 再次关机之前，它先通告最大代价。',
-      try: 'C 在 12 s 时关机。先通知其他路由器，有用吗？',
+      try: 'C 在 12 s 时不加通告就关机。如果先通知其他路由器，有用吗？',
     },
   },
   suggestion: {
-    label: { en: 'Let C warn the others', zh: '让 C 先发出通告' },
+    label: { en: 'Let C warn them at 11.5 s', zh: '让 C 在 11.5 s 发出通告' },
     at: 11.5 * SECOND,
     do: [{ kind: 'request', node: 'C', process: 'link-state', request: { kind: 'withdraw' } }],
     answer: {

@@ -17,12 +17,12 @@ export const nsfnet = routingScenario({
       title: 'OSPF: a router crashes in the NSFNET',
       watch:
         'NSFNET around 1991, as commonly drawn: 14 routers and 21 T1 lines. Probes travel from San Diego to Atlanta.',
-      try: 'Houston crashes. Do probes from San Diego still reach Atlanta?',
+      try: 'If Houston crashes, do probes from San Diego still reach Atlanta?',
     },
     zh: {
       title: 'OSPF：NSFNET 的一台路由器崩溃',
       watch: '按常见画法重现的 1991 年前后的 NSFNET：14 台路由器、21 条 T1 线路。探测包从 San Diego 发往 Atlanta。',
-      try: 'Houston 崩溃了，San Diego 发出的探测包还能到达 Atlanta 吗？',
+      try: '如果 Houston 崩溃了，San Diego 发出的探测包还能到达 Atlanta 吗？',
     },
   },
   suggestion: {

@@ -16,12 +16,12 @@ export const twoAreas = routingScenario({
       title: 'OSPF: two areas and a border router',
       watch:
         'D belongs to both areas. Into each, it advertises only its distances to the routers of the other. At 12 s, E–F is cut in area 1.',
-      try: 'A–B breaks in area 0. Do the routers inside area 1 have to run Dijkstra again?',
+      try: 'E–F breaks in area 1. If A–B breaks in area 0, must the routers inside area 1 run Dijkstra again?',
     },
     zh: {
       title: 'OSPF：两个区域和一台边界路由器',
       watch: 'D 同时属于两个区域，它向每个区域只通告自己到另一区域各路由器的距离。12 s 时区域 1 的 E–F 被切断。',
-      try: '区域 0 的 A–B 断了，区域 1 内部的路由器要重新运行 Dijkstra 算法吗？',
+      try: '区域 1 的 E–F 断了。如果区域 0 的 A–B 也断了，区域 1 内部的路由器要再运行 Dijkstra 算法吗？',
     },
   },
   suggestion: {

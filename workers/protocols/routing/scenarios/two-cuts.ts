@@ -13,16 +13,17 @@ export const twoCuts = routingScenario({
       title: 'OSPF: a network partition heals',
       watch:
         'Probes travel from Seattle to New York. Both links between west and east are cut at 11 s, and Denver–Kansas City is restored at 25 s.',
-      try: 'West and east are cut apart. If one link is restored at 15 s, do probes get through at once?',
+      try: 'West and east are apart until 25 s. If a link is restored sooner, do probes get through at once?',
     },
     zh: {
       title: 'OSPF：网络分区后重新合并',
       watch:
         '探测包从 Seattle 发往 New York。连接东西两边的两条链路在 11 s 时同时断开，Denver–Kansas City 在 25 s 时修复。',
-      try: '东西两边断开了。如果 15 s 时修好一条链路，探测包马上就能通过吗？',
+      try: '东西两边要断开到 25 s。如果提前修好一条链路，探测包马上就能通过吗？',
     },
   },
   suggestion: {
+    label: { en: 'Restore a link at 15 s', zh: '在 15 s 修好一条链路' },
     at: 15 * SECOND,
     do: [{ kind: 'restore', link: 'DNVR-KSCY' }],
     answer: {

@@ -9,12 +9,12 @@ export const twoWays = routingScenario({
       title: 'Routing: two paths from A to B',
       watch:
         'A sends B a message every 200 ms. The path via C costs 20 and the path via D costs 30, so everything goes via C.',
-      try: 'The link between A and C breaks. Do messages still reach B?',
+      try: 'If the link between A and C breaks, do messages still reach B?',
     },
     zh: {
       title: '路由：从 A 到 B 的两条路',
       watch: 'A 每 200 ms 给 B 发一条消息。经过 C 的路径代价是 20，经过 D 的是 30，所以消息都走 C。',
-      try: 'A 和 C 之间的链路断了，消息还能到达 B 吗？',
+      try: '如果 A 和 C 之间的链路断了，消息还能到达 B 吗？',
     },
   },
   suggestion: {

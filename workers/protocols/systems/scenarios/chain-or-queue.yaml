@@ -7,8 +7,8 @@ watch:
   en: 'Two shops send a mail for each order. shop-a calls its mail service and waits; shop-b publishes to a queue. From 3 s to 6 s both mail services are slow.'
   zh: '两家商店每个订单都要发邮件。shop-a 调用邮件服务并等待，shop-b 把消息发到队列。3 s 到 6 s 之间，两边的邮件服务都很慢。'
 try:
-  en: 'Both mail services crash. Which shop goes on taking orders?'
-  zh: '两边的邮件服务都崩溃了。哪家商店还能继续接单？'
+  en: 'Both mail services slow down. If they crash, which shop goes on taking orders?'
+  zh: '两边的邮件服务都变慢了。如果它们崩溃，哪家商店还能继续接单？'
 suggestion:
   label: { en: 'Crash both mail services', zh: '让两个邮件服务都崩溃' }
   at: 7s

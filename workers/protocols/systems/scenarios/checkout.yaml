@@ -7,8 +7,8 @@ watch:
   en: 'A request goes through the balancer to api, which asks the cache; a miss goes on to the database. Each order is published to Kafka, where billing consumes it.'
   zh: '请求经负载均衡器到达 api，api 先查缓存，未命中再查数据库。每个订单都发布到 Kafka，由 billing 消费。'
 try:
-  en: 'Users come twice as fast. Where do their requests queue?'
-  zh: '用户来得快了一倍。请求会在哪里排队？'
+  en: 'If users come twice as fast, where do their requests queue?'
+  zh: '如果用户来得快一倍，请求会在哪里排队？'
 suggestion:
   label: { en: 'Double the requests per second', zh: '把每秒请求数加倍' }
   set: { users.rate: 100 }

@@ -7,8 +7,8 @@ watch:
   en: 'Seven servers stand in three regions, 80 ms apart. No region has a majority, so each write waits for a second region. At 5 s all of eu fails.'
   zh: '七台服务器分布在三个区域，相距 80 ms。没有哪个区域单独构成多数派，每次写入都要等另一个区域。5 s 时整个 eu 故障。'
 try:
-  en: 'The cluster survives the loss of eu. Does it survive one more crash?'
-  zh: '失去整个 eu，集群还能工作。再崩溃一台呢？'
+  en: 'The cluster survives the loss of eu. Does it still if one more server crashes?'
+  zh: '失去整个 eu，集群还能工作。如果再崩溃一台呢？'
 suggestion:
   at: 7s
   do: [{ crash: store-2 }]

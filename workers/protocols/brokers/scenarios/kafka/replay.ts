@@ -10,13 +10,13 @@ export const replay = kafkaScenario({
       title: 'Kafka: replaying a topic from an offset',
       watch:
         'Kafka keeps orders after they are read, and gives each a number, its offset. c1 and audit each read all of them. At 8 s audit goes back to offset 20.',
-      try: 'audit has read every order so far. Can it read them all again?',
+      try: 'audit goes back to offset 20. Could it even read every order again, from the first?',
     },
     zh: {
       title: 'Kafka：从某个偏移量重新消费',
       watch:
         '订单读过之后 Kafka 仍然保留，每份都有一个编号，即偏移量。c1 和 audit 各自读取全部订单。8 s 时，audit 回到偏移量 20。',
-      try: '到目前为止的订单 audit 都读过了。它还能从头再读一遍吗？',
+      try: 'audit 回到偏移量 20 重读。它还能从第一份订单起全部再读一遍吗？',
     },
   },
   suggestion: {

@@ -10,13 +10,13 @@ export const lastWill = mqttScenario({
       title: 'MQTT: a device dies, and has a last will',
       watch:
         'Each device leaves the broker a last will, “offline”. The pump loses power at 3 s; the broker notices its silence, and publishes its will at 6 s.',
-      try: 'The fan’s program crashes without saying goodbye. Does the screen find out?',
+      try: 'The pump loses power, and the screen finds out. Would it find out if the fan’s program crashed?',
     },
     zh: {
       title: 'MQTT：设备掉线与遗嘱消息',
       watch:
         '每台设备都在 broker 留了一条遗嘱消息：offline。水泵 pump 在 3 s 时断电，broker 发现它没了动静，到 6 s 才发布它的遗嘱。',
-      try: '风扇 fan 的程序突然崩溃，来不及告别。屏幕能知道吗？',
+      try: '水泵 pump 断电，屏幕得到了通知。如果风扇 fan 的程序崩溃，屏幕也能知道吗？',
     },
   },
   suggestion: {

@@ -32,12 +32,12 @@ export const raftOverTcp = scenarioOf(
         title: 'Raft over TCP: heartbeats on a lossy link',
         watch:
           'Raft’s messages travel over TCP, and 3% of all packets are lost. TCP delivers in order, so one loss holds up the messages behind it.',
-        try: 'Nagle’s algorithm holds small messages back. Does the leader stay in office?',
+        try: 'If Nagle’s algorithm holds small messages back, does the leader stay in office?',
       },
       zh: {
         title: 'TCP 上的 Raft：丢包链路上的心跳',
         watch: 'Raft 的消息经 TCP 传送，3% 的数据包会丢失。TCP 必须按序交付，丢一个包，后面的消息都得等。',
-        try: 'Nagle 算法会推迟小消息。领导者还保得住吗？',
+        try: '如果让 Nagle 算法推迟小消息，领导者还保得住吗？',
       },
     },
     suggestion: {
