@@ -13,6 +13,7 @@ import {
   goTo,
   keySteps,
   link,
+  node,
   now,
   openGallery,
   openScenario,
@@ -254,4 +255,12 @@ test.describe('in Chinese on a phone', () => {
     await expect(caption(page)).toContainText('你切断了');
     await isAccessible(page, '.answercard');
   });
+});
+
+test('a weight under round-robin is named, and said to be ignored', async ({ page }) => {
+  await openScenario(page, 'balance-turns', '1 s');
+  await node(page, 'S3').press('Enter');
+  await button(page, /^More: weight/i).click();
+  await expect(keySteps(page)).toContainText('S3’s weight is now 2. This setting is ignored here.', WORK);
+  await expect(answerCard(page)).toContainText('It takes effect with “Smooth weighted round-robin (nginx)”.', WORK);
 });

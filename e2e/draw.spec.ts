@@ -2,7 +2,9 @@
 // browser: by mouse, by keys alone, by touch.
 import type { Browser, Locator, Page } from 'playwright/test';
 import {
+  answerCard,
   clickAt,
+  goTo,
   openGallery,
   openScenario,
   placeOfNode,
@@ -286,4 +288,19 @@ test('each node gets its role, and all links one latency', async ({ page }) => {
   await expect(page.getByRole('textbox', { name: 'The scenario as YAML' })).toContainText(
     /latency: 80ms.*servers: \[\w+\]/s,
   );
+});
+
+test('servers without links are offered a link to each other', async ({ page }) => {
+  await openScenario(page, 'sheet-unlinked');
+  await page.getByRole('button', { name: 'Start from a shape' }).click();
+  await page.getByLabel('Paste a list').fill('A\nB\nC\nD');
+  await page.keyboard.press('Escape');
+  await expect(node(page, 'D')).toBeVisible();
+  await page.getByRole('button', { name: /^Runs/ }).click();
+  await page.getByRole('button', { name: /^Raft/ }).click();
+  await expect(answerCard(page)).toContainText('The servers are not linked', WORK);
+  await goTo(page, '1 s');
+  await page.getByRole('button', { name: 'Connect them all' }).click();
+  await expect(page.getByRole('button', { name: /^Link \w–\w/ })).toHaveCount(6);
+  await expect(answerCard(page)).toContainText('leads term 1', WORK);
 });

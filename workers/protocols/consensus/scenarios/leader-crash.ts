@@ -44,10 +44,11 @@ export const leaderCrash = raftScenario({
         slots: { for: 'S2' },
         label: { en: 'Votes refused to S2', zh: 'S2 被拒的票数' },
       },
+      { name: 'eighth', count: 'raft.apply', slots: { command: 'x ← 8' } },
       // With other settings, the dropped packet is another one, and S2 may win.
       { name: 'winsOfS2', count: 'raft.leader', slots: { node: 'S2' } },
     ],
-    expect: ['seventh = 5', 'refused = 3', 'leaderElections = 2', 'winsOfS2 = 0'],
+    expect: ['seventh = 5', 'eighth = 5', 'refused = 3', 'leaderElections = 2', 'winsOfS2 = 0'],
   },
   topology: { nodes: nodesOf(servers), links: meshOf(servers, { latency: 15 * MILLISECOND, jitter: 5 * MILLISECOND }) },
   processes: [raftOn(servers)],
