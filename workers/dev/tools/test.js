@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { failedLines } from './failed.js';
 import { skippedLines } from './skipped.js';
 import { slowestLines } from './slowest.js';
 
@@ -82,6 +83,7 @@ const skippedTests = unit ? skippedLines(unit) : [];
 if (skippedTests.length > 0) console.log(`\n${skippedTests.join('\n')}`);
 if (broken.length > 0) process.exitCode = 1;
 console.log(broken.length > 0 ? `\nFailed after ${elapsed()}: ${broken.join(', ')}` : `\nDone after ${elapsed()}.`);
+for (const line of failedLines(unit)) console.log(`  ${line}`);
 
 const passed = (unit?.numPassedTests ?? 0) + (browser?.expected ?? 0);
 const failed = (unit?.numFailedTests ?? 0) + (browser ? browser.unexpected + browser.flaky : 0);
