@@ -1,7 +1,19 @@
 // The key steps lead from an action to its answer, by Next and Back or by themselves.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { backToAction, button, keySteps, node, now, openScenario, settle, visit, WORK } from './support/person.ts';
+import {
+  answerCard,
+  backToAction,
+  button,
+  keySteps,
+  link,
+  node,
+  now,
+  openScenario,
+  settle,
+  visit,
+  WORK,
+} from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const items = (page: Page): Locator => keySteps(page).locator('li');
@@ -68,4 +80,22 @@ test('two embedded runs have one list', async ({ page }) => {
   await visit(page, '?embed#/message-wait-or-send');
   await button(page, 'Next').click();
   await expect(keySteps(page).locator('[aria-current]')).toHaveText(/^2B /);
+});
+
+test('a second cut has its own steps and result, and a click shows those of the first again', async ({ page }) => {
+  await openScenario(page, 'routing-textbook');
+  for (const ends of ['u–x', 'y–z']) {
+    await link(page, ends).press('x');
+    await settle(page);
+    await expect(items(page).first()).toContainText(`The link ${ends} is cut.`);
+    await button(page, 'Go to the result').click();
+    await settle(page);
+  }
+  await expect(answerCard(page)).toContainText('z is now 10 away from u instead of 7.');
+  await expect(node(page, 'z')).toHaveAccessibleName(/\b10\b/);
+  await isAccessible(page, '.answercard');
+  await page.getByRole('group', { name: 'Earlier actions' }).getByRole('button').click();
+  await expect(items(page).first()).toContainText('The link u–x is cut.', WORK);
+  await page.getByRole('group', { name: 'Later actions' }).getByRole('button').press('Enter');
+  await expect(answerCard(page)).toContainText('z is now 10 away', WORK);
 });

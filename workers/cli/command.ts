@@ -374,6 +374,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     'answers a scenario’s question: runs it without its suggested action and with it, and says the difference',
   )
     .option('--seed <n>', 'another seed')
+    .option('--with <file>', 'interventions as for run: answers the last one, given the others')
     .option('--set <name=value>', 'a parameter of the scenario, in both runs; may repeat', repeated)
     .option('--json', 'print one JSON document')
     .action(async (scenario: string, options: TryOptions) => {

@@ -50,6 +50,7 @@ import type {
 export type * from '../core/contract/types.ts';
 export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
+export { endAtAnswer } from '../core/contract/key-steps.ts';
 export { keptBy } from '../core/contract/source-edits.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
 

@@ -12,6 +12,7 @@ import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
+import { ActionList } from './ActionList.tsx';
 import { AnswerButtons } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
@@ -37,20 +38,14 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
   const question = words[useLanguage()].try;
   const value = answer?.ok ? answer.value : undefined;
+  const isInEach = actedIn.length > 0;
   // The question stays until the answer turns out to be about something else.
-  const heading = question === '' || value?.isSuggested === false ? text('answer.question') : question;
-  const isUnchanged = value === null;
-  if (actedIn.length > 0) {
-    return (
-      <section
-        className={classes('answercard', { asks: question !== '' })}
-        aria-label={text('answer.title')}
-        tabIndex={-1}
-      >
-        <AnswerInEach runs={runs} actedIn={actedIn} />
-      </section>
-    );
-  }
+  const heading = isInEach || question === '' || value?.isSuggested === false ? text('answer.question') : question;
+  const isUnchanged = !isInEach && value === null;
+  const change = isInEach
+    ? { session: actedIn[0]!, answer: null, isOfPair: false }
+    : { session, answer: value, isOfPair };
+  const ends = runs.map((run) => (run.session === session ? value?.end : undefined));
   const footer = value && (
     <>
       <Figures runs={isOfPair ? runs : []} answer={value} />
@@ -69,12 +64,20 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       tabIndex={-1}
     >
       {isUnchanged && question === '' ? <Hint session={session} /> : <h2>{keepUnits(heading)}</h2>}
-      {isUnchanged ? null : <Change runs={runs} session={session} answer={value} isOfPair={isOfPair} />}
+      {isUnchanged ? null : (
+        <ActionList session={change.session} isFirst={change.isOfPair || value?.isSuggested === true}>
+          <Change runs={runs} {...change} />
+        </ActionList>
+      )}
       {runs.length === 1 ? <DroppedFaults session={session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
-      <KeyStepList session={session} actedAt={timeOfAction(value)} footer={footer}>
-        <Paragraph session={session} answer={answer} />
-      </KeyStepList>
+      {isInEach ? (
+        <AnswerInEach runs={runs} actedIn={actedIn} />
+      ) : (
+        <KeyStepList session={session} actedAt={timeOfAction(value)} ends={ends} footer={footer}>
+          <Paragraph session={session} answer={answer} />
+        </KeyStepList>
+      )}
     </section>
   );
 }
@@ -84,32 +87,27 @@ function timeOfAction(answer: BranchAnswer | null | undefined): number | null {
   return answer === null ? null : (answer?.from ?? 0);
 }
 
-function AnswerInEach({
-  runs,
-  actedIn,
-}: {
-  readonly runs: readonly RunOnPage[];
-  readonly actedIn: readonly Session[];
-}): ReactNode {
-  const text = useText();
+type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: readonly Session[] };
+
+function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
-  const answered = runs.filter(({ session }) => actedIn.includes(session));
+  const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
+  const ends = answers.map((answer) => (answer?.ok ? answer.value?.end : undefined));
   return (
-    <>
-      <h2>{text('answer.question')}</h2>
-      <Change runs={runs} session={actedIn[0]!} answer={null} isOfPair={false} />
-      <KeyStepList session={actedIn[0]!} actedAt={actedAt}>
-        {answered.map(({ session, letter }) => (
-          <AnswerInRun key={letter} session={session} hasButtons={session === actedIn.at(-1)} />
-        ))}
-      </KeyStepList>
-    </>
+    <KeyStepList session={actedIn[0]!} actedAt={actedAt} ends={ends}>
+      {runs.map(({ session, letter }, at) =>
+        actedIn.includes(session) ? (
+          <AnswerInRun key={letter} session={session} answer={answers[at]} hasButtons={session === actedIn.at(-1)} />
+        ) : null,
+      )}
+    </KeyStepList>
   );
 }
 
+type InRunProps = SentenceProps & { readonly session: Session; readonly hasButtons: boolean };
+
 /** What an action has done to one of two side-by-side runs. */
-function AnswerInRun({ session, hasButtons }: { readonly session: Session; readonly hasButtons: boolean }): ReactNode {
-  const answer = useActionAnswer(session);
+function AnswerInRun({ session, answer, hasButtons }: InRunProps): ReactNode {
   const value = answer?.ok ? answer.value : undefined;
   return (
     <>

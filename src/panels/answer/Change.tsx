@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
+import { keptBy, type BranchAnswer, type BranchId } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
@@ -28,18 +28,24 @@ type Props = {
 };
 
 /**
- * A description of the last change to a run.
+ * A description of the change that has made a branch.
  * @param before the scenario from which the settings dialog opened this run
  */
-function lastChange(session: Session, answer: Props['answer'], before: Scenario | undefined): string {
-  const { branches, branch, info } = session.store.getState();
+export function describeChange(
+  session: Session,
+  branch: BranchId,
+  answer?: Props['answer'],
+  before?: Scenario,
+): string {
+  const { branches, info } = session.store.getState();
+  const { scenario } = factsOfBranch(branches, branch) ?? info;
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
   if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {
     const earlier = parent === null ? before : factsOfBranch(branches, answer?.without ?? parent)?.scenario;
-    return editLabel(earlier ?? info.scenario, info.scenario);
+    return editLabel(earlier ?? scenario, scenario);
   }
   if (edit.kind !== 'remove') {
-    const actions = edit.kind === 'add' ? listLastAction(session.store.getState()) : [edit.do];
+    const actions = edit.kind === 'add' ? listLastAction({ branches, branch }) : [edit.do];
     return abridged([...new Set(actions.map((action) => actionText(action, sessionNames(session), actions)))]).join(
       ' · ',
     );
@@ -78,7 +84,7 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const areTwoDesigns =
     !scenario.opening.beside && !isSameJson(scenario.source?.document['parts'], other.source?.document['parts']);
   const ofPair = areTwoDesigns ? editLabel(scenario, other) : text('answer.against', { a, b });
-  const usual = isOfPair ? ofPair : lastChange(session, answer, before);
+  const usual = isOfPair ? ofPair : describeChange(session, branch, answer, before);
   const suggested =
     suggestion &&
     changesRun(suggestion) &&

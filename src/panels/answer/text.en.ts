@@ -5,6 +5,8 @@ export const texts = {
   'answer.hint': 'Cut a link, crash a node or change a setting, and see here what it does.',
   'answer.unlinked': 'The servers are not linked, so no message can arrive.',
   'answer.connect': 'Connect them all',
+  'answer.earlier': 'Earlier actions',
+  'answer.later': 'Later actions',
   'answer.working': 'Comparing both runs…',
   'answer.show': 'Show the answer',
   'answer.compare': 'Compare the two runs',

@@ -4,6 +4,8 @@ export const texts = {
   'answer.hint': '切断一条链路、让一个节点崩溃或修改一项设置，这里就会显示它的影响。',
   'answer.unlinked': '服务器之间还没有链路，消息送不出去。',
   'answer.connect': '全部连起来',
+  'answer.earlier': '之前的操作',
+  'answer.later': '之后的操作',
   'answer.working': '正在比较两次运行…',
   'answer.show': '查看答案',
   'answer.compare': '比较两次运行',

@@ -49,11 +49,15 @@ function useActedIn(): readonly Session[] {
   return list();
 }
 
-/** The effect of a run's last action on that run. */
-export function useActionAnswer(session: Session): Asked['answer'] {
+/** The effect of a run's last action on that run, if it is among `actedIn`. */
+export function useActionAnswer(session: Session, actedIn: readonly Session[]): Asked['answer'] {
   const run = useStore(session.store, ({ info }) => info.run);
   const branch = useStore(session.store, (now) => now.branch);
-  const ask = useCallback(() => session.simulator.answer(run, branch, { kind: 'without' }), [session, run, branch]);
+  const isAsked = actedIn.includes(session);
+  const ask = useCallback(
+    async () => (isAsked ? session.simulator.answer(run, branch, { kind: 'without' }) : NOTHING),
+    [session, run, branch, isAsked],
+  );
   return useAsync(session, ask);
 }
 

@@ -1,5 +1,6 @@
 import { use, useCallback, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { endAtAnswer, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -14,8 +15,12 @@ const branchOf = ({ branch }: SessionState) => branch;
 /**
  * Asks the worker for the key steps of the runs on the page, and lets them drive the playhead.
  * @param actedAt the time of the action that the answer is about; null without an answer
+ * @param ends of the answers about A and B
  */
-export function useKeySteps(actedAt: Nanoseconds | null): SessionState['keySteps'] {
+export function useKeySteps(
+  actedAt: Nanoseconds | null,
+  [endA, endB]: readonly BranchAnswer['end'][],
+): SessionState['keySteps'] {
   const { session, pair } = use(CompareContext);
   const [a, b] = pair?.runs ?? [session!, session!];
   const [run, branch] = [useStore(a.store, runOf), useStore(a.store, branchOf)];
@@ -33,6 +38,8 @@ export function useKeySteps(actedAt: Nanoseconds | null): SessionState['keySteps
     [a, b],
   );
   useEffect(() => player.attach(), [player]);
-  useEffect(() => (found ? player.load(found, actedAt) : undefined), [player, found, actedAt]);
+  useEffect(() => {
+    if (found) player.load(endAtAnswer(found, [endA, endB]), actedAt);
+  }, [player, found, actedAt, endA, endB]);
   return useStore(a.store, ({ keySteps }) => keySteps);
 }

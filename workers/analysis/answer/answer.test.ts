@@ -247,7 +247,7 @@ describe('the answer begins with what the protocol did', () => {
   });
 
   test.each<[string, Suggestion, string, object]>([
-    ['routing-textbook', cuts('x-y'), 'distance', { to: 'z', now: 7, before: 4 }],
+    ['routing-textbook', cuts('x-y'), 'distance.path', { to: 'z', now: 7, before: 4 }],
     ['raft-election', crash(1e9, 'S2'), 'majority.same', { node: 'S4', count: 4, all: 5 }],
     ['balance-turns', crash(1e9, 'S3'), 'balancer.servers', { count: 2, all: 3 }],
     ['paxos-round', crash(0, 'S3'), 'outcome.same', {}],

@@ -36,9 +36,11 @@ export function* answerChange(
   const { results, written, figures, measured, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
   if (written) return { ...period, results, written, sentences: [], figures, measured, tracks };
+  const [, changed] = kernels;
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,
+    end: { event: changed.world.event - 1, time: changed.nextTime === null ? changed.world.time : told.until },
     results,
     written,
     measured: listChangedFigures(told),

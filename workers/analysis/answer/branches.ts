@@ -72,7 +72,7 @@ export function findAnswerStart(original: Scenario, unchanged: Setup, changed: S
 }
 
 /** A kernel just before a moment, from the tape's nearest keyframe. */
-function* kernelBefore(tape: Tape, { time }: Address): Pausable<Kernel> {
+export function* kernelBefore(tape: Tape, { time }: Address): Pausable<Kernel> {
   const event = time === 0 ? -1 : yield* tape.locate(time - 1);
   return (yield* tape.kernelAt(event + 1))!;
 }

@@ -56,16 +56,17 @@ function tellNewMember({ without, with: { kernel, handled } }: TwoRuns): AnswerS
   return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0, all } };
 }
 
-/** The results that have changed, or else that of the highest protocol, which has held. */
-export function tellResults(runs: TwoRuns): AnswerSentence[] {
-  const results = listTellers(runs.with.kernel).map((entry) => {
-    const [changed, without] = [
-      endOf(runs.with.kernel, entry, runs.until),
-      endOf(runs.without.kernel, entry, runs.until),
-    ];
-    const sentence = entry.result!(changed, without);
+export function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
+  return listTellers(changed).map((entry) => {
+    const without = endOf(unchanged, entry, until);
+    const sentence = entry.result!(endOf(changed, entry, until), without);
     return { sentence, hasHeld: isSameJson(sentence, entry.result!(without, without)) };
   });
+}
+
+/** The results that have changed, or else that of the highest protocol, which has held. */
+export function tellResults(runs: TwoRuns): AnswerSentence[] {
+  const results = listResults(runs.with.kernel, runs.without.kernel, runs.until);
   const news = results.flatMap(({ sentence, hasHeld }) => (sentence && !hasHeld ? sentence : []));
   const member = tellNewMember(runs);
   if (member) news.unshift(member);

@@ -72,6 +72,8 @@ export const texts = {
   'answer.nodes.same': 'Every running node shows the same at the end as before.',
   'answer.search.unfinished': 'The search <b>does not finish</b>.',
   'answer.distance': '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}.',
+  'answer.distance.path':
+    '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}. Its path is <n>{path}</n>.',
   'answer.distance.same': 'All distances from <n>{from}</n> stay the same.',
   'answer.joined.routes': '<n>{node}</n> ends with routes to <b>{count}</b> {count:node|nodes}.',
   'answer.joined.messages': '<n>{node}</n> handles <b>{count} of {all}</b> messages from then on.',

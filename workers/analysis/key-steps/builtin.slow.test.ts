@@ -34,6 +34,15 @@ test.each(cases)('%s has three to seven %s, and each named step occurs', async (
     .filter((text) => text !== null && 'en' in text);
   expect(written.filter(({ en, zh }) => /[{}]/.test(en + zh) || !/\p{Script=Han}/u.test(zh))).toEqual([]);
 
+  // No two steps differ only in a number.
+  const isNode = (name: string) => scenario.topology.nodes.some(({ label }) => label === name);
+  const withoutNumbers = steps.map((step) =>
+    stepText(step, scenario.topology, captions, 'en').replace(/(?<![\w-])\d[\d.,]*/g, (number) =>
+      isNode(number) ? number : '#',
+    ),
+  );
+  expect.soft(withoutNumbers.filter((text, at) => withoutNumbers.indexOf(text) < at)).toEqual([]);
+
   // A step without a run is found in A, and speaks for B too.
   const shared = named?.filter((step) => step.in === undefined) ?? [];
   const told = (all: typeof steps) =>

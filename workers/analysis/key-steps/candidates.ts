@@ -42,10 +42,10 @@ export function kindOf(happening: Happening, sentences: Sentences): string {
 function subjectOf(happening: Happening, sentences: Sentences): string {
   const wording = wordingOf(happening, sentences);
   const slots = wording && slotsOf(wording);
-  const about = slots?.listed.includes('node') ? slots.same : ['node'];
-  return about
+  if (!slots?.listed.includes('node')) return String(happening.args['node']);
+  return slots.same
     .map((slot) => happening.args[slot])
-    .filter((value) => typeof value === 'string')
+    .filter((value) => typeof value === 'string' && Number.isNaN(Number(value)))
     .join();
 }
 
@@ -127,11 +127,23 @@ function weigh(happening: Happening, note: NoteRank | undefined, sentences: Sent
   return note.isBelow ? note.weight - LOWER_LAYER_PENALTY : note.weight + (isWorded ? IDEA_BONUS : 0);
 }
 
+/** How many of the nodes and values of a run's result a happening's sentence names. */
+function countShared({ result }: Reading, happening: Happening, sentences: Sentences): number {
+  if (!result) return 0;
+  const slots = new Set(slotsOf(wordingOf(happening, sentences) ?? {}).same);
+  return [...slots].filter((slot) => Object.values(result).some((value) => value === happening.args[slot])).length;
+}
+
+/** A timer that was due at the instant of an action still fires, and knows nothing of it. */
+function wasDue({ event: { input, time, cause } }: Happening, { event: action }: Happening): boolean {
+  return input.kind === 'timer' && time === action.time && cause !== null && cause < action.event;
+}
+
 /** A healthy run also has waiting work, and handshakes below its subject. */
 const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
   note ? note.isTransport : source === 'stuck';
 
-/** One happening of each kind: the first that is news, or else the first that shows how the run goes on after the action. */
+/** One happening of each kind: the first that leads to the result, or else that is news, or else that follows the action. */
 export function listCandidates(
   run: Reading,
   others: readonly Reading[],
@@ -157,7 +169,10 @@ export function listCandidates(
         : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
     const isAfter = event.event >= (action?.event.event ?? 0);
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
-    const [kind, rank] = [kindOf(happening, sentences), 3 * news + Number(isAfter) + Number(namesTarget)];
+    const kind = kindOf(happening, sentences);
+    const shared = source === 'note' ? countShared(run, happening, sentences) : 0;
+    const rank =
+      action && wasDue(happening, action) ? 0 : 6 * shared + 3 * news + Number(isAfter) + Number(namesTarget);
     if (news === 0 && needsNews(happening, note)) continue;
     if (rank <= (best.get(kind)?.rank ?? -1)) continue;
     best.set(kind, {
@@ -166,17 +181,21 @@ export function listCandidates(
       rank,
       score: weight + news * NEWS_BONUS,
       usualTime,
-      isNews: news > 0,
+      isNews: news + shared > 0,
       isBelow: !!note?.isBelow,
     });
   }
   return [...best.values()];
 }
 
-/** Where an action loses packets or holds up work, ongoing traffic would read as if all were well. Only the sending of the lost packet stays. */
-export function withoutRoutine(candidates: readonly Candidate[]): readonly Candidate[] {
+/**
+ * Keeps the effects of an action, and the sending of a packet that it loses. Other events would read as effects too.
+ * @param isAlone whether the run has no other action, whose effects those events could be
+ */
+export function withoutRoutine(candidates: readonly Candidate[], isAlone: boolean): readonly Candidate[] {
   const loss = candidates.find(({ happening, isNews }) => isNews && happening.source === 'lost')?.happening.event.input;
-  if (!loss && candidates.every(({ happening }) => happening.source !== 'stuck')) return candidates;
+  const hasEffects = candidates.some(({ happening, isNews }) => isNews && happening.source !== 'action');
+  if (isAlone && !hasEffects) return candidates;
   const sendsLost = ({ event }: Happening): boolean =>
     loss?.kind === 'drop' && event.effects.some((effect) => effect.kind === 'send' && effect.packet === loss.packet);
   return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));

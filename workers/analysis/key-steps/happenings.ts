@@ -119,6 +119,8 @@ export type Reading = {
   readonly happenings: readonly Happening[];
   readonly until: Nanoseconds;
   readonly rests: boolean;
+  /** The nodes and values in the result of a run that rests, if an action has changed it. */
+  readonly result?: NoteArgs | undefined;
 };
 
 /** @param isEnough sees each event, and ends the reading by returning true */

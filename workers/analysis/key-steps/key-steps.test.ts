@@ -26,15 +26,26 @@ describe('the rule', () => {
   test('tells a cut from the lost probe to the new route, with like events as one step', async () => {
     const { en, zh, steps } = await tell('routing-abilene');
     expect(en).toEqual([
-      'The link DNVR–KSCY is cut.',
-      'A packet (Probe 930) from STTL to NYCM is lost at the cut.',
-      'DNVR and KSCY tell the neighbours that a link is dead.',
-      'The news is flooded to all 11 nodes.',
+      'The link Denver–Kansas City is cut.',
+      'A packet (Probe 930) from Seattle to New York is lost at the cut.',
+      'Denver and Kansas City tell the neighbours that a link is dead.',
+      'News of a dead link at Denver and Kansas City is flooded to all 11 nodes.',
       'All 11 nodes recompute routes with Dijkstra.',
-      'Probes reach NYCM again, after 6 went missing.',
+      'Probes reach New York again, after 6 went missing.',
     ]);
-    expect(zh[3]).toBe('消息泛洪到全部 11 个节点。');
+    expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到全部 11 个节点。');
     expect(steps[3]!.nodes).toHaveLength(11);
+  });
+
+  test('draws a flood by the message from which each node first hears', async () => {
+    const { links, packets } = (await tell('routing-abilene')).steps[3]!;
+    // Two of the eleven nodes have the news at first hand.
+    expect([links.length, packets.length]).toEqual([9, 9]);
+  });
+
+  test('labels a step of a pair with the run that has it', async () => {
+    const { en } = await tell('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
+    expect(en).toContain('[B] S2 crashes.');
   });
 
   test('joins the like actions of one instant, also with another between them', async () => {
@@ -64,7 +75,10 @@ describe('the rule', () => {
   test('gives a lost message the protocol’s reason, and tells how a short run still ends', async () => {
     const { en, steps } = await tell('paxos-round', { at: 10 * MILLISECOND, do: [{ kind: 'cut', link: 'S1-S4' }] });
     expect(steps[2]!.reason).toMatchObject({ en: expect.stringMatching(/^A proposer needs answers from a majority/) });
-    expect(en.at(-1)).toBe('S1 hears from a majority: tea is chosen.');
+    expect(en.slice(-2)).toEqual([
+      'S1 hears from a majority: tea is chosen.',
+      'S2, S3 and S5 learn that tea is chosen.',
+    ]);
   });
 
   test('tells the last of several changes of leader', async () => {

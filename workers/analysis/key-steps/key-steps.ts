@@ -1,20 +1,21 @@
 /** Finds the key steps of a run, or of two runs side by side: those that the scenario names, or else by the rule. */
 import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
 import { countsFromAction } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
-import { inOrder, kernelOf } from '../runs/run.ts';
+import { BEGINNING, kernelOf } from '../runs/run.ts';
 import { defaultMoment, findEnd } from './answer-moment.ts';
 import type { ChangedMembers } from './changed-members.ts';
-import { findByRule } from './rule.ts';
+import { findByRule, type Action } from './rule.ts';
 import { findNamed } from './named.ts';
 
 export type StepsRequest = {
@@ -23,8 +24,8 @@ export type StepsRequest = {
   /** The scenario as its author wrote it. */
   readonly original: Scenario;
   readonly wording: FamilySteps;
-  /** The time of the user's last action. Default: that of the latest intervention which the scenario does not have. */
-  readonly actedAt?: Nanoseconds | undefined;
+  /** The interventions of each run before its last action. Default: all but the latest that the scenario lacks. */
+  readonly before?: readonly (readonly AddressedIntervention[] | undefined)[];
   /** Given if that action changed a system's instances, or began the run again with other members. */
   readonly members?: ChangedMembers | undefined;
 };
@@ -53,7 +54,8 @@ function* namedFor(
   const { tapes, original, wording } = request;
   const { suggestion = {} } = original;
   const { steps, stepsBefore } = { ...lookUp(wording.named ?? {}, original.id), ...suggestion };
-  if (areSuggested(request, {})) return stepsBefore ?? (changesRun(suggestion) ? undefined : steps);
+  const isUntouched = actedAt === undefined && areSuggested(request, {});
+  if (isUntouched) return stepsBefore ?? (changesRun(suggestion) ? undefined : steps);
   if (!steps || !areSuggested(request, suggestion)) return undefined;
   if (actedAt === undefined) return steps;
   const tape = tapes.at(suggestion.in === 'B' ? -1 : 0)!;
@@ -63,15 +65,22 @@ function* namedFor(
   return isSame ? steps : undefined;
 }
 
-/** A suggestion is one action, even if its fault ends later. */
-function findActionTime(request: StepsRequest): Nanoseconds | undefined {
-  const { tapes, original, actedAt } = request;
-  const added = tapes.flatMap(({ setup: { interventions, scenario } }) => {
+/** The latest action, in each run. A suggestion is one action, even if its fault ends later. */
+function findAction(request: StepsRequest): Action[] | undefined {
+  const { tapes, original, before = [] } = request;
+  const isSuggested = areSuggested(request, original.suggestion ?? {});
+  const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
     const scripted = [...original.interventions, ...scenario.interventions];
-    return interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
+    const added = interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
+    const latest = isSuggested ? added : added.filter(({ at }) => at.time === added.at(-1)!.at.time);
+    const without = (!isSuggested && before[run]) || interventions.filter((each) => !latest.includes(each));
+    return { at: firstDifference(without, interventions)?.address, without, interventions };
   });
-  const times = inOrder(added).map(({ at }) => at.time);
-  return areSuggested(request, original.suggestion ?? {}) ? times[0] : (actedAt ?? times.at(-1));
+  const time = Math.max(...found.flatMap(({ at }) => at?.time ?? []));
+  if (time < 0) return undefined;
+  return found.map(({ at, without, interventions }) =>
+    at?.time === time ? { at, without } : { at: { ...BEGINNING, time }, without: interventions },
+  );
 }
 
 /** @param end the end of the run, if the answer is about it */
@@ -81,7 +90,7 @@ function inTime(unordered: readonly KeyStep[], end: KeyStep['last'] | null): Key
   if (!step) return { steps, answerAt: null };
   return {
     steps,
-    answerAt: end && end.time > step.last.time ? { ...end, run: null } : { ...step.last, run: step.run },
+    answerAt: end && end.time >= step.last.time ? { ...end, run: null } : { ...step.last, run: step.run },
   };
 }
 
@@ -103,13 +112,14 @@ function findAnswerLimit(request: StepsRequest, actedAt: Nanoseconds | undefined
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
   const { tapes, wording, members } = request;
-  const actedAt = findActionTime(request);
+  const action = findAction(request);
+  const actedAt = action?.[0]?.at.time;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = findAnswerLimit(request, actedAt);
   function* byRule(): Pausable<KeySteps> {
-    const { steps, rests, until } = yield* members && request.actedAt === undefined
-      ? findByRule(tapes, { from: 0, to }, false, wording, members)
-      : findByRule(tapes, { from, to }, actedAt !== undefined, wording, members);
+    const { steps, rests, until } = yield* members && !request.before?.[0]
+      ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
+      : findByRule(tapes, { from, to }, action, wording, members);
     // The answer to a user's own action is about the end of the run.
     const isOwn = (members ?? actedAt) !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';

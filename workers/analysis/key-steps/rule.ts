@@ -2,13 +2,16 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
+import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
+import { kernelBefore } from '../answer/branches.ts';
+import { listResults } from '../answer/result.ts';
 import type { Period } from '../runs/recorder.ts';
-import { deadlineAfter } from '../runs/run.ts';
+import { BEGINNING, deadlineAfter, runTo } from '../runs/run.ts';
 import {
   chooseBest,
   kindOf,
@@ -19,50 +22,64 @@ import {
   type Candidate,
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
-import { firstEventAt, readHappenings, type Happening, type Reading } from './happenings.ts';
 import { changesNothing, isIgnored, isScripted, usuallyAt } from './sentences.ts';
+import { readHappenings, type Happening, type Reading } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
 import { wordingOf, type Sentences } from './wording.ts';
 
 /** For each run that is read. */
 const EVENTS_MAX = 30_000;
-/** Routine fills up a list with less news than this. */
+/** A list with fewer steps is filled with ordinary events. */
 const STEPS_FEW = 5;
+
+/** An action in one run: its place, and the interventions of the run without it. */
+export type Action = { readonly at: Address; readonly without: readonly AddressedIntervention[] };
 
 /** A run, and the same run without its action if it has one. */
 type Readings = [Reading, ...Reading[]];
 
 /** A story ends where a rule is broken. */
-function read(kernel: Kernel, until: Nanoseconds): Pausable<Reading> {
+function read(kernel: Kernel, until: Nanoseconds, isOver = (): boolean => false): Pausable<Reading> {
   const [start, broken] = [kernel.world.event, kernel.world.violations.length];
   return readHappenings(
     kernel,
     until,
-    ({ event }) => event >= start + EVENTS_MAX || kernel.world.violations.length > broken,
+    ({ event }) => event >= start + EVENTS_MAX || kernel.world.violations.length > broken || isOver(),
     watchStuckWork(kernel),
   );
 }
 
+/** The protocol's own timeouts may outlast a short scenario. Like the answer, the steps wait for them in an outage. */
+function readToRecovery(kernel: Kernel, { from, to }: Period): Pausable<Reading> {
+  const { world, folds, setup, settling } = kernel;
+  let due = deadlineAfter(from, setup.scenario);
+  const latest = Math.max(due, from + 2 * settling);
+  return read(kernel, Math.min(to, latest), () => {
+    if (world.time < due) return false;
+    due = world.time + SECOND;
+    return folds.report(world, world.time)?.outages.at(-1)?.to !== null;
+  });
+}
+
 /** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
-function* readWithAndWithout(tape: Tape, { from, to }: Period, isActed: boolean): Pausable<Readings> {
-  const start = yield* firstEventAt(tape, from);
+function* readWithAndWithout(tape: Tape, { from, to }: Period, action: Action | undefined): Pausable<Readings> {
+  const at = action?.at ?? { ...BEGINNING, time: from };
   // Stuck work is sought only after a user's action: it needs the metrics.
-  const setup: Setup = { ...tape.setup, folds: isActed ? 'metrics' : 'invariants', isUnwatched: false };
-  const kernel = new Kernel(setup, (yield* tape.kernelAt(start))!.world);
-  // The protocol's own timeouts may outlast a short scenario.
-  const end = Math.max(deadlineAfter(from, tape.setup.scenario), isActed ? from + 2 * kernel.settling : 0);
-  const run = yield* read(kernel, Math.min(to, end));
-  const action = run.happenings.findIndex(({ source }) => source === 'action');
-  if (action < 0) return [run];
-  const { world } = (yield* tape.kernelAt(start))!;
-  const interventions = setup.interventions.filter(({ at }) => (isActed ? at.time !== from : at.time < from));
-  const without = yield* read(new Kernel({ ...setup, interventions }, world), run.until);
-  // A user may act in the middle of an instant. Up to there both runs are the same.
-  const sinceAction = (whole: Reading): Reading => ({ ...whole, happenings: whole.happenings.slice(action) });
-  return isActed && run.happenings[action]!.event.time === from
-    ? [sinceAction(run), sinceAction(without)]
-    : [run, without];
+  const setup: Setup = { ...tape.setup, folds: action ? 'metrics' : 'invariants', isUnwatched: false };
+  function* start(interventions: Action['without']): Pausable<Kernel> {
+    const kernel = new Kernel({ ...setup, interventions }, (yield* kernelBefore(tape, at)).world);
+    yield* runTo(kernel, at);
+    return kernel;
+  }
+  const changed = yield* start(setup.interventions);
+  const end = Math.min(to, deadlineAfter(from, setup.scenario));
+  const run = yield* action ? readToRecovery(changed, { from, to }) : read(changed, end);
+  if (!action && run.happenings.every(({ source }) => source !== 'action')) return [run];
+  const unchanged = yield* start(action?.without ?? setup.interventions.filter((each) => each.at.time < from));
+  const without = yield* read(unchanged, run.until);
+  const results = action && run.rests ? listResults(changed, unchanged, run.until) : [];
+  return [{ ...run, result: results.find(({ hasHeld }) => !hasHeld)?.sentence?.args }, without];
 }
 
 /** What the new members do. Without any, or if they are idle and only repeat one note, what their peers do. */
@@ -72,6 +89,12 @@ function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMe
     new Set(narrowTo(nodes, run).happenings.flatMap(({ source, key }) => (source === 'note' ? key : []))).size > 1;
   const nodes = [added, peers].find(takePart);
   return nodes ? [narrowTo(nodes, run), ...others.map((other) => narrowTo(nodes, other))] : [run, ...others];
+}
+
+/** A run that comes to rest is told to its end, but without the packets that other faults lose. */
+function keepEffects(all: readonly Candidate[], run: Reading, { without }: Action, sentences: Sentences) {
+  if (run.rests) return all.filter(({ happening, isNews }) => isNews || happening.source !== 'lost');
+  return withLastTurn(withoutRoutine(all, without.length === 0), run, sentences);
 }
 
 /** What both runs do at the same time is told once. */
@@ -101,28 +124,31 @@ function explainAction({ event: { input } }: Happening, setup: Setup, isIdle: bo
   return isIdle ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
-/** @param isActed whether the period begins with a user's action */
+/** @param action in each run, if the period begins with a user's action */
 export function* findByRule(
   tapes: readonly Tape[],
   period: Period,
-  isActed: boolean,
+  action: readonly Action[] | undefined,
   { sentences = {}, labels = {} }: FamilySteps,
   members?: ChangedMembers,
 ): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
   const readings: Readings[] = [];
-  for (const tape of tapes) {
-    const whole = yield* readWithAndWithout(tape, period, isActed);
+  const isActed = action !== undefined;
+  for (const [at, tape] of tapes.entries()) {
+    const whole = yield* readWithAndWithout(tape, period, action?.[at]);
     readings.push(members ? followMembers(whole, members, tape.setup) : whole);
   }
-  const candidates = readings.map(([run, ...without], at) => {
+  const all = readings.map(([run, ...without], at) => {
     const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
-    const all = listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences, members?.peers);
-    return isActed && !run.rests ? withLastTurn(withoutRoutine(all), run, sentences) : all;
+    return listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences, members?.peers);
   });
+  const candidates = all.map((each, at) =>
+    action ? keepEffects(each, readings[at]![0], action[at]!, sentences) : each,
+  );
   const isIdle =
     isActed &&
     tapes.every(({ setup }, at) =>
-      isAlike(chooseBest(candidates[at]!, STEPS_FEW, KEY_STEPS_MAX), readings[at]!, setup, sentences),
+      isAlike(chooseBest(all[at]!, STEPS_FEW, KEY_STEPS_MAX), readings[at]!, setup, sentences),
     );
   const tell = (most: number): KeyStep[] => {
     const lists = tapes.map(({ setup }, at) => {

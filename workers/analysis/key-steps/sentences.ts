@@ -11,8 +11,8 @@ const stuckMessage = say('A message is now overdue.', '有消息等待过久，�
 
 /** The reasons of a user's action after which the protocols do the same, and of an action that is not the user's. */
 export const changesNothing = {
-  en: 'The next steps happen without this too.',
-  zh: '没有这个操作，后面几步也照样发生。',
+  en: 'The main events are the same without it.',
+  zh: '没有这个操作，主要的事件也一样。',
 };
 export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
 export const isIgnored = { en: 'This setting is ignored here.', zh: '这项设置在这里不起作用。' };
@@ -54,6 +54,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   ),
   'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
   'action.configure': say('{node+} now {node+:runs|run} with {set}.', '{node+} 的设置改为 {set}。'),
+  'action.request': say('{node+} {node+:gets|get} a request.', '{node+} 收到一个请求。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
   'action.join': say('{node+} {node+:is|are} added and linked.', '新增 {node+}，并接入网络。'),
   'action.leave': say('{node+} {node+:is|are} told to leave.', '{node+} 收到退出命令。'),

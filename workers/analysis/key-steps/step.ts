@@ -48,12 +48,26 @@ function wholeTopology({ scenario: { topology }, interventions }: Setup): Topolo
   );
 }
 
+/** If the nodes of a step pass a message on among themselves: the message by which each has first heard. */
+function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefined {
+  const receivers = new Set(members.map(({ event }) => event.node));
+  const informed = new Set<unknown>();
+  const firsts = [];
+  for (const { node, input } of members.map(({ event }) => event)) {
+    if (input.kind !== 'receive') return undefined;
+    informed.add(input.from);
+    if (!informed.has(node)) firsts.push(input);
+    informed.add(node);
+  }
+  return firsts.some(({ from }) => receivers.has(from)) ? firsts : undefined;
+}
+
 function litBy(
   members: readonly Happening[],
   { nodes, links }: Topology,
 ): Pick<KeyStep, 'nodes' | 'links' | 'packets'> {
   const own = members.filter(({ source }) => source !== 'stuck');
-  const parts = own.flatMap(({ event }) => [event.input, ...event.effects]);
+  const parts = findFlood(own) ?? own.flatMap(({ event }) => [event.input, ...event.effects]);
   const named = new Set<unknown>([
     ...own.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
     ...parts.map((part) => 'link' in part && part.link),

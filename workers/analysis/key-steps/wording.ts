@@ -44,7 +44,7 @@ export function valuesIn({ args }: Happening, slots: readonly string[]): string 
 
 /** The names of nodes and links by their ids. */
 export function namesIn({ nodes, links }: Topology): ReadonlyMap<unknown, string> {
-  const names = new Map(nodes.map(({ id, label }) => [id, label]));
+  const names = new Map(nodes.map(({ id, name, label }) => [id, name ?? label]));
   return new Map([
     ...links.map(({ id, ends }) => [id, ends.map((end) => names.get(end)).join('–')] as const),
     ...names,
@@ -62,7 +62,7 @@ function listText(items: readonly string[], { nodes }: Topology): InEachLanguage
   if (count <= LISTED_MAX) {
     return { en: `${first(-1, ', ')} and ${sorted.at(-1)}`, zh: `${first(-1, '、')} 和 ${sorted.at(-1)}` };
   }
-  const labels = new Set(nodes.map(({ label }) => label));
+  const labels = new Set(nodes.map(({ name, label }) => name ?? label));
   if (!items.every((item) => labels.has(item))) {
     return { en: `${first(2, ', ')} and ${count - 2} more`, zh: `${first(2, '、')} 等` };
   }

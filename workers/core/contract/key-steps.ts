@@ -37,3 +37,14 @@ export type KeySteps = {
   /** Where the picture shows what the answer says: not before the last step. Null without steps. */
   readonly answerAt: (EventPlace & Pick<KeyStep, 'run'>) | null;
 };
+
+/**
+ * The steps are found before the answer, which may read the runs for a longer or a shorter time.
+ * @param ends for each run, the place whose state an answer tells
+ */
+export function endAtAnswer(found: KeySteps, ends: readonly (EventPlace | undefined)[]): KeySteps {
+  const time = Math.max(...ends.flatMap((end) => end?.time ?? []));
+  const run = ends.findIndex((end) => end?.time === time);
+  const steps = found.steps.filter(({ last }) => last.time <= time);
+  return steps.length === 0 ? found : { steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
+}

@@ -458,7 +458,7 @@ export const keySteps: FamilySteps = {
         step('own.note', { key: 'repeats' }),
         dataLost,
         step('own.note', { key: 'buffers' }),
-        step('own.note', { key: 'repeats' }),
+        step('own.note', { key: 'repeats' }, 'A resends only the missing packet 10.', 'A 只重发缺失的分组 10。'),
         step(
           'own.step',
           { node: 'B' },
@@ -482,7 +482,7 @@ export const keySteps: FamilySteps = {
           'B has delivered 11, 12 and 13 without waiting for 10.',
           'B 不等分组 10，就交付了 11、12 和 13。',
         ),
-        step('own.note', { key: 'repeats' }),
+        step('own.note', { key: 'repeats' }, 'A resends only the missing packet 10.', 'A 只重发缺失的分组 10。'),
         step(
           'own.step',
           { node: 'B' },
@@ -502,7 +502,7 @@ export const keySteps: FamilySteps = {
         ),
         step('own.note', { key: 'reads' }),
         writeMissed,
-        step('own.note', { key: 'reads' }),
+        step('own.note', { key: 'reads' }, 'Of two versions, client takes the newer.', '两个版本中，client 取较新的。'),
         step('own.note', { key: 'repaired' }),
       ],
       steps: [
@@ -538,7 +538,7 @@ export const keySteps: FamilySteps = {
           's1 skips the dead s2, and passes the next write to {to}.',
           's1 跳过宕机的 s2，把下一次写入传给 {to}。',
         ),
-        step('own.note', { key: 'confirms' }),
+        step('own.note', { key: 'confirms' }, 'The shorter chain confirms writes again.', '缩短后的链又能确认写入了。'),
       ],
       steps: [
         step('action.restart'),

@@ -204,9 +204,9 @@ export const keySteps: FamilySteps = {
       stepsBefore: [
         step('action.cut'),
         step('tcp.timeout'),
-        step('tcp.timeout', { since: 13 }),
+        step('tcp.timeout', { since: 13 }, 'TCP waits longer after each attempt.', 'TCP 每重传一次，就等得更久。'),
         step('action.restore'),
-        step('tcp.timeout'),
+        step('tcp.timeout', {}, 'Only at its next timeout does TCP try again.', 'TCP 要到下次超时才会再试。'),
         step('fleet.alarm', { form: 'late' }),
       ],
       steps: [step('action.restore'), step('tcp.timeout'), step('fleet.store'), step('fleet.alarm', { form: 'late' })],

@@ -228,10 +228,18 @@ export const keySteps: FamilySteps = {
           '不论快慢，一律轮流：{target*}。',
         ),
         twoChoices,
-        inA('balance.queue', { node: 'S4' }),
-        inB('balance.queue', { node: 'S4', since: 4 }),
-        inA('balance.queue', { node: 'S4', since: 8 }),
-        inB('balance.queue', { node: 'S4', since: 8 }),
+        inA(
+          'balance.queue',
+          { node: 'S4', since: 8 },
+          'S4 gets a quarter of the requests and cannot serve them: {waiting} wait.',
+          'S4 分到四分之一的请求，处理不过来，已有 {waiting} 个在排队。',
+        ),
+        inB(
+          'balance.queue',
+          { node: 'S4', since: 8 },
+          'S4 is avoided while it is busy, so its queue stays short: {waiting}.',
+          'S4 一忙就会被避开，队列一直很短，现在只有 {waiting} 个。',
+        ),
       ],
     },
     'balance-two-choices': {
@@ -272,8 +280,6 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         step('balance.arrive', {}, 'Clients send without waiting for answers.', '客户端不等应答，持续发送请求。'),
-        inA('balance.queue', { node: 'S4' }),
-        inB('balance.queue', { node: 'S4' }),
         inA('balance.queue', { node: 'S4', since: 9 }),
         inB('balance.queue', { node: 'S4', since: 9 }),
       ],
@@ -287,7 +293,6 @@ export const keySteps: FamilySteps = {
           'The balancers trust the same old counts: {target*}.',
           '各均衡器依据同样过时的计数，选了 {target*}。',
         ),
-        inA('balance.queue', { waiting: 25 }),
         inA('balance.queue', { waiting: 60 }),
         inB(
           'balance.queue',
@@ -320,7 +325,12 @@ export const keySteps: FamilySteps = {
         step('action.restart'),
         inB('balance.fail', { since: 8 }),
         inA('balance.done', { since: 8 }),
-        inB('balance.queue', { node: 'S1', since: 9 }),
+        inB(
+          'balance.queue',
+          { node: 'S1', since: 9 },
+          'The queue at S1 has grown to {waiting}.',
+          'S1 的队列已涨到 {waiting}。',
+        ),
       ],
     },
     'balance-losing-a-server': {
@@ -348,7 +358,6 @@ export const keySteps: FamilySteps = {
       step('action.restart'),
       step('balance.up'),
       nextEight,
-      step('balance.queue', { node: 'S2', since: 3 }),
       step('balance.queue', { node: 'S2', since: 4.85 }),
     ]),
     'balance-health-flapping': {

@@ -162,14 +162,13 @@ export const keySteps: FamilySteps = {
         step('broker.work', { number: 4 }),
         step('broker.reject'),
         step('broker.return'),
-        step('broker.reject'),
+        step('broker.reject', {}, '{node} fails at it again.', '{node} 再次处理失败。'),
         step('rabbitmq.dead-letter'),
       ],
       steps: [
         step('broker.work', { number: 4 }),
         step('broker.reject'),
         step('broker.return'),
-        step('broker.reject'),
         step(
           'broker.reject',
           { notes: 20 },
@@ -215,7 +214,12 @@ export const keySteps: FamilySteps = {
       step('broker.publish'),
       step('rabbitmq.dead-letter'),
       because(
-        step('rabbitmq.dead-letter', { number: 6 }),
+        step(
+          'rabbitmq.dead-letter',
+          { number: 6 },
+          'Only now is message 6 dead-lettered.',
+          '消息 6 到这时才成为死信。',
+        ),
         'Only the head of a queue is checked, so a message leaves on time unless one before it lives longer.',
         '只检查队首，所以前面没有活得更久的消息，它才能按时离开。',
       ),
@@ -311,7 +315,12 @@ export const keySteps: FamilySteps = {
       step('kafka.append', { key: 'ada' }),
       step('broker.work', { key: 'ada' }),
       step('broker.publish', { key: 'ben' }),
-      step('broker.publish', { key: 'ada' }),
+      step(
+        'broker.publish',
+        { key: 'ada' },
+        'The next order of ada goes the same way.',
+        'ada 的下一单仍进同一个分区。',
+      ),
     ]),
     'broker-dead-consumer': withAndWithout([
       step('action.crash'),
@@ -344,7 +353,7 @@ export const keySteps: FamilySteps = {
       ),
       step('kafka.assigned', { node: 'c2' }),
       step('broker.publish', { since: 35 }, 'The shop is at order {number}.', 'shop 已发到订单 {number}。'),
-      consumerAt,
+      step('broker.handle', {}, 'By now, {node} is at order {number}.', '此时 {node} 处理到订单 {number}。'),
     ]),
     'broker-dead-leader': {
       steps: [
@@ -739,7 +748,7 @@ export const keySteps: FamilySteps = {
         step('zeromq.lost'),
         step('zeromq.answered'),
         step('broker.publish', { form: 'queued' }),
-        step('broker.publish', { form: 'queued' }),
+        step('broker.publish', { form: 'queued' }, 's2 keeps getting its turn.', '请求照旧轮到 s2。'),
       ],
     },
     'broker-zeromq-pipeline': {

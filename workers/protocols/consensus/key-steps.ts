@@ -250,8 +250,7 @@ export const keySteps: FamilySteps = {
       ...withAndWithout([
         step('raft.append-refused-term-differs', { node: 'f' }),
         step('raft.back-up', { from: 'f' }),
-        step('raft.append-refused-term-differs', { node: 'f' }),
-        step('raft.back-up', { from: 'f' }),
+        step('raft.back-up', { from: 'f' }, 'L goes back further for f.', 'L 为 f 继续往前回退。'),
         step('raft.truncate', { node: 'f' }),
       ]),
     },
@@ -397,7 +396,6 @@ export const keySteps: FamilySteps = {
         step('action.restart'),
         step('raft.append-refused-gap'),
         step('raft.back-up'),
-        step('raft.append', { node: 'S3', notes: 1 }),
         step('raft.append', { node: 'S3', notes: 1 }),
         step(
           'raft.append',

@@ -109,8 +109,8 @@ export const keySteps: FamilySteps = {
         step('paxos.prepare-again'),
         step('paxos.accept-refused'),
         step('paxos.prepare-again'),
-        step('paxos.accept-refused'),
-        step('paxos.prepare-again'),
+        step('paxos.accept-refused', {}, '{node+} refuse S1 once more.', '{node+} 又一次拒绝了 S1。'),
+        step('paxos.prepare-again', {}, 'So it goes on, with ballot {ballot}.', '如此往复，编号升到 {ballot}。'),
       ],
       steps: [
         step('action.crash'),
@@ -129,7 +129,12 @@ export const keySteps: FamilySteps = {
         inB('paxos.prepare-again', { node: 'S2' }),
         inA('paxos.accept', { from: 'S1' }),
         inA('paxos.chosen'),
-        inB('paxos.prepare-again', { since: 1.4 }),
+        inB(
+          'paxos.prepare-again',
+          { since: 1.4 },
+          'The duel goes on, at ballot {ballot}.',
+          '争夺仍在继续，编号已到 {ballot}。',
+        ),
       ],
     },
     'paxos-distinguished': {
@@ -198,7 +203,7 @@ export const keySteps: FamilySteps = {
         step('multi-paxos.propose'),
         step('multi-paxos.accept'),
         step('multi-paxos.chosen'),
-        step('multi-paxos.propose'),
+        step('multi-paxos.propose', {}, 'The next command needs no new promises.', '下一条命令不必再要承诺。'),
       ],
       steps: [
         step('action.crash'),
@@ -213,7 +218,7 @@ export const keySteps: FamilySteps = {
       stepsBefore: [
         step('multi-paxos.propose'),
         step('lost.loss'),
-        step('multi-paxos.propose'),
+        step('multi-paxos.propose', {}, 'S1 goes on with slot 2, without waiting.', 'S1 不等结果，接着提议槽位 2。'),
         step('multi-paxos.accept'),
         step('action.crash'),
         step('multi-paxos.leader'),

@@ -85,8 +85,8 @@ export const keySteps: FamilySteps = {
       '这条通告叫 LSA，列出路由器现有的链路。',
     ),
     'link-state.learn-lost': say(
-      'The news is flooded to {node+}.',
-      '消息泛洪到 {node+}。',
+      'News of a dead link at {origin+} is flooded to {node+}.',
+      '{origin+} 有链路失效的消息泛洪到 {node+}。',
       'Each router takes the link off its map, and passes the news on.',
       '每台路由器从自己的拓扑图中删去这条链路，再把消息传下去。',
     ),
@@ -105,6 +105,14 @@ export const keySteps: FamilySteps = {
     'probe.gap': say(
       'Probes reach {node} again, after {skipped} went missing.',
       '探测包又能到达 {node} 了，此前缺了 {skipped} 个。',
+    ),
+    'dijkstra.find': say(
+      '{to} is reached via {via}, at distance {distance}.',
+      '经 {via} 可以到达 {to}，距离为 {distance}。',
+    ),
+    'dijkstra.done': say(
+      'No node is left: the tree of shortest paths from {source} is complete.',
+      '队列已空，从 {source} 出发的最短路径树完成。',
     ),
     'dijkstra.settle': say(
       '{node} is the nearest node left: its distance {distance} is final.',
@@ -204,7 +212,7 @@ export const keySteps: FamilySteps = {
         step('lost.no-route'),
         step('action.restore'),
         step('link-state.originate-gained'),
-        step('link-state.spf-gained'),
+        step('link-state.spf-gained', {}, '{node+} route across it again.', '{node+} 的路由重新经过这条链路。'),
         step('probe.gap'),
       ],
       steps: [
@@ -323,7 +331,6 @@ export const keySteps: FamilySteps = {
         inA('distance-vector.first'),
         inA('distance-vector.longer'),
         inA('distance-vector.longer'),
-        inA('distance-vector.longer'),
         inA('distance-vector.lost'),
         inB('distance-vector.lost'),
       ],
@@ -392,7 +399,7 @@ export const keySteps: FamilySteps = {
         step('path-vector.choose-only'),
         step('path-vector.choose-preferred'),
         step('path-vector.choose-preferred'),
-        step('path-vector.choose-only'),
+        step('path-vector.choose-only', {}, '{node} falls back on its direct link.', '{node} 退回直连链路。'),
       ],
     },
     'routing-policies-never-settle': {

@@ -93,14 +93,14 @@ export const keySteps: FamilySteps = {
           '又有五个请求未命中，各自去查数据库。',
         ),
         step('service.queue', { node: 'db', waiting: 10 }),
-        step('service.cache', { form: 'hit' }),
+        step('service.cache', { form: 'hit' }, 'The key is cached again.', '这个键又进了缓存。'),
       ],
       steps: [
         step('service.cache', { form: 'hit' }),
         step('service.cache', { form: 'miss' }),
         step('service.cache', { form: 'joined' }),
         step('service.answer', { node: 'db' }),
-        step('service.cache', { form: 'hit' }),
+        step('service.cache', { form: 'hit' }, 'The key is cached again.', '这个键又进了缓存。'),
       ],
     },
     'system-metastable': {
@@ -111,7 +111,7 @@ export const keySteps: FamilySteps = {
         fastAgain,
         step('service.late'),
         step('service.fail'),
-        step('service.queue', { since: 11 }),
+        step('service.queue', { since: 11 }, 'The queue has grown to {waiting}.', '队列已涨到 {waiting}。'),
       ],
       steps: [
         slowed,
@@ -233,7 +233,7 @@ export const keySteps: FamilySteps = {
         step('service.queue', { since: 10 }),
         step('service.fail'),
         step('service.scale'),
-        step('service.queue', { since: 24 }),
+        step('service.queue', { since: 24 }, 'Meanwhile the queue grows to {waiting}.', '其间队列涨到了 {waiting}。'),
         step('service.register'),
         step('service.done'),
       ],
@@ -242,7 +242,6 @@ export const keySteps: FamilySteps = {
         because(step('service.done'), 'Four instances already share the spike.', '已经有四个实例在分担高峰。'),
         step('service.scale'),
         step('service.register'),
-        step('service.done'),
       ],
     },
     'system-scale-out': {
@@ -284,8 +283,13 @@ export const keySteps: FamilySteps = {
         step('raft.commit'),
         step('service.done'),
         step('action.crash'),
-        step('raft.commit', { since: 6 }),
-        step('service.done'),
+        step(
+          'raft.commit',
+          { since: 6 },
+          'A majority is left, so {node} still commits.',
+          '多数派还在，{node} 照常提交。',
+        ),
+        step('service.done', {}, 'The users are still answered.', '用户照常得到应答。'),
       ],
       steps: [
         step('action.crash'),

@@ -1,9 +1,10 @@
-/** The key steps of a scenario's suggestion, in English. */
+/** Key steps in English. */
 import { findKeySteps } from '../../../analysis/key-steps/key-steps.ts';
 import { stepText, type Texts } from '../../../analysis/key-steps/plain-text.ts';
 import { loadStepsRequest } from '../../../analysis/key-steps/request.ts';
 import { startSuggested } from '../../../analysis/key-steps/suggested.ts';
 import type { Runnable } from '../../../analysis/runs/run.ts';
+import type { KeyStep } from '../../../core/contract/key-steps.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Pausable } from '../../../core/tape/tape.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -16,19 +17,16 @@ export function finish<Result>(work: Pausable<Result>): Result {
   return step.value;
 }
 
-/** @param written the scenario before `--set` and `--seed` */
-export async function listKeySteps(run: Runnable, written: Scenario, catalog: Catalog) {
-  const tapes = finish(startSuggested(run, run.scenario.suggestion ?? {}));
-  const [action] = tapes.flatMap(({ setup }) =>
-    setup.interventions.filter((each) => !setup.scenario.interventions.includes(each)),
-  );
-  const request = await loadStepsRequest(written, tapes, catalog);
-  const { steps, missing } = finish(findKeySteps({ ...request, actedAt: action?.at.time }));
-  const texts: Texts = Object.assign({}, ...Object.values(captions), ...run.registry.map((entry) => entry.texts?.en));
-  const keySteps = steps.map((step) => {
-    const { topology } = tapes.at(step.run === 'B' ? -1 : 0)!.setup.scenario;
+export function describeSteps(steps: readonly KeyStep[], { scenario, registry }: Runnable) {
+  const texts: Texts = Object.assign({}, ...Object.values(captions), ...registry.map((entry) => entry.texts?.en));
+  return steps.map((step) => {
     const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
-    return { time: step.last.time, text: stepText(step, topology, texts, 'en'), reason };
+    return { time: step.last.time, text: stepText(step, scenario.topology, texts, 'en'), reason };
   });
-  return { keySteps, missing };
+}
+
+/** @param written the scenario before `--set` and `--seed` */
+export async function findSuggestedSteps(run: Runnable, written: Scenario, catalog: Catalog) {
+  const tapes = finish(startSuggested(run, run.scenario.suggestion ?? {}));
+  return finish(findKeySteps(await loadStepsRequest(written, tapes, catalog)));
 }

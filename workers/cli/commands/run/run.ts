@@ -1,8 +1,5 @@
 import type { Kernel } from '../../../core/kernel/kernel.ts';
-import { decodeText } from '../../../io/text/decode.ts';
 import { InputError } from '../../../io/text/input-error.ts';
-import { parseJson } from '../../../io/text/json-text.ts';
-import { readInterventions } from '../../../io/recordings/recording.ts';
 import { recordingWarnings } from '../../../io/recordings/replay-report.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
@@ -10,11 +7,11 @@ import type { StepTables } from '../../../core/model/presentation/steps.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { interventionsOf, kernelOf, nativeDigest, runUntilInterrupted } from '../shared/execution.ts';
 import { measuredAt, nextEventBy, summaryOf, usualEnd, type End } from '../../../analysis/run-to-end.ts';
-import { duration, findRun, inputsOf, readFile, wholeNumber } from '../../system/input.ts';
+import { duration, findRun, inputsOf, wholeNumber } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { networkWarnings } from './replay.ts';
-import { prepared } from '../shared/prepare.ts';
+import { addedInterventions, prepared } from '../shared/prepare.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import { StepsReader, stepRecorderOf } from '../../../analysis/steps.ts';
@@ -26,9 +23,7 @@ import { summaryText, type RunStory } from './run-summary.ts';
 import { Timeseries } from './timeseries.ts';
 import { outputsOf, RunFiles } from './run-files.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
-import type { Registry } from '../../../core/model/protocol.ts';
 import type { Recording } from '../../../service/contract.ts';
-import type { AddressedIntervention } from '../../../core/model/intervention.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { noEffect } from '../../unused-options.ts';
 import { listScenarioGaps } from '../shared/gaps.ts';
@@ -118,11 +113,6 @@ function endOf(options: RunOptions, scenario: Scenario, recording: Recording | u
 }
 
 /** The interventions of `--with`. */
-function addedInterventions(file: string | undefined, scenario: Scenario, registry: Registry): AddressedIntervention[] {
-  if (file === undefined) return [];
-  return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
-}
-
 function storyOf(kernel: Kernel, end: End): RunStory {
   const { folds, world, setup } = kernel;
   const report = folds.report(world, measuredAt(kernel, end))!;
@@ -181,7 +171,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const { recording, ...loaded } = await loadRun(name, options, terminal, catalog);
   const { scenario, registry, warnings: ofOptions } = prepared(loaded, options);
   const end = endOf(options, scenario, recording);
-  const interventions = interventionsOf(scenario, addedInterventions(options.with, scenario, registry));
+  const interventions = interventionsOf(scenario, addedInterventions(options.with, { scenario, registry }));
   // A run limited by `--events` may fit in the heap where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
   const ofRecording = recording

@@ -46,3 +46,20 @@ until: 2s`;
     expect(figures).toContainEqual({ name, without: expect.any(Number), with: expect.any(Number) });
   }
 });
+
+test.each(['1ms', '2ms'])('`try --with` tells only the last of two cuts, the first at %s', async (at) => {
+  const cuts = [
+    { at, do: { kind: 'cut', link: 'u-x' } },
+    { at: '2ms', do: { kind: 'cut', link: 'y-z' } },
+  ];
+  const file = temporaryFile('cuts.json', JSON.stringify(cuts));
+  const { answer, keySteps } = JSON.parse((await say(['try', 'routing-textbook', '--with', file, '--json'])).out);
+  expect(answer).toBe('z is now 10 away from u instead of 7. Its path is u, w, z.');
+  expect(keySteps[0]).toEqual({ time: 2_000_000, text: 'The link y–z is cut.' });
+  expect(keySteps.at(-2).text).toBe('z is the nearest node left: its distance 10 is final.');
+});
+
+test('`try --with` refuses a file without an action', async () => {
+  const { status, error } = await say(['try', 'routing-textbook', '--with', temporaryFile('none.json', '[]')]);
+  expect([status, error]).toEqual([2, expect.stringContaining('has no action')]);
+});

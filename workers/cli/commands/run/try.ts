@@ -17,8 +17,9 @@ import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
 import { CommandError, jsonText, table, type Terminal } from '../../system/terminal.ts';
-import { finish, listKeySteps } from './key-steps.ts';
-import { prepared } from '../shared/prepare.ts';
+import { describeSteps, findSuggestedSteps, finish } from './key-steps.ts';
+import { answerLastAction } from './last-action.ts';
+import { addedInterventions, prepared } from '../shared/prepare.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
@@ -27,11 +28,14 @@ import { createContext, type Context } from '../shared/shards.ts';
 export type TryOptions = StrictOptions & {
   readonly json?: true;
   readonly seed?: string;
+  readonly with?: string;
   readonly set?: readonly string[];
 };
 
+type Question = { readonly text: string; readonly suggestion?: Scenario['suggestion'] };
+
 /** A result that only a search finds is missed by a single run, so the output names the search. */
-function searchHint(name: string, { suggestion }: Scenario): string {
+function searchHint(name: string, { suggestion }: Question): string {
   if (suggestion?.open !== 'explore' && suggestion?.open !== 'hunt') return '';
   const command = ['netsplit', suggestion.open, name, ...(suggestion.bugs ?? []).map((bug) => `--bug ${bug}`)];
   return `\nThis is one run. The suggestion goes on with a search, which "try" does not run: ${command.join(' ')}\n`;
@@ -71,6 +75,7 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
 
 function reportText(
   scenario: Scenario,
+  question: Question,
   answered: Answered,
   keySteps: readonly { time: number; text: string; reason: string | undefined }[],
 ): string {
@@ -79,13 +84,11 @@ function reportText(
     ...(reason ? [['', `  ${reason}`]] : []),
   ]);
   const { figures, results, stoppedAt } = answered;
-  const [without, changed] = scenario.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
+  const [without, changed] = question.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
   const missed =
-    scenario.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
-  const lines = [scenario.text.en.try, ...missed, answerText(answered, scenario), ...period].filter(
-    (line) => line !== '',
-  );
+    question.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
+  const lines = [question.text, ...missed, answerText(answered, scenario), ...period].filter((line) => line !== '');
   return [
     lines.map((line) => table([line], [])).join(''),
     ...(stepRows.length === 0 ? [] : [table(['time', 'key step'], stepRows)]),
@@ -94,7 +97,7 @@ function reportText(
   ].join('\n');
 }
 
-/** Runs a scenario without its suggestion and with it, and answers its question. @returns 1 where an expectation is missed */
+/** Answers a scenario's question, or the last action of `--with`. @returns 1 where an expectation is missed */
 export async function trySuggestion(
   name: string,
   options: TryOptions,
@@ -107,16 +110,26 @@ export async function trySuggestion(
   const registry = await registryFor(found.scenario, catalog);
   const { scenario, warnings } = prepared({ scenario: found.scenario, registry }, options);
   warn([...warnings, ...warningsOf(scenario, registry)], terminal);
-  const answered = finish(answerSuggestion({ scenario, registry }));
+  const run = { scenario, registry };
+  const last =
+    options.with === undefined
+      ? null
+      : await answerLastAction(scenario, addedInterventions(options.with, run), catalog);
+  const answered = last?.answered ?? finish(answerSuggestion(run));
+  const question =
+    last?.isSuggested === false
+      ? { text: scenario.opening.beside ? 'What changed in run A?' : 'What changed?' }
+      : { text: scenario.text.en.try, suggestion: scenario.suggestion };
   const { stoppedAt, results, written } = answered;
   if (stoppedAt !== null && results.length > 0) {
     throw new CommandError('the two runs have too many events to judge their expectations: shorten "until"');
   }
-  const { keySteps, missing } = await listKeySteps({ scenario, registry }, found.scenario, catalog);
-  if (missing) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(missing) } }], terminal);
+  const told = last ?? (await findSuggestedSteps(run, found.scenario, catalog));
+  if ('missing' in told) warn([{ key: 'warning.key-step', args: { step: JSON.stringify(told.missing) } }], terminal);
+  const keySteps = describeSteps(told.steps, run);
   const document = {
     scenario: scenario.id,
-    question: scenario.text.en.try,
+    question: question.text,
     answer: answerText(answered, scenario),
     keySteps,
     isWritten: written !== null,
@@ -126,12 +139,10 @@ export async function trySuggestion(
     expectations: answered.results,
   };
   await terminal.write(
-    options.json ? jsonText(document) : reportText(scenario, answered, keySteps) + searchHint(name, scenario),
+    options.json ? jsonText(document) : reportText(scenario, question, answered, keySteps) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
-  const own = options.strict
-    ? await judgeAsWritten({ scenario, registry }, createContext(terminal, newWorkerPool))
-    : [];
+  const own = options.strict ? await judgeAsWritten(run, createContext(terminal, newWorkerPool)) : [];
   const unchecked = results.length === 0 && 'There is nothing to check: the suggestion has no "expect".';
   return strictStatus([unchecked, ...own], options, terminal);
 }

@@ -1,4 +1,6 @@
 import { decodeText } from '../../../io/text/decode.ts';
+import { parseJson } from '../../../io/text/json-text.ts';
+import { readInterventions } from '../../../io/recordings/recording.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../../io/scenarios/settings.ts';
 import { withExpectations } from '../../../io/scenarios/expectations.ts';
@@ -35,6 +37,12 @@ export function settingsOf(
       return [name, typeof typed === 'string' && isFromFile(declared, name) ? readTrace(typed) : typed] as const;
     }),
   );
+}
+
+/** Reads the file of `--with`. */
+export function addedInterventions(file: string | undefined, { scenario, registry }: LoadedScenario) {
+  if (file === undefined) return [];
+  return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
 }
 
 const hasItems = (value: Json | undefined): boolean => Array.isArray(value) && value.length > 0;

@@ -90,6 +90,8 @@ export type RunDifference = {
   readonly from: Nanoseconds;
   /** The time up to which the runs are compared. */
   readonly until: Nanoseconds;
+  /** For `sentences`: the place in the changed run whose state they tell. */
+  readonly end?: { readonly event: number; readonly time: Nanoseconds };
   /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
   readonly stoppedAt: Nanoseconds | null;
 };

@@ -1,0 +1,58 @@
+import { useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
+import { useText } from '../../base/i18n/text.ts';
+import { branchWithAncestors, continuesAction } from '../../run/state/branches.ts';
+import type { Session } from '../../run/state/types.ts';
+import { describeChange } from './Change.tsx';
+
+/** The actions that lead to a branch, each by its own last branch. Earlier edits are part of the design. */
+function listActions(branches: readonly BranchInfo[], last: BranchId): BranchInfo[] {
+  const line = branchWithAncestors(branches, last);
+  const isAction = ({ edit }: BranchInfo): boolean => edit !== null && edit.kind !== 'draw';
+  return line.filter((info, at) => at === 0 || (isAction(info) && !continuesAction(line[at - 1]))).reverse();
+}
+
+/** `isFirst`: the answer covers all earlier actions too. */
+type Props = { readonly session: Session; readonly isFirst: boolean; readonly children: ReactNode };
+
+/** The other actions around the one that is answered. A click shows the run as it was after that action. */
+export function ActionList({ session, isFirst, children }: Props): ReactNode {
+  const text = useText();
+  const branch = useStore(session.store, (state) => state.branch);
+  const { branches } = session.store.getState();
+  const [left, setLeft] = useState<{ session: Session; shown: BranchId; last: BranchId }>();
+  const last = left?.session === session && left.shown === branch ? left.last : branch;
+  const actions = listActions(branches, last);
+  const show = ({ branch: shown, forkEvent, forkTime }: BranchInfo): void => {
+    setLeft({ session, shown, last });
+    session.player.pause();
+    session.switchBranch(shown);
+    session.player.seekEvent(forkEvent, forkTime);
+  };
+  const list = (label: string, listed: readonly BranchInfo[]): ReactNode =>
+    listed.length === 0 ? null : (
+      <div className="actionlist" role="group" aria-label={label}>
+        {listed.map((info) => (
+          <button
+            key={info.branch}
+            type="button"
+            onClick={({ currentTarget }) => {
+              currentTarget.closest('section')?.focus();
+              show(info);
+            }}
+          >
+            {actions.indexOf(info) + 1}. {describeChange(session, info.branch)}
+          </button>
+        ))}
+      </div>
+    );
+  const at = actions.findIndex((info) => info.branch === branch);
+  return (
+    <>
+      {isFirst ? null : list(text('answer.earlier'), actions.slice(0, at))}
+      {children}
+      {list(text('answer.later'), actions.slice(at + 1))}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+/** Plays a list of actions through the page's simulator, and asks it about the last. */
+import type { Answered } from '../../../analysis/answer/answer.ts';
+import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { InputError } from '../../../io/text/input-error.ts';
+import type { Catalog } from '../../../protocols/catalog.ts';
+import { endAtAnswer, type Result } from '../../../service/contract.ts';
+import { createSimulator } from '../../../service/simulator.ts';
+import { CommandError } from '../../system/terminal.ts';
+
+function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new InputError(result.problem.key as InputError['key'], result.problem.args);
+  return result.value;
+}
+
+/** Of a scenario with two runs, this takes A, as `run` does. */
+export async function answerLastAction(
+  scenario: Scenario,
+  actions: readonly AddressedIntervention[],
+  catalog: Catalog,
+) {
+  if (actions.length === 0) throw new CommandError('the file of --with has no action');
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario }));
+  try {
+    let branch = 0;
+    for (const action of actions) {
+      branch = valueOf(await simulator.branch(run, branch, { kind: 'add', ...action })).branch;
+    }
+    const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
+    const answered: Answered = { results: [], measured: [], ...answer };
+    const { steps } = endAtAnswer((await simulator.keySteps(run, branch))!, [answer.end]);
+    return { answered, steps, isSuggested: answer.isSuggested };
+  } finally {
+    await simulator.close(run);
+  }
+}
