@@ -36,7 +36,7 @@ const textWithoutDetail = ({ view: _view, state: _state, ...event }: TapeEvent):
 /** All that the page or a command reads from the folds, as text, so that no later step can change it. */
 function figuresOf({ world, folds, worldView }: Kernel) {
   const report = folds.report(world)!;
-  const figures = [report, folds.metricValues(world), folds.system(world, 'recent', report), world.violations];
+  const figures = [report, folds.metricValues(world), folds.system(world, 'whole', report), world.violations];
   const charts = folds.chartReading(world, worldView);
   return { figures: JSON.stringify(figures), charts: JSON.stringify(charts) };
 }

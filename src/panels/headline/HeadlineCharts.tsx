@@ -14,6 +14,7 @@ import './headline.css';
 /** The fate of the offered work and the run's history, then each headline figure with its chart and formula. */
 export function HeadlineCharts({ session }: { readonly session: Session }): ReactNode {
   const { subject, figures, runs, end } = useHeadlines(session);
+  const charted = figures.filter(({ series }) => series.length > 0);
   const asked = useStore(session.store, (state) => state.figure);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -31,7 +32,7 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
           ))
         : null}
       <div className="headlinecharts">
-        {figures.map((figure) => (
+        {charted.map((figure) => (
           <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id} />
         ))}
       </div>

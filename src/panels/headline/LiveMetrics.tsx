@@ -37,7 +37,7 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
           {runs.map((run) => (
             <Values key={run.letter} figure={figure} run={run} />
           ))}
-          {only?.now && figure.detail ? <small className="statedetail">{figure.detail(only.now)}</small> : null}
+          {only?.now && figure.detail ? <small className="statedetail">{figure.detail}</small> : null}
           {figure.series.length > 0 ? <Curves series={figure.series.slice(-1)} runs={runs} end={end} /> : null}
         </Cell>
       ))}

@@ -48,6 +48,6 @@ export function answerFigures(
       };
     });
     const value = final.without === null ? text('headline.result.none') : formatFigure(name, final.without);
-    return isAtAnswer ? { ...figure, detail: () => text('headline.original', { value }) } : figure;
+    return isAtAnswer ? { ...figure, detail: text('headline.original', { value }) } : figure;
   });
 }

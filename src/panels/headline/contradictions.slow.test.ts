@@ -20,14 +20,16 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
   const { state, detail, delay } = strip;
   const rate = numberIn(strip.throughput);
   const percent = numberIn(strip.reliability);
-  const [, failed, all] = /([\d,]+) of ([\d,]+) failed$/.exec(state) ?? [];
+  const [, missed, all, more = '0'] =
+    /([\d,]+) of ([\d,]+) (?:failed|overdue)(?:, ([\d,]+) overdue)?/.exec(state) ?? [];
   const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
   return [
     state === 'Healthy' && (percent !== 100 || rate === 0 || detail.startsWith('outage since')),
     state === 'Stalled' && (rate !== 0 || percent > 0),
     state === 'Idle' && (rate > 0 || percent >= 0),
     state.startsWith('Failing') && percent === 100,
-    Math.abs(100 - (100 * numberIn(failed)) / numberIn(all) - percent) > 0.11,
+    Math.abs(100 - (100 * (numberIn(missed) + numberIn(more))) / numberIn(all) - percent) > 0.11,
+    state.endsWith('done late') && percent !== 100,
     delay === 'none done' && rate > 0,
     edge > seconds,
   ].includes(true);

@@ -16,7 +16,7 @@ export type Figure = {
   /** The figure's definition, for the tooltip. */
   readonly definition: string;
   /** A line below the value, such as the value without the change. */
-  readonly detail?: (reading: HeadlineReading) => string;
+  readonly detail?: string;
   /** The lines of its chart. The last one is the sparkline. */
   readonly series: readonly { readonly name: string; readonly value: (reading: HeadlineReading) => number | null }[];
   readonly format: (value: number) => string;
@@ -109,8 +109,6 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
     format: (value) => `${percentOf(value)}%`,
     shown: ({ recent }) =>
       recent.reliability === null ? null : { number: `${percentOf(recent.reliability)}%`, unit: '' },
-    detail: ({ recent }) =>
-      recent.late > 0 ? text('headline.on-time', { percent: percentOf(recent.onTime ?? 0) }) : '',
     isAlarming: ({ recent }) => unit !== 'packets' && (recent.reliability ?? 1) < 1,
     formula(reading) {
       if (reading.reliability === null) return '';
@@ -145,6 +143,13 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   };
 }
 
+/** The highest utilisation on the cards of a system. */
+function busiestPart(_reading: HeadlineReading, run?: RunHeadline): Amount | null {
+  const running = run?.system?.hasRates ? run.system.parts.filter(({ instances }) => instances > 0) : [];
+  const [busiest] = running.toSorted((a, b) => b.utilisation - a.utilisation);
+  return busiest ? { number: `${Math.round(100 * busiest.utilisation)}%`, unit: busiest.name } : null;
+}
+
 /** A figure of the whole run says so where the strip has one like it for the last moments. */
 export function titleOfTotal(metric: string, name: string, text: Translate): string {
   return /delay|waitMean|throughput|reliability/i.test(metric) ? text('headline.overall', { name }) : name;
@@ -164,5 +169,6 @@ export function figuresOf(
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
   if (keyMetric === null) return main;
   const key = metricFigure('key', keyMetric, text);
-  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text) }];
+  const load = subject.showsLoad && { name: text('headline.busiest'), period, series: [], shown: busiestPart };
+  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text), ...load }];
 }

@@ -30,7 +30,7 @@ test('an outage shows from its start, before any of its work has failed or is ov
 test('a backlog that is counted as overdue is not called healthy because it is worked off later', () => {
   const text =
     'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
-  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ late/);
+  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ overdue/);
 });
 
 test('a moment before the crash is not in trouble, although the only transaction will hang', () => {

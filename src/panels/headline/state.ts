@@ -7,7 +7,7 @@ import {
   type WorkReport,
 } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
-import { windowStart } from '../../../workers/core/model/work/tally.ts';
+import { isCutShort } from '../../../workers/core/model/work/measure.ts';
 import { covers, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
 import { type Translate } from '../../base/i18n/text.ts';
@@ -28,7 +28,7 @@ export function shortInstant(time: Nanoseconds): string {
 
 /** `last 1 s`, or `since 10.35 s` for a period that is shorter than the window. */
 export function periodName({ from, to }: MeasuredWork['period'], window: Nanoseconds, text: Translate): string {
-  if (from > windowStart(to, window)) return text('headline.since', { time: shortInstant(from) });
+  if (isCutShort({ from, to }, window)) return text('headline.since', { time: shortInstant(from) });
   return to < window ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
 }
 
@@ -52,12 +52,11 @@ function describeWork(work: MeasuredWork, isInOutage: boolean, text: Translate):
   if (all + pending === 0) return named('idle');
   if (isInOutage && work.throughputPerS === 0) return named('stalled');
   if (failed + late > 0) {
-    const key = late === 0 ? 'failed' : failed === 0 ? 'late' : 'both';
-    const counts = text(`headline.bad.${key}`, {
-      failed: formatCount(failed),
-      late: formatCount(late),
-      all: formatCount(all),
-    });
+    // Reliability counts late work as done, so the first count is of the units that it misses.
+    const [first, second] = (['failed', 'overdue', 'late'] as const).filter((fate) => work[fate] > 0);
+    const share = text(`headline.bad.${first!}`, { count: formatCount(work[first!]), all: formatCount(all) });
+    const more = failed > 0 && second ? [text(`headline.trouble.${second}`, { count: formatCount(work[second]) })] : [];
+    const counts = [share, ...more].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
     return { ...named(failed >= late ? 'failing' : 'falling-behind'), counts };
   }

@@ -23,6 +23,7 @@ export type RunHeadline = RunOnPage & {
   readonly report: WorkReport | null;
   readonly now: HeadlineReading | null;
   readonly metrics: Measures['metrics'];
+  readonly system: Measures['system'];
   readonly answered: SessionState['answered'];
   readonly windows: readonly WorkCounts[];
   readonly expectations: readonly JudgedExpectation[];
@@ -85,6 +86,7 @@ export function useHeadlines(session: Session): Headlines {
       report,
       now,
       metrics,
+      system: measures[at]?.system,
       answered: answers[at],
       windows,
       expectations,

@@ -191,7 +191,7 @@ export function fitCells<Cell>(
  */
 function drawLed(
   group: Group,
-  { name, says, cells: records, length, readable = length, hasEarlier, isStale }: Log,
+  { name, says, cells: records, start: first = 0, length, readable = length, hasEarlier, isStale }: Log,
   row: Row,
   isRoomy: boolean,
   committed: number | undefined,
@@ -201,7 +201,10 @@ function drawLed(
   const [above, below] = [hasOffsets ? LINE : 0, row.height >= WITH_LAG ? LINE : 0];
   const height = Math.min(CELL_MAX, row.height - GAP - above - below);
   const middle = row.middle + (above - below) / 2;
-  const usual = isRoomy && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name;
+  const lag = readable - Math.max(first, committed ?? readable);
+  // A row without a line for the lag has it in its title.
+  const remark = lag > 0 && below === 0 ? { key: 'stage.log.lag', args: { lag } } : isRoomy && says;
+  const usual = remark ? `${name} ${translate(runtimeKey(remark.key), remark.args ?? {})}` : name;
   const title = isStale ? translate('stage.log.stale', { name }) : usual;
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
@@ -228,7 +231,7 @@ function drawLed(
     const right = leftOf(shown.filter(({ offset = 0 }) => offset < readable).length) - GAP;
     const line = { left, right, middle: middle + (height + LINE) / 2 + 1, height: LINE };
     const mark = { offset: committed, isEarlier: committed < (shown[0]!.offset ?? 0) };
-    drawLag(group.append('g').attr('class', 'lag'), mark, readable, line, row.left - PAD);
+    drawLag(group.append('g').attr('class', 'lag'), mark, lag, line, row.left - PAD);
   }
   shown.forEach(({ text, state, offset, offsets }, at) => {
     const left = leftOf(at);
@@ -254,7 +257,7 @@ type Committed = { readonly offset: number; readonly isEarlier: boolean };
 function drawLag(
   group: Group,
   { offset: committed, isEarlier }: Committed,
-  end: number,
+  count: number,
   { left, right, middle }: Row,
   edge: number,
 ): void {
@@ -271,8 +274,8 @@ function drawLag(
     .attr('d', isEarlier ? `M${left - 5} ${middle}l8 -4.5v9z` : `M${left} ${middle - 6}l4.5 7h-9z`);
   const words = translate('stage.log.committed', { offset: committed });
   write(left - 8 - textWidth(words, LETTERS) < edge ? String(committed) : words, left - 8, 'end');
-  if (committed >= end) return;
-  const lag = translate('stage.log.lag', { lag: end - committed });
+  if (count <= 0) return;
+  const lag = translate('stage.log.lag', { lag: count });
   const [centre, half] = [(left + 8 + right) / 2, textWidth(lag, LETTERS, true) / 2 + GAP];
   write(lag, Math.max(centre, left + 8 + half), 'middle').attr('class', 'count');
   if (centre + half >= right) return;

@@ -87,11 +87,12 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
   const countsBelow = entries.some(
     ({ headline: other }) => other && other !== headline && isCountedBelow(other, scenario),
   );
+  const keyed = entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true));
   return {
     ...(countsBelow && { countsBelow }),
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
-    keyMetric:
-      entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true))?.keyMetric ?? null,
+    keyMetric: keyed?.keyMetric ?? null,
+    ...(keyed?.system && { showsLoad: true }),
     idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],
     resultMetrics: topLayer(scenario, entries)?.resultMetrics?.(scenario) ?? null,
     window: windowOfScenario(scenario),

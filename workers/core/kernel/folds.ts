@@ -4,7 +4,7 @@
  */
 import { splitIntoClusters } from './clusters.ts';
 import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
-import type { SystemFold, SystemLoad, SystemQuery, SystemTimes } from '../model/presentation/system.ts';
+import type { SystemFold, SystemLoad, SystemTimes } from '../model/presentation/system.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
 import { unavailableUntil } from '../model/work/account.ts';
@@ -181,8 +181,8 @@ export class Folds {
    * The values of all metrics.
    * @param time the end of the run, where that is later than its last event
    */
-  metricValues(world: World, time = world.time): { readonly [name: string]: number | null } {
-    const read = this.#metricReader(world, time);
+  metricValues(world: World, time = world.time, start?: PeriodStart): { readonly [name: string]: number | null } {
+    const read = this.#metricReader(world, time, start);
     return Object.fromEntries(this.metrics.map(({ name }, index) => [name, read(index)]));
   }
 
@@ -190,12 +190,12 @@ export class Folds {
    * Returns a function that reads a metric by its index. The metrics share one view of the simulation state, and each
    * work counter is read only once.
    */
-  #metricReader(world: World, time: Nanoseconds): (index: number) => number | null {
+  #metricReader(world: World, time: Nanoseconds, start?: PeriodStart): (index: number) => number | null {
     const worldView = new KernelWorldView(world);
     const readings: AccountReading[] = [];
     return (index) => {
       const account = this.#accounts.findIndex(({ entry }) => entry === this.#metricOwners[index]);
-      const work = (): AccountReading => (readings[account] ??= this.#readAccount(world, account, time));
+      const work = (): AccountReading => (readings[account] ??= this.#readAccount(world, account, time, start));
       return this.metrics[index]?.read(this.#recorded(world, index), worldView, work) ?? null;
     };
   }
@@ -264,7 +264,7 @@ export class Folds {
   }
 
   /** The load on each component of a modelled system over a period; null if the scenario models no such system. */
-  system(world: World, period: SystemQuery['period'], report: WorkReport): SystemLoad | null {
+  system(world: World, period: 'whole' | PeriodStart, report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
     const leaderless = this.#accounts
@@ -275,15 +275,11 @@ export class Folds {
           .map(({ node }) => world.nodes[node]!.spec.id)
           .filter((id) => entry?.nodes?.has(id) ?? true),
       );
-    const query = {
-      period,
-      time,
-      ...this.#systemTimes,
-      worldView: new KernelWorldView(world),
-      report,
-      leaderless,
-    };
-    return this.#system.read(this.systemFold(world)!.value, query);
+    const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless };
+    const { value } = this.systemFold(world)!;
+    if (period === 'whole') return this.#system.read(value, { ...query, period });
+    const before = { value: this.systemFold(period.world)!.value, worldView: new KernelWorldView(period.world) };
+    return this.#system.read(value, { ...query, period: 'recent' }, { from: period.from, ...before });
   }
 
   /** The value from which `system` reads, and the times by which it judges; null where `system` is. */

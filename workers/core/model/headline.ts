@@ -145,6 +145,8 @@ export type HeadlineSubject = {
   /** Set if the outages also count the work of a lower layer, such as a broker's messages below requests. */
   readonly countsBelow?: true;
   readonly keyMetric: string | null;
+  /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
+  readonly showsLoad?: true;
   /**
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */

@@ -3,14 +3,12 @@ import type { PeriodStart } from '../kernel/folds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { HeadlineReading, RunOutage, WorkReport } from '../model/headline.ts';
 import type { Nanoseconds } from '../model/time.ts';
+import { hasEnoughForRate, isCutShort } from '../model/work/measure.ts';
 import { joinOutages } from '../model/work/outages.ts';
 import { covers, stateAt, type Period } from '../model/work/state.ts';
 import type { Pausable, Tape } from './tape.ts';
 
-/** A period that is cut short gives a rate once this many units have ended in it. */
-const RATE_UNITS_MIN = 10;
-
-/** A period keeps its start for a whole window of playback, and finding the world there takes a replay. */
+/** A period keeps its start for many readings, and finding the world there takes a replay. */
 const starts = new WeakMap<Tape, PeriodStart>();
 
 function* findStart(tape: Tape, from: Nanoseconds) {
@@ -18,7 +16,7 @@ function* findStart(tape: Tape, from: Nanoseconds) {
     const kernel = yield* tape.kernelAt((yield* tape.locate(from - 1)) + 1);
     starts.set(tape, { from, world: kernel!.world });
   }
-  return starts.get(tape);
+  return starts.get(tape)!;
 }
 
 /** The last start or end of a period by a time; 0 if there is none. */
@@ -37,7 +35,7 @@ function outageSoFar({ from, to, cause }: RunOutage, { headline, outages }: Work
 /** @param isShort in such a period, a few answers or a gap between two give no rate yet */
 function withRate(headline: HeadlineReading, isShort: boolean): HeadlineReading {
   const { recent, offered } = headline;
-  const isUnknown = offered === 0 || (isShort && recent.done + recent.failed < RATE_UNITS_MIN);
+  const isUnknown = offered === 0 || (isShort && !hasEnoughForRate(recent));
   const rate = recent.done === 0 ? 0 : recent.throughputPerS;
   return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate } };
 }
@@ -60,4 +58,15 @@ export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseco
   const report = folds.report(world, time, yield* findStart(tape, from))!;
   const isStall = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
   return { ...report, ...hindsight, headline: withRate(report.headline, !isStall || report.headline.recent.done > 0) };
+}
+
+/** The strip's report, with the metrics and a system's load over the same period. */
+export function* measureLive(tape: Tape, kernel: Kernel, time: Nanoseconds) {
+  const { world, folds } = kernel;
+  const work = yield* reportLive(tape, kernel, time);
+  const { period } = work.headline.recent;
+  const cut = isCutShort(period, folds.subject.window) ? yield* findStart(tape, period.from) : undefined;
+  // The sliding window leaves out its first instant.
+  const system = folds.systemFold(world) && folds.system(world, cut ?? (yield* findStart(tape, period.from + 1)), work);
+  return { work, system, metrics: folds.metricValues(world, work.headline.time, cut) };
 }

@@ -264,7 +264,8 @@ export class Tape {
     }
     if (this.time <= time) return this.events - 1;
     const keyframe = this.#strip.keyframes.findLast((candidate) => candidate.event === 0 || candidate.time <= time)!;
-    const kernel = new Kernel(this.setup, copyWorld(keyframe.world));
+    const waypoint = this.#waypoints.findLast((each) => each.time <= time && each.event > keyframe.event);
+    const kernel = new Kernel(this.setup, copyWorld((waypoint ?? keyframe).world));
     // Call `step` only if an event is due by `time`. Otherwise `step` would check for quiescence and missed deadlines
     // in the time up to the next event, and a branch that forks here may intervene within that time.
     while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {

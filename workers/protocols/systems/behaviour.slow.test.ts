@@ -367,7 +367,7 @@ test('the page’s warning names the part at which the requests fail', () => {
     { seconds: 4, events: ['a', 'b'].map((node) => [1, { kind: 'crash', node }]) },
   );
   const { folds, world } = kernel;
-  expect(folds.system(world, 'recent', folds.report(world)!)!.warning).toMatchObject({
+  expect(folds.system(world, 'whole', folds.report(world)!)!.warning).toMatchObject({
     key: 'service.cause.part.down',
     args: { part: 'a' },
   });

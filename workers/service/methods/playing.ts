@@ -3,7 +3,7 @@ import { judgeRun } from '../../analysis/figures.ts';
 import type { LargePart, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
-import { reportLive } from '../../core/tape/live-report.ts';
+import { measureLive } from '../../core/tape/live-report.ts';
 import { findNode } from '../../core/kernel/world.ts';
 import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
@@ -94,23 +94,20 @@ export function playingMethods(service: Service): Pick<Simulator, Method> {
       const hasEnded = kernel.nextTime === null && !kernel.halt;
       const time = hasEnded ? Math.max(world.time, playhead ?? 0) : kernel.readingTime(playhead);
       const readAt = Math.min(kernel.readingTime(playhead), playhead === undefined ? Infinity : time);
-      const reporting = reportLive(tape, kernel, Math.max(readAt, time));
-      const work = await jobs.newest(`${job}/report`, Urgency.answer, reporting);
-      if (!work) return null;
-      const system = folds.system(world, 'recent', work);
+      const measuring = measureLive(tape, kernel, Math.max(readAt, time));
+      const live = await jobs.newest(`${job}/report`, Urgency.answer, measuring);
+      if (!live) return null;
       const charts = folds.chartReading(world, worldView, time);
       return {
         branch,
         event,
         time,
-        metrics: folds.metricValues(world, work.headline.time),
+        ...live,
         drops: world.drops,
-        work,
-        system,
         expectations: judgeRun(kernel, readAt),
         windows: folds.countsByWindow(world, readAt),
         ...charts,
-        warnings: system?.warning ? [system.warning, ...charts.warnings] : charts.warnings,
+        warnings: live.system?.warning ? [live.system.warning, ...charts.warnings] : charts.warnings,
         ...Object.fromEntries(LARGE_PARTS.filter((part) => !parts.includes(part)).map((part) => [part, []])),
       };
     },

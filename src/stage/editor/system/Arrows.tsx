@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { enclose, GRID, isNear } from '../../../../workers/analysis/diagram/boxes.ts';
 import { drawRoute, type Route } from '../../../../workers/analysis/diagram/routes.ts';
-import type { PartFlow } from '../../../../workers/core/model/presentation/system.ts';
+import type { SystemLoad } from '../../../../workers/core/model/presentation/system.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { formatNumber } from '../../../base/i18n/format.ts';
 import { translateOr, useText } from '../../../base/i18n/text.ts';
@@ -23,10 +23,11 @@ type Props = {
   readonly form: ShortForm;
   readonly frame: Frame | null;
   readonly routes: readonly Route[];
-  readonly flows: readonly PartFlow[];
+  readonly system: SystemLoad | null | undefined;
 };
 
-function useArrows({ editing, form, frame, routes, flows }: Props) {
+function useArrows({ editing, form, frame, routes, system }: Props) {
+  const { flows = [], hasRates = false } = system ?? {};
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
   const highest = Math.max(1, ...flows.map(({ rate }) => rate));
@@ -53,13 +54,13 @@ function useArrows({ editing, form, frame, routes, flows }: Props) {
     );
     const label = mark?.figure ? route.middle : route.label;
     const band = (BAND_MAX * (flow?.rate ?? 0)) / highest;
-    return { ...route, ...drawRoute(route), label, band, key, links, flow, states, topics, mark };
+    return { ...route, ...drawRoute(route), label, band, key, links, flow, hasRates, states, topics, mark };
   });
 }
 
 type ArrowProps = { readonly editing: Editing; readonly arrow: ReturnType<typeof useArrows>[number] };
 
-/** The arrows between the cards, with the calls of the trailing window. Callers whose arrows cross differ in hue. */
+/** The arrows between the cards, with the calls of the strip's period. Callers whose arrows cross differ in hue. */
 export function Arrows(props: Props): ReactNode {
   const arrows = useArrows(props);
   const bundles = [...new Set(arrows.map(({ start }) => start))].map((card) =>
@@ -125,17 +126,15 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   );
 }
 
-function ArrowFigures({ arrow: { flow, topics, states } }: Pick<ArrowProps, 'arrow'>): ReactNode {
+function ArrowFigures({ arrow: { flow, hasRates, topics, states } }: Pick<ArrowProps, 'arrow'>): ReactNode {
   const text = useText();
   const { rate = 0, failed = 0, retries = 0 } = flow ?? {};
   return (
     <>
       {states.severed ? <Icon name="scissors" /> : null}
-      {failed > 0 ? <span>{text('system.failing', { rate: formatNumber(failed, 2) })}</span> : null}
-      {flow && failed === 0 ? <span className="detail">{formatNumber(rate, 3)}/s</span> : null}
-      {retries > 0 ? (
-        <span className="retries">{text('system.retries', { rate: formatNumber(retries, 2) })}</span>
-      ) : null}
+      {failed > 0 ? <span>{text('system.failing', { count: failed })}</span> : null}
+      {flow && hasRates && failed === 0 ? <span className="detail">{formatNumber(rate, 3)}/s</span> : null}
+      {retries > 0 ? <span className="retries">{text('system.retries', { count: retries })}</span> : null}
       {topics.length > 0 ? <span className="detail">{topics.join('\n')}</span> : null}
     </>
   );

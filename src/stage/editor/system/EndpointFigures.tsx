@@ -6,18 +6,15 @@ import { useText } from '../../../base/i18n/text.ts';
 
 type Props = { readonly name: string; readonly group: WorkReport['groups'][number] | undefined };
 
-/** An endpoint's name with its p99 in the trailing window, or with the share of its requests that fail there. */
+/** An endpoint's name with its p99 in the strip's period, or with the number of its requests that failed in it. */
 export function EndpointFigures({ name, group }: Props): ReactNode {
   const text = useText();
-  const { reliability = null, delayP99Ms = null } = group?.recent ?? {};
-  const isFailing = reliability !== null && reliability < 0.995;
+  const { failed = 0, delayP99Ms = null } = group?.recent ?? {};
   return (
     <>
       <span>{name}</span>{' '}
-      {isFailing ? (
-        <span className="failing">
-          {text('system.endpoint.failing', { percent: Math.round(100 * (1 - reliability)) })}
-        </span>
+      {failed > 0 ? (
+        <span className="failing">{text('system.failing', { count: failed })}</span>
       ) : (
         <span>
           {delayP99Ms === null ? '–' : `p99 ${formatDuration(Number(delayP99Ms.toPrecision(3)) * MILLISECOND)}`}

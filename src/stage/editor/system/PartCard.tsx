@@ -178,14 +178,15 @@ export function PartDetails(props: Props): ReactNode {
   const kind = kindOf(form.document, card.part, form.kinds);
   const groupOf = (endpoint: string) => measures?.work?.groups.find(({ name }) => name === `${card.part}/${endpoint}`);
   const summary = kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : '';
-  const percent = Math.round(100 * (load?.utilisation ?? 0));
+  const percent = load && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
+  const waiting = given['consumes'] ? 'system.backlog' : 'system.waiting';
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (
         <span className="load">
-          <span>{text('system.busy', { percent })}</span>{' '}
-          {load.waiting > 0 ? <span>{text('system.waiting', { count: load.waiting })}</span> : null}
-          <i style={{ backgroundSize: `${percent}% 100%` }} />
+          <span>{percent === null ? '–' : text('system.busy', { percent })}</span>{' '}
+          {load.waiting > 0 ? <span>{text(waiting, { count: load.waiting })}</span> : null}
+          <i style={{ backgroundSize: `${percent ?? 0}% 100%` }} />
         </span>
       ) : null}
       {[...listEndpoints(given).keys()].filter(Boolean).map((endpoint) => (

@@ -120,7 +120,7 @@ function Drawing({ editing, form }: Props): ReactNode {
                   handlers={handlePart(sheet, card.part, card)}
                 />
               ))}
-            <Arrows {...shown} routes={routes} flows={shown.measures?.system?.flows ?? []} />
+            <Arrows {...shown} routes={routes} system={shown.measures?.system} />
           </div>
           <footer>
             <ZoomButtons {...sheet} />

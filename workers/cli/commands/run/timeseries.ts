@@ -1,4 +1,5 @@
 import type { Kernel } from '../../../core/kernel/kernel.ts';
+import { copyWorld, type World } from '../../../core/kernel/world.ts';
 import { periodsOfGroup, type HeadlineReading } from '../../../core/model/headline.ts';
 import { partFigures } from '../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -12,9 +13,11 @@ const FIGURES = ['throughputPerS', 'reliability', 'delayP50Ms', 'delayP99Ms'] as
 export class Timeseries {
   readonly #kernel: Kernel;
   readonly #readings: { readonly headline: HeadlineReading; readonly parts: ReturnType<typeof partFigures> }[] = [];
+  #atWindowStart: World;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
+    this.#atWindowStart = copyWorld(kernel.world);
   }
 
   get isEmpty(): boolean {
@@ -27,7 +30,9 @@ export class Timeseries {
     const { window } = folds.subject;
     for (let end = (this.#readings.length + 1) * window; end <= time; end += window) {
       const report = folds.report(world, end)!;
-      this.#readings.push({ headline: report.headline, parts: partFigures(folds.system(world, 'recent', report)) });
+      const system = folds.system(world, { from: end - window, world: this.#atWindowStart }, report);
+      this.#readings.push({ headline: report.headline, parts: partFigures(system) });
+      if (system) this.#atWindowStart = copyWorld(world);
     }
   }
 

@@ -64,7 +64,7 @@ export type Bottleneck = {
   readonly instance?: string;
 };
 
-/** The calls per second from one component to another. `rate` includes the `retries`; `failed` counts those that fail. */
+/** The calls from one component to another. `rate` is per second, with retries; `retries` and `failed` are counts. */
 export type PartFlow = {
   readonly from: string;
   readonly to: string;
@@ -94,6 +94,8 @@ export type SystemLoad = {
   readonly bottleneck: Bottleneck | null;
   /** The highest load first. */
   readonly saturations: readonly Saturation[];
+  /** False while the period is too short for rates, utilisations and a limit. */
+  readonly hasRates: boolean;
   readonly flows: readonly PartFlow[];
   /** The sentence on the bottleneck. `text` is for use outside the page. */
   readonly warning: (TextRef & { readonly text: InEachLanguage }) | null;
@@ -118,5 +120,6 @@ export type SystemQuery = SystemTimes & {
 /** A reducer over a run's events that measures a system's load. It also gets read access to the simulation state. */
 export interface SystemFold<Value extends Json = Json> extends Omit<Fold<Value>, 'step'> {
   step(value: Value, event: TapeEvent, worldView: WorldView, times: SystemTimes): Value;
-  read(value: Value, query: SystemQuery): SystemLoad;
+  /** @param start of the period; by default that of the run */
+  read(value: Value, query: SystemQuery, start?: { from: Nanoseconds; value: Value; worldView: WorldView }): SystemLoad;
 }

@@ -180,6 +180,8 @@ export type Queue = {
    * their keys; on a follower `cells` is empty.
    */
   readonly isLog?: true;
+  /** For a log: the offset before which all records are deleted. */
+  readonly start?: number;
   /** For a log: it has records before those in `cells`. */
   readonly hasEarlier?: true;
   /** For a log: the leader epoch that this replica knows. A leader is stale if another replica knows a later one. */

@@ -2,7 +2,7 @@
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
 import { addDelays, collectDelays, delayAt, noDelays, subtractDelays, type DelaySamples } from './delays.ts';
 import type { Span } from './score.ts';
-import type { Totals } from './tally.ts';
+import { windowStart, type Totals } from './tally.ts';
 
 /** Numbers of requests or messages by outcome. Over a whole run, `offered` is the sum of the other four. */
 export type WorkCounts = { readonly [count in 'offered' | 'done' | 'failed' | 'overdue' | 'pending']: number };
@@ -80,3 +80,9 @@ export function measureWork(groups: readonly Outcomes[], period: Span): Measured
     onTime: shareOf(done - late),
   };
 }
+
+export const isCutShort = ({ from, to }: Span, window: Nanoseconds): boolean => from > windowStart(to, window);
+
+/** A period that is cut short gives a rate once this many units have ended in it. */
+const RATE_UNITS_MIN = 10;
+export const hasEnoughForRate = ({ done, failed }: WorkCounts): boolean => done + failed >= RATE_UNITS_MIN;

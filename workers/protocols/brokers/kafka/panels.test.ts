@@ -55,3 +55,15 @@ test('offsets that a transaction has committed are not said to await a confirmat
   const formsOf = (at: string) => new Set(commits.flatMap(({ node, args }) => (node === at ? [args['form']] : [])));
   expect([formsOf('billing'), formsOf('books')]).toEqual([new Set(['transaction']), new Set([undefined])]);
 });
+
+test('before a group’s first commit, the lags in the picture add up to its lag', () => {
+  const { worldView } = run(
+    builtinScenarios.find(({ id }) => id === 'broker-partitions')!,
+    SECOND,
+  ).kernel;
+  const views = ['b1', 'b2', 'b3'].map((node) => kafkaView.project(worldView.state(node, 'kafka') as State));
+  const led = views.flatMap(({ queues = [] }) => queues).filter(({ look }) => look === 'solid');
+  const marks = views.flatMap(({ committed = [] }) => committed);
+  const drawn = marks.map(({ log, offset }) => led.find(({ name }) => name === log)!.readable! - offset);
+  expect(drawn).toEqual(lagsIn(worldView)!.map(({ lag }) => lag));
+});

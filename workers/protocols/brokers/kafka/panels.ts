@@ -78,6 +78,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       ...(cells.length > RECORDS_MAX && { hasEarlier: true }),
       isLog: true,
       epoch: partition.epoch,
+      start: replica.log.start,
       length: replica.log.end,
       readable: replica.highWatermark,
       look: looks[how],
@@ -94,14 +95,15 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       }));
 }
 
-/** The committed offsets of the groups that this broker coordinates. */
+/** The committed offsets of the groups that this broker coordinates. Before a first commit, all is lag. */
 function committedAt(broker: BrokerState): NonNullable<View['committed']> {
   const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
   const isWhole = hasSeveralTopics(partitions);
   return tableKeys(groups).flatMap((group) =>
     partitions.flatMap((partition) => {
-      const offset = replicatedOffset(broker, offsetKey(group, partition));
+      const isRead = tableGet(groups, group)!.members.some(({ topics }) => topics.includes(topicOf(partition)));
+      const offset = replicatedOffset(broker, offsetKey(group, partition)) ?? (isRead ? 0 : undefined);
       return offset === undefined ? [] : [{ log: isWhole ? partition : shortName(partition), offset }];
     }),
   );

@@ -35,7 +35,7 @@ type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
 const messageIn = ({ topic, number }: Pick<MessageId, 'topic' | 'number'>, origin: string): string =>
   messageKey({ origin, topic, number });
 
-const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
+export const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
   configOf(patterns, worldView, node)?.delivery === 'at-most-once';
 
 export const patternsHeadline: Headline<Memory> = {

@@ -2,18 +2,20 @@ import type { Metric } from '../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { meanDelayMetric, workMetric } from '../../shared/folds/headline.ts';
 
-/** The bytes that have arrived after the first probe, and the times of the first and the last arrival. */
-type Arrivals = { readonly bytes: number; readonly firstAt: Nanoseconds; readonly lastAt: Nanoseconds };
+/** The bytes that have arrived after the first probe, the period of the stream, and when the last probe was sent. */
+type Arrivals = { readonly bytes: number } & Readonly<Record<'firstAt' | 'lastAt' | 'sentAt', Nanoseconds>>;
 
 const throughput: Metric<Arrivals | null> = {
   name: 'probeThroughputKbps',
-  on: ['probe.received', 'probe.gap', 'probe.late'],
+  on: ['probe.received', 'probe.gap', 'probe.late', 'probe.sent', 'drop'],
   initial: null,
-  step: (before, { input, time }) => ({
-    bytes: before && input.kind === 'receive' ? before.bytes + input.bytes : 0,
-    firstAt: before?.firstAt ?? time,
-    lastAt: time,
-  }),
+  step(before, { input, time }) {
+    if (!before) return input.kind === 'receive' ? { bytes: 0, firstAt: time, lastAt: time, sentAt: time } : null;
+    if (input.kind === 'receive') return { ...before, bytes: before.bytes + input.bytes, lastAt: time };
+    // The period goes on while probes are lost, or an outage would count only after its end.
+    if (input.kind === 'drop') return { ...before, lastAt: Math.max(before.lastAt, before.sentAt) };
+    return { ...before, sentAt: time };
+  },
   read: (seen) =>
     seen === null || seen.lastAt === seen.firstAt
       ? null

@@ -47,6 +47,11 @@ describe('the stream', () => {
     expect(metric(done, 'probeThroughputKbps')).toBeCloseTo(1000, 6);
   });
 
+  test('the mean throughput is halved once an outage has lasted for half of the stream', () => {
+    const done = run(line({}, { count: 101 }), 2 * SECOND, [at(509 * MILLISECOND, { kind: 'crash', node: 'c' })]);
+    expect(metric(done, 'probeThroughputKbps')! / 800).toBeCloseTo(0.5, 1);
+  });
+
   const restarted = (node: string) =>
     run(line({}, { count: 0 }), 195 * MILLISECOND, [
       at(95 * MILLISECOND, { kind: 'crash', node }),

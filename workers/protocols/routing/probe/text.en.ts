@@ -31,7 +31,7 @@ export const texts = {
   'metric.probesDuplicated': 'Duplicates of probes',
   'metric.probeDelayMeanMs': 'Mean delay of probes (ms)',
   'metric.probeDelayMaxMs': 'Largest delay of a probe (ms)',
-  'metric.probeThroughputKbps': 'Probe throughput (kb/s)',
+  'metric.probeThroughputKbps': 'Mean throughput of probes (kb/s)',
 
   'setting.probe.from': 'sender of the probes',
   'setting.probe.to': 'receiver of the probes',

@@ -29,7 +29,7 @@ export const texts = {
   'metric.probesDuplicated': '重复到达的探测包',
   'metric.probeDelayMeanMs': '探测包的平均时延（ms）',
   'metric.probeDelayMaxMs': '探测包的最大时延（ms）',
-  'metric.probeThroughputKbps': '探测流的吞吐量（kb/s）',
+  'metric.probeThroughputKbps': '探测流的平均吞吐量（kb/s）',
 
   'setting.probe.from': '探测包发送节点',
   'setting.probe.to': '探测包接收节点',

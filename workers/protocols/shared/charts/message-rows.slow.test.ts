@@ -3,7 +3,7 @@ import { countMessages, type MessageRow } from '../../../core/model/presentation
 import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
-import { metric, notes, run, type Run } from '../../../dev/testing/run.ts';
+import { at, metric, notes, run, type Run } from '../../../dev/testing/run.ts';
 import { builtinScenarios } from '../../registry.ts';
 import { MessageRows, RANGES_MAX } from './message-rows.ts';
 
@@ -47,6 +47,12 @@ test('a message that will be sent again is never shown as lost', () => {
   for (let time = 0; time < 400; time += 10) {
     expect(countsOf(runOf('message-delivery', {}, time * MILLISECOND)).lost).toBe(0);
   }
+});
+
+test('a message that nobody will send again is lost while its sender still waits for an answer', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'message-slow-subscriber')!;
+  const done = run(scenario, 600 * MILLISECOND, [at(500 * MILLISECOND, { kind: 'crash', node: 'mail' })]);
+  expect([countsOf(done).lost, done.kernel.folds.headline(done.kernel.world)!.failed]).toEqual([1, 1]);
 });
 
 test('a repeated message is out of order, unless the receiver holds the later ones back', () => {

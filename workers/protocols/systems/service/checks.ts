@@ -10,7 +10,7 @@ import { configOf, offUnless, stateOf } from '../../shared/folds/access.ts';
 import { workMetric } from '../../shared/folds/headline.ts';
 import { counter, notesOf } from '../../shared/folds/notes.ts';
 import { connectionMetrics } from '../../shared/layers/connection-metrics.ts';
-import { busiestInstances, workingInstances } from './load/parts.ts';
+import { instanceLoads, workingInstances } from './load/parts.ts';
 import { service } from './protocol.ts';
 
 export const serviceBugs: readonly BugSwitch[] = [
@@ -137,7 +137,7 @@ export const serviceMetrics: readonly Metric[] = [
     workingInstances(worldView).reduce((sum, { waiting }) => sum + waiting.size, 0),
   ),
   ofWorld('bottleneckPercent', (worldView, time) => {
-    const [busiest] = busiestInstances(worldView, time);
+    const [busiest] = instanceLoads(worldView, time);
     return busiest ? 100 * busiest.utilisation : null;
   }),
 ];

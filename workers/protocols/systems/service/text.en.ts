@@ -135,8 +135,7 @@ export const texts = {
   'service.field.absent': 'Not called',
   'service.field.pool': 'Waiting for a connection',
   'service.field.held': 'Connections held by pools',
-  'service.load.sentence': '<n>{node}</n> was {percent}% busy in the second before this step.',
-  'service.load.why': '<v>waiting</v>= <b>{waiting}</b>',
+  'service.load.sentence': '<n>{node}</n> reports its utilisation, as it does every second.',
   'connection.send.sentence': '<n>{node}</n> sends messages to <n>{peer}</n>.',
   'connection.send.sentence_waited':
     'The connection is ready, so <n>{node}</n> sends what has waited for <n>{peer}</n>.',
@@ -200,8 +199,6 @@ export const texts = {
   'service.line.done': 'done',
   'service.line.failed': 'failed',
   'service.line.part': '{part}',
-  'service.finding.busiest': '<b>{part}</b> is the busiest, at {percent}%.',
-  'service.finding.part': '{part}: {percent}% busy',
   ...loadTexts,
   'invariant.service.conservation': 'No request goes uncounted: arrived = done + failed + in flight',
   'invariant.service.conservation.violated': 'A request went uncounted',
@@ -216,8 +213,7 @@ export const texts = {
   'metric.deadLetters': 'Messages dead-lettered after an error',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Busiest node, last 60 s (%)',
-  'metric.bottleneckPercent.how': 'The utilisation of the busiest running node, over the last 60 s at most. ',
+  'metric.bottleneckPercent': 'Busiest node, mean while running (%)',
 } as const satisfies Captions<'connection' | 'service'>;
 
 declare module '../../../core/model/presentation/texts.ts' {

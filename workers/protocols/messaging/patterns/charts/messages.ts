@@ -9,6 +9,7 @@ import { MessageRows, type RowName } from '../../../shared/charts/message-rows.t
 import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../../shared/folds/access.ts';
 import { notesIn, notesOf } from '../../../shared/folds/notes.ts';
 import { messageIdOf, messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
+import { isForgetful } from '../headline.ts';
 import { receiversOf } from '../next-hops.ts';
 import { patterns } from '../protocol.ts';
 import type { Data, Message, State } from '../state.ts';
@@ -100,7 +101,9 @@ function showState(rows: MessageRows, node: NodeId, state: State, topics: readon
 }
 
 /** A message that is in flight, or that a sender will repeat, is not lost yet. */
-function showExpected(rows: MessageRows, { tally, flying }: Value, states: readonly State[]): void {
+function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: WorldView): void {
+  const repeating = worldView.nodes.filter((node) => !isForgetful(worldView, node));
+  const states = repeating.flatMap((node) => stateOf(patterns, worldView, node) ?? []);
   const repeated = states.flatMap(({ underway }) => tableValues(underway).map(({ data }) => originalOf(data)));
   const ids = [...tableValues(flying).filter(({ isAck }) => !isAck), ...repeated];
   for (const [key, { origin, topic, number }] of new Map(ids.map((id) => [messageKey(id), id]))) {
@@ -135,11 +138,7 @@ export const patternsMessages: ChartFold<Value> = {
   },
   read(value, _time, worldView) {
     const rows = new MessageRows(value.rows);
-    showExpected(
-      rows,
-      value,
-      worldView.nodes.flatMap((node) => stateOf(patterns, worldView, node) ?? []),
-    );
+    showExpected(rows, value, worldView);
     for (const node of worldView.nodes) {
       const state = stateOf(patterns, worldView, node);
       const { topics = [] } = configOf(patterns, worldView, node) ?? {};

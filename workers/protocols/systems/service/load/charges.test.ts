@@ -15,6 +15,6 @@ test('a hung database is found by listing a few calls an event, however many cal
   const listed = [...lists].reduce((sum, { calls }) => sum + calls.length, 0);
   const { folds, world } = kernel;
   expect(listed / world.event).toBeLessThan(10);
-  const { bottleneck } = folds.system(world, 'recent', folds.report(world)!)!;
+  const { bottleneck } = folds.system(world, 'whole', folds.report(world)!)!;
   expect(bottleneck).toMatchObject({ name: 'target', reason: 'paused' });
 });

@@ -5,7 +5,7 @@ import { SECOND } from '../../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
-import { busiestInstances, instanceLoads, type InstanceLoad } from './parts.ts';
+import { instanceLoads, listParts, type InstanceLoad } from './parts.ts';
 
 /** The reports of a part's instances in one second, and its curves before that second. */
 type Reports = {
@@ -61,10 +61,7 @@ export const loadCharts: ChartFold<Table<Reports>> = {
   initial: emptyTable(),
   step: reported,
   read(reports, time, worldView) {
-    const running = busiestInstances(worldView, time).map(({ node, utilisation }) => ({
-      part: node,
-      percent: Math.round(100 * utilisation),
-    }));
+    const running = instanceLoads(worldView, time);
     if (running.length === 0 && reports.size === 0) return { charts: [], warnings: [] };
     const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
     const linesOf = (index: number, heldSeconds: number) =>
@@ -79,21 +76,15 @@ export const loadCharts: ChartFold<Table<Reports>> = {
       const curves = second > part.second ? curvesBefore(part, second) : part.curves;
       return { ...lineOf(part.name), points: curves[2]?.points ?? [], until: (second - 1) * SECOND };
     });
-    const findings = running
-      .slice(0, 5)
-      .map((args, at) => ({ key: at === 0 ? 'service.finding.busiest' : 'service.finding.part', args }));
+    const busy = linesOf(0, 0);
+    // A consumer's messages wait at the broker, so its own empty queue would deny its backlog.
+    const consumers = listParts(worldView).flatMap(({ name, config }) => (config.consumes ? name : []));
+    const queues = linesOf(1, 1).filter(({ name, points }) => !consumers.includes(name) || points.some(([, n]) => n));
     const charts: readonly Chart[] = [
-      {
-        kind: 'lines',
-        id: 'utilisation',
-        title: { key: 'service.chart.utilisation' },
-        unit: 'part',
-        lines: linesOf(0, 0),
-        findings,
-      },
-      { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: linesOf(1, 1) },
+      { kind: 'lines', id: 'utilisation', title: { key: 'service.chart.utilisation' }, unit: 'part', lines: busy },
+      { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: queues },
       { kind: 'lines', id: 'instances', title: { key: 'service.chart.instances' }, unit: 'count', lines: instances },
     ];
-    return { charts, warnings: [], panels: instanceLoads(worldView, time).map(loadPanel) };
+    return { charts, warnings: [], panels: running.map(loadPanel) };
   },
 };

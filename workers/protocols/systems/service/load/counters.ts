@@ -26,10 +26,10 @@ export type CallCounts = {
   readonly failed: number;
 };
 
-export type Counts = { readonly nodes: Table<NodeCounts>; readonly calls: Table<CallCounts> };
-
 /** The counts at one time, with data from the world view: each instance's busy time, and each link's counters. */
-export type Snapshot = Counts & {
+export type Snapshot = {
+  readonly nodes: Table<NodeCounts>;
+  readonly calls: Table<CallCounts>;
   readonly time: Nanoseconds;
   readonly busy: Table<BusyTimes>;
   readonly traffic: Table<readonly Traffic[]>;
@@ -40,7 +40,7 @@ export type Snapshot = Counts & {
 type OfNode = { readonly own: Mutable<NodeCounts>; calls: Table<Mutable<CallCounts>> };
 
 /** Mutated in place. */
-export type Counters = { nodes: Table<OfNode>; snapshots: readonly Snapshot[]; charges: Charges };
+export type Counters = { nodes: Table<OfNode>; charges: Charges };
 
 export const noNodeCounts: NodeCounts = { done: 0, failed: 0, peak: 0 };
 export const firstSnapshot: Snapshot = {
@@ -51,17 +51,15 @@ export const firstSnapshot: Snapshot = {
   traffic: emptyTable(),
   charges: emptyTable(),
 };
-export const noCounters: Counters = { nodes: emptyTable(), snapshots: [firstSnapshot], charges: noCharges };
+export const noCounters: Counters = { nodes: emptyTable(), charges: noCharges };
 
-export function copyCounters({ nodes, snapshots, charges }: Counters): Counters {
+export function copyCounters({ nodes, charges }: Counters): Counters {
   const copies = tableMap(nodes, ({ own, calls }) => ({
     own: { ...own },
     calls: tableMap(calls, (call) => ({ ...call })),
   }));
-  return { nodes: copies, snapshots, charges };
+  return { nodes: copies, charges };
 }
-
-const SNAPSHOTS_A_WINDOW = 4;
 
 const changes: NoteReaders<Mutable<NodeCounts>, unknown> = {
   'service.answer': (counts) => counts.done++,
@@ -122,11 +120,7 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
 }
 
 export function countEvent(counters: Counters, event: TapeEvent, worldView: WorldView, times: SystemTimes): Counters {
-  const { snapshots } = counters;
   counters.charges = chargeEvent(counters.charges, event, worldView, times);
   countNotes(counters, event);
-  if (event.time >= snapshots[snapshots.length - 1]!.time + times.window / SNAPSHOTS_A_WINDOW) {
-    counters.snapshots = [...snapshots.slice(-SNAPSHOTS_A_WINDOW), takeSnapshot(counters, worldView, event.time)];
-  }
   return counters;
 }

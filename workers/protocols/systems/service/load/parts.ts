@@ -32,25 +32,15 @@ export function workingInstances(worldView: WorldView, nodes = worldView.nodes):
   });
 }
 
-export type InstanceLoad = { readonly node: NodeId; readonly part: string; readonly utilisation: number };
+export type InstanceLoad = { readonly node: NodeId; readonly utilisation: number };
 
 /** Each working instance with its utilisation in the 60 s before `time`; the busiest first. */
 export function instanceLoads(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
   return worldView.nodes
     .flatMap((node) =>
-      workingInstances(worldView, [node]).map((state) => ({
-        node,
-        part: state.part,
-        utilisation: utilisationOf(accrued(state, time)),
-      })),
+      workingInstances(worldView, [node]).map((state) => ({ node, utilisation: utilisationOf(accrued(state, time)) })),
     )
     .sort((a, b) => b.utilisation - a.utilisation);
-}
-
-/** For each part that is up, its busiest instance; the busiest first. */
-export function busiestInstances(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
-  const all = instanceLoads(worldView, time);
-  return all.filter((instance) => all.find(({ part }) => part === instance.part) === instance);
 }
 
 export function listParts(worldView: WorldView): readonly Part[] {
@@ -75,16 +65,11 @@ function callsInPeriod({ first, last, query: { worldView } }: Period): readonly 
   const byParts = new Map<string, CallCounts>();
   tableForEach(last.calls, (now, key) => {
     const [from, to] = [partName(worldView, now.from), partName(worldView, now.to)];
-    const [before, known] = [tableGet(first.calls, key), byParts.get(joinNames([from, to]))];
+    const pair = joinNames([from, to]);
+    const before = tableGet(first.calls, key);
     const sum = (count: 'calls' | 'retries' | 'failed'): number =>
-      (known?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
-    byParts.set(joinNames([from, to]), {
-      from,
-      to,
-      calls: sum('calls'),
-      retries: sum('retries'),
-      failed: sum('failed'),
-    });
+      (byParts.get(pair)?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
+    byParts.set(pair, { from, to, calls: sum('calls'), retries: sum('retries'), failed: sum('failed') });
   });
   return [...byParts.values()];
 }
@@ -103,13 +88,10 @@ function countPending(worldView: WorldView): ReadonlyMap<string, number> {
 export function measureFlows(period: Period): readonly PartFlow[] {
   const seconds = Math.max(1, period.last.time - period.first.time) / SECOND;
   const pending = countPending(period.query.worldView);
-  return callsInPeriod(period).map(({ from, to, calls, retries, failed }) => ({
-    from,
-    to,
+  return callsInPeriod(period).map(({ calls, ...flow }) => ({
+    ...flow,
     rate: calls / seconds,
-    retries: retries / seconds,
-    failed: failed / seconds,
-    pending: pending.get(joinNames([from, to])) ?? 0,
+    pending: pending.get(joinNames([flow.from, flow.to])) ?? 0,
   }));
 }
 

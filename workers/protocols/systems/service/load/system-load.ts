@@ -1,6 +1,7 @@
 /** Reads a system's counters: the load on its parts, its limit, and the cause of its failures and delays. */
+import { hasEnoughForRate, isCutShort } from '../../../../core/model/work/measure.ts';
 import { translator } from '../../../../core/model/presentation/language.ts';
-import type { Bottleneck, PartLoad, SystemFold } from '../../../../core/model/presentation/system.ts';
+import type { Bottleneck, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { findCause, listHoldUps } from './cause.ts';
 import { sample } from './charges.ts';
 import {
@@ -18,8 +19,10 @@ import { hasWorkers, listParts, measureFlows, measurePart } from './parts.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
-function describe(role: 'cause' | 'limit', { name, instance, kind, reason, utilisation = 0 }: Bottleneck) {
-  const key = `service.${role}.${kind}.${reason}`;
+function describe(role: 'cause' | 'limit', bottleneck: Bottleneck, { period }: SystemQuery) {
+  const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
+  // The cards show the recent utilisation, and a second percentage would seem to contradict them.
+  const key = reason === 'busy' && period === 'recent' ? 'service.limit.closest' : `service.${role}.${kind}.${reason}`;
   const args = { part: instance ?? name, percent: Math.round(100 * utilisation) };
   const write = (language: 'en' | 'zh') => translator<string>({ en, zh }, language)(key, args).replace(/<\/?b>/g, '');
   return { key, args, text: { en: write('en'), zh: write('zh') } };
@@ -30,13 +33,11 @@ export const systemLoad: SystemFold<Counters> = {
   initial: noCounters,
   copy: copyCounters,
   step: countEvent,
-  read(counters, query) {
-    const { worldView, time, window } = query;
+  read(counters, query, start) {
+    const { worldView, time, window, report } = query;
     const locator = new Locator(worldView, time, query);
-    const recent =
-      counters.snapshots.findLast((snapshot) => snapshot.time <= time - 0.75 * window) ?? counters.snapshots[0]!;
     const period = {
-      first: query.period === 'whole' ? firstSnapshot : recent,
+      first: start ? takeSnapshot(start.value, start.worldView, start.from) : firstSnapshot,
       last: takeSnapshot({ ...counters, charges: sample(counters.charges, locator) }, worldView, time),
       query,
     };
@@ -49,7 +50,9 @@ export const systemLoad: SystemFold<Counters> = {
     ].sort((a, b) => b.load - a.load);
     const holdUps = listHoldUps(parts, period, locator);
     const cause = findCause(holdUps, period);
-    const limit = findLimit(saturations, holdUps);
+    const { recent } = report.headline;
+    const hasRates = query.period === 'whole' || !isCutShort(recent.period, window) || hasEnoughForRate(recent);
+    const limit = hasRates ? findLimit(saturations, holdUps) : null;
     const bottleneck = cause ?? limit;
     const isFirst = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
     return {
@@ -58,8 +61,9 @@ export const systemLoad: SystemFold<Counters> = {
       limit,
       bottleneck,
       saturations,
+      hasRates,
       flows: measureFlows(period),
-      warning: bottleneck && describe(cause ? 'cause' : 'limit', bottleneck),
+      warning: bottleneck && describe(cause ? 'cause' : 'limit', bottleneck, query),
     };
   },
 };

@@ -19,5 +19,6 @@ export const texts = {
   'service.limit.part.waiting': 'Limit: <b>{part}</b> kept requests waiting in its queue',
   'service.limit.part.pool': 'Limit: <b>{part}</b> kept requests waiting for its pool',
   'service.limit.part.busy': 'Limit: <b>{part}</b> is at {percent}% of its capacity',
+  'service.limit.closest': 'Limit: <b>{part}</b> is closest to its capacity',
   'service.limit.link.busy': 'Limit: the link <b>{part}</b> is {percent}% busy',
 } as const;

@@ -18,5 +18,6 @@ export const texts = {
   'service.limit.part.waiting': '瓶颈：请求在 <b>{part}</b> 排队',
   'service.limit.part.pool': '瓶颈：请求在等 <b>{part}</b> 的连接池',
   'service.limit.part.busy': '瓶颈：<b>{part}</b> 已用到容量的 {percent}%',
+  'service.limit.closest': '瓶颈：<b>{part}</b> 最接近容量上限',
   'service.limit.link.busy': '瓶颈：链路 <b>{part}</b> 的利用率为 {percent}%',
 } as const;

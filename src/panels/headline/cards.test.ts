@@ -1,0 +1,55 @@
+// The figures of the cards, the arrows and the metrics, beside those of the strip.
+import { expect, test } from 'vitest';
+import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
+import { measureLive } from '../../../workers/core/tape/live-report.ts';
+import type { Tape } from '../../../workers/core/tape/tape.ts';
+import { at } from '../../../workers/dev/testing/run.ts';
+import { finish } from '../../../workers/dev/testing/small.ts';
+import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
+import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { computeTape } from './testing/strip.ts';
+
+const tapeOf = (text: string) => computeTape(readShort(`${text}\nuntil: 6s`, registry).scenario, 6 * SECOND);
+
+function measureAt(tape: Tape, ms: number) {
+  const kernel = finish(tape.kernelAt(finish(tape.locate(ms * MILLISECOND)) + 1))!;
+  const { work, system, metrics } = finish(measureLive(tape, kernel, ms * MILLISECOND));
+  const { charts } = kernel.folds.chartReading(kernel.world, kernel.worldView);
+  return { recent: work.headline.recent, system: system!, metrics, charts };
+}
+
+const crashed = tapeOf(`parts:
+  users: { is: clients, rate: 50/s, calls: api, timeout: 1s }
+  api: { is: service, workers: 1, work: 16ms }
+events: [{ at: 2s, crash: api, for: 2s }]`);
+
+test.each([1500, 2100, 2600, 3550, 4300, 5500])('at %i ms an arrow has the failures of the strip', (ms) => {
+  const { recent, system } = measureAt(crashed, ms);
+  expect(system.flows.map(({ failed }) => failed)).toEqual([recent.failed]);
+  expect(system.cause?.name).toBe(recent.failed > 0 ? 'api' : undefined);
+});
+
+test('a period that is too short for a throughput has no rates and no limit', () => {
+  const { recent, system } = measureAt(crashed, 4100);
+  expect([recent.throughputPerS, system.hasRates, system.limit]).toEqual([null, false, null]);
+});
+
+test('a restarted consumer with a backlog is fully busy, and no chart gives it an empty queue', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  worker: { is: service, consumes: bus, workers: 1, work: 100ms }
+events: [{ at: 1s, crash: worker, for: 2s }]`;
+  const { system, charts } = measureAt(tapeOf(text), 5500);
+  expect(system.parts[0]).toMatchObject({ name: 'worker', utilisation: expect.closeTo(1, 1) });
+  expect(charts.find(({ id }) => id === 'queues')).toMatchObject({ lines: [{ name: 'api' }] });
+});
+
+test('the recent failures of a balancer are those of the strip, just after an outage has begun', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-round-robin')!;
+  const interventions = [at(SECOND, { kind: 'crash', node: 'S1' })];
+  const { recent, metrics } = measureAt(computeTape({ ...scenario, interventions }, 2 * SECOND), 1400);
+  expect(recent.failed).toBeGreaterThan(0);
+  expect(metrics['failedLatelyPercent']).toBe(100 * (1 - recent.reliability!));
+});
