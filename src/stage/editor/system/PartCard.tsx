@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { wrapName, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { useMeasures } from '../../../run/state/measures.ts';
 import type { Frame } from '../../../run/state/types.ts';
+import { isMonitorOf } from '../../../../workers/core/model/part-names.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
@@ -48,10 +49,6 @@ function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes
   return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;
 }
 
-/** The marks of weak spots are about the design, without the instances that join or leave. */
-const countInstances = ({ form, frame, card }: Props, isMarked: boolean): number =>
-  (isMarked || !frame ? listInstances(form, card) : listNodes(form, frame, card)).length;
-
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
@@ -67,7 +64,9 @@ export function PartCard(
   const bottleneck = measures?.system?.bottleneck;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
-  const length = countInstances(props, Boolean(marks));
+  // The marks of weak spots are about the design, without the instances that join or leave.
+  const ids = marks || !frame ? instances : nodes.map(({ spec }) => spec.id);
+  const { length } = ids.filter((id) => !isMonitorOf(id, part));
   const states = {
     several: length > 1,
     bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
