@@ -95,7 +95,7 @@ function shortFormOnDemand(): Plugin {
     name: 'netsplit:short-form-on-demand',
     enforce: 'pre',
     resolveId: {
-      filter: { id: /^\.\/(short\/source|maelstrom)\.ts$/ },
+      filter: { id: /^\.(\/short\/source|\/maelstrom|\.\/instances)\.ts$/ },
       handler: () => normalizePath(path.join(import.meta.dirname, 'workers/service/short-form.ts')),
     },
   };

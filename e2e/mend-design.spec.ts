@@ -63,6 +63,25 @@ test('a weak spot stays through a useless edit and a useful one, and both design
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);
 });
 
+test('after a reload, Crash all also hits the instance that an edit adds', async ({ page }) => {
+  await openDesign(page, `${design.replace('workers: 4', 'count: 2, calls: db')}  db: { is: database, count: 2 }\n`);
+  await expect(button(page, /^db\b.*Database/i)).toContainText('×2');
+  await goTo(page, '2 s');
+  await button(page, /^api\b.*Service/i).click();
+  await button(page, 'Crash all').first().click();
+  await expect(sentences(page)).toContainText('fail', WORK);
+  await reload(page);
+
+  await button(page, /^api\b.*Service/i).click();
+  await set(page, 'Instances', '3');
+  await expect(label(page)).toHaveText('api: Instances 2 → 3', WORK);
+  await pause(page);
+  await button(page, 'See both side by side').click();
+  await expect(nodeIn(page, 'B', 'api-3')).toBeVisible(WORK);
+  await goTo(page, '3 s');
+  await expect(nodeIn(page, 'B', 'api-3')).toHaveAccessibleName(/crashed|down/);
+});
+
 test('a fault whose target an edit removes is named, and leaves both runs', async ({ page }) => {
   await openDesign(page, design.replace('workers: 4', 'count: 3'));
   await pause(page);

@@ -4,7 +4,7 @@ import type { NodeSpec } from '../../workers/core/model/topology.ts';
 import { useText } from '../base/i18n/text.ts';
 import { Icon } from '../base/ui/icons.tsx';
 import { copyOf } from '../run/actions/actions.ts';
-import { withInstance } from '../run/actions/instances.ts';
+import { withInstance } from '../../workers/service/contract.ts';
 import { findServer } from '../run/actions/members.ts';
 import { scenarioOfBranch } from '../run/state/branch-scenario.ts';
 import type { Session } from '../run/state/types.ts';

@@ -37,7 +37,7 @@ export interface Catalog {
   /** The wording of key steps in these families, and in the families of these protocols. */
   keySteps(needs: Needs): Promise<FamilySteps>;
   /** Loads the code that expands a scenario's `source`. Absent if that code is always loaded. */
-  loadShortForm?(): Promise<void>;
+  loadShortForm?(isBuiltin?: boolean): Promise<void>;
   /** Whether an algorithm's source may be loaded. Absent: any may. */
   mayRun?(code: string): Promise<CodePermission>;
 }

@@ -15,6 +15,8 @@ import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/pac
 import type { Progress, Task } from '../core/contract/progress.ts';
 import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
 import type { BranchAnswer, Compared } from '../core/contract/answer.ts';
+import type { Plan, RunBranch, SharedActions } from '../core/contract/actions.ts';
+import type { Action, Intervention } from '../core/model/intervention.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
 import type { Result, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from '../core/contract/search.ts';
@@ -48,6 +50,7 @@ import type {
 } from '../core/contract/weak-spots.ts';
 
 export type * from '../core/contract/types.ts';
+export { withInstance } from '../core/contract/with-instance.ts';
 export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
 export { endAtAnswer } from '../core/contract/key-steps.ts';
@@ -125,6 +128,13 @@ export interface Simulator {
    */
   stop(task: Task): Promise<void>;
   branch(run: RunId, parent: BranchId, edit: BranchEdit): Promise<Result<BranchInfo>>;
+  /** Actions of one instant on a system, with the part, region or border that they select together. */
+  selectTargets(place: RunBranch, time: Nanoseconds, actions: readonly Action[]): Promise<readonly Action[]>;
+  shareActions(from: RunBranch, to: RunBranch, time: Nanoseconds, actions: readonly Action[]): Promise<SharedActions>;
+  /** The instances that only one of two runs has, and that escape a fault which names each of the others. */
+  listSpared(a: RunBranch, b: RunBranch): Promise<readonly NodeId[]>;
+  /** @param all the side-by-side runs, which begin again together */
+  planInstances(place: RunBranch, all: readonly RunBranch[], action: Intervention, meansDesign: boolean): Promise<Plan>;
   index(run: RunId, branch: BranchId): Promise<TapeIndex>;
   /** Makes the worker simulate a branch in the background up to `time`. Resolves at once. */
   computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void>;

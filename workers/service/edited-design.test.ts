@@ -1,10 +1,15 @@
 // The user's faults stay through an edit of the design.
 import { expect, test } from 'vitest';
-import type { Intervention } from '../core/model/intervention.ts';
+import type { Intervention, Target } from '../core/model/intervention.ts';
 import { SECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
-import { catalog } from '../protocols/registry.ts';
-import { keptBy, recordedBranches, type Result, type BranchEdit } from './contract.ts';
+import { loadRecording, recordedScenario } from '../io/recordings/recording.ts';
+import { readLink, writeLink } from '../io/recordings/share.ts';
+import { applySettings } from '../io/scenarios/settings.ts';
+import { shortFormOf } from '../io/scenarios/short/describe.ts';
+import { listHit } from '../io/scenarios/target-members.ts';
+import { catalog, registry } from '../protocols/registry.ts';
+import { keptBy, recordedBranches, type Result, type BranchEdit, type BranchInfo } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
 function valueOf<Value>(answer: Result<Value>): Value {
@@ -18,6 +23,8 @@ const shop = (api: JsonObject = {}, name = 'api'): JsonObject => ({
 });
 const crash = (node: string): Intervention => ({ kind: 'crash', node });
 const partition = (...links: string[]): Intervention => ({ kind: 'partition', cuts: links.map((link) => ({ link })) });
+const both = [crash('api-1'), crash('api-2')];
+const hit = ({ interventions }: Pick<BranchInfo, 'interventions'>) => interventions.flatMap((each) => listHit(each.do));
 
 async function open(first: JsonObject) {
   const simulator = createSimulator(catalog);
@@ -32,7 +39,15 @@ async function open(first: JsonObject) {
     simulator,
     branches,
     apply,
-    act: (action: Intervention) => apply({ kind: 'add', at: { time: SECOND, done: 0, order: 0 }, do: action }),
+    /** As the page does: without a target, the actions select one. */
+    act: async (asked: Intervention | Intervention[], target?: Target, time = SECOND) => {
+      const actions = [asked].flat().map((each) => ({ do: each, ...(target && { target }) }));
+      const place = { run: info.run, branch: branches.length - 1 };
+      for (const action of await simulator.selectTargets(place, time, actions)) {
+        await apply({ ...action, kind: 'add', at: { time, done: 0, order: 0 } });
+      }
+      return branches.at(-1)!;
+    },
     edit: (document: JsonObject) => apply({ kind: 'draw', do: { kind: 'source', source: { document }, rerun: true } }),
     answer: async () => valueOf(await simulator.answer(info.run, branches.length - 1, { kind: 'without' }))!,
   };
@@ -85,9 +100,67 @@ test.each([
   ],
 ])('the loss of the region eu hits, of three instances in %j, %j', async (region, nodes) => {
   const { act, edit } = await open(shop({ count: 2, region: 'eu' }));
-  await act(crash('api-1'));
-  await act(crash('api-2'));
+  await act(both, { region: 'eu' });
   expect((await edit(shop({ count: 3, region }))).interventions.map((each) => each.do)).toEqual(nodes.map(crash));
+});
+
+const three = ['api-1', 'api-2', 'api-3'];
+const inEurope = (count: number) => shop({ count, region: 'eu' });
+
+test.each<[string, JsonObject, Intervention[], Target | undefined, JsonObject, string[]]>([
+  ['a part', inEurope(2), both, { part: 'api' }, shop({ count: 3, region: ['eu', 'us'] }), three],
+  ['a part that shrinks', inEurope(2), both, { part: 'api' }, shop(), ['api']],
+  ['a renamed part', shop({ count: 2 }), both, { part: 'api' }, shop({ count: 2 }, 'web'), ['web-1', 'web-2']],
+  ['a renamed region', inEurope(2), both, { region: 'eu' }, shop({ count: 3, region: 'west' }), three],
+  ['a region of one server', inEurope(1), [crash('api')], { region: 'eu' }, inEurope(3), three],
+  ['all instances together', shop({ count: 2 }), both, undefined, shop({ count: 3 }), three],
+  ['the only server of a region', inEurope(1), [crash('api')], undefined, inEurope(3), ['api-1']],
+  ['one server of a region', inEurope(2), [crash('api-2')], undefined, inEurope(3), ['api-2']],
+])('a crash of %s keeps its meaning through an edit', async (_title, before, crashes, target, after, expected) => {
+  const { act, edit } = await open(before);
+  await act(crashes, target);
+  const edited = await edit(after);
+  expect(hit(edited)).toEqual(expected);
+  expect(keptBy(edited.edit)).toMatchObject({ dropped: [] });
+  expect(keptBy(edited.edit)?.spared).toBeUndefined();
+});
+
+test('crashes of single instances stay so, and the new instance is said to be spared', async () => {
+  const { act, edit } = await open(inEurope(2));
+  for (const each of both) await act(each);
+  const edited = await edit(inEurope(3));
+  expect([hit(edited), keptBy(edited.edit)?.spared]).toEqual([['api-1', 'api-2'], ['api-3']]);
+});
+
+test('the restart of the last instance of a crashed part also restarts those of each later edit', async () => {
+  const { act, edit } = await open(shop({ count: 2 }));
+  await act(both);
+  for (const node of ['api-1', 'api-2']) await act({ kind: 'restart', node }, undefined, 2 * SECOND);
+  expect(hit(await edit(shop({ count: 3 })))).toEqual([...three, ...three]);
+  expect(hit(await edit(shop({ count: 4 })))).toEqual([...three, 'api-4', ...three, 'api-4']);
+  expect(keptBy((await edit(shop({ count: 2 }))).edit)).toMatchObject({ dropped: [] });
+});
+
+test('a suggested crash of a part hits the instances of a later edit', async () => {
+  const suggestion = { at: '1s', do: { crash: 'api', for: '1s' } };
+  const { simulator, run, scenario, apply, edit } = await open({ ...shop({ count: 2 }), suggestion });
+  for (const each of valueOf(await simulator.planSuggestion(run, 0, scenario.suggestion!, 0)).edits) await apply(each);
+  expect(hit(await edit(shop({ count: 3 })))).toEqual([...three, ...three]);
+});
+
+test('a target is kept in a file, a link and a text, and changes no digest', async () => {
+  const { simulator, run, act } = await open(shop({ count: 2 }));
+  const exported = await simulator.export(run, (await act(both)).branch, 0);
+  const file = await loadRecording(JSON.parse(JSON.stringify(exported)), catalog);
+  const link = await readLink((await writeLink(exported, catalog))!, catalog);
+  const { document } = shortFormOf(recordedScenario(file, registry), registry);
+  const text = valueOf(await simulator.expand(document));
+  for (const saved of [recordedScenario(file, registry), recordedScenario(link, registry), text]) {
+    expect(hit(applySettings(saved, { set: { 'api.count': 3 } }, registry))).toEqual(three);
+  }
+  const plain = await open(shop({ count: 2 }));
+  for (const each of both) await plain.act(each);
+  expect(await simulator.digest(run, 2, 200)).toBe(await plain.simulator.digest(plain.run, 2, 200));
 });
 
 test('a fault outlasts a half-built system, and the answer compares with the last one that ran', async () => {

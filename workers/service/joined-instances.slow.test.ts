@@ -196,7 +196,7 @@ test.each([
 });
 
 test('an instance that joins a region that the user has crashed is down', async () => {
-  const crashes = ['api-1', 'api-3'].map((node) => at(1, { kind: 'crash', node }));
+  const crashes = ['api-1', 'api-3'].map((node) => ({ ...at(1, { kind: 'crash', node }), target: { region: 'eu' } }));
   const { world } = await play(shop({ count: 4, region: ['eu', 'us'] }, {}, { until: '3s' }), ...crashes, add('api'));
   expect(world.isUp('api-5')).toBe(false);
 });

@@ -211,7 +211,7 @@ export class Run {
     if (wanted !== undefined && !isTaken(wanted)) return wanted;
     let id: string;
     do id = `i${++this.#edits}`;
-    while (isTaken(id));
+    while (isTaken(id) || this.#branches.some(({ info: { edit } }) => edit?.kind === 'add' && edit.id === id));
     return id;
   }
 

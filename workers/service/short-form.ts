@@ -1,17 +1,21 @@
 /**
  * Replaces `io/scenarios/short/source.ts` in the built worker (see vite.config.ts), to keep the code for short-form
  * (user-written) scenarios out of the initial bundle. The catalog loads the real module, together with the
- * protocols of such a scenario. It also replaces `short/maelstrom.ts`, which a system does not need.
+ * protocols of such a scenario. It also replaces `short/maelstrom.ts`, which a system does not need, and
+ * `instances.ts`, which only a user's actions need.
  */
+import type * as Instances from '../io/scenarios/instances.ts';
 import type * as Maelstrom from '../io/scenarios/short/maelstrom.ts';
 import type * as Source from '../io/scenarios/short/source.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 
 let loaded: typeof Source | null = null;
+let instances: typeof Instances | null = null;
 let maelstrom: typeof Maelstrom | null = null;
 
-async function loadShortForm(): Promise<void> {
+async function loadShortForm(isBuiltin = false): Promise<void> {
   loaded = await import('../io/scenarios/short/source.ts');
+  if (!isBuiltin) instances = await import('../io/scenarios/instances.ts');
 }
 
 async function loadMaelstrom(): Promise<void> {
@@ -46,5 +50,6 @@ export const withSourceSettings: typeof Source.withSourceSettings = (...args) =>
 export const ratesAtLoad: typeof Source.ratesAtLoad = (...args) => shortForm().ratesAtLoad(...args);
 export const transportBugsOf: typeof Source.transportBugsOf = (scenario, registry) =>
   scenario.source ? shortForm().transportBugsOf(scenario, registry) : [];
-export const withInstancesAgain: typeof Source.withInstancesAgain = (...args) =>
-  shortForm().withInstancesAgain(...args);
+export const withActionsAgain: typeof Instances.withActionsAgain = (all, ...args) =>
+  instances?.withActionsAgain(all, ...args) ?? all;
+export const partOfInstance: typeof Source.partOfInstance = (...args) => shortForm().partOfInstance(...args);

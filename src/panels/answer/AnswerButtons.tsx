@@ -5,7 +5,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
-import { actTogether, listLastAction } from '../../run/state/act-together.ts';
+import { listLastAction } from '../../run/state/act-together.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
@@ -43,7 +43,7 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
     <button
       type="button"
       className="btn"
-      onClick={() => void actTogether(session, repairs).then(() => session.player.play())}
+      onClick={() => void session.actTogether(repairs.map((each) => ({ do: each }))).then(() => session.player.play())}
     >
       <Icon name="heal" />
       {text(`answer.repair.${repair.kind}`, { count: repairs.length })}

@@ -54,12 +54,16 @@ export function describeChange(
   return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });
 }
 
-/** Names the faults that the last edit could not keep. */
+/** Names the faults that the last edit could not keep, and the new instances that the others spare. */
 export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
   const kept = useStore(session.store, ({ branches, branch }) => keptBy(findBranch(branches, branch)?.edit));
   const actions = kept?.dropped.map((each) => actionText(each.do, sessionNames(session))).join(' · ');
-  return actions ? <p className="hint">{text('answer.dropped', { actions })}</p> : null;
+  const hints = [
+    actions && text('answer.dropped', { actions }),
+    kept?.spared && text('members.spared', { nodes: kept.spared }),
+  ];
+  return hints.some(Boolean) ? <p className="hint">{hints.join(' ').trim()}</p> : null;
 }
 
 /** Later drags stay: they pass to the branch before the action, where they are the next steps to undo. */

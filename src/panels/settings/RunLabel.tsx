@@ -2,19 +2,16 @@ import type { ReactNode } from 'react';
 import { onLanguage, translate, useText } from '../../base/i18n/text.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { parameterValues } from '../../run/settings/compared.ts';
-import { findBranch } from '../../run/state/branches.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSameAction, type Intervention } from '../../../workers/core/model/intervention.ts';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
-import { momentOf, sharedActionKey } from '../../run/session/counterparts.ts';
+import { branchOf } from '../../run/session/counterparts.ts';
 import { useSettingsKey } from '../controls/useSettings.ts';
 import { setByHand } from './live-changes.ts';
 import { runName } from './run-name.ts';
 import './run-label.css';
-
-const branchOf = ({ store }: Session) => findBranch(store.getState().branches, store.getState().branch)!;
 
 const ownActionsOf = new WeakMap<BranchInfo, { readonly beside: BranchInfo; readonly actions: Intervention[] }>();
 
@@ -23,11 +20,8 @@ export function ownActions(session: Session, other: Session): readonly Intervent
   const [branch, beside] = [branchOf(session), branchOf(other)];
   const last = ownActionsOf.get(branch);
   if (last?.beside === beside) return last.actions;
-  const [here, there] = [momentOf(session, Infinity), momentOf(other, Infinity)];
-  const known = new Set(there.past.map(({ at, do: action }) => at.time + sharedActionKey(action, there, here)));
-  const actions = here.past
-    .filter(({ do: action }) => action.kind !== 'configure')
-    .filter(({ at, do: action }) => !known.has(at.time + sharedActionKey(action, here, there)))
+  const actions = branch.interventions
+    .filter((own) => own.do.kind !== 'configure' && !beside.interventions.some((each) => isSameAction(own, each)))
     .map((intervention) => intervention.do);
   ownActionsOf.set(branch, { beside, actions });
   return actions;

@@ -1,4 +1,5 @@
 import { isFollowUp } from '../../../workers/core/model/intervention.ts';
+import { isSystem } from '../../../workers/core/model/members.ts';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
@@ -8,7 +9,7 @@ import { designCheckOf, inTurn, returnToDesign } from './design-check.ts';
 import { addRollingUpdate } from './design-edits.ts';
 
 /** Makes the run of a weak spot a branch of the run on the page. */
-async function branchSpot(session: Session, { id }: Spot): Promise<void> {
+async function branchSpot(session: Session, { id, kind, target }: Spot): Promise<void> {
   const { start, plan } = designCheckOf(session).getState();
   const { interventions, updated } = plan!.trials.find(({ failure }) => failure.id === id)!;
   const own = start!.scenario.interventions;
@@ -24,7 +25,9 @@ async function branchSpot(session: Session, { id }: Spot): Promise<void> {
   for (const each of later) await session.edit({ kind: 'remove', id: each.id });
   // The failure comes last, because the answer is about the last edit, and the playhead goes there.
   const inOrder = added.toSorted((a, b) => Number(a.at.time === from) - Number(b.at.time === from));
-  for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action });
+  const aim =
+    kind === 'region' && isSystem(start!.scenario) && ({ target: { region: target, withoutClients: true } } as const);
+  for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action, ...aim });
   designCheckOf(session).setState({ opened: session.store.getState().branch });
 }
 

@@ -11,7 +11,7 @@ import { drawn } from '../../../workers/io/scenarios/drawn.ts';
 import { shortFormOf } from '../../../workers/io/scenarios/short/describe.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
-import { withInstance } from './instances.ts';
+import { withInstance } from '../../../workers/service/contract.ts';
 import { completeChanges, findServer, membershipOf } from './members.ts';
 
 const EVENTS_MAX = 20_000;

@@ -1,7 +1,8 @@
 /** What Paste adds to a network. The copied nodes may be gone by then, as after Cut. */
 import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
 import { changesIn, withAdded } from '../../../workers/core/model/members.ts';
-import { partOfInstance } from '../../../workers/core/model/retarget.ts';
+import { partOfNode } from '../../../workers/core/model/part-names.ts';
+import { partsOf } from '../../../workers/core/model/retarget.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId, NodeSpec, Topology } from '../../../workers/core/model/topology.ts';
 import { membershipOf, nextName } from './members.ts';
@@ -11,7 +12,7 @@ export type Moment = { readonly scenario: Scenario; readonly network: Topology }
 
 /** The node to copy: a member that is gone comes back as one more of its kind. */
 function findModel(id: NodeId, { scenario: before }: Moment, { scenario, network }: Moment): NodeId | undefined {
-  if (before.source?.document['parts']) return partOfInstance(id, before);
+  if (before.source?.document['parts']) return partOfNode(id, Object.keys(partsOf(before)));
   if (network.nodes.some((node) => node.id === id)) return id;
   const { kind, joins = 'by-itself' } = membershipOf(id, before);
   if (joins === 'by-itself') return undefined;

@@ -26,6 +26,8 @@ export const texts = {
     'Netsplit cannot change these members during a run, so it begins again. Your earlier actions are kept.',
   'members.removed': 'The run begins again without {gone}, whose faults and own settings go too.',
   'members.renamed': 'The others keep theirs, under new names: {moves}.',
+  'members.spared':
+    'The faults name single instances or links, so they spare {nodes}. For a fair comparison, aim them at the whole part.',
   'members.no-copy': 'This run cannot take one more like {name}.',
   'members.last': '{name} needs at least one instance. Crash it, or delete the whole part.',
 } as const;

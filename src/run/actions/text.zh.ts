@@ -25,6 +25,7 @@ export const texts = {
   'members.begins-again': 'Netsplit 不能在运行中增减这类成员，所以从头重新运行。你之前的操作都还在。',
   'members.removed': '已移除 {gone} 及其故障和单独的设置，并从头重新运行。',
   'members.renamed': '其余实例只是改了名字：{moves}。',
+  'members.spared': '故障只指定了具体的实例或链路，所以 {nodes} 不受影响。要公平比较，请对整个组件施加故障。',
   'members.no-copy': '这次运行不能再增加 {name} 这样的节点。',
   'members.last': '{name} 至少要有一个实例。可以让它崩溃，或者删除整个组件。',
 } as const;

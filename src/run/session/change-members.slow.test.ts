@@ -13,7 +13,6 @@ import { scenarioOfBranch } from '../state/branch-scenario.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import { connectToWorker } from '../worker/client.ts';
-import { counterpartAction, momentOf } from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import { createPair } from './pair.ts';
 
@@ -168,21 +167,4 @@ test.each<[string, number, Intervention[], JsonObject[]]>([
   const done = scenarioOfBranch(state, state.branch).interventions.flatMap((each) => changesIn(each.do));
   expect(state.problem).toBeNull();
   expect(done.filter(({ kind }) => kind === 'crash' || kind === 'remove-node')).toMatchObject(expected);
-});
-
-test('a run without the new instance shares the rest of a partition, and of its healing', async () => {
-  const pause = { kind: 'pause', node: 'users' } as const;
-  const open = async () => (await change(shop({}), { ...pause, kind: 'resume' }, [pause], false)).session;
-  const [grown, original] = [await open(), await open()];
-  await grown.act(add('api'));
-  const linkOf = (node: string) => grown.player.frame()?.links.find(({ spec }) => spec.ends.includes(node))?.spec.id;
-  await expect.poll(() => linkOf('api-4')).toBeDefined();
-  const actionsOn = (...nodes: string[]): Intervention[] => [
-    { kind: 'partition', cuts: nodes.map((node) => ({ link: linkOf(node)! })) },
-    { kind: 'heal', links: nodes.map((node) => linkOf(node)!) },
-  ];
-  const shared = actionsOn('api-1', 'api-4').map((action) =>
-    counterpartAction(action, momentOf(grown), momentOf(original)),
-  );
-  expect(shared).toEqual(actionsOn('api-1'));
 });

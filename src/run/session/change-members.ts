@@ -1,26 +1,16 @@
 /** Decides whether nodes come and go at the playhead, or the run begins again with them. */
 import type { Intervention, NetworkChange } from '../../../workers/core/model/intervention.ts';
-import { changesIn, memberChangesIn, originalOf, withAdded } from '../../../workers/core/model/members.ts';
-import { joinsLive } from '../../../workers/core/model/joins-live.ts';
-import { partOfInstance, type Renumbered } from '../../../workers/core/model/retarget.ts';
+import { changesIn, isSystem, memberChangesIn, withAdded } from '../../../workers/core/model/members.ts';
 import { algorithmCode, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Topology } from '../../../workers/core/model/topology.ts';
-import type { BranchEdit, Problem, ShortForm } from '../../../workers/service/contract.ts';
-import { appearanceOf, isAlgorithm } from '../../base/protocols/appearance.ts';
-import { withInstance } from '../actions/instances.ts';
+import type { Plan, Problem } from '../../../workers/service/contract.ts';
+import { isAlgorithm } from '../../base/protocols/appearance.ts';
 import { completeChanges, findServer, membershipOf } from '../actions/members.ts';
 import { topologyOfFrame } from '../actions/network-changes.ts';
-import { numberOf, renumber, renumberDocument } from '../actions/renumber.ts';
 import { restartForNewNode } from '../actions/restart-for-new-node.ts';
+import { placeOf } from '../state/branches.ts';
 import { scenarioOfBranch } from '../state/branch-scenario.ts';
-import type { Session, SessionState } from '../state/types.ts';
-
-/** An action at the playhead, an edit from the start, or neither. `says` is a sentence for the user. */
-export type Plan = {
-  readonly action?: Intervention;
-  readonly edit?: BranchEdit;
-  readonly says?: SessionState['problem'];
-};
+import type { Session } from '../state/types.ts';
 
 const BEGINS_AGAIN: Problem = { key: 'members.begins-again', args: {} };
 
@@ -30,9 +20,7 @@ const scenarioOf = ({ store }: Session): Scenario => scenarioOfBranch(store.getS
 export async function planRedrawing(session: Session, runs: readonly Session[], action: Intervention): Promise<Plan> {
   const [scenario, frame] = [scenarioOf(session), session.player.frame()];
   if (!frame) return {};
-  if (scenario.source?.document['parts'] !== undefined) {
-    return runs.every((run) => changesLive(run, action)) ? { action } : planInstances(session, action);
-  }
+  if (isSystem(scenario)) return planInstances(session, runs, action);
   const network = topologyOfFrame(frame);
   const hasBegun = frame.playhead.event >= 0;
   const inEachRun = runs.map((run) => asServer(action, scenarioOf(run), network, hasBegun));
@@ -98,59 +86,11 @@ function listEarlierCopies({ interventions, topology }: Scenario): NetworkChange
 }
 
 /** At 0 s, and beside the list of its weak spots, the user means the design. */
-function changesLive(session: Session, action: Intervention): boolean {
-  const scenario = scenarioOf(session);
-  const meansDesign = session.player.playhead.time === 0 || session.store.getState().showsWeakSpots;
-  return memberChangesIn(action).every(({ member, copy }) => {
-    const isOnlyInRun = !copy && originalOf(member, scenario.interventions) !== member;
-    return (!meansDesign || isOnlyInRun) && joinsLive(partOfInstance(member, scenario), scenario, appearanceOf);
-  });
-}
-
-/** The nodes of a system follow from its parts. */
-async function planInstances({ simulator, store, player }: Session, action: Intervention): Promise<Plan> {
-  const members = memberChangesIn(action);
-  let form = await simulator.shortForm(store.getState().info.run, store.getState().branch);
-  const removed: ShortForm['instances'][number][] = [];
-  for (const { member, copy } of members) {
-    const instance = form.instances.find(({ id }) => id === member) ?? {
-      id: member,
-      part: partOfInstance(member, store.getState().info.scenario),
-      region: null,
-    };
-    const name = instance.part;
-    if (!copy && !numberOf(instance)) return { says: { key: 'members.last', args: { name: member } } };
-    // All shards of a database lose the same replica at once.
-    if (removed.some((other) => other.part === name && numberOf(other) === numberOf(instance))) continue;
-    const document = withInstance(form, name, copy ? 1 : -1);
-    if (!document) return { says: { key: copy ? 'members.no-copy' : 'members.last', args: { name } } };
-    form = { ...form, document };
-    if (!copy) removed.push(instance);
-  }
-  const renumbered = removed.length > 0 && renumber(form, removed, store.getState().info.scenario.topology.links);
-  const source = { document: renumbered ? renumberDocument(form, renumbered) : form.document, text: form.text };
-  const expanded = await simulator.expand(source.document);
-  if (!expanded.ok) return { says: expanded.problem };
-  const edit = {
-    kind: 'draw',
-    do: { kind: 'source', source, rerun: true, ...(renumbered && { renumbered }) },
-  } as const;
-  if (!renumbered) {
-    return { edit, ...(player.playhead.time > 0 && !store.getState().showsWeakSpots && { says: BEGINS_AGAIN }) };
-  }
-  // The selected name may be another instance's now.
-  store.setState({ selection: null });
-  return { edit, says: tellRemoval(form, renumbered) };
-}
-
-function tellRemoval({ instances }: ShortForm, renumbered: Renumbered): SessionState['problem'] {
-  const changed = Object.entries(renumbered).filter(([old]) => instances.some(({ id }) => id === old));
-  const gone = changed.flatMap(([old, now]) => (now ? [] : old));
-  const moves = changed.flatMap(([old, now]) => (now ? `${old} → ${now}` : []));
-  const args = { moves: moves.length > 3 ? [moves[0]!, '…', moves.at(-1)!] : moves };
-  return {
-    key: 'members.removed',
-    args: { gone },
-    findings: moves.length > 0 ? [{ key: 'members.renamed', args }] : [],
-  };
+async function planInstances(session: Session, runs: readonly Session[], action: Intervention): Promise<Plan> {
+  const { simulator, store, player } = session;
+  const meansDesign = player.playhead.time === 0 || runs.some((run) => run.store.getState().showsWeakSpots);
+  const plan = await simulator.planInstances(placeOf(session), runs.map(placeOf), action, meansDesign);
+  // After a removal, the selected name may be another instance's.
+  if (plan.edit && plan.says) store.setState({ selection: null });
+  return plan.edit && !meansDesign ? { says: BEGINS_AGAIN, ...plan } : plan;
 }

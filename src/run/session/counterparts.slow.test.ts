@@ -8,7 +8,6 @@ import { catalog, registry } from '../../../workers/protocols/registry.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
 import { loadAppearances } from '../../base/protocols/appearance.ts';
 import { copyOf, removalOf } from '../actions/actions.ts';
-import { actTogether } from '../state/act-together.ts';
 import { runningClock } from '../testing/fake-clock.ts';
 import { FakeWorker } from '../testing/fake-worker.ts';
 import { connectToWorker } from '../worker/client.ts';
@@ -46,11 +45,11 @@ async function advance(run: OpenSession): Promise<void> {
 }
 
 async function act(run: OpenSession, ...actions: Intervention[]): Promise<void> {
-  await actTogether(run, actions);
+  await run.actTogether(actions.map((each) => ({ do: each })));
   await advance(run);
 }
 
-async function open(api: JsonObject = {}, more: JsonObject = {}): Promise<OpenSession> {
+async function open(api: JsonObject = {}, more: JsonObject = {}, beside?: OpenSession): Promise<OpenSession> {
   const parts = {
     users: { is: 'clients', rate: '10/s', calls: 'api' },
     api: { is: 'service', count: 3, calls: 'cache', ...api },
@@ -58,7 +57,7 @@ async function open(api: JsonObject = {}, more: JsonObject = {}): Promise<OpenSe
     ...more,
   };
   const { scenario } = expandShort({ until: '4s', parts }, registry);
-  const client = connectToWorker(() => new FakeWorker(createSimulator(catalog)));
+  const client = beside?.client ?? connectToWorker(() => new FakeWorker(createSimulator(catalog)));
   const options = { clock: runningClock(), reducedMotion: () => true, paused: true };
   const opened = await createSession(client, { kind: 'scenario', request: { scenario } }, options);
   if (!opened.ok) throw new Error(opened.problem.key);
@@ -155,7 +154,7 @@ describe.each(['before', 'during'])('%s a comparison', (when) => {
       await act(a, { kind: 'restore', link: 'api-3-cache-1' });
     });
     expect(cut(b)).toEqual([]);
-    new Pair(a, b).recognise();
+    await new Pair(a, b).recognise();
     a.undo();
     await advance(a);
     expect([cut(a).length, cut(b).length]).toEqual([1, 3]);
@@ -176,9 +175,10 @@ describe.each(['before', 'during'])('%s a comparison', (when) => {
 });
 
 test('a partition reaches an instance that was added to the other run alone', async () => {
-  const [a, b] = [await open(), await open()];
+  const a = await open();
+  const b = await open({}, {}, a);
   await act(b, add('api'));
-  new Pair(a, b).recognise();
+  await new Pair(a, b).recognise();
   await advance(a);
   await act(a, cutOff(a, /users/));
   expect(cut(b)).toContain('users-api-4');
@@ -189,7 +189,7 @@ test('a restored comparison undoes a shared join and a shared partition in both 
   const b = await compare(a, { 'api.count': 5, 'cache.count': 1 });
   await act(a, add('api'));
   await act(a, cutOff(a, /api/));
-  new Pair(a, b).recognise();
+  await new Pair(a, b).recognise();
   for (const branch of [1, 0]) {
     a.undo();
     await advance(a);
@@ -204,4 +204,40 @@ test('the banner for an action that is left out keeps an unrelated problem of th
   b.store.setState({ problem });
   await act(a, crash('api-3'));
   expect(b.store.getState().problem).toBe(problem);
+});
+
+test('a run without the new instance shares the rest of a partition, and of its healing', async () => {
+  const a = await open();
+  const b = await open({}, {}, a);
+  await act(a, add('api'));
+  await new Pair(a, b).recognise();
+  await advance(a);
+  const links = ['users-api-1', 'users-api-4'];
+  await act(a, { kind: 'partition', cuts: links.map((link) => ({ link })) });
+  expect(cut(b)).toEqual(['users-api-1']);
+  await act(a, { kind: 'heal', links });
+  expect(cut(b)).toEqual([]);
+});
+
+test.each(['open', 'restored'])(
+  'Redo restores in both runs an action that began in one (%s comparison)',
+  async (state) => {
+    const a = await open();
+    const b = await compare(a, { 'api.count': 4 });
+    await act(b, crash('api-4'), crash('cache-1'));
+    if (state === 'restored') await new Pair(a, b).recognise();
+    b.undo();
+    await advance(a);
+    expect([down(a), down(b)]).toEqual([[], []]);
+    b.redo();
+    await advance(a);
+    expect([down(a), down(b)]).toEqual([['cache-1'], ['api-4', 'cache-1']]);
+  },
+);
+
+test('a comparison names the instance that cuts of single links spare', async () => {
+  const a = await open({ count: 2 });
+  for (const link of around(a, /users/)) await act(a, { kind: 'cut', link, from: 'users' });
+  await compare(a, { 'api.count': 3 });
+  expect(a.store.getState().problem).toEqual({ key: 'members.spared', args: { nodes: ['api-3'] } });
 });

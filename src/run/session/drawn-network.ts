@@ -3,7 +3,7 @@ import { hasConsequence } from '../../../workers/core/model/consequence.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { isDrawn } from '../state/branches.ts';
-import type { Plan } from './change-members.ts';
+import type { Plan } from '../../../workers/service/contract.ts';
 import type { Session } from '../state/types.ts';
 
 const scenarioOf = ({ store }: Session) => store.getState().info.scenario;

@@ -11,7 +11,7 @@ import type {
   RunFacts,
   Simulator,
 } from '../../../workers/service/contract.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Drawing } from '../../../workers/core/model/placement.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import {
@@ -86,16 +86,28 @@ export class RunHistory {
    * @param staying interventions that the new branch keeps even if they come later
    * @returns where the playhead should go
    */
-  async act(intervention: Intervention, time = 0, staying: BranchInfo['interventions'] = []): Promise<Stop | null> {
+  async act(action: Action, time = 0, staying: BranchInfo['interventions'] = []): Promise<Stop | null> {
     const { screen, load } = this.options;
     const { branch, playhead } = screen;
     const chunk = screen.chunk();
     if (this.closed || !chunk || branch === null) return null;
-    const drawing = playhead.event === -1 ? drawingOf(intervention, this.state.info.scenario) : null;
+    const drawing = playhead.event === -1 ? drawingOf(action.do, this.state.info.scenario) : null;
     if (drawing) return this.makeBranch(this.trunk(branch), { kind: 'draw', do: drawing });
     const at =
       time > 0 ? { time, done: 0, order: 0 } : await addressAt(chunk, playhead, (event) => load(branch, event));
-    return this.makeBranch(trunkAt(this.state.branches, branch, at, staying), { kind: 'add', at, do: intervention });
+    return this.makeBranch(trunkAt(this.state.branches, branch, at, staying), { ...action, kind: 'add', at });
+  }
+
+  /** Adds the rest of an action right after its last intervention. */
+  async continueWith(actions: readonly Action[]): Promise<Stop | null> {
+    let stop = null;
+    for (const action of actions) {
+      const last = findBranch(this.state.branches, this.state.branch)?.edit;
+      if (last?.kind !== 'add') break;
+      const at = { ...last.at, order: last.at.order + 1 };
+      stop = (await this.edit({ ...action, kind: 'add', at, continues: true })) ?? stop;
+    }
+    return stop;
   }
 
   /**

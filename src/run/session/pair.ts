@@ -4,23 +4,15 @@
  * undone and redone as a single action.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Result, BranchEdit, BranchId, OpenRequest } from '../../../workers/service/contract.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
-import { changesIn } from '../../../workers/core/model/members.ts';
+import type { Result, BranchEdit, BranchId, OpenRequest, SharedActions } from '../../../workers/service/contract.ts';
+import { isSameAction, type Action, type Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSystem } from '../../../workers/core/model/members.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
-import { listLastAction, listLastBranches } from '../state/act-together.ts';
-import { findBranch, branchWithAncestors, sourceBranch } from '../state/branches.ts';
+import { findBranch, branchWithAncestors, continuesAction, placeOf, sourceBranch } from '../state/branches.ts';
 import type { Screen } from '../playback/screen.ts';
-import {
-  actionsOnExtraInstances,
-  counterpartAction,
-  counterpartSelection,
-  momentOf,
-  numberNewInstances,
-  scenarioOf,
-  sharedActionKey,
-} from './counterparts.ts';
+import { branchOf, counterpartPacket, counterpartSelection, scenarioOf } from './counterparts.ts';
 import { createSession } from './create-session.ts';
 import type { OpenSession, PairDelegate } from './session.ts';
 import type { Source } from '../state/source.ts';
@@ -35,6 +27,9 @@ async function appliesToOneRun(action: Intervention, scenario: Scenario): Promis
 }
 
 type Turned = readonly [run: OpenSession, stop: Stop | null];
+
+/** The branches that one action of the user has made, in one run or in both. */
+type Made = { readonly run: OpenSession; readonly branch: BranchId }[];
 
 /**
  * Opens a second run of a session's scenario with other parameter values, repeats the first run's interventions in it,
@@ -81,7 +76,7 @@ export async function createPairFrom(session: OpenSession, source: Source): Prom
     return { ok: false, problem: problem ?? { key: 'share.unreadable', args: {} } };
   }
   const pair = new Pair(session, second);
-  pair.recognise();
+  await pair.recognise();
   return { ok: true, value: pair };
 }
 
@@ -89,12 +84,10 @@ export class Pair implements PairDelegate {
   readonly runs: readonly [OpenSession, OpenSession];
   /** The focused run, which the panels and the caption describe, and the number of the user's latest action. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
-  /**
-   * For each run, maps a branch to the serial number of the user action that created it. An action applied to both runs
-   * has the same number in both.
-   */
-  private readonly made: ReadonlyMap<OpenSession, Map<BranchId, number>>;
-  private actions = 0;
+  /** The actions of both runs, the earliest first. Undo and Redo take one at a time. */
+  private readonly actions: Made[] = [];
+  /** The instances of which the user has been told that a fault spares them. */
+  private spared: readonly string[] = [];
   /** The number of actions from before the comparison. */
   private earlier = 0;
   private stops: readonly (() => void)[] = [];
@@ -103,7 +96,6 @@ export class Pair implements PairDelegate {
   constructor(first: OpenSession, second: OpenSession) {
     this.runs = [first, second];
     this.store = createStore(() => ({ focused: first, actions: 0 }));
-    this.made = new Map(this.runs.map((run) => [run, new Map()]));
   }
 
   /**
@@ -115,46 +107,37 @@ export class Pair implements PairDelegate {
     const { branches, branch } = first.store.getState();
     const root = sourceBranch(branches, branch)?.branch ?? 0;
     const leftOut: Intervention[] = [];
-    for (const { branch: made, parent, edit } of branchWithAncestors(branches, branch).reverse()) {
+    for (const info of branchWithAncestors(branches, branch).reverse()) {
+      const { edit, parent } = info;
       // Skip edits of the initial network: the second run was opened with the edited scenario.
-      if (edit === null || edit.kind === 'draw' || made < root) continue;
-      const number = ++this.actions;
-      this.made.get(first)?.set(made, number);
-      if (edit.kind === 'add' && (await appliesToOneRun(edit.do, scenarioOf(first)))) continue;
-      const repeated =
-        edit.kind === 'add' && !('packet' in edit.do) ? await this.counterpartEdit(first, edit, parent!) : edit;
-      const stop = repeated && (await second.history.edit({ ...repeated, ...(edit.id && { id: edit.id }) }));
-      if (stop) this.made.get(second)?.set(stop.branch, number);
-      await this.hitExtraInstances(first, made);
-      leftOut.push(...this.listLeftOut(first, made));
+      if (edit === null || edit.kind === 'draw' || info.branch < root) continue;
+      if (!continuesAction(info)) this.actions.push([]);
+      this.actions.at(-1)!.push({ run: first, branch: info.branch });
+      const repeated = await this.planEdit(first, edit, parent!);
+      await this.track(second, repeated.work);
+      leftOut.push(...this.listLeftOut(repeated));
     }
     await this.tell(first, leftOut);
-    this.earlier = this.actions;
+    this.earlier = this.actions.length;
     this.join();
   }
 
-  /**
-   * Restores a saved comparison: gives identical actions in the two runs the same serial number, so that undo treats
-   * them as one, and makes the runs play in sync.
-   */
-  recognise(): void {
-    const numbers = new Map<string, number>();
-    for (const run of this.runs) {
-      const moments = [momentOf(run, Infinity), momentOf(this.other(run), Infinity)] as const;
-      const times = new Map<string, number>();
-      for (const { branch, edit } of run.store.getState().branches) {
-        if (edit === null) continue;
-        const action = edit.kind === 'add' ? edit.at.time + sharedActionKey(edit.do, ...moments) : JSON.stringify(edit);
-        const time = (times.get(action) ?? 0) + 1;
-        times.set(action, time);
-        const name = `${time} ${action}`;
-        const number = numbers.get(name) ?? ++this.actions;
-        numbers.set(name, number);
-        this.made.get(run)?.set(branch, number);
-      }
+  /** Restores a saved comparison: merges the actions of the two runs into one list, and makes the runs play in sync. */
+  async recognise(): Promise<void> {
+    const [first, second] = this.runs;
+    const editOf = ({ run, branch }: Made[number]) => findBranch(run.store.getState().branches, branch)!.edit!;
+    const areSame = (a: Made, b: Made) => a.some((one) => b.some((other) => isSameEdit(editOf(one), editOf(other))));
+    this.actions.push(...listActions(first));
+    let next = 0;
+    for (const made of listActions(second)) {
+      const same = this.actions.find((each) => each.every(({ run }) => run === first) && areSame(each, made));
+      if (same) same.push(...made);
+      else this.actions.splice(next, 0, made);
+      next = this.actions.indexOf(same ?? made) + 1;
     }
     // Two runs that end in different actions are compared for that difference.
-    if (this.lastDone().length < 2) this.earlier = this.actions;
+    if (this.lastDone().length < 2) this.earlier = this.actions.length;
+    await this.tell(first, []);
     this.join();
   }
 
@@ -178,19 +161,26 @@ export class Pair implements PairDelegate {
     return run === this.runs[0] ? this.runs[1] : this.runs[0];
   }
 
-  async act(run: OpenSession, asked: Intervention): Promise<void> {
-    const action = numberNewInstances(asked, run, this.other(run));
-    const counterpart = await this.counterpartAction(run, action);
-    await this.perform(run, (each) => (each === run ? each.record(action) : counterpart && each.record(counterpart)));
-    await this.finishAction(run);
+  async act(run: OpenSession, asked: readonly Action[]): Promise<void> {
+    const beside = this.other(run);
+    const { own, other, leftOut } = await this.shareActions(run, this.withIds(asked), run.player.playhead.time);
+    const repeated = other.flatMap((action) => {
+      if (!('packet' in action.do)) return action;
+      const packet = counterpartPacket(action.do.packet, run.player.frame(), beside.player.frame());
+      return packet === null ? [] : { ...action, do: { ...action.do, packet } };
+    });
+    this.actions.push([]);
+    await this.perform(run, (each) => each.record(each === run ? own : repeated));
+    const acted = this.actions.at(-1)!.some((each) => each.run === run) ? run : beside;
+    await this.tell(acted, this.listLeftOut({ own, other: repeated, leftOut }));
   }
 
-  async edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void> {
-    const counterpart = alone ? null : await this.counterpartEdit(run, edit);
-    await this.perform(run, (each) =>
-      each === run ? each.history.edit(edit) : counterpart && each.history.edit(counterpart),
-    );
-    if (!alone) await this.finishAction(run);
+  async edit(run: OpenSession, asked: BranchEdit, alone: boolean): Promise<void> {
+    const edit = asked.kind === 'add' ? this.withIds([asked])[0]! : asked;
+    const repeated = alone ? null : await this.planEdit(run, edit, placeOf(run).branch);
+    if (edit.kind !== 'add' || !edit.continues) this.actions.push([]);
+    await this.perform(run, async (each) => (each === run ? each.history.edit(edit) : (repeated?.work() ?? null)));
+    if (repeated) await this.tell(run, this.listLeftOut(repeated));
   }
 
   /** Undoes the latest action, in every run that has the action. */
@@ -211,18 +201,15 @@ export class Pair implements PairDelegate {
    */
   lastDone(): readonly OpenSession[] {
     // An edit of the network from before the comparison cannot be undone: the second run began with it.
-    if (this.runs.some((run) => isDrawnBefore(run.store.getState(), this.made.get(run)))) return [];
-    const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().branch) ?? 0);
-    // An action of several steps may have more of them in one run.
-    const starts = this.runs.map((run) => this.firstEditOf(run));
-    return this.runs.filter((_run, at) => numbers[at]! >= Math.max(...starts));
+    const numbers = this.runs.map((run) => this.numberOf(run, placeOf(run).branch) ?? 0);
+    if (this.runs.some((run, at) => numbers[at] === 0 && branchOf(run).edit?.kind === 'draw')) return [];
+    return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
   }
 
   /** The runs that the latest action of this comparison has hit. None if it changed a setting that is compared. */
   actedIn(isCompared: (action: Intervention, scenario: Scenario) => boolean): readonly OpenSession[] {
     return this.lastDone().filter((run) => {
-      const { branches, branch } = run.store.getState();
-      const edit = findBranch(branches, branch)?.edit;
+      const { edit, branch } = branchOf(run);
       if (!edit || edit.kind === 'draw' || (this.numberOf(run, branch) ?? 0) <= this.earlier) return false;
       return edit.kind === 'remove' || !isCompared(edit.do, scenarioOf(run));
     });
@@ -252,59 +239,43 @@ export class Pair implements PairDelegate {
     this.other(closing ?? this.store.getState().focused).close();
   }
 
-  private async perform(lead: OpenSession, work: (run: OpenSession) => Promise<Stop | null> | null): Promise<void> {
-    const number = ++this.actions;
+  private async perform(lead: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<void> {
     const shared = (): string => this.common(lead, lead.store.getState().branch);
     const before = shared();
-    const turned = await Promise.all(this.runs.map(async (run): Promise<Turned> => [run, await work(run)]));
-    for (const [run, stop] of turned) {
-      if (stop) this.made.get(run)?.set(stop.branch, number);
-      else run.store.setState({ undone: [] });
-    }
-    this.store.setState({ actions: number });
+    const turned = await Promise.all(this.runs.map((run) => this.track(run, work)));
+    for (const [run, stop] of turned) if (!stop) run.store.setState({ undone: [] });
+    this.store.setState({ actions: this.actions.length });
     // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
     // applied to only one run, the other run must switch to a branch without those later actions too.
     this.go(turned.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
   }
 
-  /** Completes in the other run a crash or restart of a whole part or region. */
-  private async hitExtraInstances(run: OpenSession, branch: BranchId): Promise<Stop | null> {
-    const [other, { branches }] = [this.other(run), run.store.getState()];
-    const { forkTime } = findBranch(branches, branch)!;
-    const moments = [momentOf(run, forkTime, branch), momentOf(other, forkTime)] as const;
-    let stop = null;
-    for (const action of actionsOnExtraInstances(listLastAction({ branches, branch }), ...moments)) {
-      const continuation = this.continuationBeside(run, branch);
-      stop = continuation ? await other.history.edit({ kind: 'add', do: action, ...continuation }) : null;
-      if (stop) this.made.get(other)?.set(stop.branch, this.actions);
-    }
-    return stop;
+  /** Counts the branches that `work` makes to the latest action. */
+  private async track(run: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<Turned> {
+    const { length } = run.store.getState().branches;
+    const stop = await work(run);
+    for (const { branch } of run.store.getState().branches.slice(length)) this.actions.at(-1)!.push({ run, branch });
+    return [run, stop];
   }
 
-  /** What the other run did not get of the step that made `branch`. Settings and packets differ anyway. */
-  private listLeftOut(run: OpenSession, branch: BranchId): readonly Intervention[] {
-    const { edit, parent } = findBranch(run.store.getState().branches, branch)!;
-    if (edit?.kind !== 'add' || edit.do.kind === 'configure' || 'packet' in edit.do) return [];
-    const other = this.other(run);
-    if (![...this.made.get(other)!.values()].includes(this.numberOf(run, branch)!)) return [edit.do];
-    const moments = [momentOf(run, edit.at.time, parent!), momentOf(other, edit.at.time)] as const;
-    return changesIn(edit.do).filter((each) => each.kind === 'remove-node' && !counterpartAction(each, ...moments));
+  /** What only one run has got of the latest action: the other lacks its target, or has refused it. */
+  private listLeftOut({ own, other, leftOut }: SharedActions): readonly Intervention[] {
+    const { size } = new Set(this.actions.at(-1)!.map(({ run }) => run));
+    if (size === 0) return [];
+    return size === 1 && other.length > 0 ? own.map((action) => action.do) : leftOut;
   }
 
-  /** Says what the other run did not get of the latest action, and extends the action to its extra instances. */
-  private async finishAction(lead: OpenSession): Promise<void> {
-    const hasActed = (run: OpenSession) => this.numberOf(run, run.store.getState().branch) === this.actions;
-    const run = [lead, this.other(lead)].find(hasActed);
-    if (!run) return;
-    const leftOut = listLastBranches(run.store.getState()).flatMap(({ branch }) => this.listLeftOut(run, branch));
-    this.go([[this.other(run), await this.hitExtraInstances(run, run.store.getState().branch)]]);
-    await this.tell(run, leftOut);
-  }
-
+  /** Says where the faults of the two runs differ. @param leftOut what only `run` has got */
   private async tell(run: OpenSession, leftOut: readonly Intervention[]): Promise<void> {
+    if (this.runs.some(({ closed }) => closed)) return;
+    const { focused } = this.store.getState();
+    const known = this.spared;
+    if (isSystem(scenarioOf(run))) this.spared = await run.simulator.listSpared(placeOf(run), placeOf(this.other(run)));
+    const nodes = this.spared.filter((node) => !known.includes(node));
+    if (nodes.length > 0) focused.store.setState({ problem: { key: 'members.spared', args: { nodes } } });
     if (leftOut.length === 0) return;
     const { tellLeftOut } = await importWithRetry(() => import('./left-out.ts'));
-    tellLeftOut(leftOut, run, this.runs, this.store.getState().focused);
+    tellLeftOut(leftOut, run, this.runs, focused);
   }
 
   /**
@@ -339,64 +310,56 @@ export class Pair implements PairDelegate {
 
   /** The serial numbers of the actions leading to `branch` that were applied to both runs, joined into a string. */
   private common(run: OpenSession, branch: BranchId): string {
-    const others = new Set(this.made.get(this.other(run))?.values());
-    const line = branchWithAncestors(run.store.getState().branches, branch).map((info) =>
-      this.numberOf(run, info.branch),
-    );
-    return line.filter((number) => number !== undefined && others.has(number)).join(' ');
+    const line = branchWithAncestors(run.store.getState().branches, branch);
+    const numbers = new Set(line.flatMap((info) => this.numberOf(run, info.branch) ?? []));
+    return [...numbers].filter((number) => this.actions[number - 1]!.some((each) => each.run !== run)).join(' ');
   }
 
-  private firstEditOf(run: OpenSession, branch = run.store.getState().branch): number {
-    return this.numberOf(run, listLastBranches({ ...run.store.getState(), branch })[0]!.branch) ?? 0;
-  }
-
+  /** The place of a branch's action in the list, from 1. */
   private numberOf(run: OpenSession, branch: BranchId): number | undefined {
-    return this.made.get(run)?.get(branch);
+    return (
+      this.actions.findIndex((made) => made.some((each) => each.run === run && each.branch === branch)) + 1 || undefined
+    );
   }
 
-  /**
-   * The action to repeat in the other run. Null if the action changes a setting in which the runs may differ, or
-   * its target has no counterpart in the other run.
-   */
-  private async counterpartAction(run: OpenSession, action: Intervention, time?: number, branch?: BranchId) {
-    if (await appliesToOneRun(action, scenarioOf(run))) return null;
-    return counterpartAction(action, momentOf(run, time, branch), momentOf(this.other(run), time));
+  /** An intervention has one id in both runs, by which a saved comparison finds it again. */
+  private withIds<One extends Action>(actions: readonly One[]): One[] {
+    const known = this.runs.flatMap((run) => branchOf(run).interventions);
+    const used = known.reduce((highest, { id }) => Math.max(highest, parseInt(id.slice(1)) || 0), this.actions.length);
+    return actions.map((action, index) => ({ id: `i${used + index + 1}`, ...action }));
   }
 
-  private async counterpartEdit(run: OpenSession, edit: BranchEdit, parent?: BranchId): Promise<BranchEdit | null> {
-    if (edit.kind === 'draw') return edit;
-    if (edit.kind !== 'remove') {
-      const action = await this.counterpartAction(run, edit.do, edit.kind === 'add' ? edit.at.time : undefined, parent);
-      if (!action) return null;
-      if (edit.kind === 'add') {
-        return { kind: 'add', at: edit.at, do: action, ...(edit.continues && this.continuationBeside(run, parent)) };
-      }
+  /** The other run gets no change of a setting in which the runs may differ. */
+  private async shareActions(
+    run: OpenSession,
+    own: readonly Action[],
+    time: number,
+    branch = placeOf(run).branch,
+  ): Promise<SharedActions> {
+    const isCompared = own[0] && (await appliesToOneRun(own[0].do, scenarioOf(run)));
+    if (isCompared || this.other(run).closed) return { own, other: [], leftOut: [] };
+    return run.simulator.shareActions({ ...placeOf(run), branch }, placeOf(this.other(run)), time, own);
+  }
+
+  /** The `work` that repeats in the other run an edit of the branch `parent`. */
+  private async planEdit(run: OpenSession, edit: BranchEdit, parent: BranchId) {
+    const beside = this.other(run);
+    if (edit.kind !== 'add') {
+      const repeated = edit.kind === 'draw' ? edit : counterpartEdit(edit, run, parent, beside);
+      return { own: [], other: [], leftOut: [], work: async () => repeated && beside.history.edit(repeated) };
     }
-    const id = this.counterpartId(run, edit.id);
-    return id === null ? null : { ...edit, id };
-  }
-
-  /** The rest of an action follows its first part, whose address differs between the runs. */
-  private continuationBeside(run: OpenSession, branch?: BranchId) {
-    const { store } = this.other(run);
-    const last = findBranch(store.getState().branches, store.getState().branch)?.edit;
-    const hasFirstPart = last?.kind === 'add' && this.firstEditOf(this.other(run)) >= this.firstEditOf(run, branch);
-    return hasFirstPart && ({ at: { ...last.at, order: last.at.order + 1 }, continues: true } as const);
-  }
-
-  /**
-   * The id that the other run uses for the intervention `id` of `run`; null if the other run lacks that intervention.
-   */
-  private counterpartId(run: OpenSession, id: string): string | null {
-    const { info, branches } = run.store.getState();
-    if (info.scenario.interventions.some((own) => own.id === id)) return id;
-    const made = branches.find(({ edit }) => edit?.kind === 'add' && edit.id === id);
-    const number = made && this.numberOf(run, made.branch);
-    const other = this.other(run);
-    const counterpart = other.store
-      .getState()
-      .branches.find((each) => number !== undefined && this.numberOf(other, each.branch) === number);
-    return counterpart?.edit?.kind === 'add' ? (counterpart.edit.id ?? null) : null;
+    const { at, continues: _continues, followUps: _followUps, ...action } = edit;
+    const shared = await this.shareActions(run, [action], at.time, parent);
+    const work = async (): Promise<Stop | null> => {
+      let continues = this.actions.at(-1)!.some((each) => each.run === beside);
+      let stop = null;
+      for (const each of shared.other) {
+        stop = (await beside.history.edit({ ...each, kind: 'add', at, ...(continues && { continues }) })) ?? stop;
+        continues ||= stop !== null;
+      }
+      return stop;
+    };
+    return { ...shared, work };
   }
 
   /** Copies changes of view state (speed, drawer, tool, selection) from one side-by-side run to the other. */
@@ -421,7 +384,24 @@ export class Pair implements PairDelegate {
   }
 }
 
-/** Whether the current branch is an edit of the network from before the comparison began. */
-function isDrawnBefore({ branches, branch }: SessionState, made: ReadonlyMap<BranchId, number> | undefined): boolean {
-  return findBranch(branches, branch)?.edit?.kind === 'draw' && made?.get(branch) === undefined;
+function listActions(run: OpenSession): Made[] {
+  const actions: Made[] = [];
+  for (const info of run.store.getState().branches.slice(1)) {
+    if (!continuesAction(info)) actions.push([]);
+    actions.at(-1)?.push({ run, branch: info.branch });
+  }
+  return actions;
+}
+
+function isSameEdit(a: BranchEdit, b: BranchEdit): boolean {
+  if (a.kind !== 'add' || b.kind !== 'add') return isSameJson(a, b);
+  return isSameAction({ id: '', ...a }, { id: '', ...b });
+}
+
+/** Null if the other run lacks the intervention that is removed or replaced. */
+function counterpartEdit(edit: BranchEdit & { id: string }, run: OpenSession, parent: BranchId, other: OpenSession) {
+  const own = findBranch(run.store.getState().branches, parent)?.interventions.find(({ id }) => id === edit.id);
+  const same = branchOf(other).interventions.filter((each) => own && isSameAction(own, each));
+  const found = same.find((each) => isSameJson(each.do, own?.do)) ?? same.find(({ id }) => id === edit.id);
+  return found ? { ...edit, id: found.id } : null;
 }

@@ -12,7 +12,7 @@ import type {
   Simulator,
   Task,
 } from '../../../workers/service/contract.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Action, Intervention, Target } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
@@ -23,7 +23,7 @@ import { RunHistory } from './history.ts';
 import { initialState } from './initial-state.ts';
 import { watchedNode } from './watched-node.ts';
 import { reopenRun } from './restart.ts';
-import { sourceBranch } from '../state/branches.ts';
+import { placeOf, sourceBranch } from '../state/branches.ts';
 import { turnMove } from '../state/moves.ts';
 import { IndexWatch } from '../state/index-watch.ts';
 import type { AnimationClock } from '../playback/playback.ts';
@@ -76,7 +76,7 @@ function prefersStill(): boolean {
 /** While two runs are side by side, a session delegates these operations to `Pair`, which applies them to both. */
 export interface PairDelegate {
   readonly runs: readonly OpenSession[];
-  act(run: OpenSession, action: Intervention): Promise<void>;
+  act(run: OpenSession, actions: readonly Action[]): Promise<void>;
   edit(run: OpenSession, edit: BranchEdit, alone: boolean): Promise<void>;
   undo(): void;
   redo(): void;
@@ -190,20 +190,28 @@ export class OpenSession implements Session {
     });
   }
 
-  async act(intervention: Intervention): Promise<void> {
+  act(intervention: Intervention, target?: Target): Promise<void> {
+    return this.actTogether([{ do: intervention, ...(target && { target }) }]);
+  }
+
+  async actTogether(asked: readonly Action[]): Promise<void> {
     // The user changes the design, without the failure that a row of weak spots shows.
     if (this.state.previewedFailure) await this.state.previewedFailure.close();
-    return this.inTurn(async () =>
-      this.pair ? this.pair.act(this, intervention) : this.go(await this.record(intervention)),
-    );
+    return this.inTurn(async () => {
+      const { time } = this.player.playhead;
+      const hasParts = this.state.info.scenario.source?.document['parts'];
+      const actions = hasParts ? await this.simulator.selectTargets(placeOf(this), time, asked) : asked;
+      return this.pair ? this.pair.act(this, actions) : this.go(await this.record(actions));
+    });
   }
 
   /**
-   * Applies an intervention to this run only, not to a side-by-side run, by creating a branch.
+   * Applies an action to this run only, not to a side-by-side run, by creating a branch.
    * @returns where the playhead should go
    */
-  async record(intervention: Intervention): Promise<Stop | null> {
-    const { action, edit, says } = await planAction(this, this.runs, intervention);
+  async record([first, ...others]: readonly Action[]): Promise<Stop | null> {
+    if (!first) return null;
+    const { action, edit, says } = await planAction(this, this.runs, first.do);
     if (!action) {
       const stop = edit ? await this.history.edit(edit) : null;
       if (says && (stop || !edit)) this.store.setState({ problem: says });
@@ -211,7 +219,8 @@ export class OpenSession implements Session {
     }
     // A fault that an edited design has taken over stays in it, and so it must stay in the run beside it.
     const staying = this.runs.flatMap(({ state }) => sourceBranch(state.branches, state.branch)?.interventions ?? []);
-    return this.history.act(action, await timeOfFault(this, this.runs, action), staying);
+    const stop = await this.history.act({ ...first, do: action }, await timeOfFault(this, this.runs, action), staying);
+    return stop && ((await this.history.continueWith(others)) ?? stop);
   }
 
   async edit(edit: BranchEdit, alone = false): Promise<void> {

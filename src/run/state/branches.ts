@@ -1,7 +1,7 @@
 /**
  * Helpers for a run's tree of branches: where in the event order a user's action goes, and which branch it forks from.
  */
-import type { BranchId, BranchInfo, EventChunk, RunFacts } from '../../../workers/service/contract.ts';
+import type { BranchId, BranchInfo, EventChunk, RunBranch, RunFacts } from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
   isFollowUp,
@@ -10,7 +10,7 @@ import {
   type NetworkChange,
 } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Playhead, SessionState } from './types.ts';
+import type { Playhead, Session, SessionState } from './types.ts';
 
 /**
  * Where in the event order to insert an intervention so that it comes directly after the playhead: the playhead's
@@ -181,4 +181,8 @@ export function withoutPreviews(
   unused.delete(current);
   for (const info of branches.toReversed()) if (!unused.has(info.branch)) unused.delete(info.parent!);
   return branches.filter((info) => !unused.has(info.branch));
+}
+
+export function placeOf({ store }: Session): RunBranch {
+  return { run: store.getState().info.run, branch: store.getState().branch };
 }

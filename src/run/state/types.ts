@@ -20,7 +20,7 @@ import type {
 } from '../../../workers/service/contract.ts';
 import type { Consequence } from '../../../workers/core/model/consequence.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
-import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Action, Intervention, Target } from '../../../workers/core/model/intervention.ts';
 import type { Violation } from '../../../workers/core/model/invariant.ts';
 import type { DropReason, PacketId } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -292,7 +292,9 @@ export interface Session {
    */
   readChunk(branch: BranchId, number: number, slot?: ChunkSlot): Promise<EventChunk | null>;
   /** Applies an intervention at the playhead: creates a branch, and switches to that branch. */
-  act(intervention: Intervention): Promise<void>;
+  act(intervention: Intervention, target?: Target): Promise<void>;
+  /** Applies several interventions at the playhead as one action, which has one answer and one undo step. */
+  actTogether(actions: readonly Action[]): Promise<void>;
   /**
    * Creates a branch with an edit, and switches to it.
    * @param alone do not repeat the edit in a side-by-side run

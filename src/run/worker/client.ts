@@ -2,7 +2,7 @@
  * The page's client for the simulator worker. A call to a dead worker would hang for ever, so all pending calls are
  * rejected when the worker dies.
  */
-import type { Scenario, Source } from '../../../workers/core/model/scenario.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
 import {
   CONTRACT_VERSION,
@@ -10,29 +10,11 @@ import {
   type Result,
   type Blocked,
   type MayRun,
-  type BranchAnswer,
-  type BranchInfo,
-  type Counterexample,
-  type Explored,
-  type FileSummary,
-  type HuntOutcome,
-  type Measurement,
-  type PlannedStep,
-  type PlannedSuggestion,
-  type StepMark,
-  type Verdict,
-  type PacketList,
-  type Fixes,
-  type Spot,
-  type SweepPlan,
-  type WeakSpotPlan,
-  type Recording,
   type EventChunk,
   type ChunkPart,
   type ChunkRequest,
   type ChunkSlot,
   type RunInfo,
-  type ShortForm,
   type Simulator,
   type Task,
 } from '../../../workers/service/contract.ts';
@@ -284,73 +266,75 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     openedIn.set(result.value.run, connection);
     return result;
   };
+  const forward = <Name extends keyof Simulator>(name: Name, send = ask) =>
+    ((...args: unknown[]) => send((remote) => Reflect.apply(remote[name], remote, args))) as Simulator[Name];
+  /** For a method whose first argument is a run. */
+  const ofRun = <Name extends keyof Simulator>(name: Name, send = ask) =>
+    ((run: string, ...args: unknown[]) =>
+      askOf(run, (remote) => Reflect.apply(remote[name], remote, [run, ...args]), send)) as Simulator[Name];
 
   return {
     simulator: {
       hello: (version) => ask((remote) => remote.hello(version)),
       open: (request) => askToOpen((remote) => remote.open(request)),
-      offers: () => ask((remote) => remote.offers()),
-      shortForm: (run, branch, positions) =>
-        askOf<ShortForm>(run, (remote) => remote.shortForm(run, branch, positions)),
-      readShort: (text) => askAny<Result<Scenario>>((remote) => remote.readShort(text)),
-      restoreCut: (source, beforeCut) => askAny<Source>((remote) => remote.restoreCut(source, beforeCut)),
-      nodeChallenges: () => ask((remote) => remote.nodeChallenges()),
-      expand: (document) => askAny<Result<Scenario>>((remote) => remote.expand(document)),
-      readText: (bytes) => ask<Result<string>>((remote) => remote.readText(bytes)),
-      summarize: (name, bytes) => askAny<Result<FileSummary>>((remote) => remote.summarize(name, bytes)),
+      offers: forward('offers'),
+      shortForm: ofRun('shortForm'),
+      readShort: forward('readShort', askAny),
+      restoreCut: forward('restoreCut', askAny),
+      nodeChallenges: forward('nodeChallenges'),
+      expand: forward('expand', askAny),
+      readText: forward('readText'),
+      summarize: forward('summarize', askAny),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),
       chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
-      locate: (run, branch, time) => askOf(run, (remote) => remote.locate(run, branch, time)),
-      interrupt: (run) => askOf(run, (remote) => remote.interrupt(run)),
-      progress: (task) => poll((remote) => remote.progress(task)),
+      locate: ofRun('locate'),
+      interrupt: ofRun('interrupt'),
+      progress: forward('progress', poll),
       stop: (task) => greeting.then(() => connection.stop(task)),
-      branch: (run, parent, edit) => askOf<Result<BranchInfo>>(run, (remote) => remote.branch(run, parent, edit)),
-      index: (run, branch) => askOf(run, (remote) => remote.index(run, branch), poll),
-      computeTo: (run, branch, time) => askOf(run, (remote) => remote.computeTo(run, branch, time)),
-      inspect: (run, branch, event, node, process) =>
-        askOf(run, (remote) => remote.inspect(run, branch, event, node, process)),
-      measure: (run, ...place) => askOf(run, (remote) => remote.measure(run, ...place)),
-      detours: (run, branch, event, link) => askOf(run, (remote) => remote.detours(run, branch, event, link)),
-      keySteps: (run, branch, beside) => askOf(run, (remote) => remote.keySteps(run, branch, beside), askInBackground),
-      answer: (run, ...rest) =>
-        askOf<Result<BranchAnswer | null>>(run, (remote) => remote.answer(run, ...rest), askInBackground),
-      consequence: (run, ...place) => askOf(run, (remote) => remote.consequence(run, ...place)),
-      why: (run, branch, event, missing) => askOf(run, (remote) => remote.why(run, branch, event, missing)),
-      trials: (run, branch, loss, cause) => askOf(run, (remote) => remote.trials(run, branch, loss, cause)),
-      operations: (run, branch) => askOf(run, (remote) => remote.operations(run, branch)),
-      steps: (run, ...place) => askOf(run, (remote) => remote.steps(run, ...place)),
-      packets: (run, branch, filter, first, fields) =>
-        askOf<Result<PacketList>>(run, (remote) => remote.packets(run, branch, filter, first, fields)),
-      packet: (run, branch, packet, event) => askOf(run, (remote) => remote.packet(run, branch, packet, event)),
+      branch: ofRun('branch'),
+      selectTargets: (...args) => askOf(args[0].run, (remote) => remote.selectTargets(...args)),
+      shareActions: (...args) => askOf(args[0].run, (remote) => remote.shareActions(...args)),
+      listSpared: (...args) => askOf(args[0].run, (remote) => remote.listSpared(...args)),
+      planInstances: (...args) => askOf(args[0].run, (remote) => remote.planInstances(...args)),
+      index: ofRun('index', poll),
+      computeTo: ofRun('computeTo'),
+      inspect: ofRun('inspect'),
+      measure: ofRun('measure'),
+      detours: ofRun('detours'),
+      keySteps: ofRun('keySteps', askInBackground),
+      answer: ofRun('answer', askInBackground),
+      consequence: ofRun('consequence'),
+      why: ofRun('why'),
+      trials: ofRun('trials'),
+      operations: ofRun('operations'),
+      steps: ofRun('steps'),
+      packets: ofRun('packets'),
+      packet: ofRun('packet'),
       simulate: (run) => askOf<Result<Scenario>>(run, (remote) => remote.simulate(run)),
-      capture: (run, branch, form) => askOf(run, (remote) => remote.capture(run, branch, form)),
-      digest: (run, branch, events) => askOf(run, (remote) => remote.digest(run, branch, events)),
-      findings: (run, isSameTape) => askOf(run, (remote) => remote.findings(run, isSameTape)),
-      export: (run, branch, playhead, extras) => askOf(run, (remote) => remote.export(run, branch, playhead, extras)),
-      share: (run, branch, playhead, extras) => askOf(run, (remote) => remote.share(run, branch, playhead, extras)),
+      capture: ofRun('capture'),
+      digest: ofRun('digest'),
+      findings: ofRun('findings'),
+      export: ofRun('export'),
+      share: ofRun('share'),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
-      readRecording: (recording) => askAny<Result<Recording>>((remote) => remote.readRecording(recording)),
-      save: (document) => ask<Result<Uint8Array<ArrayBuffer>>>((remote) => remote.save(document)),
-      hunt: (request, seeds) => ask<Result<readonly HuntOutcome[]>>((remote) => remote.hunt(request, seeds)),
-      counterexample: (request, seed, small) =>
-        ask<Result<Counterexample | null>>((remote) => remote.counterexample(request, seed, small)),
-      explore: (request, states) => ask<Result<Explored>>((remote) => remote.explore(request, states)),
-      exploredWay: () => ask((remote) => remote.exploredWay()),
-      variables: (request) => ask((remote) => remote.variables(request)),
-      planSweep: (request) => ask<Result<SweepPlan>>((remote) => remote.planSweep(request)),
-      sweepRun: (request, method) => ask<Result<Measurement>>((remote) => remote.sweepRun(request, method)),
-      planWeakSpots: (request) => ask<Result<WeakSpotPlan>>((remote) => remote.planWeakSpots(request)),
-      findFixes: (...args) => ask<Result<Fixes>>((remote) => remote.findFixes(...args)),
-      tryFailure: (...args) => ask<Result<Spot>>((remote) => remote.tryFailure(...args)),
-      writeReport: (...args) => ask<Result<string>>((remote) => remote.writeReport(...args)),
-      planSuggestion: (run, ...rest) =>
-        askOf<Result<PlannedSuggestion>>(run, (remote) => remote.planSuggestion(run, ...rest)),
-      planLesson: (run, ...rest) =>
-        askOf<Result<readonly PlannedStep[]>>(run, (remote) => remote.planLesson(run, ...rest)),
-      judgeTask: (run, ...rest) => askOf<Verdict>(run, (remote) => remote.judgeTask(run, ...rest)),
-      markLesson: (run, ...rest) =>
-        askOf<Result<readonly StepMark[]>>(run, (remote) => remote.markLesson(run, ...rest)),
+      readRecording: forward('readRecording', askAny),
+      save: forward('save'),
+      hunt: forward('hunt'),
+      counterexample: forward('counterexample'),
+      explore: forward('explore'),
+      exploredWay: forward('exploredWay'),
+      variables: forward('variables'),
+      planSweep: forward('planSweep'),
+      sweepRun: forward('sweepRun'),
+      planWeakSpots: forward('planWeakSpots'),
+      findFixes: forward('findFixes'),
+      tryFailure: forward('tryFailure'),
+      writeReport: forward('writeReport'),
+      planSuggestion: ofRun('planSuggestion'),
+      planLesson: ofRun('planLesson'),
+      judgeTask: ofRun('judgeTask'),
+      markLesson: ofRun('markLesson'),
       close(run) {
         closed.add(run);
         openedIn.delete(run);

@@ -1,5 +1,5 @@
 import { enclose, isNear, type Box, type Point } from '../../../workers/analysis/diagram/boxes.ts';
-import type { Cut } from '../../../workers/core/model/intervention.ts';
+import type { Cut, NodeGroup } from '../../../workers/core/model/intervention.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { NodeAt, Session } from '../../run/state/types.ts';
 
@@ -10,6 +10,8 @@ export type Board = {
   readonly selected: () => readonly string[];
   readonly select: (ids: readonly string[]) => void;
   readonly nodesOf: (ids: readonly string[]) => readonly NodeAt[];
+  /** What an item stands for, if that is more than a node. */
+  readonly targetOf?: (id: string) => NodeGroup;
   /** @returns a function that adds copies of the items, beside them or `at` a point, and selects the copies */
   readonly copy: (ids: readonly string[]) => (at?: Point) => void;
   readonly remove: (ids: readonly string[]) => void;

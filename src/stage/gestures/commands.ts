@@ -6,7 +6,6 @@ import { preferences } from '../../base/preferences/preferences.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
 import { keepsKeys, printed, writtenAs } from '../../base/ui/keys.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
-import { actTogether } from '../../run/state/act-together.ts';
 import type { Session } from '../../run/state/types.ts';
 import { linksBetween } from '../scene/cuts.ts';
 import { isOnStandby, type Board } from './board.ts';
@@ -21,22 +20,38 @@ function command(id: IdsUnder<'selection.do.'>, icon: IconName, keys: string, on
   return { id, name: translate(`selection.do.${id}`), icon, shortcut: printed(keys), isIntervention, onSelect };
 }
 
-export function listFaults({ session, nodesOf, placeCuts }: Board, ids: readonly string[]): Command[] {
+function actOn({ session, nodesOf, targetOf }: Board, ids: readonly string[], kind: 'crash' | 'restart') {
+  const actions = ids.flatMap((id) => {
+    const nodes = nodesOf([id]);
+    const group = targetOf?.(id);
+    const hit = nodes.filter(({ up }) => up === (kind === 'crash')).map(({ spec }) => spec.id);
+    // The only instance of a part fails alone: more instances are the remedy for that.
+    const isAlone = group?.part !== undefined && nodes.length === 1;
+    return hit.map((node) => ({ do: { kind, node }, ...(group && { target: isAlone ? { node } : group }) }));
+  });
+  return session.actTogether(actions);
+}
+
+export function listFaults(board: Board, ids: readonly string[]): Command[] {
+  const { session, nodesOf, targetOf, placeCuts } = board;
   const [nodes, frame] = [nodesOf(ids), session.player.frame()];
   if (!frame || session.store.getState().info.fixed) return [];
   const side = new Set(nodes.map(({ spec }) => spec.id));
-  const crashes = nodes.filter(({ up }) => up).map(({ spec }) => ({ kind: 'crash', node: spec.id }) as const);
-  const restarts = nodes.filter(({ up }) => !up).map(({ spec }) => ({ kind: 'restart', node: spec.id }) as const);
+  const crashes = nodes.filter(({ up }) => up);
+  const restarts = nodes.filter(({ up }) => !up);
+  const border = targetOf && { side: ids.map(targetOf) };
   const links = frame.links.flatMap(({ spec: { id, ends } }) => (side.has(ends[0]) === side.has(ends[1]) ? [] : id));
   const intact = linksBetween(frame, side);
   const isolation =
     intact.length > 0
-      ? command('cut-off', 'scissors', '⇧X', () => session.act({ kind: 'partition', cuts: placeCuts(intact, side) }))
-      : command('reconnect', 'heal', '⇧X', () => session.act({ kind: 'heal', links }));
+      ? command('cut-off', 'scissors', '⇧X', () =>
+          session.act({ kind: 'partition', cuts: placeCuts(intact, side) }, border),
+        )
+      : command('reconnect', 'heal', '⇧X', () => session.act({ kind: 'heal', links }, border));
   // A part stands for all its instances.
   const hasInstances = nodes.length > ids.length;
   const crash = command(hasInstances ? 'crash-all' : 'crash', 'crash', restarts.length > 0 ? '' : 'K', () =>
-    actTogether(session, crashes),
+    actOn(board, ids, 'crash'),
   );
   const running = nodes.filter((node) => node.up && !isOnStandby(node));
   const crashOne = running.slice(0, 1).map(({ spec: { id: node } }) => ({
@@ -46,7 +61,7 @@ export function listFaults({ session, nodesOf, placeCuts }: Board, ids: readonly
   return [
     ...(hasInstances && ids.length === 1 ? crashOne : []),
     ...(crashes.length > 0 ? [crash] : []),
-    ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => actTogether(session, restarts))] : []),
+    ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => actOn(board, ids, 'restart'))] : []),
     ...(links.length > 0 ? [isolation] : []),
   ];
 }

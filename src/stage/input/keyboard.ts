@@ -6,7 +6,6 @@ import { createKeyboardMover, type KeyboardMover } from './move-by-keys.ts';
 import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import { walkerOf } from './focus-keys.ts';
-import { actTogether } from '../../run/state/act-together.ts';
 import { clickItem } from '../gestures/board.ts';
 import { listenToCommands } from '../gestures/commands.ts';
 import { listKeyTargets } from './network-board.ts';
@@ -174,8 +173,8 @@ function intervene(context: StageContext, event: KeyboardEvent): boolean {
       : [actionsOn(context.focus() ?? session.store.getState().selection, context.frame())];
   const actions = offers.flatMap((offer) => actionByKey(offer, event) ?? []);
   const [action] = actions;
-  const alike = actions.filter(({ id }) => id === action?.id).map(({ intervention }) => intervention);
-  if (alike.length > 1) void actTogether(session, alike);
+  const alike = actions.filter(({ id }) => id === action?.id).map(({ intervention }) => ({ do: intervention }));
+  if (alike.length > 1) void session.actTogether(alike);
   else if (action) context.act(action.intervention, action.cuts);
   return action !== undefined;
 }

@@ -2,7 +2,8 @@
 import type { Setup } from '../../core/kernel/world.ts';
 import { isFollowUp, type Intervention } from '../../core/model/intervention.ts';
 import { changesInstances, findKind, memberChangesIn } from '../../core/model/members.ts';
-import { partOfInstance, retargetNode } from '../../core/model/retarget.ts';
+import { retargetNode } from '../../core/model/retarget.ts';
+import { partOfInstance } from '../../io/scenarios/part-of-instance.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { Happening, Reading } from './happenings.ts';
 
@@ -37,15 +38,18 @@ export function findChangedMembers(before: Setup, after: Setup): ChangedMembers 
   const resized = [...new Set(now.map(({ group }) => group))].filter(isResized);
   if (resized.length === 0) return undefined;
   const peers = now.flatMap(({ id, group }) => (resized.includes(group) ? id : []));
-  const known = new Set(old.map(({ id }) => retargetNode(id, [before.scenario, after.scenario])));
+  const known = new Set(old.map(({ id, group }) => retargetNode(id, group, [before.scenario, after.scenario])));
   return { added: peers.filter((id) => !known.has(id)), peers };
 }
 
 /** In a system, the requests of all other parts would hide what an instance does that joins or leaves. */
-export function findChangedInstances(action: Intervention, { scenario }: Setup): ChangedMembers | undefined {
+export function findChangedInstances(
+  action: Intervention,
+  { scenario, interventions }: Setup,
+): ChangedMembers | undefined {
   if (!changesInstances(action, scenario)) return undefined;
   const changes = memberChangesIn(action);
-  const parts = changes.map(({ member }) => partOfInstance(member, scenario));
+  const parts = changes.map(({ member }) => partOfInstance(member, { ...scenario, interventions }));
   const others = scenario.topology.nodes.flatMap(({ id }) => (parts.includes(partOfInstance(id, scenario)) ? id : []));
   const added = changes.flatMap(({ copy }) => copy?.id ?? []);
   return { added, peers: [...others, ...added] };

@@ -3,7 +3,7 @@ import type { Place } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
-import { compareAddresses, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
+import { compareAddresses, inOrder, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
@@ -19,9 +19,7 @@ const PAUSE_EVENTS = 64;
 
 export const BEGINNING: Address = { time: 0, done: 0, order: 0 };
 
-export function inOrder(interventions: readonly AddressedIntervention[]): AddressedIntervention[] {
-  return interventions.toSorted((a, b) => compareAddresses(a.at, b.at));
-}
+export { inOrder };
 
 export function kernelOf({ scenario, registry }: Runnable, interventions: readonly AddressedIntervention[]): Kernel {
   const sorted = inOrder(interventions);

@@ -1,5 +1,5 @@
 /** The user's edits to a run. Each edit forks a new branch from an existing branch. */
-import type { Address, Intervention, FollowUp } from '../model/intervention.ts';
+import type { Address, Intervention, FollowUp, Target } from '../model/intervention.ts';
 import type { Drawing } from '../model/placement.ts';
 
 /** A branch's number. Branches are numbered in order of creation; branch 0 is the scenario without edits. */
@@ -16,6 +16,7 @@ export type BranchEdit =
       readonly id?: string;
       readonly at: Address;
       readonly do: Intervention;
+      readonly target?: Target;
       readonly continues?: true;
       readonly followUps?: readonly FollowUp[];
     }

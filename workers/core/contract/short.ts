@@ -41,6 +41,7 @@ export type ShortForm = Required<Source> & {
     readonly part: string;
     readonly region: string | null;
     readonly isControlPlane?: true;
+    readonly isMonitor?: true;
   }[];
   /** For each component, the character offsets of its definition in the scenario's text. */
   readonly ranges: { readonly [part: string]: readonly [from: number, to: number] };

@@ -1,5 +1,6 @@
 /** The data that the worker and the page exchange. The calls are in `workers/service/contract.ts`. */
 export type * from './answer.ts';
+export type * from './actions.ts';
 export type * from './branch.ts';
 export type * from './key-steps.ts';
 export type * from './lesson.ts';

@@ -3,7 +3,7 @@
  * record of that event.
  */
 import type { Effect, TapeEvent } from '../model/event.ts';
-import type { AddressedIntervention } from '../model/intervention.ts';
+import { withoutTarget, type AddressedIntervention } from '../model/intervention.ts';
 import type { Undecided } from '../model/invariant.ts';
 import { STORY_WEIGHT } from '../model/presentation/appearance.ts';
 import { EVERY_LAYER, type StepLayer } from '../model/presentation/layers.ts';
@@ -262,7 +262,7 @@ export class Kernel {
     return this.#record(null, intervention.id, {
       node: null,
       process: null,
-      input: { kind: 'intervention', intervention, applied },
+      input: { kind: 'intervention', intervention: withoutTarget(intervention), applied },
       effects: interventionRunner.effects,
     });
   }

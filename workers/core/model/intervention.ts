@@ -1,4 +1,5 @@
 import type { ClockError } from './clock.ts';
+import { isSameJson } from '../util/canonical.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId } from './packet.ts';
 import type { Nanoseconds } from './time.ts';
@@ -100,12 +101,25 @@ export type Configure = Extract<Intervention, { kind: 'configure' }>;
  */
 export type Address = { readonly time: Nanoseconds; readonly done: number; readonly order: number };
 
+/** The nodes of a system that meet all of these conditions. */
+export type NodeGroup = {
+  readonly node?: NodeId;
+  readonly part?: string;
+  readonly region?: string;
+  readonly withoutClients?: true;
+};
+
+/** What a user has chosen to act on: nodes, or the links from one `side` to the `otherSide` (default: all others). */
+export type Target = NodeGroup | { readonly side: readonly NodeGroup[]; readonly otherSide?: readonly NodeGroup[] };
+
+/** The kernel reads only `do`. In another design, `target` decides what is hit; without one, the names in `do` do. */
+export type Action = { readonly id?: string; readonly do: Intervention; readonly target?: Target };
+
 /** An intervention with its id and its position in the run. */
-export type AddressedIntervention = {
+export type AddressedIntervention = Action & {
   /** The intervention's id, unique within a recording. Events that the intervention triggers have this id in `by`. */
   readonly id: string;
   readonly at: Address;
-  readonly do: Intervention;
 };
 
 /** Compares the positions of two interventions: negative if `a` is applied first. */
@@ -113,15 +127,28 @@ export function compareAddresses(a: Address, b: Address): number {
   return a.time - b.time || a.done - b.done || a.order - b.order;
 }
 
+export const inOrder = (all: readonly AddressedIntervention[]) => all.toSorted((a, b) => compareAddresses(a.at, b.at));
+
 /** What an action entails, at once or `at` a later time: a new instance crashes with its region, for example. */
 export type FollowUp = { readonly at?: Address; readonly do: Intervention };
 
 export function withFollowUps(action: AddressedIntervention & { readonly followUps?: readonly FollowUp[] }) {
-  const { id, at, followUps = [] } = action;
+  const { id, at, target, followUps = [] } = action;
   const others = followUps.map((each, index) => ({ id: `${id}+follow-up-${index + 1}`, at, ...each }));
-  return [{ id, at, do: action.do }, ...others];
+  return [{ id, at, do: action.do, ...(target && { target }) }, ...others];
 }
 
 /** The id of the action that a follow-up belongs to, or else the intervention's own. */
 export const actionIdOf = ({ id }: AddressedIntervention): string => id.replace(/\+follow-up-\d+$/, '');
 export const isFollowUp = (each: AddressedIntervention): boolean => actionIdOf(each) !== each.id;
+
+export const withoutTarget = ({ target: _target, ...others }: AddressedIntervention): AddressedIntervention => others;
+
+/** An action or an event that hits several nodes numbers its interventions: `e1.1`, `e1.2`. */
+export const commonIdOf = (each: AddressedIntervention): string => actionIdOf(each).replace(/(\.\d+)+$/, '');
+
+/** Whether two interventions, of one run or of two, come from the same action or event. */
+export function isSameAction(a: AddressedIntervention, b: AddressedIntervention): boolean {
+  if (a.at.time !== b.at.time || a.do.kind !== b.do.kind) return false;
+  return commonIdOf(a) === commonIdOf(b) || isSameJson(a.target ?? a.do, b.target ?? b.do);
+}

@@ -1,6 +1,6 @@
 /** What a protocol declares about nodes that join and leave, and the settings that follow from it. */
 import { isObject, sortedEntries, type Json, type JsonObject } from '../util/json.ts';
-import type { AddressedIntervention, Intervention } from './intervention.ts';
+import { inOrder, type AddressedIntervention, type Intervention } from './intervention.ts';
 import type { Drawing } from './placement.ts';
 import type { NodeKind } from './presentation/appearance.ts';
 import type { NodeId, NodeSpec, Topology } from './topology.ts';
@@ -76,8 +76,13 @@ export function memberChangesIn(action: Intervention | Drawing): { member: NodeI
   return action.kind === 'remove-node' && action.leaves ? [{ member: action.node }] : [];
 }
 
-export const changesInstances = (action: Intervention, { source }: Scenario): boolean =>
-  source?.document['parts'] !== undefined && memberChangesIn(action).length > 0;
+export const isSystem = ({ source }: Scenario): boolean => source?.document['parts'] !== undefined;
+
+export const changesInstances = (action: Intervention, scenario: Scenario): boolean =>
+  isSystem(scenario) && memberChangesIn(action).length > 0;
+
+export const dependsOnDesign = (each: AddressedIntervention, scenario: Scenario): boolean =>
+  each.target ? isSystem(scenario) : changesInstances(each.do, scenario);
 
 /** The node from which these interventions have copied a node, directly or not; otherwise the node itself. */
 export function originalOf(node: NodeId, interventions: readonly AddressedIntervention[]): NodeId {
@@ -91,4 +96,11 @@ export function withAdded({ nodes, links }: Topology, changes: readonly Interven
     nodes: [...nodes, ...changes.flatMap((change) => (change.kind === 'add-node' ? change.node : []))],
     links: [...links, ...changes.flatMap((change) => (change.kind === 'add-link' ? change.link : []))],
   };
+}
+
+/** A design with these interventions up to `time` as its past, and with the nodes and links that they add. */
+export function designAfter(scenario: Scenario, all: readonly AddressedIntervention[], time = Infinity): Scenario {
+  const interventions = inOrder(all.filter(({ at }) => at.time <= time));
+  const changes = interventions.flatMap((each) => changesIn(each.do));
+  return { ...scenario, interventions, topology: withAdded(scenario.topology, changes) };
 }

@@ -2,9 +2,7 @@
 export const belongsTo = (node: string, part: string): boolean =>
   node === part || (node.startsWith(part) && /^-((\d+-)?(\d+|monitor)|control)$/.test(node.slice(part.length)));
 
-export const isMonitorOf = (node: string, part: string): boolean => node !== part && node.endsWith('-monitor');
-
-/** A node of none of these parts counts as a part itself. */
+/** For texts and drawings, which have only names. A node of none of these parts counts as a part itself. */
 export function partOfNode(node: string, parts: readonly string[]): string {
   return parts.filter((part) => belongsTo(node, part)).sort((a, b) => b.length - a.length)[0] ?? node;
 }

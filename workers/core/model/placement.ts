@@ -104,6 +104,8 @@ export type Placed = Pick<Scenario, 'processes' | 'horizon'> &
 export type Kept = Pick<Scenario, 'seed' | 'bugs' | 'horizon' | 'interventions'> & {
   /** The user's interventions whose target is gone, or which would overwrite an edited setting. */
   readonly dropped: Scenario['interventions'];
+  /** The new instances that escape a fault which names each of the others. */
+  readonly spared?: readonly NodeId[];
 };
 
 /** An edit of the scenario itself. Unlike an intervention, such an edit starts the run again from time 0. */

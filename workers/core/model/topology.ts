@@ -26,7 +26,7 @@ export type NodeSpec = {
    * The node's column in the network diagram, counted from the left. Overrides the default column for its kind of node.
    */
   readonly column?: number;
-  /** The region in which the node is drawn. Only for display: latencies between regions come from the links. */
+  /** The region in which the node is drawn, and with which it fails. Latencies between regions come from the links. */
   readonly region?: string;
   /** The initial error of the node's clock. By default the clock shows virtual time. */
   readonly clock?: ClockError;

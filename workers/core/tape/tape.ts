@@ -9,7 +9,9 @@ import type { WorkReport } from '../model/headline.ts';
 import {
   compareAddresses,
   actionIdOf,
+  isSameAction,
   withFollowUps,
+  withoutTarget,
   type Address,
   type AddressedIntervention,
 } from '../model/intervention.ts';
@@ -405,8 +407,12 @@ export function interventionsAfterEdit(
       return interventions;
     case 'add':
       return [...interventions, ...withFollowUps({ ...edit, id })].sort((a, b) => compareAddresses(a.at, b.at));
-    case 'remove':
-      return interventions.filter((each) => each.id !== edit.id && actionIdOf(each) !== edit.id);
+    case 'remove': {
+      const removed = interventions.find((each) => each.id === edit.id);
+      const left = interventions.filter((each) => each !== removed && actionIdOf(each) !== edit.id);
+      // The rest of an action no longer hits its whole target.
+      return left.map((each) => (removed?.target && isSameAction(each, removed) ? withoutTarget(each) : each));
+    }
     case 'replace':
       return interventions.map((intervention) =>
         intervention.id === edit.id ? { ...intervention, do: edit.do } : intervention,

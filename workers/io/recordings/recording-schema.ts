@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { COMMENT_LENGTH_MAX, RECORDING_VERSION } from '../../core/model/recording.ts';
 import {
+  addressedEntries,
   addressSchema,
   drawingSchema,
   ENTRIES_MAX,
@@ -18,9 +19,7 @@ const INVARIANTS_MAX = 1_000;
 const edit = v.variant('kind', [
   object({
     kind: v.literal('add'),
-    id: name,
-    at: addressSchema,
-    do: interventionSchema,
+    ...addressedEntries,
     continues: v.exactOptional(v.literal(true)),
     followUps: v.exactOptional(
       list(object({ at: v.exactOptional(addressSchema), do: interventionSchema }), ENTRIES_MAX),

@@ -9,9 +9,9 @@ import { InputError, shown } from '../text/input-error.ts';
 import { findPlacement, place } from './placement.ts';
 import { checkIntervention, checkWhole, namesOf } from './scenario.ts';
 import { applySettings } from './settings.ts';
-import { withInstancesAgain, withSource } from './short/source.ts';
+import { withActionsAgain, withSource } from './short/source.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { changesInstances, memberChangesIn, relisted } from '../../core/model/members.ts';
+import { dependsOnDesign, memberChangesIn, relisted } from '../../core/model/members.ts';
 
 /**
  * The scenario with an edited network or another protocol on it.
@@ -42,8 +42,8 @@ export function interventionsAfter(
   interventions: Scenario['interventions'],
   registry: Registry,
 ): Scenario['interventions'] {
-  if (drawing.kind === 'settings' && interventions.some((each) => changesInstances(each.do, scenario))) {
-    return withInstancesAgain(interventions, [scenario, drawn(scenario, drawing, registry)], registry);
+  if (drawing.kind === 'settings' && interventions.some((each) => dependsOnDesign(each, scenario))) {
+    return withActionsAgain(interventions, [scenario, drawn(scenario, drawing, registry)], registry);
   }
   if (memberChangesIn(drawing).every(({ copy }) => copy)) return interventions;
   return drawn({ ...scenario, interventions }, drawing, registry).interventions;

@@ -3,18 +3,17 @@
  * links and the events that it would have in a design with one more.
  */
 import type { Address, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
-import { compareAddresses, isFollowUp, withFollowUps, type FollowUp } from '../../core/model/intervention.ts';
-import { changesIn, changesInstances, memberChangesIn, withAdded } from '../../core/model/members.ts';
-import { joinsLive } from '../../core/model/joins-live.ts';
-import type { Registry } from '../../core/model/protocol.ts';
 import {
-  partOfInstance,
-  retargetAmong,
-  retargetNode,
-  retargetPart,
-  serversIn,
-  type Designs,
-} from '../../core/model/retarget.ts';
+  commonIdOf,
+  compareAddresses,
+  inOrder,
+  isFollowUp,
+  withFollowUps,
+  type FollowUp,
+} from '../../core/model/intervention.ts';
+import { changesInstances, dependsOnDesign, designAfter, findKind, memberChangesIn } from '../../core/model/members.ts';
+import type { Registry } from '../../core/model/protocol.ts';
+import { partsOf, retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { otherEnd, type LinkSpec, type NodeId, type NodeSpec } from '../../core/model/topology.ts';
 import { compose } from '../../protocols/systems/parts/compose.ts';
@@ -22,6 +21,9 @@ import { InputError, shown } from '../text/input-error.ts';
 import { expandShort } from './short/expand.ts';
 import { isList, objectOf, omitted } from './short/reader.ts';
 import type { Json } from '../../core/util/json.ts';
+import { partOfInstance } from './short/part-nodes.ts';
+import { aimAt, listHit, listMembers, listStaying } from './target-members.ts';
+import { findUnrepaired, renameNode, resolveTarget } from './targets.ts';
 
 type Interventions = readonly AddressedIntervention[];
 type Moment = {
@@ -33,121 +35,102 @@ type Moment = {
 type Change = { readonly changes: readonly NetworkChange[]; readonly followUps: readonly FollowUp[] };
 
 const listPast = ({ interventions, at }: Moment): Interventions =>
-  interventions.filter((each) => compareAddresses(each.at, at) <= 0).sort((a, b) => compareAddresses(a.at, b.at));
-export const networkAfter = ({ topology }: Scenario, interventions: Interventions) =>
-  withAdded(
-    topology,
-    interventions.flatMap((each) => changesIn(each.do)),
-  );
+  inOrder(interventions.filter((each) => compareAddresses(each.at, at) <= 0));
+const designAt = (moment: Moment): Scenario => designAfter(moment.scenario, listPast(moment));
 
-function listStaying(moment: Moment): NodeSpec[] {
-  const past = listPast(moment);
-  const gone = past
-    .flatMap((each) => changesIn(each.do))
-    .flatMap((each) => (each.kind === 'remove-node' ? each.node : []));
-  return networkAfter(moment.scenario, past).nodes.filter(({ id }) => !gone.includes(id));
+export const instancesOf = (part: string, design: Scenario, nodes = design.topology.nodes): NodeId[] =>
+  nodes.map(({ id }) => id).filter((id) => partOfInstance(id, design) === part);
+
+/** A single instance has no number in its name. */
+export const highestNumber = (instances: readonly NodeId[], part: string): number =>
+  Math.max(1, ...instances.map((id) => Number(id.slice(part.length + 1)) || 1));
+
+/** Whether all protocols of a system's part let its instances join and leave during a run. */
+export function joinsLive(part: string, scenario: Scenario, registry: Registry): boolean {
+  const [node = ''] = instancesOf(part, scenario);
+  const layers = scenario.processes.flatMap(({ protocol, nodes, config }) => {
+    const { nodes: declared = {}, members } = registry.find((each) => each.protocol.name === protocol)?.view ?? {};
+    const { kinds, fixed } = members?.(config) ?? {};
+    if (fixed?.includes(node)) return 'restart';
+    if (!kinds || (nodes !== 'all' && !nodes.includes(node))) return [];
+    const kind = findKind(node, config, Object.values(declared));
+    return Object.keys(declared).some((glyph) => declared[glyph] === kind && kinds[glyph] === 'live')
+      ? 'live'
+      : 'restart';
+  });
+  return layers.length > 0 && !layers.includes('restart');
 }
 
-const instancesIn = (nodes: readonly NodeSpec[], part: string, scenario: Scenario) =>
-  nodes.filter(({ id }) => partOfInstance(id, scenario) === part);
-const highestNumber = (instances: readonly NodeSpec[], part: string): number =>
-  Math.max(...instances.map(({ id }) => Number(id.slice(part.length + 1)) || 1));
-
-/** The design that has these nodes too, each in a region that its part is in. */
-function grownDesign({ scenario, registry }: Moment, added: readonly NodeSpec[]): Scenario {
+/** The design that has the added nodes of `known` too, each in a region that its part is in. */
+function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario {
   // A balancer's weights are one too few now, and place no node.
   const unweighted = JSON.stringify(scenario.source!.document, (key, value: Json) =>
     key === 'weights' && isList(value) ? [] : value,
   );
   const { events, ...document } = omitted(JSON.parse(unweighted), ['suggestion', 'opening', 'expect']);
   const [parts, regions] = [{ ...objectOf(document['parts']) }, { ...objectOf(document['regions']) }];
-  for (const { id } of added) {
-    const name = partOfInstance(id, scenario);
-    const own = instancesIn(scenario.topology.nodes, name, scenario);
+  for (const { id } of known.topology.nodes.slice(scenario.topology.nodes.length)) {
+    const name = partOfInstance(id, known);
+    const own = scenario.topology.nodes.filter((node) => partOfInstance(node.id, scenario) === name);
     if (own.length === 0) continue;
     const part = typeof parts[name] === 'string' ? { is: parts[name] } : objectOf(parts[name]);
-    const count = highestNumber(instancesIn(added, name, scenario), name);
+    const count = highestNumber(instancesOf(name, known), name);
     parts[name] = { ...part, count, ...(isList(part['region']) && { region: part['region'].slice(0, own.length) }) };
     const { id: sibling, region = '' } = own[(Number(id.slice(name.length + 1)) - 1) % own.length]!;
     const listed = [regions[region] ?? []].flat();
     if (sibling !== name && listed.includes(sibling)) regions[region] = [...listed, id];
   }
   // An event in the full form names single nodes, whose ids may be others here.
-  const general = [events ?? []].flat().filter((event) => !('do' in objectOf(event)));
+  const general = [events ?? []].flat().map((event) => ('do' in objectOf(event) ? { at: '0s', do: [] } : event));
   return expandShort({ ...document, parts, ...(document['regions'] && { regions }), events: general }, registry)
     .scenario;
 }
 
-/** The part of an action that is about a node or its links. */
-function narrowed(action: Intervention, node: NodeId, links: readonly string[]): Intervention[] {
-  if (action.kind === 'partition') return action.cuts.flatMap((cut) => narrowed({ kind: 'cut', ...cut }, node, links));
-  if (action.kind === 'heal') return action.links.flatMap((link) => narrowed({ kind: 'restore', link }, node, links));
-  if ('link' in action) return links.some((link) => link === action.link) ? [action] : [];
-  return 'node' in action && action.node === node ? [action] : [];
+/** The interventions that the run would have had in the larger design, in the names of that design. */
+function resolveAll(grown: Scenario, { scenario, interventions }: Moment): Interventions {
+  const removed = new Set(scenario.interventions.map(commonIdOf));
+  for (const each of interventions) removed.delete(commonIdOf(each));
+  const resolved = grown.interventions.filter((each) => !removed.has(commonIdOf(each)));
+  const events = new Set(resolved.map(commonIdOf));
+  for (const [index, one] of inOrder(interventions).entries()) {
+    if (events.has(commonIdOf(one))) continue;
+    const before = designAfter(scenario, inOrder(interventions).slice(0, index));
+    const after = { ...designAfter(grown, resolved, one.at.time), topology: grown.topology };
+    resolved.push(...(resolveTarget(one, [before, after]) ?? []));
+  }
+  return inOrder(resolved);
 }
 
-/** A new link is cut while all of its `models` are: the links from the other instances to the same node. */
-function inheritCut(link: LinkSpec, far: NodeId, models: readonly string[], moment: Moment): FollowUp[] {
-  const past = listPast(moment);
-  const on = (ids: readonly string[], { do: action }: AddressedIntervention) =>
-    narrowed(action, '', ids).filter(({ kind }) => kind !== 'set-link');
-  const states = models.map((id) => past.flatMap((each) => on([id], each)).at(-1));
-  if (states.length === 0 || !states.every((state) => state?.kind === 'cut')) return [];
-  const { from } = states[0]!;
-  const end = moment.interventions.find(
-    (each) => !past.includes(each) && on(models, each).some(({ kind }) => kind === 'restore'),
+/** In a rolling restart, each caller begins and ends the draining of a node. */
+function listDrainings(node: NodeId, all: Interventions): Intervention[] {
+  const changes = all.flatMap(({ do: action }) =>
+    action.kind === 'configure' && action.set['draining'] ? action : [],
   );
-  return [
-    { do: { kind: 'cut', link: link.id, ...(from && { from: from === far ? far : otherEnd(link, far) }) } },
-    ...(end ? [{ at: end.at, do: { kind: 'restore', link: link.id } } as const] : []),
-  ];
+  return changes.filter((change, index) => {
+    const previous = changes.slice(0, index).findLast((each) => each.node === change.node);
+    return [change, previous].some((each) => [each?.set['draining']].flat().includes(node));
+  });
 }
 
-/** The crash from which a node has not restarted yet. */
-function lastingCrash(node: NodeId, moment: Moment): Intervention | undefined {
-  const last = listPast(moment)
-    .flatMap((each) => narrowed(each.do, node, []))
-    .findLast(({ kind }) => kind === 'crash' || kind === 'restart');
-  return last?.kind === 'crash' ? last : undefined;
-}
-
-/** The later faults of a whole part or region, its region's crash, and all settings of links, for a new node. */
-function shareEvents(
-  { id: node, region = '' }: NodeSpec,
-  links: readonly LinkSpec[],
-  grown: Scenario,
-  moment: Moment,
-): FollowUp[] {
-  const { scenario, interventions } = moment;
-  const isInRun = (one: AddressedIntervention) => (each: AddressedIntervention) => each.at.time === one.at.time;
-  const scripted = grown.interventions.filter(
-    (one) => interventions.some(isInRun(one)) || !scenario.interventions.some(isInRun(one)),
-  );
-  const others = interventions
-    .filter((one) => !scripted.some(isInRun(one)))
-    .flatMap((one) => retargetAmong(one, interventions, [scenario, grown]));
-  const inRun = (_key: string, value: Json): Json =>
-    typeof value === 'string' ? retargetNode(value, [grown, scenario]) : value;
-  const ids = links.map(({ id }) => id);
-  const draining = new Set<NodeId | undefined>();
-  // In a rolling restart, each caller begins and ends the draining of the node.
-  const drains = (action: Intervention): boolean =>
-    action.kind === 'configure' &&
-    isList(action.set['draining']) &&
-    (action.set['draining'].includes(node) ? Boolean(draining.add(action.node)) : draining.delete(action.node));
-  const all = [...scripted, ...others];
+/** What hits a new node and its links: all later faults, and of earlier ones the cuts and the settings of links. */
+function listFaults(node: NodeSpec, links: readonly LinkSpec[], grown: Scenario, moment: Moment): FollowUp[] {
+  const all = resolveAll(grown, moment);
+  const past = listPast({ ...moment, interventions: all });
+  const down = findUnrepaired('restart', past);
   // A new instance can replace the crashed ones of its part, but only where its region still runs.
-  const staying = listStaying(moment).map(({ id }) => id);
-  const servers = serversIn(region, scenario).filter((server) => staying.includes(server));
-  const isRegionDown = servers.length > 0 && servers.every((server) => lastingCrash(server, moment));
-  const crash = isRegionDown && lastingCrash(node, { ...moment, interventions: all });
-  return all.flatMap(({ at, do: action }): FollowUp[] => {
-    const own: Intervention[] = JSON.parse(
-      JSON.stringify(drains(action) ? [action] : narrowed(action, node, ids)),
-      inRun,
-    );
-    if (compareAddresses(at, moment.at) > 0) return own.map((each) => ({ at, do: each }));
-    return action.kind === 'set-link' || action === crash ? own.map((each) => ({ do: each })) : [];
+  const servers = listMembers({ region: node.region ?? '', withoutClients: true }, designAt(moment));
+  const isRegionDown = servers.length > 0 && servers.every((id) => down.has(renameNode(id, [moment.scenario, grown])));
+  const lasting = new Map([...findUnrepaired('heal', past), ...(isRegionDown ? down : [])]);
+  const own = [node, ...links].map(({ id }) => id);
+  const drainings = listDrainings(node.id, all);
+  const inRun = (_key: string, value: Json): Json =>
+    typeof value === 'string' ? renameNode(value, [grown, moment.scenario]) : value;
+  return all.flatMap((one) => {
+    const isLater = !past.includes(one);
+    const holds = (id: string): boolean => isLater || one.do.kind === 'set-link' || lasting.get(id) === one;
+    const hit = listHit(one.do).filter((id) => own.includes(id) && holds(id));
+    const actions = isLater && drainings.includes(one.do) ? [one.do] : aimAt(hit, one.do);
+    return actions.map((each) => ({ ...(isLater && { at: one.at }), do: JSON.parse(JSON.stringify(each), inRun) }));
   });
 }
 
@@ -161,44 +144,35 @@ function followSettings(node: NodeId, original: NodeId, moment: Moment): FollowU
   return all.filter((each) => !past.includes(each) && inherited.some((name) => name in each.do.set));
 }
 
-function join(id: NodeId, siblings: readonly NodeSpec[], moment: Moment): Change {
-  const { scenario, interventions } = moment;
-  const [known, past] = [networkAfter(scenario, interventions), listPast(moment)];
-  if (partOfInstance(id, scenario) === id) throw new InputError('scenario.duplicate', { path: 'id', found: shown(id) });
-  const grown = grownDesign(moment, [...known.nodes.slice(scenario.topology.nodes.length), { id, label: id }]);
+function join(id: NodeId, siblings: readonly NodeId[], moment: Moment): Change {
+  const { scenario, interventions, at } = moment;
+  const past = listPast(moment);
+  // The settings of a single instance, such as a slow one, are not its part's.
+  const countSettings = (sibling: NodeId): number =>
+    past.filter((each) => each.do.kind === 'configure' && each.do.node === sibling).length;
+  const designed = siblings.filter((sibling) => scenario.topology.nodes.some((each) => each.id === sibling));
+  const like = designed.sort((a, b) => countSettings(a) - countSettings(b))[0] ?? siblings[0]!;
+  if (id in partsOf(scenario)) throw new InputError('scenario.duplicate', { path: 'id', found: shown(id) });
+  const addition = { kind: 'add-node', node: { id, label: id }, like } as const;
+  const known = designAfter(scenario, [...interventions, { id, at, do: addition }]);
+  const grown = grownDesign(moment, known);
   const { drawn: _drawn, ...node } = grown.topology.nodes.find((each) => each.id === id)!;
-  const ids = [id, ...known.nodes.map((each) => each.id)];
   const inRun = (name: NodeId): NodeId[] =>
-    [retargetNode(name, [grown, scenario])].filter((each) => ids.includes(each));
+    [renameNode(name, [grown, scenario])].filter((end) => known.topology.nodes.some((each) => each.id === end));
   const links = grown.topology.links.flatMap((link): LinkSpec[] => {
     const [from, to] = link.ends.includes(id) ? link.ends.flatMap(inRun) : [];
     return from && to ? [{ ...link, ends: [from, to] }] : [];
   });
-  // The settings of a single instance, such as a slow one, are not its part's.
-  const countSettings = (sibling: NodeSpec): number =>
-    past.filter((each) => each.do.kind === 'configure' && each.do.node === sibling.id).length;
-  const designed = (sibling: NodeSpec): boolean => scenario.topology.nodes.includes(sibling);
-  const like = siblings.filter(designed).sort((a, b) => countSettings(a) - countSettings(b))[0] ?? siblings[0]!;
-  const near = siblings.filter(({ region }) => region === node.region);
-  const ofLinks = links.flatMap((link): FollowUp[] => {
+  const laterLinks = links.flatMap((link): FollowUp[] => {
     const far = otherEnd(link, id);
     const later = interventions.find(
       (each) => !past.includes(each) && memberChangesIn(each.do).some(({ copy }) => copy?.id === far),
     );
-    if (later) return [{ at: later.at, do: { kind: 'add-link', link } }];
-    const models = known.links.filter(
-      (each) => each.ends.includes(far) && near.some((sibling) => sibling.id === otherEnd(each, far)),
-    );
-    return inheritCut(
-      link,
-      far,
-      models.map((each) => each.id),
-      moment,
-    );
+    return later ? [{ at: later.at, do: { kind: 'add-link', link } }] : [];
   });
   return {
-    changes: [{ kind: 'add-node', node, like: like.id }, ...links.map((link) => ({ kind: 'add-link', link }) as const)],
-    followUps: [...ofLinks, ...followSettings(id, like.id, moment), ...shareEvents(node, links, grown, moment)],
+    changes: [{ ...addition, node }, ...links.map((link) => ({ kind: 'add-link', link }) as const)],
+    followUps: [...laterLinks, ...followSettings(id, like, moment), ...listFaults(node, links, grown, moment)],
   };
 }
 
@@ -207,10 +181,10 @@ function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
   const { scenario, registry } = before;
   const { parts } = expandShort(scenario.source!.document, registry);
   const [old, now] = [before, after].map((moment) => {
-    const staying = listStaying(moment);
+    const design = designAt(moment);
     const resized = parts.map((part) =>
       part.consumes?.length && !part.spare
-        ? { ...part, settings: { ...part.settings, count: instancesIn(staying, part.name, scenario).length } }
+        ? { ...part, settings: { ...part.settings, count: instancesOf(part.name, design, listStaying(design)).length } }
         : part,
     );
     const system = compose(resized);
@@ -222,8 +196,9 @@ function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
     listPast({ ...before, interventions: scenario.interventions }).some(
       ({ do: action }) => action.kind === 'configure' && action.node === node && 'workers' in action.set,
     );
-  return listStaying(after).flatMap(({ id: node }): FollowUp[] => {
-    const part = partOfInstance(node, scenario);
+  const design = designAt(after);
+  return listStaying(design).flatMap(({ id: node }): FollowUp[] => {
+    const part = partOfInstance(node, design);
     const workers = now!.get(part);
     return !isSetByEvent(node) && workers && workers !== old!.get(part)
       ? [{ do: { kind: 'configure', node, process: 'service', set: { workers } } }]
@@ -237,20 +212,20 @@ function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
  */
 export function changeInstances(action: Intervention, start: Moment): { do: Intervention; followUps: FollowUp[] } {
   const { scenario, registry, at } = start;
-  const appearanceOf = (name: string) => registry.find(({ protocol }) => protocol.name === name)?.view;
   const done = { do: { kind: 'redraw' as const, changes: [] as NetworkChange[] }, followUps: [] as FollowUp[] };
   const now = (): Moment => ({
     ...start,
     interventions: [...start.interventions, ...withFollowUps({ id: '', at, ...done })],
   });
   for (const { member, copy } of memberChangesIn(action)) {
-    const part = partOfInstance(member, scenario);
-    const siblings = instancesIn(listStaying(now()), part, scenario).filter(({ id }) => copy ?? id !== member);
-    if (!joinsLive(part, scenario, appearanceOf)) throw new InputError('scenario.fixed-instances', { name: part });
+    const known = designAfter(scenario, now().interventions);
+    const part = partOfInstance(member, known);
+    const siblings = instancesOf(part, known, listStaying(designAt(now()))).filter((id) => copy ?? id !== member);
+    if (!joinsLive(part, scenario, registry)) throw new InputError('scenario.fixed-instances', { name: part });
     if (siblings.length === 0) throw new InputError('scenario.last-instance', { name: part });
-    const used = highestNumber(instancesIn(networkAfter(scenario, now().interventions).nodes, part, scenario), part);
+    const used = highestNumber(instancesOf(part, known), part);
     const { changes, followUps }: Change = copy
-      ? join(`${part}-${Math.max(used + 1, highestNumber([copy], part))}`, siblings, now())
+      ? join(`${part}-${Math.max(used + 1, highestNumber([copy.id], part))}`, siblings, now())
       : { changes: [{ kind: 'remove-node', node: member, leaves: true }], followUps: [] };
     done.do.changes.push(...changes);
     done.followUps.push(...followUps);
@@ -258,48 +233,61 @@ export function changeInstances(action: Intervention, start: Moment): { do: Inte
   return { ...done, followUps: [...done.followUps, ...resizeWorkers(start, now())] };
 }
 
-/**
- * A change of instances with its follow-ups, as it is in an edited design. Empty if it has no place there.
- * @param interventions those of the new run so far
- */
-export function changeInstancesAgain(
-  one: AddressedIntervention,
-  interventions: Interventions,
+/** Null if the other design lacks the instance that leaves, or has the one that joins. */
+export function renameInstanceChange(
+  { member, copy }: { member: NodeId; copy?: NodeSpec },
   designs: Designs,
-  registry: Registry,
-): AddressedIntervention[] {
-  const [before, scenario] = designs;
-  const has = (node: NodeId): boolean => networkAfter(scenario, interventions).nodes.some(({ id }) => id === node);
-  const changes = memberChangesIn(one.do).map(({ member, copy }): NetworkChange | null => {
-    const [id, like] = [
-      retargetNode(copy?.id ?? member, designs),
-      retargetPart(partOfInstance(member, before), designs),
-    ];
-    if (!copy) return has(id) ? { kind: 'remove-node', node: id, leaves: true } : null;
-    return like === undefined || has(id) ? null : { kind: 'add-node', node: copy, like };
-  });
-  if (!changes.every((change) => change !== null)) return [];
+): NetworkChange | null {
+  const [from, to] = designs;
+  const part = partOfInstance(member, from);
+  const id = retargetNode(copy?.id ?? member, part, designs);
+  const exists = to.topology.nodes.some((node) => node.id === id);
+  if (!copy) return exists ? { kind: 'remove-node', node: id, leaves: true } : null;
+  const like = retargetPart(part, designs);
+  return like === undefined || exists ? null : { kind: 'add-node', node: { ...copy, id }, like };
+}
+
+/**
+ * One of the interventions of a run, as those that stand for it in an edited design. Null if it has no place there.
+ * @param runs the old design with all interventions of its run, and the new design, whose run has `interventions` so far
+ */
+export function repeatAction(
+  one: AddressedIntervention,
+  runs: Designs,
+  { registry, interventions }: Pick<Moment, 'registry' | 'interventions'>,
+): Interventions | null {
+  const [before, scenario, renumbered] = runs;
+  const { at } = one;
+  const earlier = before.interventions.slice(0, before.interventions.indexOf(one));
+  const designs: Designs = [
+    designAfter(before, earlier, at.time),
+    designAfter(scenario, interventions, at.time),
+    renumbered,
+  ];
+  if (!changesInstances(one.do, before)) return resolveTarget(one, designs);
+  const changes = memberChangesIn(one.do).map((change) => renameInstanceChange(change, designs));
+  if (!changes.every((change) => change !== null)) return null;
   try {
     return withFollowUps({
       ...one,
-      ...changeInstances({ kind: 'redraw', changes }, { scenario, registry, interventions, at: one.at }),
+      ...changeInstances({ kind: 'redraw', changes }, { scenario, registry, interventions, at }),
     });
   } catch (error) {
-    if (error instanceof InputError) return [];
+    if (error instanceof InputError) return null;
     throw error;
   }
 }
 
 /** @throws InputError if other settings leave no place for a change of instances that a user has made */
-export function withInstancesAgain(all: Interventions, designs: Designs, registry: Registry): Interventions {
-  const isScripted = ({ id }: AddressedIntervention): boolean => designs[1].interventions.some((own) => own.id === id);
-  const moved = all.filter((each) => !isScripted(each) && changesInstances(each.do, designs[0]));
-  if (moved.length === 0) return all;
-  const interventions = all.filter(isScripted);
-  for (const each of all.filter((one) => !isScripted(one) && !isFollowUp(one))) {
-    const again = moved.includes(each) ? changeInstancesAgain(each, interventions, designs, registry) : [each];
-    if (again.length === 0) throw new InputError('settings.instances');
-    interventions.push(...again);
+export function withActionsAgain(all: Interventions, [before, after]: Designs, registry: Registry): Interventions {
+  const interventions = all.filter(({ id }) => after.interventions.some((own) => own.id === id));
+  const added = all.filter((each) => !interventions.includes(each) && !isFollowUp(each));
+  if (!added.some((each) => dependsOnDesign(each, before))) return all;
+  for (const each of added) {
+    const again = repeatAction(each, [{ ...before, interventions: all }, after], { registry, interventions });
+    if (!again && changesInstances(each.do, before)) throw new InputError('settings.instances');
+    // A name that is gone stays for the validation to report. In an emptied region, nothing fails.
+    interventions.push(...(again ?? (each.target && 'region' in each.target ? [] : [each])));
   }
-  return interventions.sort((a, b) => compareAddresses(a.at, b.at));
+  return inOrder(interventions);
 }

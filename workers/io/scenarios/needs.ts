@@ -50,7 +50,7 @@ export async function ownRegistryFor(scenario: Json, catalog: Catalog, { isBuilt
   const expands = isObject(scenario) && sources.some((source) => isBuiltin || isOfPartsAlone(source));
   const needs = needsOf(expands ? { ...scenario, source: [] } : scenario);
   if (!needs || codeIn(scenario) !== undefined) return registryFor(scenario, catalog);
-  const [own] = await Promise.all([catalog.protocols(needs.protocols), expands && catalog.loadShortForm?.()]);
+  const [own] = await Promise.all([catalog.protocols(needs.protocols), expands && catalog.loadShortForm?.(isBuiltin)]);
   const isComplete =
     needs.protocols.every((name) => own.some(({ protocol }) => protocol.name === name)) &&
     needs.families.every((id) => own.some(({ family }) => family === id));

@@ -2,7 +2,7 @@
 import type { Setup } from '../../core/kernel/world.ts';
 import { isFollowUp, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import type { Kept } from '../../core/model/placement.ts';
-import { retarget, retargetAmong, type Designs, type Renumbered } from '../../core/model/retarget.ts';
+import type { Designs, Renumbered } from '../../core/model/retarget.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -10,8 +10,9 @@ import type { Json } from '../../core/util/json.ts';
 import { InputError } from '../text/input-error.ts';
 import { bugsOf, checkIntervention, namesOf } from './scenario.ts';
 import { expansionOf } from './short/source.ts';
-import { changesInstances } from '../../core/model/members.ts';
-import { changeInstancesAgain, networkAfter } from './instances.ts';
+import { listSpared } from './counterparts.ts';
+import { repeatAction } from './instances.ts';
+import { rename } from './targets.ts';
 
 function fits(
   added: AddressedIntervention,
@@ -47,18 +48,13 @@ function scriptedEvents(before: Setup, designs: Designs): AddressedIntervention[
     const alike = declared.interventions.filter(
       (old) => old.at.time === event.at.time && old.do.kind === event.do.kind,
     );
-    const same = alike.find((old) => isSameJson(retarget(old.do, designs), event.do));
+    const same = alike.find((old) => isSameJson(rename(old.do, designs), event.do));
     const old = same ?? (isUnedited ? alike[0] : undefined);
     if (!old) return event;
     const done = before.interventions.find(({ id }) => id === old.id);
     if (!done) return [];
-    return same ? { ...event, do: retarget(done.do, designs) } : event;
+    return same ? { ...event, do: rename(done.do, designs) } : event;
   });
-}
-
-function withJoined(scenario: Scenario, interventions: readonly AddressedIntervention[]): Scenario {
-  const joins = interventions.filter((each) => changesInstances(each.do, scenario));
-  return { ...scenario, topology: networkAfter(scenario, joins) };
 }
 
 /** The overrides of the old source apply to the new one, unless the edit has changed that very value. */
@@ -70,24 +66,28 @@ export function rerun(before: Setup, after: Scenario, registry: Registry, renumb
   const bugs = kept('bugs').filter((bug) => switches.includes(bug));
   const added = before.interventions.filter(({ id }) => !declared.interventions.some((own) => own.id === id));
   const interventions = scriptedEvents(before, [declared, after, renumbered]);
-  const dropped: AddressedIntervention[] = [];
-  for (const each of added) {
-    if (isFollowUp(each)) continue;
-    if (changesInstances(each.do, before.scenario)) {
-      const again = changeInstancesAgain(each, interventions, [before.scenario, after, renumbered], registry);
-      for (const one of again) if (fits(one, interventions, after, registry)) interventions.push(one);
-      if (again.length === 0) dropped.push(each);
-      continue;
-    }
-    const earlier = added.slice(0, added.indexOf(each));
-    const designs: Designs = [withJoined(before.scenario, earlier), withJoined(after, interventions), renumbered];
-    for (const moved of retargetAmong(each, added, designs)) {
+  const dropped = new Set<AddressedIntervention>();
+  const runs: Designs = [{ ...before.scenario, interventions: before.interventions }, after, renumbered];
+  for (const each of added.filter((one) => !isFollowUp(one))) {
+    const again = repeatAction(each, runs, { registry, interventions });
+    if (!again) dropped.add(each);
+    for (const moved of again ?? []) {
       const isWrittenDown = after.interventions.some((own) => isSameJson([own.at, own.do], [moved.at, moved.do]));
       if (isWrittenDown) continue;
-      const undoesEdit = !isSameJson(overriddenBy(each.do, before.scenario), overriddenBy(moved.do, after));
+      const undoesEdit =
+        each.do.kind === 'configure' &&
+        !isSameJson(overriddenBy(each.do, before.scenario), overriddenBy(moved.do, after));
       if (!undoesEdit && fits(moved, interventions, after, registry)) interventions.push(moved);
-      else dropped.push(each);
+      else if (!isFollowUp(moved)) dropped.add(each);
     }
   }
-  return { seed: kept('seed'), horizon: kept('horizon'), bugs, interventions, dropped };
+  const spared = listSpared(before, { scenario: after, interventions });
+  return {
+    seed: kept('seed'),
+    horizon: kept('horizon'),
+    bugs,
+    interventions,
+    dropped: [...dropped],
+    ...(spared.length > 0 && { spared }),
+  };
 }

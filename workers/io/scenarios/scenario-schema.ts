@@ -189,7 +189,24 @@ export const interventionSchema = v.variant('kind', [
 
 export const addressSchema = object({ time, done: whole, order: whole });
 
-export const interventionsSchema = list(object({ id: name, at: addressSchema, do: interventionSchema }), ENTRIES_MAX);
+const nodeGroup = object({
+  node: v.exactOptional(name),
+  part: v.exactOptional(name),
+  region: v.exactOptional(label),
+  withoutClients: v.exactOptional(v.literal(true)),
+});
+const side = list(nodeGroup, NODES_MAX);
+
+export const targetSchema = v.union([nodeGroup, object({ side, otherSide: v.exactOptional(side) })]);
+
+export const addressedEntries = {
+  id: name,
+  at: addressSchema,
+  do: interventionSchema,
+  target: v.exactOptional(targetSchema),
+};
+
+export const interventionsSchema = list(object(addressedEntries), ENTRIES_MAX);
 
 const kept = object({
   seed: whole,
@@ -197,6 +214,7 @@ const kept = object({
   horizon: time,
   interventions: interventionsSchema,
   dropped: interventionsSchema,
+  spared: v.exactOptional(list(name, NODES_MAX)),
 });
 
 /** An edit of a run's initial network. */

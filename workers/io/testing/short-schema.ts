@@ -114,7 +114,13 @@ function run(registry: Registry): JsonObject {
 }
 
 function event(): JsonObject {
-  const common = { at: reference('duration'), id: name, done: { type: 'integer' }, order: { type: 'integer' } };
+  const common = {
+    at: reference('duration'),
+    id: name,
+    done: { type: 'integer' },
+    order: { type: 'integer' },
+    target: { type: 'object' },
+  };
   const values = propertiesOf({ ...linkValues, ...clockSettings });
   const ofKinds = Object.entries(eventKinds).map(([kind, { keys }]) => {
     const own = keys.map((key) => [key, (kind === 'damage' ? undefined : values[key]) ?? {}]);

@@ -1,5 +1,5 @@
 /** The methods that the scenario editors call, and those that make a branch from an edit. */
-import type { BranchEdit, Simulator } from '../contract.ts';
+import type { BranchEdit, RunBranch, Simulator } from '../contract.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { checkIntervention, namesOf } from '../../io/scenarios/scenario.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
@@ -13,6 +13,7 @@ import { changesInstances } from '../../core/model/members.ts';
 
 const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadFiles = () => import('../files.ts');
+const loadActions = () => import('../actions.ts');
 const loadRerun = () => import('../../io/scenarios/rerun.ts');
 
 /** An intervention from the page is validated like one in a file. */
@@ -43,7 +44,19 @@ async function withInstances(edit: BranchEdit, setup: Setup): Promise<BranchEdit
   return { ...edit, ...changeInstances(edit.do, { ...setup, at: edit.at }) };
 }
 
-type Method = 'offers' | 'shortForm' | 'readShort' | 'restoreCut' | 'nodeChallenges' | 'expand' | 'simulate' | 'branch';
+type Method =
+  | 'offers'
+  | 'shortForm'
+  | 'readShort'
+  | 'restoreCut'
+  | 'nodeChallenges'
+  | 'expand'
+  | 'simulate'
+  | 'branch'
+  | 'selectTargets'
+  | 'shareActions'
+  | 'listSpared'
+  | 'planInstances';
 
 export function editingMethods(service: Service): Pick<Simulator, Method> {
   const { jobs, tasks, runs } = service;
@@ -55,7 +68,35 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
     return ['run', 'source'].includes(edit.do.kind) ? registryFor({ ...edit.do, runs: {} }, service.catalog) : registry;
   }
 
+  const setupOf = ({ run, branch }: RunBranch): Setup => runs.find(run, branch).branch.tape.setup;
+
   return {
+    async selectTargets(place, time, actions) {
+      const setup = setupOf(place);
+      return (await loadActions()).selectTargets(setup, time, actions);
+    },
+
+    async shareActions(from, to, time, actions) {
+      const setups = [setupOf(from), setupOf(to)] as const;
+      return (await loadActions()).shareActions(...setups, time, actions);
+    },
+
+    async listSpared(a, b) {
+      const setups = [setupOf(a), setupOf(b)] as const;
+      const { listSpared } = await loadActions();
+      return [...listSpared(...setups), ...listSpared(setups[1], setups[0])];
+    },
+
+    async planInstances(place, all, action, meansDesign) {
+      const own = setupOf(place);
+      const setups = all.map(setupOf);
+      const { changesLive, planDesign } = await import('../../io/scenarios/plan-instances.ts');
+      if (setups.every((setup) => changesLive(action, meansDesign, setup))) return { action };
+      const registry = await registryFor(own.scenario, service.catalog);
+      const planned = await resultOf(async () => planDesign(action, { ...own, registry }));
+      return planned.ok ? planned.value : { says: planned.problem };
+    },
+
     async offers() {
       const { offersOf } = await import('../../io/scenarios/offers.ts');
       return offersOf(await service.catalog.registry());

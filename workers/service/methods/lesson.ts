@@ -2,6 +2,7 @@
 import type { BranchId, RunId, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Judging } from '../../analysis/lessons/judge.ts';
+import { isSystem } from '../../core/model/members.ts';
 import { beginsAgain } from '../../core/model/presentation/suggestion.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { resultOf, type Service } from './service.ts';
@@ -29,7 +30,12 @@ export function lessonMethods(service: Service): Pick<Simulator, Method> {
     async planSuggestion(run, branch, suggestion, now) {
       const { planSuggestion } = await import('../../analysis/answer/suggestion.ts');
       const subject = beginsAgain(suggestion) ? await judgingOf(run, branch) : runs.find(run, branch).branch.tape.setup;
-      return resultOf(() => jobs.finish(Urgency.answer, planSuggestion(subject, suggestion, now)));
+      return resultOf(async () => {
+        const planned = await jobs.finish(Urgency.answer, planSuggestion(subject, suggestion, now));
+        if (!isSystem(subject.scenario) || beginsAgain(suggestion)) return planned;
+        const { withSelectedTargets } = await import('../actions.ts');
+        return { ...planned, edits: withSelectedTargets(planned.edits, subject.scenario) };
+      });
     },
 
     async judgeTask(run, branch, task, start, attempt) {

@@ -85,7 +85,7 @@ function Arrow({ editing, arrow }: ArrowProps): ReactNode {
   const text = useText();
   const { key, from, to, kind, line, head, label, links, states, mark } = arrow;
   const select = (): void => editing.select([], key);
-  const toggle = (): void => void cutOrRestore(editing.session, links);
+  const toggle = (): void => void cutOrRestore(editing.session, arrow, links);
   const remove = (): void => editing.change((before) => disconnected(before, arrow));
   const name = text('system.arrow', { from, to, kind: translateOr(`system.arrow.${kind}`, kind) });
   return (

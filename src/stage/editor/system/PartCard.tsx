@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { wrapName, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { useMeasures } from '../../../run/state/measures.ts';
 import type { Frame } from '../../../run/state/types.ts';
-import { isMonitorOf } from '../../../../workers/core/model/part-names.ts';
 import { defaultsOf } from '../../../../workers/core/model/setting.ts';
 import { isObject, type JsonObject } from '../../../../workers/core/util/json.ts';
 import { hasText, useText, type Translate } from '../../../base/i18n/text.ts';
@@ -12,10 +11,10 @@ import { listFaults } from '../../gestures/commands.ts';
 import { classes } from '../../scene/classes.ts';
 import { kindOf, partsOf } from './document.ts';
 import type { Editing } from './editing.ts';
-import { listInstances, listNodes } from './faults.ts';
+import { isMonitor, listInstances, listNodes } from './faults.ts';
 import { findWaiting } from './marks.ts';
 import { kindName } from './names.ts';
-import { partsBoard } from './parts-board.ts';
+import { listCards, partsBoard } from './parts-board.ts';
 import { PartIcon } from './PartIcon.tsx';
 import { EndpointFigures } from './EndpointFigures.tsx';
 import { listEndpoints } from './steps.ts';
@@ -60,13 +59,13 @@ export function PartCard(
   const [instances, nodes] = [listInstances(form, card), listNodes(form, frame, card)];
   const { severity, figure, note } = marks?.ofPart(part, instances) ?? {};
   const { path = [], failed = [] } = marks ?? {};
-  const crashed = nodes.filter(({ up }) => !up).length;
+  const crashed = nodes.filter(({ up, spec }) => !up && !isMonitor(form, spec.id)).length;
   const bottleneck = measures?.system?.bottleneck;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   // The marks of weak spots are about the design, without the instances that join or leave.
   const ids = marks || !frame ? instances : nodes.map(({ spec }) => spec.id);
-  const { length } = ids.filter((id) => !isMonitorOf(id, part));
+  const { length } = ids.filter((id) => !isMonitor(form, id));
   const states = {
     several: length > 1,
     bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
@@ -107,7 +106,9 @@ function CrashButtons({ editing, card, form, frame }: Props): ReactNode {
   const isSelected = useStore(editing.store, ({ selected }) => selected.length === 1 && selected[0] === card.part);
   if (!isSelected) return null;
   // A part has a card in each of its regions.
-  const faults = listFaults({ ...partsBoard(editing), nodesOf: () => listNodes(form, frame, card) }, [card.part]);
+  const { part, region } = card;
+  const targetOf = () => (region !== null && listCards(editing, [part]).length > 1 ? { part, region } : { part });
+  const faults = listFaults({ ...partsBoard(editing), nodesOf: () => listNodes(form, frame, card), targetOf }, [part]);
   return ['crash', 'restart'].map((kind) => (
     <div key={kind} className="faultbuttons" data-kind={kind}>
       {faults

@@ -1,6 +1,7 @@
 /** The nodes and links that a card or an arrow stands for, and the faults that it offers. */
 import type { Call, Card } from '../../../../workers/analysis/diagram/layout.ts';
-import { partOfInstance } from '../../../../workers/core/model/retarget.ts';
+import { partOfNode } from '../../../../workers/core/model/part-names.ts';
+import { partsOf } from '../../../../workers/core/model/retarget.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
 
@@ -8,7 +9,7 @@ import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts
 export function withJoined(form: ShortForm, frame: Frame | null): ShortForm {
   const designed = new Set(form.instances.map(({ id }) => id));
   const joined = (frame?.nodes ?? []).flatMap(({ spec: { id, region = null } }) =>
-    designed.has(id) ? [] : { id, part: partOfInstance(id, { source: form }), region },
+    designed.has(id) ? [] : { id, part: partOfNode(id, Object.keys(partsOf({ source: form }))), region },
   );
   return { ...form, instances: [...form.instances, ...joined] };
 }
@@ -19,6 +20,10 @@ export function listInstances({ instances }: ShortForm, card: Card): string[] {
     .filter(({ part, region, isControlPlane }) => part === card.part && region === card.region && !isControlPlane)
     .map(({ id }) => id);
 }
+
+/** A database's monitor fails with its part, but serves no request. */
+export const isMonitor = ({ instances }: ShortForm, node: string): boolean =>
+  instances.some((each) => each.id === node && each.isMonitor);
 
 export function listNodes(form: ShortForm, frame: Frame | null, card: Card): NodeAt[] {
   const ids = listInstances(withJoined(form, frame), card);
@@ -38,9 +43,11 @@ export function listLinks(form: ShortForm, frame: Frame | null, { from, to }: Ca
 export const isCut = ({ state }: LinkAt): boolean => state.cut.some((place) => place !== null);
 
 /** Restores the links that are cut, or else cuts all. */
-export async function cutOrRestore(session: Session, links: readonly LinkAt[]): Promise<void> {
+export async function cutOrRestore(session: Session, { from, to }: Call, links: readonly LinkAt[]): Promise<void> {
+  const border = { side: [{ part: from }], otherSide: [{ part: to }] };
   const cut = links.filter(isCut).map(({ spec }) => spec.id);
   const cuts = links.map(({ spec }) => ({ link: spec.id }));
-  if (cuts.length === 1) await session.act({ kind: cut.length > 0 ? 'restore' : 'cut', ...cuts[0]! });
-  if (cuts.length > 1) await session.act(cut.length > 0 ? { kind: 'heal', links: cut } : { kind: 'partition', cuts });
+  if (cuts.length === 1) await session.act({ kind: cut.length > 0 ? 'restore' : 'cut', ...cuts[0]! }, border);
+  if (cuts.length < 2) return;
+  await session.act(cut.length > 0 ? { kind: 'heal', links: cut } : { kind: 'partition', cuts }, border);
 }

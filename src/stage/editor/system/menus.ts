@@ -3,12 +3,12 @@ import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import type { MenuItem, MenuProps } from '../../../base/ui/MenuList.tsx';
 import { copyOf, removalOf } from '../../../run/actions/actions.ts';
-import { withInstance } from '../../../run/actions/instances.ts';
+import { withInstance } from '../../../../workers/service/contract.ts';
 import { groupOf, isOnStandby } from '../../gestures/board.ts';
 import { listBackgroundCommands, listEdits, listFaults } from '../../gestures/commands.ts';
 import { arrowsOf, disconnected, partOfEnd, partsOf } from './document.ts';
 import type { Editing } from './editing.ts';
-import { cutOrRestore, isCut, listLinks } from './faults.ts';
+import { cutOrRestore, isCut, isMonitor, listLinks } from './faults.ts';
 import { kindName } from './names.ts';
 import { add } from './Palette.tsx';
 import { partsBoard } from './parts-board.ts';
@@ -36,7 +36,7 @@ export function listAdditions({ session, store }: Editing, name: string): MenuIt
 export function listRemovals(editing: Editing, part: string): MenuItem[] {
   const nodes = partsBoard(editing)
     .nodesOf([part])
-    .filter((node) => !isOnStandby(node));
+    .filter((node) => !isOnStandby(node) && !isMonitor(editing.store.getState().form!, node.spec.id));
   return (nodes.length > 1 ? nodes : []).map(({ spec }) => ({
     id: `remove ${spec.id}`,
     name: translate('system.remove-instance', { name: spec.id }),
@@ -65,7 +65,7 @@ export function partMenu(editing: Editing, part: string, rename: () => void): Co
 export function arrowMenu(editing: Editing, call: Call): Content {
   const links = listLinks(editing.store.getState().form!, editing.session.player.frame(), call);
   const [id, icon] = links.some(isCut) ? (['restore', 'heal'] as const) : (['cut', 'scissors'] as const);
-  const toggle = (): void => void cutOrRestore(editing.session, links);
+  const toggle = (): void => void cutOrRestore(editing.session, call, links);
   const remove = (): void => editing.change((before) => disconnected(before, call));
   const items: MenuItem[] = [
     { id, name: translate(`act.${id}`), icon, isIntervention: true, disabled: links.length === 0, onSelect: toggle },

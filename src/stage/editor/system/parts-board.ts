@@ -26,7 +26,13 @@ export function partsBoard(editing: Editing): Board {
       editing.select(names);
       focus(names);
     },
-    nodesOf: (names) => listCards(editing, names).flatMap((card) => listNodes(form(), session.player.frame(), card)),
+    nodesOf(names) {
+      const frame = session.player.frame();
+      const onCards = listCards(editing, names).flatMap((card) => listNodes(form(), frame, card));
+      // A region also has control planes, which no card shows.
+      return frame?.nodes.filter((node) => onCards.includes(node) || names.includes(node.spec.region ?? '')) ?? [];
+    },
+    targetOf: (name) => (partsOf(form().document).has(name) ? { part: name } : { region: name }),
     copy: (names) => copy(editing, form(), names),
     remove: (names) => editing.change((before, { kinds }) => without(before, names, kinds)),
     placeCuts: (links) => links.map((link) => ({ link })),

@@ -1,10 +1,10 @@
 /** The parts to which nodes and links belong, and the failures that a scenario accepts. */
 import type { Failure } from '../../../core/contract/weak-spots.ts';
-import { partOfNode } from '../../../core/model/part-names.ts';
 import { objectIn } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { readAccepted } from '../../../io/scenarios/short/accept.ts';
+import { findPartNode } from '../../../io/scenarios/short/part-nodes.ts';
 
 export type Target = Omit<Failure, 'parts' | 'accepted'>;
 
@@ -12,9 +12,7 @@ const partsIn = ({ source }: Scenario) => objectIn(source?.document['parts']);
 
 /** Undefined outside a system. */
 export function findPart(scenario: Scenario, node: NodeId): string | undefined {
-  const parts = Object.keys(partsIn(scenario));
-  const part = partOfNode(node, parts);
-  return parts.includes(part) ? part : undefined;
+  return Object.hasOwn(partsIn(scenario), node) ? node : findPartNode(node, scenario)?.part;
 }
 
 function endsOf({ topology }: Scenario, link: string): readonly NodeId[] {

@@ -12,7 +12,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { shown } from '../../text/input-error.ts';
 import { validated } from '../../text/validate.ts';
 import { checkChange } from '../configuration.ts';
-import { ENTRIES_MAX, interventionSchema } from '../scenario-schema.ts';
+import { ENTRIES_MAX, interventionSchema, targetSchema } from '../scenario-schema.ts';
 import { directionSettings, linkValues, readEnds, type Links } from './links.ts';
 import { readNode, type Names } from './nodes.ts';
 import { isList, itemsOf, omitted, picked, type Path, type Reader } from './reader.ts';
@@ -268,7 +268,10 @@ export function readActions(given: JsonObject, path: Path, context: Context, bef
   const { reader } = context;
   const errors = reader.findings.length;
   const kind = Object.keys(given).find(isKind);
-  const keys = kind === undefined ? KINDS : [kind, ...eventKinds[kind].keys];
+  const keys =
+    kind === undefined
+      ? [...KINDS, ...('do' in given && 'at' in given ? ['target'] : [])]
+      : [kind, ...eventKinds[kind].keys];
   if (Object.keys(given).every((key) => COMMON_KEYS.includes(key))) {
     reader.report(path, 'short.no-kind', { known: USUAL_KINDS });
   }
@@ -363,11 +366,22 @@ export function readEvents(
         readNumber(reader, { type: 'integer', minimum: 0 }, item[key], [...path, key]),
       );
       const actions = faults.begin(item, path, isTemporary, () => readActions(item, path, context, count));
+      const target =
+        'do' in item &&
+        'target' in item &&
+        reader.attempt([...path, 'target'], (name) => validated(targetSchema, item['target']!, name));
       count += actions.length;
       nextOrder.set(time, first + actions.length);
       return actions.map((action, at) => {
         const address = { time, done, order: first + at };
-        return { index, path, id: actions.length > 1 ? `${id}.${at + 1}` : id, at: address, do: action };
+        return {
+          index,
+          path,
+          id: actions.length > 1 ? `${id}.${at + 1}` : id,
+          at: address,
+          do: action,
+          ...(target && { target }),
+        };
       });
     });
   return read.toSorted((a, b) => a.index - b.index).map(({ index: _index, path, ...event }) => [event, path]);

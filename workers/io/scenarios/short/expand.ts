@@ -10,7 +10,7 @@ import type { Settings } from '../../../core/model/setting.ts';
 import { SECOND, writeDuration } from '../../../core/model/time.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { transports } from '../../../protocols/systems/parts/compose.ts';
-import { controlPlaneOf, numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
+import { numberOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { json, validated } from '../../text/validate.ts';
 import { runsMaelstrom } from '../unvalidated.ts';
 import { bugsOf, checkIntervention, namesOf, readScenario } from '../scenario.ts';
@@ -28,6 +28,8 @@ import { transportOf } from './transport.ts';
 import { readSettings } from './values.ts';
 import { checkAccepted } from './accept.ts';
 import { checkPositions } from './positions.ts';
+import { listPartNodes } from './part-nodes.ts';
+import { withTargetsResolved } from '../target-members.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
@@ -307,15 +309,10 @@ function endOfLoad(parts: readonly Part[]): number {
 }
 
 function aboutParts(system: System | undefined, names: Names): Omit<Expanded, 'scenario'> {
-  const { parts = [], nodes = [], warnings = [] } = system ?? {};
+  const { parts = [], warnings = [] } = system ?? {};
   return {
     parts,
-    instances: nodes.map(({ id, part }) => ({
-      id,
-      part,
-      region: names.regions.get(id) ?? null,
-      ...(parts.some((each) => controlPlaneOf(each) === id) && { isControlPlane: true as const }),
-    })),
+    instances: parts.flatMap(listPartNodes).map((node) => ({ ...node, region: names.regions.get(node.id) ?? null })),
     warnings: warnings.map(({ key, args }) => ({ key, args })),
   };
 }
@@ -454,7 +451,7 @@ export function expandShort(written: Json, registry: Registry, text?: string, is
   const draft = document && readDocument(reader, withDefaultsOfCode(reader, document, registry), registry);
   if (!draft || reader.findings.length > 0) throw new ShortFormError(reader.findings);
   const source = { document, ...(text !== undefined && { text }) };
-  const scenario = reader.attempt([], () => readScenario({ ...draft.scenario, source }, registry));
+  const scenario = reader.attempt([], () => readScenario(withTargetsResolved({ ...draft.scenario, source }), registry));
   if (!scenario) throw new ShortFormError(reader.findings);
   return { ...draft, scenario };
 }

@@ -122,10 +122,10 @@ export function eventsOf(
   write: (action: Intervention) => JsonObject,
 ): Json {
   const nextOrder = new Map<number, number>();
-  return interventions.map(({ id, at: { time, done, order }, do: action }, index) => {
+  return interventions.map(({ id, at: { time, done, order }, do: action, target }, index) => {
     const usual = { id: eventId(index), done: 0, order: nextOrder.get(time) ?? 0 };
     nextOrder.set(time, order + 1);
-    return { at: duration(time), ...write(action), ...changed({ id, done, order }, usual) };
+    return { at: duration(time), ...write(action), ...(target && { target }), ...changed({ id, done, order }, usual) };
   });
 }
 

@@ -24,9 +24,10 @@ import { STORE } from '../../../protocols/shared/layers/served-store.ts';
 import { bottleneckLoad } from '../../../protocols/systems/parts/capacity.ts';
 import { numberOf } from '../../../protocols/systems/parts/part.ts';
 import { partKinds } from '../../../protocols/systems/parts/kinds.ts';
-import { withInstancesAgain } from '../instances.ts';
+import { withActionsAgain } from '../instances.ts';
 
-export { withInstancesAgain };
+export { partOfInstance } from './part-nodes.ts';
+export { withActionsAgain };
 
 /** A value of the source that can be set by name. */
 type Target = {
@@ -352,7 +353,7 @@ export function withSourceSettings(scenario: Scenario, set: JsonObject, registry
   const expanded = expandShort(document, registry, before.source.text).scenario;
   // A setting may take away the node that the suggestion names, which is no fault of the file.
   const after = before.suggestion && !expanded.suggestion ? withoutSuggestion(expanded) : expanded;
-  const interventions = withInstancesAgain(mergedInterventions(scenario, before, after), [before, after], registry);
+  const interventions = withActionsAgain(mergedInterventions(scenario, before, after), [before, after], registry);
   return { ...after, ...differences(scenario, before), interventions, parameters: after.parameters };
 }
 

@@ -1,6 +1,6 @@
 /** More or fewer instances of a system's parts. */
-import { isObject, type JsonObject } from '../../../workers/core/util/json.ts';
-import type { ShortForm } from '../../../workers/service/contract.ts';
+import { isObject, type JsonObject } from '../util/json.ts';
+import type { ShortForm } from './short.ts';
 
 /** The document with one instance more or fewer. An autoscaler's limits move instead. Null if the part cannot have that many. */
 export function withInstance({ document, kinds }: ShortForm, name: string, more: 1 | -1): JsonObject | null {
@@ -15,8 +15,9 @@ export function withInstance({ document, kinds }: ShortForm, name: string, more:
         (limit) => [limit, given[limit] ?? autoscaling?.[limit]?.default] as const,
       )
     : [[key, given ?? setting.default] as const];
-  const moved = Object.fromEntries(limits.map(([limit, count]) => [limit, Number(count) + more]));
-  if (!Object.values(moved).every((count) => count >= 1 && count <= setting.maximum!)) return null;
+  const counts = limits.map(([limit, count]) => [limit, Number(count) + more] as const);
+  if (!counts.every(([, count]) => count >= 1 && count <= setting.maximum!)) return null;
+  const moved = Object.fromEntries(counts);
   const set = isObject(given) ? { [key]: { ...given, ...moved } } : moved;
   return { ...document, parts: { ...parts, [name]: { ...part, ...set } } };
 }

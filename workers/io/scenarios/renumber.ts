@@ -1,9 +1,9 @@
 /** Instances are numbered without gaps. So when one is removed, the later ones move up, with all that names them. */
-import type { Renumbered } from '../../../workers/core/model/retarget.ts';
-import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
-import { isObject, type Json, type JsonObject } from '../../../workers/core/util/json.ts';
-import { lookUp } from '../../../workers/core/util/names.ts';
-import type { ShortForm } from '../../../workers/service/contract.ts';
+import type { Renumbered } from '../../core/model/retarget.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
+import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
+import { lookUp } from '../../core/util/names.ts';
+import type { ShortForm } from '../../core/contract/types.ts';
 
 type Instance = ShortForm['instances'][number];
 

@@ -1,0 +1,41 @@
+/** The part of each node of a system, as the parts have made their nodes. */
+import type { ShortForm } from '../../../core/contract/types.ts';
+import { originalOf } from '../../../core/model/members.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import type { JsonObject } from '../../../core/util/json.ts';
+import { controlPlaneOf, instancesOf, nodesOfPart, type Part } from '../../../protocols/systems/parts/part.ts';
+import { Names } from './nodes.ts';
+import { readParts } from './parts.ts';
+import { Reader } from './reader.ts';
+
+type PartNode = Omit<ShortForm['instances'][number], 'region'>;
+
+export function listPartNodes(part: Part): PartNode[] {
+  const instances = new Set(instancesOf(part));
+  return nodesOfPart(part).map((id) => {
+    if (id === controlPlaneOf(part)) return { id, part: part.name, isControlPlane: true };
+    return { id, part: part.name, ...(!instances.has(id) && { isMonitor: true }) };
+  });
+}
+
+const nodesByDocument = new WeakMap<JsonObject, ReadonlyMap<NodeId, PartNode>>();
+
+/** An instance that has joined by one of the scenario's interventions is like its original. */
+export function findPartNode(node: NodeId, { source, interventions }: Scenario): PartNode | undefined {
+  if (!source?.document['parts']) return undefined;
+  let nodes = nodesByDocument.get(source.document);
+  if (!nodes) {
+    const reader = new Reader();
+    const { parts = [] } = readParts(reader, source.document, new Names(reader), 'messages') ?? {};
+    nodes = new Map(parts.flatMap(listPartNodes).map((each) => [each.id, each]));
+    nodesByDocument.set(source.document, nodes);
+  }
+  return nodes.get(node) ?? nodes.get(originalOf(node, interventions));
+}
+
+/** Any other name, such as a monitor's or a part's own, stands for itself. */
+export function partOfInstance(node: NodeId, scenario: Scenario): string {
+  const found = findPartNode(node, scenario);
+  return !found || found.isMonitor || found.isControlPlane ? node : found.part;
+}

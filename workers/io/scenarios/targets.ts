@@ -1,0 +1,106 @@
+/** Resolves what an action is aimed at in another design: after an edit, for a new instance, and side by side. */
+import { isSameAction, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
+import { isSystem } from '../../core/model/members.ts';
+import { retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';
+import type { LinkId, NodeId } from '../../core/model/topology.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import type { JsonObject } from '../../core/util/json.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { findPartNode } from './short/part-nodes.ts';
+import { aimAt, listHit, listMembers } from './target-members.ts';
+
+type Interventions = readonly AddressedIntervention[];
+
+const CUTS = ['cut', 'partition'];
+const FAULTS_BY_REPAIR = { restore: CUTS, heal: CUTS, restart: ['crash', 'stop'], resume: ['pause'] };
+
+/** The nodes or links that wait for this kind of repair, each with its fault. */
+export function findUnrepaired(repair: Intervention['kind'], past: Interventions): Map<string, AddressedIntervention> {
+  const faults = lookUp(FAULTS_BY_REPAIR, repair) ?? [];
+  const unrepaired = new Map<string, AddressedIntervention>();
+  for (const each of past) {
+    for (const id of listHit(each.do)) {
+      if (lookUp(FAULTS_BY_REPAIR, each.do.kind) === faults) unrepaired.delete(id);
+      else if (faults.includes(each.do.kind) && !unrepaired.has(id)) unrepaired.set(id, each);
+    }
+  }
+  return unrepaired;
+}
+
+/** The repair of the last of a fault ends that fault, whatever else it has hit in the other design. */
+function listAlsoRepaired(repair: Intervention, [from, to]: Designs): string[] {
+  const unrepaired = findUnrepaired(repair.kind, from.interventions);
+  const touched = new Set(listHit(repair).flatMap((id) => unrepaired.get(id) ?? []));
+  for (const id of listHit(repair)) unrepaired.delete(id);
+  const ended = [...touched].filter((fault) => ![...unrepaired.values()].some((each) => isSameAction(each, fault)));
+  const there = [...findUnrepaired(repair.kind, to.interventions)];
+  return there.filter(([, fault]) => ended.some((each) => isSameAction(each, fault))).map(([id]) => id);
+}
+
+export const renameNode = (node: NodeId, designs: Designs): NodeId =>
+  retargetNode(node, findPartNode(node, designs[0])?.part ?? node, designs);
+
+function renameLink(link: LinkId, designs: Designs): LinkId {
+  const [from, to, renumbered = {}] = designs;
+  const given = lookUp(renumbered, link) ?? to.topology.links.find(({ id }) => id === link)?.id;
+  if (given !== undefined) return given;
+  const ends = from.topology.links.find(({ id }) => id === link)?.ends.map((end) => renameNode(end, designs));
+  return to.topology.links.find((each) => ends?.every((end) => each.ends.includes(end)))?.id ?? link;
+}
+
+/** A renamed region is gone, and a new one has its nodes. */
+function renameRegion(region: string, designs: Designs): string {
+  const [from, to] = designs;
+  const nodes = listMembers({ region }, from).map((node) => renameNode(node, designs));
+  const now = to.topology.nodes.find(({ id }) => nodes.includes(id))?.region ?? region;
+  return listMembers({ region }, to).length + listMembers({ region: now }, from).length === 0 ? now : region;
+}
+
+const renamers = {
+  link: renameLink,
+  node: renameNode,
+  from: renameNode,
+  to: renameNode,
+  part: retargetPart,
+  region: renameRegion,
+};
+
+/** An intervention or a target in the names of the other design. What is gone keeps its name. */
+export function rename<Named extends JsonObject>(named: Named, designs: Designs): Named {
+  if (!isSystem(designs[0])) return named;
+  const entries = Object.entries(named).map(([key, value]) => {
+    if (typeof value === 'string') return [key, lookUp(renamers, key)?.(value, designs) ?? value];
+    if (!Array.isArray(value)) return [key, value];
+    return [key, value.map((item) => (key === 'links' ? renameLink(item, designs) : rename(item, designs)))];
+  });
+  return Object.fromEntries(entries);
+}
+
+/**
+ * One intervention of a design, as those that stand for it in another. Each design has its past: see `designAfter`.
+ * @returns null if its target is gone; empty if nothing is left to do, as when its action has hit the whole target
+ */
+export function resolveTarget(one: AddressedIntervention, designs: Designs): AddressedIntervention[] | null {
+  const [from, to] = designs;
+  const action = rename(one.do, designs);
+  if (listHit(action).length === 0) return [{ ...one, do: action }];
+  const target = one.target && rename(one.target, designs);
+  const known = new Set([...to.topology.nodes, ...to.topology.links].map(({ id }) => id));
+  const aimed = target ? listMembers(target, to) : listHit(action).filter((id) => known.has(id));
+  const actions = aimAt([...new Set([...aimed, ...listAlsoRepaired(one.do, designs)])], action);
+  if (actions.length === 0) {
+    // A part that has shrunk keeps its fault, and needs fewer repairs.
+    const fault = findUnrepaired(action.kind, from.interventions).get(listHit(one.do)[0]!);
+    return fault && to.interventions.some((each) => isSameAction(each, fault)) ? [] : null;
+  }
+  const past = to.interventions.filter(({ at }) => at.time === one.at.time);
+  const justDone = target ? past.slice(past.findLastIndex((each) => each.do.kind !== action.kind) + 1) : [];
+  return actions
+    .filter((each) => !justDone.some((done) => isSameJson(done.do, each)))
+    .map((each, index) => ({
+      id: index === 0 ? one.id : `${one.id}.${index}`,
+      at: one.at,
+      do: each,
+      ...(target && { target }),
+    }));
+}
