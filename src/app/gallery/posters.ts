@@ -18,8 +18,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { appearanceOf, kindsIn, loadAppearances } from '../../base/protocols/appearance.ts';
 import type { RecentRun } from '../../run/persistence/types.ts';
-import { openedBranches } from '../../run/session/restart.ts';
-import { factsOfBranch } from '../../run/state/branches.ts';
+import { factsOfBranch, openedBranches } from '../../run/state/branches.ts';
 
 /** The number of candidate moments that are compared. */
 const MOMENTS = 5;

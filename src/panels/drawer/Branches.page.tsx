@@ -9,7 +9,8 @@ import { translate, useText } from '../../base/i18n/text.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
-import { listedBranches, withoutPreviews } from '../../run/state/branches.ts';
+import { listedBranches } from './listed-branches.ts';
+import { withoutPreviews } from '../../run/state/branches.ts';
 import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 const BranchDifference = lazyComponent(

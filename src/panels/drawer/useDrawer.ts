@@ -7,7 +7,8 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
 import { firstPage, type DrawerPageEntry } from '../shared/drawer-pages.ts';
 import { useOfferedPages } from './pages.ts';
-import { listedBranches, withoutPreviews } from '../../run/state/branches.ts';
+import { listedBranches } from './listed-branches.ts';
+import { withoutPreviews } from '../../run/state/branches.ts';
 
 type DrawerState = {
   readonly tabs: readonly Tab<DrawerPageId>[];

@@ -1,11 +1,10 @@
 import type { Recorded, RunInfo } from '../../../workers/service/contract.ts';
-import { factsOfBranch } from '../state/branches.ts';
+import { factsOfBranch, openedBranches } from '../state/branches.ts';
 import { currentDraft } from '../state/drafts.ts';
 import { hiddenAmong } from '../state/layers.ts';
 import { lessonOf } from '../state/lesson.ts';
 import type { Source } from '../state/source.ts';
 import type { SessionState } from '../state/types.ts';
-import { openedBranches } from './restart.ts';
 import type { SessionOptions } from './session.ts';
 
 function recordedIn(source: Source, { recorded }: RunInfo): Recorded | undefined {

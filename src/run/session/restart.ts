@@ -1,17 +1,7 @@
 /** Opens a run again in a new worker, after its worker has died. */
-import type { BranchInfo, RunInfo } from '../../../workers/service/contract.ts';
-import { factsOfBranch, findBranch } from '../state/branches.ts';
+import { factsOfBranch, findBranch, openedBranches } from '../state/branches.ts';
 import { openRun } from '../state/source.ts';
 import type { OpenSession } from './session.ts';
-
-/**
- * The branches of a newly opened run. The run's scenario is copied into branch 0, so that the original is still
- * available after later branches have edited it.
- */
-export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
-  const [first, ...others] = branches;
-  return first ? [{ ...first, facts }, ...others] : [];
-}
 
 /** Restarts the worker, reopens the run, and recreates its branches in order, so that they keep their numbers. */
 export async function reopenRun({ client, simulator, source, store, player }: OpenSession): Promise<void> {

@@ -22,7 +22,6 @@ import { planAction, timeOfFault } from './drawn-network.ts';
 import { RunHistory } from './history.ts';
 import { initialState } from './initial-state.ts';
 import { watchedNode } from './watched-node.ts';
-import { reopenRun } from './restart.ts';
 import { placeOf, sourceBranch } from '../state/branches.ts';
 import { turnMove } from '../state/moves.ts';
 import { IndexWatch } from '../state/index-watch.ts';
@@ -290,7 +289,8 @@ export class OpenSession implements Session {
 
   /** Reopens this run in the current worker. */
   async startAgain(): Promise<void> {
-    await this.survive(this.player.playback.during(reopenRun(this).then(() => this.index.poll())));
+    const reopening = importWithRetry(() => import('./restart.ts')).then(({ reopenRun }) => reopenRun(this));
+    await this.survive(this.player.playback.during(reopening.then(() => this.index.poll())));
   }
 
   close(): void {

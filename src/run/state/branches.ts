@@ -1,7 +1,14 @@
 /**
  * Helpers for a run's tree of branches: where in the event order a user's action goes, and which branch it forks from.
  */
-import type { BranchId, BranchInfo, EventChunk, RunBranch, RunFacts } from '../../../workers/service/contract.ts';
+import type {
+  BranchId,
+  BranchInfo,
+  EventChunk,
+  RunBranch,
+  RunFacts,
+  RunInfo,
+} from '../../../workers/service/contract.ts';
 import {
   compareAddresses,
   isFollowUp,
@@ -92,17 +99,12 @@ export function sourceBranch(branches: readonly BranchInfo[], branch: BranchId):
 }
 
 /**
- * The branches to list for the user. Each edit of the initial network also creates a branch, so that it can be undone,
- * but such a branch is listed only if it is the current one or the user has intervened in it.
+ * The branches of a newly opened run. The run's scenario is copied into branch 0, so that the original is still
+ * available after later branches have edited it.
  */
-export function listedBranches(branches: readonly BranchInfo[], current: BranchId): readonly BranchInfo[] {
-  const isDraft = ({ edit }: BranchInfo): boolean => edit === null || edit.kind === 'draw';
-  const actedIn = new Set(branches.flatMap((info) => (isDraft(info) ? [] : [info.branch, info.parent])));
-  const isListed = ({ branch }: BranchInfo): boolean => branch === current || actedIn.has(branch);
-  return branches.filter(isListed).map((info) => ({
-    ...info,
-    parent: branchWithAncestors(branches, info.branch).slice(1).find(isListed)?.branch ?? null,
-  }));
+export function openedBranches({ run: _run, branches, recorded: _recorded, ...facts }: RunInfo): BranchInfo[] {
+  const [first, ...others] = branches;
+  return first ? [{ ...first, facts }, ...others] : [];
 }
 
 /**

@@ -2,7 +2,6 @@
  * The page's client for the simulator worker. A call to a dead worker would hang for ever, so all pending calls are
  * rejected when the worker dies.
  */
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { proxy, releaseProxy, transfer, wrap, type Remote } from 'comlink';
 import {
   CONTRACT_VERSION,
@@ -310,7 +309,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       steps: ofRun('steps'),
       packets: ofRun('packets'),
       packet: ofRun('packet'),
-      simulate: (run) => askOf<Result<Scenario>>(run, (remote) => remote.simulate(run)),
+      simulate: ofRun('simulate'),
       capture: ofRun('capture'),
       digest: ofRun('digest'),
       findings: ofRun('findings'),
