@@ -10,12 +10,13 @@ import { numberOf, renumber, renumberDocument } from './renumber.ts';
 import { expandShort, shortFormOf } from './short/describe.ts';
 import { partOfInstance } from './short/part-nodes.ts';
 
-export function changesLive(action: Intervention, meansDesign: boolean, setup: Setup): boolean {
-  const { scenario, interventions, registry } = setup;
+/** @param all the side-by-side runs, of which only `own` need have the action's instances */
+export function changesLive(action: Intervention, meansDesign: boolean, own: Setup, all: readonly Setup[]): boolean {
   return memberChangesIn(action).every(({ member, copy }) => {
-    const original = originalOf(member, interventions);
+    const original = originalOf(member, own.interventions);
     const isOnlyInRun = !copy && original !== member;
-    return (!meansDesign || isOnlyInRun) && joinsLive(partOfInstance(original, scenario), scenario, registry);
+    const part = partOfInstance(original, own.scenario);
+    return (!meansDesign || isOnlyInRun) && all.every(({ scenario, registry }) => joinsLive(part, scenario, registry));
   });
 }
 

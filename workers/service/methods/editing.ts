@@ -91,7 +91,7 @@ export function editingMethods(service: Service): Pick<Simulator, Method> {
       const own = setupOf(place);
       const setups = all.map(setupOf);
       const { changesLive, planDesign } = await import('../../io/scenarios/plan-instances.ts');
-      if (setups.every((setup) => changesLive(action, meansDesign, setup))) return { action };
+      if (changesLive(action, meansDesign, own, setups)) return { action };
       const registry = await registryFor(own.scenario, service.catalog);
       const planned = await resultOf(async () => planDesign(action, { ...own, registry }));
       return planned.ok ? planned.value : { says: planned.problem };
