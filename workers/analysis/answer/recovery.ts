@@ -2,8 +2,9 @@
 import type { Finding } from '../../core/contract/effect.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { sumOutages } from '../../core/model/work/outages.ts';
 import { countBad, isUnserved } from '../runs/effect/effect.ts';
-import { isOfferedSince, outagesSince, recoveredAt, sumOutages } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../runs/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 const formatSpan = (span: Nanoseconds): string => formatFigure('Ms', span / MILLISECOND);
@@ -12,19 +13,11 @@ const formatSpan = (span: Nanoseconds): string => formatFigure('Ms', span / MILL
 export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
   const { without, with: changed, from, until } = runs;
   const report = changed.report(until);
-  const outages = outagesSince(report, from);
-  const end = recoveredAt(changed.kernel, report, from);
-  const usual = outagesSince(without.report(until), end < Infinity ? from : until);
+  const { at, isLasting } = findRecovery(report, from);
+  const usual = outagesSince(without.report(until), isLasting ? until : from);
   const isNew = usual.length === 0 && findings.every((finding) => countBad(finding.without) === 0);
-  const last = outages.at(-1);
-  if (!last || !(isNew || findings.some(isUnserved))) return [];
-  if (end < Infinity) {
-    // A new leader is no recovery for clients whose work has all failed.
-    if (findings.some((finding) => isUnserved(finding) && finding.with.failed === finding.with.offered)) return [];
-    return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(outages, from, end)) } }];
-  }
-  // A cluster that agrees again, and is given no more work, may well have recovered.
-  const { agreement } = report.headline;
-  const isUntested = agreement?.value && !isOfferedSince(changed.kernel, Math.max(from, agreement.since), until);
-  return last.to === null && !isUntested ? [{ key: 'answer.outage.lasts', args: { time: formatSpan(until) } }] : [];
+  if (!isNew && !findings.some(isUnserved)) return [];
+  if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatSpan(until) } }];
+  if (at === from || at === Infinity) return [];
+  return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(report.outages, from, at)) } }];
 }

@@ -14,12 +14,12 @@ import type { View } from '../../core/model/presentation/view.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
+import { sumOutages } from '../../core/model/work/outages.ts';
 import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import { FactWatch, notesOf, viewsOf } from '../runs/facts.ts';
 import { listFailedChecks, WorkRecorder } from '../runs/recorder.ts';
-import { sumOutages } from '../runs/recovery.ts';
 import { pathBetween } from '../paths.ts';
 
 /** The facts and figures to collect during a run. */

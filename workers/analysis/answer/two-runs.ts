@@ -9,7 +9,7 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import { CALM, findRecovery, outagesSince } from '../runs/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
@@ -116,7 +116,7 @@ export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
-    recoveredAt(kernel, report, runs.from) > Math.max(runs.from, report.headline.time - 2 * SECOND);
+    findRecovery(report, runs.from).at > Math.max(runs.from, report.headline.time - CALM);
   const longer = yield* extend(
     runs,
     (report, elapsed) => isDown(report) && elapsed < 2 * (kernel.settling + FAILOVER_MAX),

@@ -142,8 +142,8 @@ function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]): AnswerSen
   const records = readWork(runs);
   const sentences = findings.flatMap(({ group }): AnswerSentence[] => {
     const [before = 0, now = 0] = records.map((record) => {
-      const { done, waiting } = findGroup(record, group)?.units ?? noUnits;
-      return Math.max(percentile(done, 100) ?? 0, percentile(waiting, 100) ?? 0);
+      const { delays, waiting } = findGroup(record, group)?.units ?? noUnits;
+      return Math.max(delays.max, percentile(waiting, 100) ?? 0);
     });
     if (before === 0 || now <= Math.max(DEADLINE_MIN, 2 * before)) return [];
     const args = { now: formatTime(now / MILLISECOND), before: formatTime(before / MILLISECOND) };

@@ -7,7 +7,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/outages.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
-import { outagesSince, recoveredAt } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../runs/recovery.ts';
 import { News } from './news.ts';
 import { RouteFollower } from './rerouting.ts';
 
@@ -69,7 +69,7 @@ function* follow(kernel: Kernel, fault: Place, { news, routes }: Observers): Pau
     const { overdueAfter, pending } = reading.work.headline;
     const hanging = pending > 0 ? LIMITS_AWAITED * (overdueAfter ?? 0) : 0;
     const patience = Math.max(world.settling, 2 * folds.subject.window, hanging);
-    const quiet = event.time - Math.max(news.lastTime, recoveredAt(kernel, reading.work, fault.time));
+    const quiet = event.time - Math.max(news.lastTime, findRecovery(reading.work, fault.time).at);
     if (quiet > patience && !routes.isBroken) break;
   }
   return [...readings, readWork(kernel)];

@@ -2,7 +2,6 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { SECOND } from '../../core/model/time.ts';
-import { judgedAccounts } from '../runs/recorder.ts';
 import type { Happening } from './happenings.ts';
 
 const INTERVAL = SECOND / 4;
@@ -17,11 +16,10 @@ export function watchStuckWork(kernel: Kernel): (event: TapeEvent) => Happening[
   return (event) => {
     if (event.time < next) return [];
     next = event.time + INTERVAL;
-    return judgedAccounts(kernel).flatMap(({ account, kept }, at): Happening[] => {
+    return kernel.folds.judgedAccounts(kernel.world).flatMap(({ account, kept }, at): Happening[] => {
       if (told.has(at)) return [];
-      account.readOpen(kept, event.time, ({ how, isLate }) => {
-        if (how === 'waiting' && isLate) told.add(at);
-      });
+      const { groups, details } = account.read(kept, event.time);
+      if ([...groups, ...details].some(({ whole }) => whole.overdue > 0)) told.add(at);
       const args = { form: account.entry?.protocol.name ?? null };
       return told.has(at) ? [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }] : [];
     });

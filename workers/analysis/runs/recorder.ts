@@ -1,22 +1,15 @@
 /** Records what becomes of each group's work in a run, for `findEffect`. */
 import type { GroupRecord, RunRecord, UnitsRecord } from '../../core/contract/effect.ts';
-import type { AccountFold } from '../../core/kernel/accounts.ts';
+import { namedGroups } from '../../core/kernel/accounts.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { destinationOf, isNamed, unroutedFor, type WorkListener } from '../../core/model/work/account.ts';
+import type { WorkListener } from '../../core/model/work/account.ts';
 import { deadlineOf } from '../../core/model/work/judge.ts';
 import { joinGroups } from './effect/effect.ts';
 import { addUnits, noUnits, UnitsCounter } from './effect/units.ts';
 
 /** The time in which a change holds. Without a repair, `to` is Infinity. */
 export type Period = { readonly from: Nanoseconds; readonly to: Nanoseconds };
-
-type Tallied = ReturnType<AccountFold['readOpen']>[number];
-
-/** The accounts whose work counts in a run's state. */
-export function judgedAccounts({ folds, world }: Kernel) {
-  return folds.accounts(world).filter(({ account }, at) => at === 0 || account.countsBelow);
-}
 
 /** Counts the units that are under way at some time in a period. */
 function startCounting({ from, to }: Period) {
@@ -26,15 +19,7 @@ function startCounting({ from, to }: Period) {
     if (!counters.has(fate.group)) counters.set(fate.group, new UnitsCounter());
     counters.get(fate.group)!.add(fate);
   };
-  return { listener, unitsOf: ({ group }: Tallied): UnitsRecord => counters.get(group)?.record ?? noUnits };
-}
-
-/** As in the live metrics, a message that is not routed yet counts for each group that it may reach. */
-function groupTallies(all: readonly Tallied[]): (readonly [name: string, tallies: readonly Tallied[]])[] {
-  const judged = all.filter(({ detail }) => detail !== 'inner');
-  const names = new Set(judged.map(({ name }) => destinationOf(name) ?? name).filter(isNamed));
-  if (names.size === 0) return judged.length === 0 ? [] : [['', judged]];
-  return [...names].map((name) => [name, judged.filter((each) => [name, unroutedFor(name), ''].includes(each.name))]);
+  return { listener, unitsOf: (group: string): UnitsRecord => counters.get(group)?.record ?? noUnits };
 }
 
 /** The checks that have failed, or that a lasting fault keeps from holding. */
@@ -53,7 +38,7 @@ export class WorkRecorder {
   constructor(kernel: Kernel, period: Period) {
     this.#kernel = kernel;
     this.#period = period;
-    this.#ended = judgedAccounts(kernel).map(({ account }) => {
+    this.#ended = kernel.folds.judgedAccounts(kernel.world).map(({ account }) => {
       const counting = startCounting(period);
       account.listeners.add(counting.listener);
       return counting;
@@ -64,13 +49,20 @@ export class WorkRecorder {
   read(time: Nanoseconds): RunRecord {
     const { world, folds, setup } = this.#kernel;
     const lasting = folds.report(world, time)!.periods.filter(({ to }) => to === null);
-    const groups = judgedAccounts(this.#kernel).flatMap(({ account, kept }, at) => {
+    const groups = folds.judgedAccounts(world).flatMap(({ account, kept }, at) => {
       const unit = at === 0 ? folds.subject.unit : account.headline.unit;
       // A protocol's control packets are no work.
       if (unit === 'packets') return [];
-      const open = startCounting(this.#period);
-      return groupTallies(account.readOpen(kept, time, open.listener)).map(([name, tallies]): GroupRecord => {
-        const { detail, terms } = tallies.find((each) => each.name === name) ?? tallies[0]!;
+      const { listener, unitsOf } = startCounting(this.#period);
+      const reading = account.read(kept, time, { listener });
+      for (const { key: group, open } of [...reading.groups, ...reading.details]) {
+        for (const units of open) listener({ ...units, group, how: 'waiting', time, isLate: units.overdueAt < time });
+      }
+      const named = [...namedGroups([reading])];
+      if (named.length === 0) named.push(['', reading.groups]);
+      return named.flatMap(([name, parts]): GroupRecord | [] => {
+        const { detail, tally } = parts.find((each) => each.name === name) ?? parts[0] ?? {};
+        if (!tally || detail === 'inner') return [];
         const isBehind = detail === 'async' || unit !== folds.subject.unit;
         return {
           name,
@@ -78,8 +70,8 @@ export class WorkRecorder {
           kind: detail === 'share' ? 'endpoint' : isBehind ? 'background' : 'headline',
           isCallee: account.headline.isCallee?.(setup.scenario, name) ?? detail !== null,
           ...(account.headline.hasDeadLetters?.(setup.scenario, name) && { hasDeadLetters: true }),
-          units: [...tallies.map(this.#ended[at]!.unitsOf), ...tallies.map(open.unitsOf)].reduce(addUnits),
-          overdueAfter: deadlineOf(terms),
+          units: parts.flatMap(({ key }) => [this.#ended[at]!.unitsOf(key), unitsOf(key)]).reduce(addUnits),
+          overdueAfter: deadlineOf(tally.history.terms),
           isInOutage: lasting.some(({ group }) => (group ?? '') === name),
         };
       });

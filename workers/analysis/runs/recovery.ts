@@ -1,31 +1,30 @@
 /** The one rule for whether a run has recovered from a fault. */
-import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 
-export function outagesSince({ outages }: WorkReport, from: Nanoseconds): readonly RunOutage[] {
-  return outages.filter(({ to }) => to === null || to > from);
-}
+/** A repair can cause an outage of its own, such as an election, so a fault is over only after so long without one. */
+export const CALM = 2 * SECOND;
 
-/** How much of a period lies in outages. */
-export function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
-  const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
-  return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
-}
-
-export function isOfferedSince({ world, folds }: Kernel, since: Nanoseconds, now: Nanoseconds): boolean {
-  const windows = folds.countsByWindow(world, now).slice(Math.ceil(since / folds.subject.window));
-  return windows.some(({ offered }) => offered > 0);
+/** The outages of a fault. One that begins after the repair and a calm has another cause. */
+export function outagesSince({ outages }: WorkReport, from: Nanoseconds, repair = Infinity): readonly RunOutage[] {
+  const other = outages.find((outage, at) => outage.from > CALM + Math.max(repair, outages[at - 1]?.to ?? 0));
+  return outages.filter((outage) => (outage.to ?? Infinity) > from && outage.from < (other?.from ?? Infinity));
 }
 
 /**
- * An outage also ends when the work does, which is no recovery: new work must follow it, or the nodes must agree again.
- * @param report of the kernel's present state
- * @returns the end of the last outage, or `from` if there is none after it; Infinity if the run has not recovered
+ * An outage also ends when the work does, which is no recovery: new work must follow it, or the nodes must agree again
+ * and not fail all the work that comes then.
+ * @returns `at`: the end of the last outage, or `from` if there is none; Infinity if the run shows no recovery.
+ * `isLasting`: it shows the opposite, which nodes that agree and get no more work do not
  */
-export function recoveredAt(kernel: Kernel, report: WorkReport, from: Nanoseconds): Nanoseconds {
-  const { agreement, time } = report.headline;
-  const end = Math.max(from, ...outagesSince(report, from).map(({ to }) => to ?? Infinity));
-  const hasAgreed = (agreement?.value ?? null) !== null;
-  return end === from || hasAgreed || isOfferedSince(kernel, end, time) ? end : Infinity;
+export function findRecovery(report: WorkReport, from: Nanoseconds, repair = Infinity) {
+  const { agreement, lastOfferedAt, lastDoneAt } = report.headline;
+  const end = Math.max(from, ...outagesSince(report, from, repair).map(({ to }) => to ?? Infinity));
+  const agreedAt = agreement?.value ? Math.max(from, agreement.since) : null;
+  const isReady = agreedAt !== null && lastOfferedAt <= agreedAt;
+  const hasServed = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
+  // Groups that stop together offer their last units a little apart, so new work counts from the next second.
+  const hasNewWork = lastOfferedAt >= Math.ceil(end / SECOND) * SECOND;
+  const hasRecovered = end === from || hasNewWork || isReady || hasServed;
+  return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !isReady };
 }

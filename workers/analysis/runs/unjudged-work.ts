@@ -1,13 +1,12 @@
 /** The requests and messages that a run's figures leave out, although its expectations depend on them. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation } from '../../core/model/expectation.ts';
+import { partOfNode } from '../../core/model/part-names.ts';
 import { MILLISECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import { advance, judge } from '../../core/model/work/judge.ts';
 import { measureWork, type Outcomes } from '../../core/model/work/measure.ts';
 import type { GroupReading } from '../../core/model/work/reading.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { partName } from '../../protocols/systems/service/load/locate.ts';
-import { judgedAccounts } from './recorder.ts';
 
 const longWaitOf = ({ delays }: Outcomes): Nanoseconds => 2 * delays.max || Infinity;
 
@@ -28,9 +27,9 @@ function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds)
 }
 
 /** Requests to a paused or dead part wait outside its queue. */
-function hasHiddenQueue({ worldView }: Kernel, expectation: string): boolean {
+function hasHiddenQueue({ worldView }: Kernel, parts: readonly string[], expectation: string): boolean {
   const { group, figure } = parseExpectation(expectation)!;
-  const nodes = figure === 'waiting' ? worldView.nodes.filter((node) => partName(worldView, node) === group) : [];
+  const nodes = figure === 'waiting' ? worldView.nodes.filter((node) => partOfNode(node, parts) === group) : [];
   const isDown = nodes.length > 0 && !nodes.some((node) => worldView.isUp(node));
   return isDown || nodes.some((node) => worldView.isPaused(node));
 }
@@ -38,13 +37,12 @@ function hasHiddenQueue({ worldView }: Kernel, expectation: string): boolean {
 export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
   const { scenario } = kernel.setup;
   if (!scenario.expect?.length) return [];
-  const readings = judgedAccounts(kernel).flatMap(({ account, kept }, at) => {
+  const readings = kernel.folds.judgedAccounts(kernel.world).flatMap(({ account, kept, isCounted }) => {
     const { groups, details } = account.read(kept, time);
-    const isCounted = at === 0 || account.headline.unit === kernel.folds.subject.unit;
     // Messages that have no consumer by design are never due.
     return [...groups, ...details]
       .filter(({ tally }) => tally.history.terms.overdueAfter !== TIME_MAX)
-      .map((group) => ({ ...group, isInHeadline: isCounted && groups.includes(group) }));
+      .map((group) => ({ ...group, isInHeadline: isCounted && !group.detail }));
   });
   const report = kernel.folds.report(kernel.world, time)!;
   const undecided = scenario.expect.filter((text) => {
@@ -65,7 +63,8 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
   const unjudged = report.groups.filter(
     ({ name, offered, pending }) => pending > 0 && pending === offered && readings.some((each) => each.name === name),
   );
-  const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, text));
+  const parts = kernel.folds.system(kernel.world, 'whole', report)?.parts.map(({ name }) => name) ?? [];
+  const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, parts, text));
   return [
     ...hidden.map((text) => `"${text}" leaves out what waits for an instance that is paused or down.`),
     ...undecided.map((text) => `"${text}" holds only without the work that still waits at the end. Run for longer.`),

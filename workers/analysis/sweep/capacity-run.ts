@@ -45,18 +45,11 @@ function settlingTime(scenario: Scenario, isSteady: boolean): Nanoseconds {
 function inspect({ folds, world }: Kernel, time: Nanoseconds) {
   const report = folds.report(world, time)!;
   const { parts = [], saturations = [] } = folds.system(world, 'whole', report) ?? {};
-  const { offered, done, failed } = folds.outcomes(world, time);
+  const { offered, failed, pending, overdue } = report.headline;
   const queued = parts.reduce((sum, { waiting }) => sum + waiting, 0);
   // Requests outside the parts' queues are being served, or wait for a pool, a balancer or a link.
-  return {
-    headline: report.headline,
-    parts,
-    saturations,
-    offered,
-    failed,
-    queued,
-    elsewhere: offered - done - failed - queued,
-  };
+  const elsewhere = pending + overdue - queued;
+  return { headline: report.headline, parts, saturations, offered, failed, queued, elsewhere };
 }
 
 /** A rarely called part may look idle by chance, so its load counts with three standard errors on top. */
@@ -110,7 +103,7 @@ export class CapacityRun {
       yield time;
       const reading = inspect(this.#kernel, time);
       const { headline, offered, failed, queued, elsewhere } = reading;
-      // The default deadline is 20 times what a slow request takes.
+      // The default deadline is at least 20 times what a mean request takes.
       const deadline = headline.overdueAfter ?? Infinity;
       if (time >= deadline / 10) this.#filled ??= elsewhere;
       const piled = queued + elsewhere - (this.#filled ?? elsewhere);

@@ -147,11 +147,12 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   const outcomes = outcomesSince(first, kernel.folds.outcomes(kernel.world, last.time));
   const work = measureWork([outcomes], { from: first.time, to: last.time });
   const headline = Object.fromEntries([...headlineMetrics, ...shareFields].map((name) => [name, work[name]]));
-  const judged = judgeRun(kernel, measuredAt(kernel, end), headline);
+  const time = measuredAt(kernel, end);
+  const judged = judgeRun(kernel, time, headline);
   const expected = judged.flatMap(({ text, value }) =>
     typeof value === 'string' ? [] : [[parseExpectation(text)!.name, value] as const],
   );
-  const report = kernel.folds.report(kernel.world, measuredAt(kernel, end))!;
+  const report = kernel.folds.report(kernel.world, time)!;
   const { bottleneck, cause, limit, warning } = kernel.folds.system(kernel.world, 'whole', report) ?? {};
   const missed = judged.filter(({ met }) => !met).map(({ text }) => text);
   if (missed.length === 0 && method.start && expectsUsual(scenario)) missed.push(...listUnserved(kernel));
@@ -160,9 +161,9 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
     ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
     ...(bottleneck && { bottleneck: bottleneck.name }),
     ...(cause && warning && { cause: warning.text }),
-    ...(recorder && { work: recorder.read(measuredAt(kernel, end)) }),
+    ...(recorder && { work: recorder.read(time) }),
     metrics: {
-      ...readAsked(kernel, measuredAt(kernel, end), method),
+      ...readAsked(kernel, time, method),
       ...Object.fromEntries(expected),
       ...kernel.folds.metricValues(kernel.world, last.time),
       ...headline,

@@ -17,7 +17,7 @@ export const DURATION_STEP = 100 * MILLISECOND;
 export const DURATION_MAX = 300 * SECOND;
 
 export function startKernel({ scenario, registry }: Runnable, interventions: readonly AddressedIntervention[]): Kernel {
-  // A recovery is looked for in windows of a second. The horizon sets their length, and changes no event.
+  // Waits are sampled by windows of a second. The horizon sets their length, and changes no event.
   const horizon = 100 * SECOND;
   // Only an expectation can ask for a protocol's own metrics.
   const metrics = !scenario.expect?.length && { metrics: [] };

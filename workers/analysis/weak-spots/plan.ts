@@ -10,13 +10,14 @@ import type { Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, SECOND, writeDuration, type Nanoseconds } from '../../core/model/time.ts';
 import type { PilotRun } from '../../core/model/trials.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
+import { countJudged } from '../../core/model/work/measure.ts';
 import { outageStates } from '../../core/model/work/state.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import type { Visit } from '../run-to-end.ts';
 import { CapacityRun } from '../sweep/capacity-run.ts';
 import { FEW_UNITS } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
-import { isOfferedSince, outagesSince } from '../runs/recovery.ts';
+import { outagesSince } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { countPacketsAt, listFailures } from './failures.ts';
@@ -43,7 +44,7 @@ function chooseDuration({ scenario }: Runnable, { headline }: WorkReport): Nanos
 
 function isServing({ headline, groups }: WorkReport): boolean {
   const hasLeader = headline.agreement?.on === 'leader' && headline.agreement.value !== null;
-  return (headline.done > 0 || hasLeader) && groups.every(({ done, failed, overdue }) => done + failed + overdue > 0);
+  return (headline.done > 0 || hasLeader) && groups.every((group) => countJudged(group) > 0);
 }
 
 /** @returns the whole second at which the failures begin, and the report just before it */
@@ -99,8 +100,9 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
   const deadline = headline.overdueAfter ?? DEADLINE_MIN;
   const { recorder, offered, delayP99Ms } = runPeriod(kernel, period, deadline);
   const end = repair + Math.max(deadline, AFTERWARDS);
-  const outage = describeOutage(kernel, runUntil(kernel, end), from);
-  const goesOn = offered > 0 && isOfferedSince(kernel, repair + AFTERWARDS / 2, end);
+  const report = runUntil(kernel, end);
+  const outage = describeOutage(kernel, report, from);
+  const goesOn = offered > 0 && report.headline.lastOfferedAt > repair + AFTERWARDS / 2;
   const isByTime = headline.agreement?.on === 'leader' && (!goesOn || offered < FEW_UNITS);
   if (!outage && !isByTime && !goesOn) {
     throw fileError('weak-spots.no-work', { from: writeDuration(from), to: writeDuration(end) });

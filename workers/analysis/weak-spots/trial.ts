@@ -4,15 +4,16 @@ import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-sp
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
-import { shareFields, type RunOutage, type WorkReport } from '../../core/model/headline.ts';
+import { shareFields, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { sumOutages } from '../../core/model/work/outages.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import { findEffect, isUnserved } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
-import { outagesSince, recoveredAt, sumOutages } from '../runs/recovery.ts';
+import { CALM, findRecovery, outagesSince } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
@@ -20,8 +21,6 @@ import { explainHarm } from './system/cause.ts';
 import { isUpdating, withSpareNodes } from './system/faults.ts';
 import { observe } from './system/observation.ts';
 
-/** A repair can cause an outage of its own, such as an election, so a run has to stay healthy this long after it. */
-const CALM = 2 * SECOND;
 /** An outage is watched for this long after the repair, beyond the protocols' own timeouts, */
 const PATIENCE = 30 * SECOND;
 /** and up to this long while its backlog shrinks, or the trial has had few events. */
@@ -45,14 +44,6 @@ function forkSettled(subject: Runnable, { interventions }: FailureTrial, from: N
 
 const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;
 
-/** A long deadline keeps a trial going after it has recovered. An outage that begins then is not due to the failure. */
-function untilCalm(report: WorkReport, repair: Nanoseconds): WorkReport {
-  const isAfterCalm = ({ from }: RunOutage, at: number): boolean =>
-    from > CALM + Math.max(repair, report.outages[at - 1]?.to ?? 0);
-  const first = report.outages.findIndex(isAfterCalm);
-  return first < 0 ? report : { ...report, outages: report.outages.slice(0, first) };
-}
-
 /** @param kernel paused one deadline after the repair */
 function awaitRecovery(
   kernel: Kernel,
@@ -66,9 +57,10 @@ function awaitRecovery(
   let [backlogMax, disturbedUntil] = [0, repair];
   for (let waited = roundUp(deadline, DURATION_STEP); ; waited = roundUp(waited + 1, SECOND)) {
     const until = repair + waited;
-    const report = untilCalm(runUntil(kernel, until), updated ? until : repair);
-    const outages = outagesSince(report, from);
-    const wellSince = recoveredAt(kernel, report, repair);
+    const report = runUntil(kernel, until);
+    const lastStep = updated ? until : repair;
+    const outages = outagesSince(report, from, lastStep);
+    const wellSince = findRecovery(report, repair, lastStep).at;
     // A later step of a rolling update may do the harm that its first step did not.
     if (updated && isReached && until + CALM < repair + PATIENCE_MAX && isUpdating(kernel.worldView, updated)) {
       disturbedUntil = until;

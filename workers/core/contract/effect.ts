@@ -2,6 +2,7 @@
 import type { HeadlineUnit } from '../model/headline.ts';
 import type { Histogram } from '../model/histogram.ts';
 import type { Nanoseconds } from '../model/time.ts';
+import type { Outcomes } from '../model/work/measure.ts';
 
 /** Who has the work: those whom the headline counts, an endpoint that they call, or a consumer or async callee behind them. */
 export const groupKinds = ['headline', 'endpoint', 'background'] as const;
@@ -17,18 +18,11 @@ export type WorkGroup = {
   readonly hasDeadLetters?: true;
 };
 
-/** What became of some units of work. Its size does not depend on their number. */
-export type UnitsRecord = {
-  readonly failed: number;
-  /** The units beyond the group's deadline: those that are done, and those that still wait. */
-  readonly late: number;
-  readonly overdue: number;
-  /** The delays of the units that are done. */
-  readonly done: Histogram;
-  /** How long each of the other units has waited so far. */
+/** What became of some units of work, in a size that does not depend on their number. `delays` has those that are done. */
+export type UnitsRecord = Outcomes & {
+  /** How long each open unit has waited so far. */
   readonly waiting: Histogram;
-  /** Sums over the units that are done: of the delays, and of their squares. */
-  readonly sum: number;
+  /** The sum of the squared delays. */
   readonly squares: number;
   readonly batches: Batches;
 };

@@ -48,8 +48,17 @@ type Present = () => { readonly world: World; readonly worldView: WorldView };
  */
 type Kept = { readonly account: Account; memory: Json; unheard: readonly WorkloadRequest[]; timetableAt: number };
 
-/** `details` are the groups that are left out of the totals. */
-type Reading = AccountReading & { readonly details: readonly (GroupReading & { readonly detail: Detail })[] };
+/** `key` is the group's name in the account. `detail` says why the group is left out of the totals. */
+type Group = GroupReading & { readonly key: string; readonly detail: Detail | null };
+
+type Reading = Omit<AccountReading, 'groups'> & Record<'groups' | 'details', readonly Group[]>;
+
+type ReadOptions = {
+  /** The start of the recent period, with the value just before it. */
+  readonly start?: { readonly from: Nanoseconds; readonly kept: Kept } | undefined;
+  /** Hears of the units that have ended since the last event. */
+  readonly listener?: WorkListener;
+};
 
 const WINDOWS_MIN = 5;
 const WINDOWS_USUAL = 100;
@@ -212,30 +221,14 @@ export class AccountFold implements Fold<Kept> {
     return kept.account;
   }
 
-  read(kept: Kept, time: Nanoseconds, start?: { readonly from: Nanoseconds; readonly kept: Kept }): Reading {
+  read(kept: Kept, time: Nanoseconds, { start, listener }: ReadOptions = {}): Reading {
     const before = start && { from: start.from, account: this.#accountAt(start.kept, start.from - 1) };
-    const reading = readAccount(this.#accountAt(kept, time), this.#rules, time, before);
-    const all = reading.groups.map((group) => ({ ...group, name: this.#nameOf(group.name) }));
-    const groups: GroupReading[] = [];
-    const details: Reading['details'][number][] = [];
-    for (const group of all) {
-      const detail = this.#detailOf(group.name);
-      if (detail) details.push({ ...group, detail });
-      else groups.push(group);
-    }
-    return { ...reading, groups, details };
-  }
-
-  /** Tells a listener of the units that no event has ended by a time. @returns the groups so far */
-  readOpen(kept: Kept, time: Nanoseconds, listener: WorkListener) {
-    const account = this.#accountAt(kept, time, listener);
-    return readAccount(account, this.#rules, time).groups.map(({ name: group, open, tally }) => {
-      for (const { since, count, overdueAt } of open) {
-        listener({ group, how: 'waiting', since, time, count, isLate: overdueAt < time });
-      }
-      const name = this.#nameOf(group);
-      return { group, name, detail: this.#detailOf(name), terms: tally.history.terms };
+    const reading = readAccount(this.#accountAt(kept, time, listener), this.#rules, time, before);
+    const all = reading.groups.map((group) => {
+      const name = this.#nameOf(group.name);
+      return { ...group, key: group.name, name, detail: this.#detailOf(name) };
     });
+    return { ...reading, groups: all.filter(({ detail }) => !detail), details: all.filter(({ detail }) => detail) };
   }
 
   #detailOf(group: string): Detail | null {
@@ -273,22 +266,24 @@ export function createAccounts(
 type Circumstances = {
   /** The readings, one per group of requests or messages, that are summed into the live metrics. */
   readonly counted: readonly GroupReading[];
-  /** The top layer's reading, and those of the layers without which it cannot serve. */
+  /** The readings of the layers without which the top one cannot serve. */
   readonly needed: readonly AccountReading[];
   readonly time: Nanoseconds;
   readonly lastEventAt: Nanoseconds;
   readonly metrics: HeadlineReading['metrics'];
 };
 
+const namesOf = ({ name }: Group): string[] => [destinationOf(name) ?? name].filter(isNamed);
+
 /**
  * The groups that are shown, each with the readings that it sums from every protocol layer. The unnamed group ('') is
  * among them, because a message that no broker has routed yet may end up in any group, unless its destination is known.
  */
-function namedGroups(readings: readonly Reading[]): ReadonlyMap<string, readonly GroupReading[]> {
-  const named = new Map<string, GroupReading[]>();
-  const add = (name: string, parts: readonly GroupReading[]) => named.set(name, [...(named.get(name) ?? []), ...parts]);
+export function namedGroups(readings: readonly Reading[]): ReadonlyMap<string, readonly Group[]> {
+  const named = new Map<string, Group[]>();
+  const add = (name: string, parts: readonly Group[]) => named.set(name, [...(named.get(name) ?? []), ...parts]);
   for (const { groups } of readings) {
-    for (const { name } of groups.filter((group) => isNamed(group.name))) {
+    for (const name of new Set(groups.flatMap(namesOf))) {
       const parts = groups.filter((group) => [name, unroutedFor(name), ''].includes(group.name));
       add(name, parts);
     }
@@ -297,8 +292,8 @@ function namedGroups(readings: readonly Reading[]): ReadonlyMap<string, readonly
   return named;
 }
 
-function outagesOfGroup({ name, outages }: GroupReading, layer: string): PartialOutage[] {
-  return outages.map((outage) => ({ ...outage, layer, groups: [destinationOf(name) ?? name].filter(isNamed) }));
+function outagesOfGroup(group: Group): PartialOutage[] {
+  return group.outages.map((outage) => ({ ...outage, layer: group.detail ?? 'totals', groups: namesOf(group) }));
 }
 
 /** Derives a run's state and outages from its groups, and from the periods in which a protocol was unavailable. */
@@ -313,8 +308,7 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
     otherwise: hasAgreed ? 'healthy' : worstOf(groups.map(({ otherwise }) => otherwise)),
     periods: [...stalls, ...groups.flatMap(({ periods }) => periods)],
     outages: mergeOutages([
-      ...counted.flatMap((group) => outagesOfGroup(group, 'totals')),
-      ...details.flatMap((group) => outagesOfGroup(group, group.detail)),
+      ...groups.flatMap(outagesOfGroup),
       ...unavailable.map((outage) => ({ ...outage, layer: 'protocol' })),
     ]),
   };
@@ -331,9 +325,7 @@ export function reportWork(
   { counted, needed, time, lastEventAt, metrics }: Circumstances,
 ): WorkReport {
   const own = readings[0]!;
-  const lastDoneAt = highest(
-    own.groups.flatMap(({ tally }) => (tally.done > 0 && (tally.history.lastDoneAt ?? tally.lastPacketAt)) || []),
-  );
+  const lastDoneAt = highest(own.groups.flatMap(({ tally }) => (tally.done > 0 && tally.history.lastDoneAt) || []));
   const endedAt = Math.max(lastEventAt, lastDoneAt ?? 0);
   // Throughput is averaged up to the end of the work, or up to now if requests or messages are still pending.
   const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : endedAt;
@@ -342,7 +334,7 @@ export function reportWork(
     const recent = groups.map((group) => group.recent);
     return { ...measureWork(whole, { from: 0, to: elapsed }), state, recent: measureWork(recent, own.recent) };
   };
-  const unavailable = needed.flatMap((reading) => reading.unavailable);
+  const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
   const run = judgeRun(readings, unavailable);
   const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
   const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
@@ -357,13 +349,14 @@ export function reportWork(
       time,
       since,
       lastDoneAt,
+      lastOfferedAt: highest(counted.map(({ tally }) => tally.history.lastOfferedAt)) ?? 0,
       overdueAfter: highest(deadlines.filter((deadline) => deadline < TIME_MAX)),
       agreement: own.agreement,
       metrics,
     },
     groups: groups.map(({ summary }) => summary),
     outages: run.outages,
-    lacking: needed.find(({ agreement }) => agreement?.value === null)?.agreement?.on ?? null,
+    lacking: [own, ...needed].find(({ agreement }) => agreement?.value === null)?.agreement?.on ?? null,
     ownPeriods: [...run.stalls, ...counted.flatMap(({ periods }) => periods)],
     periods: [
       ...run.periods.map((period) => ({ ...period, group: null })),

@@ -211,23 +211,24 @@ export class Folds {
 
   #readAccount(world: World, index: number, time: Nanoseconds, start?: PeriodStart): ReturnType<AccountFold['read']> {
     const before = start && { from: start.from, kept: this.#kept(start.world, index) };
-    return this.#accounts[index]!.read(this.#kept(world, index), time, before);
+    return this.#accounts[index]!.read(this.#kept(world, index), time, { start: before });
   }
 
   /**
-   * Whether this account (a counter of requests or messages) is summed into the live metrics in addition to the first
-   * account. A run with several broker clusters has one account per cluster, and the live metrics cover them all.
+   * The accounts whose work counts in a run's state. Those that are `isCounted` make up its figures too: a run with
+   * several broker clusters has one account per cluster, and the live metrics cover them all.
    */
-  #isCountedToo({ headline, entry }: AccountFold, index: number): boolean {
-    return (
-      index > 0 && entry?.nodes !== undefined && headline.unit === this.subject.unit && headline.countsBelow === true
-    );
+  judgedAccounts(world: World) {
+    return this.accounts(world).flatMap(({ account, kept }, index) => {
+      const isCounted =
+        index === 0 || (account.entry?.nodes !== undefined && account.headline.unit === this.subject.unit);
+      return index === 0 || account.countsBelow ? [{ account, kept, index, isCounted }] : [];
+    });
   }
 
-  #countedGroups(world: World, time: Nanoseconds, start?: PeriodStart): AccountReading['groups'] {
-    return this.#accounts.flatMap((account, index) =>
-      index === 0 || this.#isCountedToo(account, index) ? this.#readAccount(world, index, time, start).groups : [],
-    );
+  #countedGroups(world: World, time: Nanoseconds): AccountReading['groups'] {
+    const counted = this.judgedAccounts(world).filter(({ isCounted }) => isCounted);
+    return counted.flatMap(({ account, kept }) => account.read(kept, time).groups);
   }
 
   /**
@@ -295,9 +296,6 @@ export class Folds {
    */
   report(world: World, time = world.time, start?: PeriodStart): WorkReport | null {
     if (this.#accounts.length === 0) return null;
-    const below = this.#accounts.flatMap(({ countsBelow }, index) =>
-      index > 0 && countsBelow ? [this.#readAccount(world, index, time, start)] : [],
-    );
     const { keyMetric, idleMetrics, resultMetrics } = this.subject;
     const read = this.#metricReader(world, time);
     const metrics = Object.fromEntries(
@@ -308,20 +306,13 @@ export class Folds {
     const key = this.metrics.findIndex(({ name }) => name === keyMetric);
     const from = this.metrics[key]?.countedFrom?.(this.#recorded(world, key));
     if (from !== undefined) metrics['countedFromMs'] = from / MILLISECOND;
-    const own = this.#readAccount(world, 0, time, start);
-    const counted = this.#accounts.some((account, index) => this.#isCountedToo(account, index))
-      ? this.#countedGroups(world, time, start)
-      : own.groups;
+    const judged = this.judgedAccounts(world);
+    const readings = judged.map(({ index }) => this.#readAccount(world, index, time, start));
+    const counted = readings.flatMap(({ groups }, at) => (judged[at]!.isCounted ? groups : []));
     const needed = this.#accounts.flatMap(({ isNeededAbove }, index) =>
       index > 0 && isNeededAbove ? [this.#readAccount(world, index, time)] : [],
     );
-    const report = reportWork([own, ...below], {
-      counted,
-      needed: [own, ...needed],
-      time,
-      lastEventAt: world.time,
-      metrics,
-    });
+    const report = reportWork(readings, { counted, needed, time, lastEventAt: world.time, metrics });
     return resultMetrics ? { ...report, headline: { ...report.headline, leaders: leadersOf(world) } } : report;
   }
 

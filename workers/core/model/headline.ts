@@ -167,6 +167,7 @@ export type HeadlineReading = LiveSummary & {
   /** The time at which the run stalled, or began to fail or to fall behind; null while it is well. */
   readonly since: Nanoseconds | null;
   readonly lastDoneAt: Nanoseconds | null;
+  readonly lastOfferedAt: Nanoseconds;
   /**
    * How long a request or message may wait before it counts as overdue: the longest deadline of any group. Null
    * before the first request or message.

@@ -21,6 +21,8 @@ import {
 } from '../../../core/contract/effect.ts';
 import { countAbove } from '../../../core/model/histogram.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { meanDelayMs } from '../../../core/model/work/delays.ts';
+import { countJudged } from '../../../core/model/work/measure.ts';
 import { addUnits, noUnits, varianceOfMean } from './units.ts';
 
 /** Chance explains a difference of up to this many standard errors. */
@@ -54,18 +56,16 @@ export function countUnits(
   { units, overdueAfter }: Pick<GroupRecord, 'units' | 'overdueAfter'>,
   deadline: Nanoseconds,
 ): GroupCounts {
-  const { failed, done, waiting, sum } = units;
+  const { offered, failed, delays, waiting } = units;
   const { late, overdue } =
     deadline < overdueAfter
-      ? { late: countAbove(done, deadline), overdue: Math.max(units.overdue, countAbove(waiting, deadline)) }
+      ? {
+          late: countAbove(delays.histogram, deadline),
+          overdue: Math.max(units.overdue, countAbove(waiting, deadline)),
+        }
       : units;
-  return {
-    offered: failed + done.count + waiting.count,
-    judged: failed + done.count + overdue,
-    failed,
-    late: late + overdue,
-    delayMeanMs: done.count === 0 ? null : sum / done.count / MILLISECOND,
-  };
+  const judged = countJudged({ ...units, overdue });
+  return { offered, judged, failed, late: late + overdue, delayMeanMs: meanDelayMs(delays) };
 }
 
 /** A group that only the change has brought is compared with as many good units. */
@@ -82,7 +82,8 @@ export function missingShare([{ offered: a }, { offered: b }]: Pair<GroupCounts>
 }
 
 function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
-  const [before, after] = [a.sum / a.done.count, b.sum / b.done.count];
+  const before = a.delays.sum / a.done;
+  const after = b.delays.sum / b.done;
   const isReal = isNotable(before, after) && isBeyondChance(after - before, varianceOfMean(a) + varianceOfMean(b));
   return isReal ? (after - before) / MILLISECOND : 0;
 }

@@ -3,18 +3,16 @@ import type { Batches, UnitsRecord } from '../../../core/contract/effect.ts';
 import { emptyHistogram, mergedHistograms, withSample } from '../../../core/model/histogram.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { UnitsFate } from '../../../core/model/work/account.ts';
+import { withDelay } from '../../../core/model/work/delays.ts';
+import { sumOutcomes } from '../../../core/model/work/measure.ts';
 import type { Mutable } from '../../../core/util/json.ts';
 
 /** Each unit's own work hides how alike neighbours wait, but it evens out in the mean of this many. */
 const BATCH = 10;
 
 export const noUnits: UnitsRecord = {
-  failed: 0,
-  late: 0,
-  overdue: 0,
-  done: emptyHistogram,
+  ...sumOutcomes([]),
   waiting: emptyHistogram,
-  sum: 0,
   squares: 0,
   batches: { count: 0, sum: 0, squares: 0, steps: 0 },
 };
@@ -27,13 +25,15 @@ export class UnitsCounter {
   add({ how, since, time, count, isLate }: UnitsFate): void {
     const { record } = this;
     const delay = time - since;
+    const outcome = how !== 'waiting' ? how : isLate ? 'overdue' : 'pending';
     // A unit that turns up may have been lost before the counting began.
-    if (how === 'failed') record.failed = Math.max(0, record.failed + count);
-    else record[how] = withSample(record[how], delay, count);
-    if (how === 'waiting' && isLate) record.overdue += count;
+    const added = Math.max(count, -record[outcome]);
+    record[outcome] += added;
+    record.offered += added;
+    if (how === 'waiting') record.waiting = withSample(record.waiting, delay, count);
     if (how !== 'done') return;
     if (isLate) record.late += count;
-    record.sum += count * delay;
+    record.delays = withDelay(record.delays, delay, count);
     record.squares += count * delay ** 2;
     if (this.#batch.push(delay) === BATCH) this.#endBatch();
   }
@@ -53,12 +53,8 @@ function addBatches(a: Batches, b: Batches): Batches {
 
 export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
   return {
-    failed: a.failed + b.failed,
-    late: a.late + b.late,
-    overdue: a.overdue + b.overdue,
-    done: mergedHistograms(a.done, b.done),
+    ...sumOutcomes([a, b]),
     waiting: mergedHistograms(a.waiting, b.waiting),
-    sum: a.sum + b.sum,
     squares: a.squares + b.squares,
     batches: addBatches(a.batches, b.batches),
   };
@@ -77,7 +73,7 @@ function varianceByBatches({ count, sum, squares, steps }: Batches): number {
  * The variance of the mean delay; NaN with fewer than two delays. Neighbours in a queue wait alike, which makes their
  * mean less certain than that of independent delays.
  */
-export function varianceOfMean({ done: { count }, sum, squares, batches }: UnitsRecord): number {
+export function varianceOfMean({ done: count, delays: { sum }, squares, batches }: UnitsRecord): number {
   if (count < 2) return Number.NaN;
   const variance = Math.max(0, squares - sum ** 2 / count) / (count - 1);
   // A queue that only grows has a correlation near 1, and is still more than one sample.

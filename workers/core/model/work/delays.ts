@@ -8,7 +8,7 @@ import {
   withSample,
   type Histogram,
 } from '../histogram.ts';
-import type { Nanoseconds } from '../time.ts';
+import { MILLISECOND, type Nanoseconds } from '../time.ts';
 
 export type DelaySamples = { readonly histogram: Histogram; readonly sum: Nanoseconds; readonly max: Nanoseconds };
 
@@ -19,8 +19,12 @@ export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseco
 }
 
 /** A percentile is the upper end of its bucket, which may lie above every sample, so the maximum caps it. */
-export function delayAt({ histogram, max }: DelaySamples, percent: number): Nanoseconds | null {
-  return histogram.count === 0 ? null : Math.min(max, percentile(histogram, percent)!);
+export function delayAt({ histogram, max }: DelaySamples, percent: number, unit: Nanoseconds = 1): number | null {
+  return histogram.count === 0 ? null : Math.min(max, percentile(histogram, percent)!) / unit;
+}
+
+export function meanDelayMs({ histogram: { count }, sum }: DelaySamples): number | null {
+  return count === 0 ? null : sum / count / MILLISECOND;
 }
 
 export function collectDelays(delays: readonly Nanoseconds[]): DelaySamples {

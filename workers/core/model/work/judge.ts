@@ -249,12 +249,13 @@ function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Scor
  * @param open all its open units, the overdue ones too
  */
 export function judge(history: Readonly<History>, open: readonly Units[], now: Nanoseconds): Verdict {
-  const { terms, lastDoneAt, startedAt } = history;
+  const { terms, offers, lastDoneAt, startedAt } = history;
   const isStrict = isLateInAdvance(history, open, now);
   const hasStopped = isQuiet(history, now);
   return {
     outages: outagesOf(hasStopped ? stopped(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),
-    otherwise: lastDoneAt === null || hasStopped ? 'idle' : 'healthy',
+    // Packets are done without an offer, and are no work.
+    otherwise: offers === 0 || lastDoneAt === null || hasStopped ? 'idle' : 'healthy',
     overdueAt: ({ since }) => Math.max(since, startedAt) + (isStrict ? terms.unloaded : deadlineOf(terms)),
   };
 }

@@ -1,6 +1,14 @@
 /** The counts and figures of some groups' work in a period. */
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
-import { addDelays, collectDelays, delayAt, noDelays, subtractDelays, type DelaySamples } from './delays.ts';
+import {
+  addDelays,
+  collectDelays,
+  delayAt,
+  meanDelayMs,
+  noDelays,
+  subtractDelays,
+  type DelaySamples,
+} from './delays.ts';
 import type { Span } from './score.ts';
 import { windowStart, type Totals } from './tally.ts';
 
@@ -58,23 +66,25 @@ export function allDelays({ delays, waits }: Outcomes): DelaySamples {
   return addDelays(delays, collectDelays(waits));
 }
 
+/** The units on which every share rests: all but those that wait within their deadline. */
+export const countJudged = ({ done, failed, overdue }: WorkCounts): number => done + failed + overdue;
+
 export function measureWork(groups: readonly Outcomes[], period: Span): MeasuredWork {
   const outcomes = sumOutcomes(groups);
   const { waits, delays: _delays, ...counts } = outcomes;
-  const { offered, done, late, failed, overdue } = counts;
+  const { offered, done, late } = counts;
   const delays = allDelays(outcomes);
   const { count } = delays.histogram;
-  const msAt = (percent: number): number | null => (count === 0 ? null : delayAt(delays, percent)! / MILLISECOND);
-  const judged = done + failed + overdue;
+  const judged = countJudged(counts);
   const shareOf = (good: number): number | null => (judged + waits.length === 0 ? null : good / Math.max(1, judged));
   const length = period.to - period.from;
   return {
     ...counts,
     period,
-    delayMeanMs: count === 0 ? null : delays.sum / count / MILLISECOND,
-    delayP50Ms: msAt(50),
-    delayP95Ms: msAt(95),
-    delayP99Ms: msAt(99),
+    delayMeanMs: meanDelayMs(delays),
+    delayP50Ms: delayAt(delays, 50, MILLISECOND),
+    delayP95Ms: delayAt(delays, 95, MILLISECOND),
+    delayP99Ms: delayAt(delays, 99, MILLISECOND),
     throughputPerS: offered + judged + count === 0 || length === 0 ? null : (done * SECOND) / length,
     reliability: shareOf(done),
     onTime: shareOf(done - late),

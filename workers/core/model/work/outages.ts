@@ -54,6 +54,12 @@ export function joinOutages(parts: readonly (RunOutage & { readonly layer?: stri
   };
 }
 
+/** How much of a period lies in outages. */
+export function sumOutages(outages: readonly RunOutage[], from: Nanoseconds, to: Nanoseconds): Nanoseconds {
+  const lengths = outages.map((outage) => Math.min(to, outage.to ?? to) - Math.max(from, outage.from));
+  return lengths.reduce((sum, length) => sum + Math.max(0, length), 0);
+}
+
 /** Merges outages that overlap. */
 export function mergeOutages(all: readonly PartialOutage[]): readonly RunOutage[] {
   const overlapping: PartialOutage[][] = [];

@@ -13,7 +13,7 @@ import {
   type AccountRules,
   type Agreement,
 } from './account.ts';
-import { DEADLINE_MIN, judge, type Terms, type Units } from './judge.ts';
+import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
 import { causeOf, periodsOf, type Fault, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
@@ -74,15 +74,8 @@ export function readAccount(
     }),
     agreement: account.agreement,
     unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
-      return {
-        from,
-        to,
-        failed,
-        late: 0,
-        overdue: 0,
-        cause: causeOf(account.faults, from - DEADLINE_MIN, from),
-        groups: [],
-      };
+      const cause = causeOf(account.faults, from - DEADLINE_MIN, from);
+      return { from, to, failed, late: 0, overdue: 0, cause, groups: [] };
     }),
   };
 }
@@ -96,10 +89,6 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
   const overdue = Math.min(late, waiting);
   return { failed, late: late - overdue, overdue };
 }
-
-/** How long before an outage's first bad unit an intervention may lie, and still be named with it. */
-const reachOfFault = ({ overdueAfter, unloaded }: Terms): Nanoseconds =>
-  overdueAfter ?? Math.max(DEADLINE_MIN, 20 * unloaded);
 
 function readGroup(name: string, tally: Tally, units: readonly Units[], period: RecentPeriod): GroupReading {
   const { faults, before = noTotals, to: time } = period;
@@ -120,7 +109,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   const told = outages.map((outage) => {
-    const cause = causeOf(faults, outage.firstAt - reachOfFault(history.terms), outage.from);
+    const cause = causeOf(faults, outage.firstAt - deadlineOf(history.terms), outage.from);
     return { from: outage.from, to: outage.to, ...splitLateUnits(outage, open, time), cause, groups: [] };
   });
   return { name, whole, recent, otherwise, periods, outages: told, tally, open };

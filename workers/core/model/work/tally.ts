@@ -34,8 +34,6 @@ export type Tally = Totals & {
   readonly history: Readonly<History>;
   /** The longest time between two units that were done. */
   readonly pauseMax: Nanoseconds;
-  /** When the last packet arrived, where packets are counted in place of work. */
-  readonly lastPacketAt: Nanoseconds | null;
   /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
   readonly slots: readonly (Totals & { readonly slot: number })[];
   /** The number of requests or messages submitted in each time window. `failedIn` counts how many of them failed. */
@@ -56,22 +54,14 @@ export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds
 
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
-  return copyTally({
-    ...noTotals,
-    history,
-    pauseMax: 0,
-    lastPacketAt: null,
-    slots: [],
-    offeredIn: noCounts,
-    failedIn: noCounts,
-  });
+  return copyTally({ ...noTotals, history, pauseMax: 0, slots: [], offeredIn: noCounts, failedIn: noCounts });
 }
 
 /** Copies field by field, so that all tallies have one hidden class. */
 export function copyTally(tally: Tally): Tally {
-  const { offered, done, late, failed, delays, pauseMax, lastPacketAt, slots, offeredIn, failedIn } = tally;
+  const { offered, done, late, failed, delays, pauseMax, slots, offeredIn, failedIn } = tally;
   const history = copyHistory(tally.history);
-  return { offered, done, late, failed, delays, history, pauseMax, lastPacketAt, slots, offeredIn, failedIn };
+  return { offered, done, late, failed, delays, history, pauseMax, slots, offeredIn, failedIn };
 }
 
 /**
@@ -170,7 +160,7 @@ export class TallyDraft {
     if (delay === null) tally.failed++;
     else {
       this.#countDone(this.#now - delay, false);
-      tally.lastPacketAt = this.#now;
+      tally.history.lastDoneAt = this.#now;
     }
   }
 

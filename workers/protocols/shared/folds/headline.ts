@@ -9,7 +9,7 @@ import { longestRoundTrip, type Scenario } from '../../../core/model/scenario.ts
 import type { Settings } from '../../../core/model/setting.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
-import { delayAt, type DelaySamples } from '../../../core/model/work/delays.ts';
+import { delayAt, meanDelayMs } from '../../../core/model/work/delays.ts';
 import { allDelays, measureWork, sumOutcomes, type Outcomes } from '../../../core/model/work/measure.ts';
 import type { AccountReading } from '../../../core/model/work/reading.ts';
 import { joinNames } from '../../../core/util/names.ts';
@@ -74,19 +74,12 @@ export function workMetric(
   };
 }
 
-function delayMetric(name: MetricName, read: (delays: DelaySamples) => Nanoseconds): Metric<null> {
-  return workMetric(name, (outcomes) => {
-    const delays = allDelays(outcomes);
-    return delays.histogram.count === 0 ? null : read(delays) / MILLISECOND;
-  });
-}
-
 export function meanDelayMetric(name: MetricName): Metric<null> {
-  return delayMetric(name, ({ sum, histogram }) => sum / histogram.count);
+  return workMetric(name, (outcomes) => meanDelayMs(allDelays(outcomes)));
 }
 
 export function delayPercentileMetric(name: MetricName, percent: number): Metric<null> {
-  return delayMetric(name, (delays) => delayAt(delays, percent)!);
+  return workMetric(name, (outcomes) => delayAt(allDelays(outcomes), percent, MILLISECOND));
 }
 
 /** A figure of the sliding window. */

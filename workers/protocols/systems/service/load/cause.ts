@@ -2,6 +2,7 @@
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { sumOutages } from '../../../../core/model/work/outages.ts';
 import { isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import type { Charge } from './charges.ts';
@@ -71,16 +72,10 @@ function chargeBacklog(part: Part, { query }: Period, locator: Locator): readonl
   return places.map((place) => ({ ...place, time, failed: 0 }));
 }
 
-function measureOutages({ first, last, query }: Period): Nanoseconds {
-  const lengths = query.report.outages.map(({ from, to }) => (to ?? last.time) - Math.max(from, first.time));
-  return lengths.reduce((total, length) => total + Math.max(0, length), 0);
-}
-
 /** Whether a charge is worth reporting: it explains an outage, or 1% of the requests, or a third of their time. */
-function isNotable(own: readonly Charge[], all: readonly Charge[], period: Period): boolean {
-  const { first, last, query } = period;
+function isNotable(own: readonly Charge[], all: readonly Charge[], { first, last, query }: Period): boolean {
   const { headline } = query.report;
-  const outageTime = measureOutages(period);
+  const outageTime = sumOutages(query.report.outages, first.time, last.time);
   if (outageTime > 0) return sum(own) >= outageTime / 2;
   const { offered } = query.period === 'whole' ? headline : headline.recent;
   const waited = sum(own, ({ time }) => time);
@@ -120,7 +115,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
 }
 
 /** A queue without failures or an outage has caused nothing. It only shows the limit. */
-export function findCause(holdUps: readonly Bottleneck[], period: Period): Bottleneck | null {
-  const hasOutage = measureOutages(period) > 0;
+export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
+  const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
   return holdUps.find(({ reason, failed }) => hasOutage || failed > 0 || !['waiting', 'pool'].includes(reason)) ?? null;
 }
