@@ -1,5 +1,5 @@
 /** Tries one failure on a copy of the settled run, and follows the run until it has recovered. */
-import type { Finding } from '../../core/contract/effect.ts';
+import type { Finding, RunRecord } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import { copyWorld } from '../../core/kernel/world.ts';
@@ -11,7 +11,7 @@ import { sumOutages } from '../../core/model/work/outages.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
-import { findEffect, isUnserved } from '../runs/effect/effect.ts';
+import { findEffect, findGroup, isSameGroup, isUnserved } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
 import { CALM, findRecovery, outagesSince } from '../runs/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
@@ -88,6 +88,19 @@ function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
   ]);
 }
 
+/**
+ * A slower design must not gain by its longer deadline, so a harmed group gets the other design's if that is shorter.
+ * Its run without the failure keeps its counts: work that is always that slow would hide any failure.
+ */
+function underShorterDeadlines({ work, otherWork = work }: TrialTerms, findings: readonly Finding[]): RunRecord {
+  const groups = work.groups.map((group) => {
+    const isHarmed = findings.some((finding) => finding.size > 0 && isSameGroup(finding.group, group));
+    const other = isHarmed && findGroup(otherWork, group);
+    return other ? { ...group, overdueAfter: Math.min(group.overdueAfter, other.overdueAfter) } : group;
+  });
+  return { ...work, groups };
+}
+
 const isOfMoment = (expectation: string): boolean =>
   /^(state|instances|waiting|pending|overdue)$/.test(parseExpectation(expectation)!.figure);
 
@@ -114,7 +127,10 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   };
   const { recorder, growingQueue, delayP99Ms } = runPeriod(kernel, period, terms.deadline, atRepair);
   const { until, outages, recovery } = awaitRecovery(kernel, period, terms, trial);
-  const findings = unit === 'time' ? [] : findEffect(terms.work, recorder.read(until)).findings;
+  const work = recorder.read(until);
+  const compareWith = (without: RunRecord) => (unit === 'time' ? [] : findEffect(without, work).findings);
+  const ownFindings = compareWith(terms.work);
+  const findings = compareWith(underShorterDeadlines(terms, ownFindings));
   const harms = findings.filter(({ size }) => size > 0);
   const isFelt = harms.some(({ group }) => group.kind !== 'background');
   const outageShare = sumOutages(outages, period.from, period.to) / (period.to - period.from);
@@ -122,7 +138,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   if ((recovery ?? Infinity) > period.to - period.from) observations.push(observe(kernel, until));
   const costly = findings.filter((finding) => costOf(finding) > 0);
   const cause = explainHarm(trial.failure, [...harms, ...costly], observations, kernel.worldView);
-  const missed = listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings));
+  const missed = listMissed(kernel, until, figuresDuring(readFigures(kernel, until), ownFindings));
   const missedInOutage = listMissed(kernel, until, statesSince(runUntil(kernel, until), period.from));
   const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isOfMoment);
   return {

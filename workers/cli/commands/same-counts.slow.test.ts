@@ -89,6 +89,17 @@ test('a weak spot and its fix speak of the same group', async () => {
   expect(out).toMatch(/: (\d+%) of requests from buyers fail.*Fix: [^\n]*: \1 → 0% of requests from buyers/s);
 });
 
+test('run has a group for a consumer whose messages never reach the broker', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '10/s', calls: 'api' },
+    api: { is: 'service', publishes: 'bus' },
+    bus: { is: 'rabbitmq' },
+    billing: { is: 'service', consumes: 'bus' },
+  };
+  const { groups } = await ask('run', { parts, events: [{ at: '0s', crash: 'bus' }], until: '8s' });
+  expect(groups.billing).toMatchObject({ done: 0, reliability: 0 });
+});
+
 test('the windows of an overloaded run show the work that its headline calls overdue', async () => {
   const api = { is: 'service', workers: 1, work: '200ms', distribution: 'constant' };
   const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '5s' };

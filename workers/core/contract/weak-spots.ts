@@ -54,6 +54,8 @@ export type TrialTerms = {
   readonly baseline: Baseline;
   /** The work during the time of the failure, in the run without any. */
   readonly work: RunRecord;
+  /** The same of a design that this one is compared with, for its deadlines. */
+  readonly otherWork?: RunRecord;
   /** The longest time that a unit may wait before it is overdue. */
   readonly deadline: Nanoseconds;
 };

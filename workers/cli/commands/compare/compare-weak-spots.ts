@@ -8,15 +8,27 @@ import { jsonText } from '../../system/terminal.ts';
 import type { prepared } from '../shared/prepare.ts';
 import type { Context } from '../shared/shards.ts';
 import type { WeakSpotsResult } from '../weak-spots/weak-spots-result.ts';
-import { findWeakSpots, weakSpotsStatus, type WeakSpotsOptions } from '../weak-spots/weak-spots.ts';
+import {
+  findWeakSpots,
+  planSearch,
+  weakSpotsStatus,
+  type Search,
+  type WeakSpotsOptions,
+} from '../weak-spots/weak-spots.ts';
 
 type Design = ReturnType<typeof prepared> & { readonly name: string };
 type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };
 
-async function search(design: Design, options: WeakSpotsOptions, context: Context): Promise<Side> {
+async function plan(design: Design, options: WeakSpotsOptions, context: Context): Promise<Search> {
   const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${design.name})`) };
-  const result = await findWeakSpots(design, options, { ...context, terminal });
-  return { name: design.name, result, sentences: new Sentences(result.baseline, 'en') };
+  return planSearch(design, options, { ...context, terminal });
+}
+
+async function search({ name }: Design, own: Search, other: Search): Promise<Side> {
+  const otherWork = other.plans[0]!.terms.work;
+  const plans = own.plans.map((each) => ({ ...each, terms: { ...each.terms, otherWork } }));
+  const result = await findWeakSpots({ ...own, plans });
+  return { name, result, sentences: new Sentences(result.baseline, 'en') };
 }
 
 function countChanges(changes: readonly Change[]): string {
@@ -32,9 +44,10 @@ function describeSide({ name, result, sentences }: Side): string {
 
 /** The design that is checked chooses the failures' length for both. */
 async function searchBoth([first, second]: readonly [Design, Design], options: WeakSpotsOptions, context: Context) {
-  const b = await search(second, options, context);
-  const alike = { ...options, for: `${b.result.baseline.forMs}ms` };
-  return [b.result.interrupted ? b : await search(first, alike, context), b] as const;
+  const ofSecond = await plan(second, options, context);
+  const ofFirst = await plan(first, { ...options, for: `${ofSecond.plans[0]!.terms.baseline.forMs}ms` }, context);
+  const b = await search(second, ofSecond, ofFirst);
+  return [b.result.interrupted ? b : await search(first, ofFirst, ofSecond), b] as const;
 }
 
 /** Sets the weak spots of two designs side by side. @returns the status of `weak-spots` for the second */

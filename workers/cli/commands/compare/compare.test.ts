@@ -45,7 +45,7 @@ test('an async callee is judged apart from the clients, and --metric takes its f
   const args = [design('50%'), design('0%'), '--seeds', '1..3'];
   expect((await compared(...args)).answer).toMatch(/, 0% of requests to mail are lost, instead of [45]\d/);
   expect((await compared(...args, '--metric', 'mail.reliability')).metrics['mail.reliability'].b).toBe(1);
-  expect((await say(['compare', ...args, '--metric', 'post.reliability'])).error).toContain('mail, users');
+  expect((await say(['compare', ...args, '--metric', 'post.reliability'])).error).toContain('users, mail');
 });
 
 test('one line of events that crashes other nodes in each file is remarked on', async () => {
@@ -80,6 +80,7 @@ test('one seed gives no interval, and is refused', async () => {
 
 const HANGS = ['--weak-spots', '--faults', 'pause', '--for', '2s'];
 const withAds = (call: object) => ({ api: { is: 'service', steps: [{ call: 'ads', ...call }] }, ads: api });
+const patient = { ...users, rate: '20/s', timeout: '60s' };
 const designs = {
   plain: () => file({}),
   tripled: () => file({ api: { ...api, count: 3 } }),
@@ -87,6 +88,9 @@ const designs = {
   overloaded: () => file({ api: { ...api, work: '900ms' } }),
   waiting: () => file(withAds({})),
   detached: () => file(withAds({ optional: true, timeout: '200ms' })),
+  slow: () => file({ users: patient, api: { ...api, work: '90ms', workers: 99 } }),
+  alwaysLate: () => file({ users: patient, api: { ...api, work: '1.1s', distribution: 'constant', workers: 99 } }),
+  quick: () => file({ users: patient, api: { ...api, workers: 99 } }),
   idle: () => file({ ads: api }),
 };
 
@@ -94,6 +98,10 @@ test.each([
   ['plain', 'plain', '1 unchanged', 1],
   ['plain', 'tripled', '1 better', 1],
   ['tripled', 'plain', '1 worse', 1],
+  // The slower designs meet their own deadlines, and so pass their checks.
+  ['quick', 'slow', '1 unchanged', 0],
+  ['slow', 'quick', '1 unchanged', 1],
+  ['quick', 'alwaysLate', '1 worse', 0],
   ['plain', 'waiting', '1 new, 1 unchanged', 1],
   ['waiting', 'detached', '1 fixed, 1 unchanged', 1],
   ['plain', 'accepting', '1 accepted', 0],

@@ -23,7 +23,7 @@ import { CommandError, oneLine, table, type Terminal } from '../../system/termin
 import { prepared } from '../shared/prepare.ts';
 import { createContext, withWorkerPool, type Context } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
-import { findWeakSpots, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
+import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 
 export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
   readonly out: string;
@@ -62,7 +62,7 @@ export async function report(
   checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
   const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
   const context = createContext(terminal, newWorkerPool);
-  const weakSpots = await findWeakSpots(loaded, options, context);
+  const weakSpots = await findWeakSpots(await planSearch(loaded, options, context));
   const hasCapacity = isSystem(loaded.scenario) && !restsOnDefaults(loaded.scenario);
   const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
   if (weakSpots.interrupted || capacity === undefined) {

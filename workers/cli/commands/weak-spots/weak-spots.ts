@@ -150,12 +150,12 @@ async function withFixes(
   return ranked.map((spot) => ({ ...spot, fixes: [], rejected: [], ...found.get(spot) }));
 }
 
-/** Tries this shard's part of each seed's failures. */
-export async function findWeakSpots(
+/** Reads the options, and runs each seed without any failure. */
+export async function planSearch(
   { scenario, registry, warnings }: ReturnType<typeof prepared>,
   options: WeakSpotsOptions,
   context: Context,
-): Promise<WeakSpotsResult> {
+) {
   const asked = readMethod(options);
   const shard = shardOf(options.shard);
   const seeds = seedsOf(options.seeds ?? String(scenario.seed), SEEDS_MAX);
@@ -168,9 +168,16 @@ export async function findWeakSpots(
   }
   const scenarios = share(seeds, shardOf(undefined)).map((seed) => ({ ...scenario, seed }));
   const plans = await planSeeds(scenarios, asked, shard.count, context);
+  return { scenario, registry, shard, seeds, written, plans, method: methodOf(asked, plans[0]), options, context };
+}
+
+export type Search = Awaited<ReturnType<typeof planSearch>>;
+
+/** Tries this shard's part of each seed's failures. */
+export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
+  const { scenario, registry, shard, seeds, written, plans, method, options, context } = search;
   const unwell = plans.find(({ terms }) => terms.baseline.outage);
   const { baseline } = (unwell ?? plans.find(({ terms }) => terms.baseline.missed.length > 0) ?? plans[0]!).terms;
-  const method = methodOf(asked, plans[0]);
   const all = unwell ? [] : plans.flatMap((plan) => plan.trials.map((trial) => ({ ...plan, trial })));
   const mine = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
   const spots = await tryFailures(mine, new Sentences(baseline, 'en'), context);
@@ -217,7 +224,8 @@ export async function weakSpots(
   const layout = readLayout(options);
   const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
   const context = createContext(terminal, newWorkerPool);
-  const result = loaded ? await findWeakSpots(loaded, options, context) : mergeWeakSpots(options.merge!, terminal);
+  const search = loaded && (await planSearch(loaded, options, context));
+  const result = search ? await findWeakSpots(search) : mergeWeakSpots(options.merge!, terminal);
   await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
   const { shards, shardCount, interrupted } = result;
   if (!loaded && shards.length < shardCount) {
