@@ -100,6 +100,13 @@ test('run has a group for a consumer whose messages never reach the broker', asy
   expect(groups.billing).toMatchObject({ done: 0, reliability: 0 });
 });
 
+test('an overload is told after the change of load, although its queue takes over a deadline to fill', async () => {
+  const users = { is: 'clients', rate: '10/s', calls: 'api', timeout: '2s' };
+  const parts = { users, api: { is: 'service', workers: 4, work: '100ms' } };
+  const events = [{ at: '5s', configure: 'users', set: { rate: '55/s' } }];
+  expect((await ask('run', { parts, events, until: '12s' })).outages).toMatchObject([{ after: 'e1' }]);
+});
+
 test('the windows of an overloaded run show the work that its headline calls overdue', async () => {
   const api = { is: 'service', workers: 1, work: '200ms', distribution: 'constant' };
   const system = { parts: { users: { is: 'clients', rate: '15/s', calls: 'api' }, api }, until: '5s' };

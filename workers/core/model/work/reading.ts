@@ -108,8 +108,10 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const isStalled = outages.at(-1)?.to === null && inPeriod.done === 0;
   const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
+  // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
+  const reach = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const told = outages.map((outage) => {
-    const cause = causeOf(faults, outage.firstAt - deadlineOf(history.terms), outage.from);
+    const cause = causeOf(faults, outage.firstAt - reach, outage.from);
     return { from: outage.from, to: outage.to, ...splitLateUnits(outage, open, time), cause, groups: [] };
   });
   return { name, whole, recent, otherwise, periods, outages: told, tally, open };
