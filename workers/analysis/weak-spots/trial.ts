@@ -18,7 +18,7 @@ import type { Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf } from './report/shares.ts';
 import { explainHarm } from './system/cause.ts';
-import { isUpdating, withSpareNodes } from './system/faults.ts';
+import { countPendingInstances, withSpareNodes } from './system/faults.ts';
 import { observe } from './system/observation.ts';
 
 /** An outage is watched for this long after the repair, beyond the protocols' own timeouts, */
@@ -49,7 +49,7 @@ function awaitRecovery(
   kernel: Kernel,
   { from, to: repair }: Period,
   { deadline }: TrialTerms,
-  { updated, isReached }: FailureTrial,
+  { isReached }: FailureTrial,
 ) {
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.
@@ -58,13 +58,14 @@ function awaitRecovery(
   for (let waited = roundUp(deadline, DURATION_STEP); ; waited = roundUp(waited + 1, SECOND)) {
     const until = repair + waited;
     const report = runUntil(kernel, until);
-    const lastStep = updated ? until : repair;
+    // A control plane acts on after the repair: a later step of an update, or an added instance, may do the harm,
+    // which takes a deadline to show.
+    const instances = countPendingInstances(kernel.worldView);
+    const isChanging = instances.some((count) => count > 0);
+    if (isChanging && isReached) disturbedUntil = Math.min(until + deadline, repair + PATIENCE_MAX - CALM);
+    const lastStep = instances.length > 0 ? until : repair;
     const outages = outagesSince(report, from, lastStep);
     const wellSince = findRecovery(report, repair, lastStep).at;
-    // A later step of a rolling update may do the harm that its first step did not.
-    if (updated && isReached && until + CALM < repair + PATIENCE_MAX && isUpdating(kernel.worldView, updated)) {
-      disturbedUntil = until;
-    }
     if (until >= Math.max(disturbedUntil + CALM, wellSince)) return { until, outages, recovery: wellSince - repair };
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));
     backlogMax = Math.max(backlogMax, backlog);

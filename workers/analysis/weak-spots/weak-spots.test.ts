@@ -111,6 +111,17 @@ parts:
   expect(spot('lb').recoversAfterMs).toBeLessThan(5000);
 });
 
+test('a burst is followed until the instances that it has called for run, and exhaust the connections', () => {
+  const pools = `
+parts:
+  users: { is: clients, rate: 15/s, calls: api, timeout: 3s }
+  api: { is: service, count: { min: 2, max: 8, target: 50%, startup: 3s, period: 5s }, workers: 2, work: 100ms, pool: 10, calls: db }
+  db: { is: database, connections: 30, work: 5ms }`;
+  const { recoversAfterMs, reason } = search(pools, 'burst').spot('users');
+  expect(recoversAfterMs).toBeNull();
+  expect(reason).toContain('pools hold all connections of db');
+});
+
 test('a violated invariant is reported, and ranks first', () => {
   const spareRuns: Invariant = {
     name: 'spare runs',

@@ -86,12 +86,13 @@ export function listPartFailures(worldView: WorldView, faults: readonly SingleFa
   );
 }
 
-/** Whether a part's rolling update has old instances left, or new ones that are starting. */
-export function isUpdating(worldView: WorldView, part: string): boolean {
-  const { config } = listParts(worldView).find(({ name }) => name === part)!;
-  const state = stateOf(service, worldView, config.controlPlane);
-  const control = state?.role === 'balancer' ? null : state?.control;
-  return control ? control.rollout.outdated.length + control.replicas.starting.length > 0 : false;
+/** For each control plane: how many instances it has yet to replace or to start. */
+export function countPendingInstances(worldView: WorldView): number[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = stateOf(service, worldView, node);
+    const control = state?.role === 'balancer' ? null : state?.control;
+    return control ? control.rollout.outdated.length + control.replicas.starting.length : [];
+  });
 }
 
 /** The system with the spare nodes that a rolling update of a part needs. */
