@@ -133,3 +133,14 @@ test('a change of the mean delay that is within chance is shown, with that doubt
   await simulator.close(run);
   expect([sentences.at(-1)!.key, figures]).toMatchObject(['answer.work.chance', [{ name: 'delayMeanMs' }]]);
 });
+
+test('where the traffic ends before the run does, the result is shown while it still flows', async () => {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'system-checkout' }));
+  const at = { time: 2000 * MILLISECOND, done: 0, order: 0 };
+  await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'crash', node: 'api-3' } });
+  const { shownAt, until } = valueOf(await simulator.answer(run, 1, { kind: 'without' }))!;
+  expect(shownAt![0]!.time).toBeLessThan(until / 2);
+  expect(shownAt!.at(-1)!.time).toBe(until);
+  await simulator.close(run);
+});

@@ -6,11 +6,11 @@ import { branchWithAncestors, continuesAction } from '../../run/state/branches.t
 import type { Session } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
 
-/** The actions that lead to a branch, each by its own last branch. Earlier edits are part of the design. */
+/** The actions that lead to a branch, each by its own last branch. Edits before the first have built the design. */
 function listActions(branches: readonly BranchInfo[], last: BranchId): BranchInfo[] {
   const line = branchWithAncestors(branches, last);
-  const isAction = ({ edit }: BranchInfo): boolean => edit !== null && edit.kind !== 'draw';
-  return line.filter((info, at) => at === 0 || (isAction(info) && !continuesAction(line[at - 1]))).reverse();
+  const first = line.findLastIndex(({ edit }) => edit && (edit.kind !== 'draw' || edit.do.kind === 'settings'));
+  return line.filter((_info, at) => at === 0 || (at <= first && !continuesAction(line[at - 1]))).reverse();
 }
 
 /** `isFirst`: the answer covers all earlier actions too. */

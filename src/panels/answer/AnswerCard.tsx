@@ -7,7 +7,7 @@ import { NamesContext } from '../../base/i18n/names.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { KeyStepList } from '../key-steps/KeyStepList.tsx';
@@ -45,7 +45,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   const change = isInEach
     ? { session: actedIn[0]!, answer: null, isOfPair: false }
     : { session, answer: value, isOfPair };
-  const ends = runs.map((run) => (run.session === session ? value?.end : undefined));
+  const shownAt = runs.map((run) => (run.session === session ? value?.shownAt : undefined));
   const footer = value && (
     <>
       <Figures runs={isOfPair ? runs : []} answer={value} />
@@ -74,7 +74,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       {isInEach ? (
         <AnswerInEach runs={runs} actedIn={actedIn} />
       ) : (
-        <KeyStepList session={session} actedAt={timeOfAction(value)} ends={ends} footer={footer}>
+        <KeyStepList session={session} actedAt={timeOfAction(value)} shownAt={shownAt} footer={footer}>
           <Paragraph session={session} answer={answer} />
         </KeyStepList>
       )}
@@ -92,9 +92,9 @@ type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: read
 function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
   const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
-  const ends = answers.map((answer) => (answer?.ok ? answer.value?.end : undefined));
+  const shownAt = answers.map((answer) => (answer?.ok ? answer.value?.shownAt : undefined));
   return (
-    <KeyStepList session={actedIn[0]!} actedAt={actedAt} ends={ends}>
+    <KeyStepList session={actedIn[0]!} actedAt={actedAt} shownAt={shownAt}>
       {runs.map(({ session, letter }, at) =>
         actedIn.includes(session) ? (
           <AnswerInRun key={letter} session={session} answer={answers[at]} hasButtons={session === actedIn.at(-1)} />
@@ -124,7 +124,7 @@ function AnswerInRun({ session, answer, hasButtons }: InRunProps): ReactNode {
 type SentenceProps = { readonly answer: Result<BranchAnswer | null> | undefined };
 
 function Paragraph({ session, answer }: SentenceProps & { readonly session: Session }): ReactNode {
-  const names = useMemo(() => ({ ...sessionNames(session), node: sessionNames(session).long }), [session]);
+  const names = useMemo(() => longNames(session), [session]);
   return (
     <NamesContext value={names}>
       <p className={answer?.ok && answer.value ? 'answer' : 'hint'} aria-live="polite">

@@ -10,7 +10,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { branchWithAncestors, continuesAction, factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import { listLastAction } from '../../run/state/act-together.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
@@ -46,19 +46,17 @@ export function describeChange(
   }
   if (edit.kind !== 'remove') {
     const actions = edit.kind === 'add' ? listLastAction({ branches, branch }) : [edit.do];
-    return abridged([...new Set(actions.map((action) => actionText(action, sessionNames(session), actions)))]).join(
-      ' · ',
-    );
+    return abridged([...new Set(actions.map((action) => actionText(action, longNames(session), actions)))]).join(' · ');
   }
   const removed = findBranch(branches, parent ?? 0)?.interventions.find(({ id }) => id === edit.id);
-  return translate('answer.try.without', { action: removed ? actionText(removed.do, sessionNames(session)) : edit.id });
+  return translate('answer.try.without', { action: removed ? actionText(removed.do, longNames(session)) : edit.id });
 }
 
 /** Names the faults that the last edit could not keep, and the new instances that the others spare. */
 export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
   const kept = useStore(session.store, ({ branches, branch }) => keptBy(findBranch(branches, branch)?.edit));
-  const actions = kept?.dropped.map((each) => actionText(each.do, sessionNames(session))).join(' · ');
+  const actions = kept?.dropped.map((each) => actionText(each.do, longNames(session))).join(' · ');
   const hints = [
     actions && text('answer.dropped', { actions }),
     kept?.spared && text('members.spared', { nodes: kept.spared }),
@@ -90,9 +88,7 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const ofPair = areTwoDesigns ? editLabel(scenario, other) : text('answer.against', { a, b });
   const usual = isOfPair ? ofPair : describeChange(session, branch, answer, before);
   const suggested =
-    suggestion &&
-    changesRun(suggestion) &&
-    suggestionLabel(suggestion, scenario, sessionNames(session), runs.length > 1);
+    suggestion && changesRun(suggestion) && suggestionLabel(suggestion, scenario, longNames(session), runs.length > 1);
   // A suggestion may be several edits.
   const undo = (): void => {
     const stop = suggested ? untouchedBranch(session.store.getState()) : null;

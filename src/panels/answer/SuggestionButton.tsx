@@ -5,7 +5,7 @@ import { Icon, type IconName } from '../../base/ui/icons.tsx';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import { performSuggestion } from './perform-suggestion.ts';
 import { suggestionLabel } from './suggestion-label.ts';
 
@@ -58,7 +58,7 @@ export function SuggestionButton({
       <span>
         {lacksSecondRun
           ? text('answer.compare')
-          : suggestionLabel(suggestion, scenario, sessionNames(first), runs.length > 1)}
+          : suggestionLabel(suggestion, scenario, longNames(first), runs.length > 1)}
       </span>
     </button>
   );

@@ -6,7 +6,7 @@ import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns } from '../../run/state/runs.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import type { KeyStepControls, Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { KeyStepText } from './KeyStepText.tsx';
@@ -17,16 +17,16 @@ type Props = {
   readonly session: Session;
   /** The time of the action that the answer is about; null without an answer. */
   readonly actedAt: Nanoseconds | null;
-  readonly ends: readonly BranchAnswer['end'][];
+  readonly shownAt: readonly BranchAnswer['shownAt'][];
   /** The answer, which ends the list. It is there without steps too. */
   readonly children: ReactNode;
   /** What scrolls with the list, below it. */
   readonly footer?: ReactNode;
 };
 
-export function KeyStepList({ session, actedAt, ends, children, footer }: Props): ReactNode {
+export function KeyStepList({ session, actedAt, shownAt, children, footer }: Props): ReactNode {
   const text = useText();
-  const { steps = [], controls } = useKeySteps(actedAt, ends) ?? {};
+  const { steps = [], controls } = useKeySteps(actedAt, shownAt) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
@@ -114,9 +114,9 @@ function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
 type SentenceProps = { readonly session: Session; readonly step: KeyStep };
 
 function Sentence({ session, step: { run, sentence, reason } }: SentenceProps): ReactNode {
-  const names = sessionNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
+  const names = longNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
   return (
-    <NamesContext value={{ ...names, node: names.long }}>
+    <NamesContext value={names}>
       <span>
         {run ? (
           <b className="runlabel" data-run={run}>

@@ -15,11 +15,10 @@ const branchOf = ({ branch }: SessionState) => branch;
 /**
  * Asks the worker for the key steps of the runs on the page, and lets them drive the playhead.
  * @param actedAt the time of the action that the answer is about; null without an answer
- * @param ends of the answers about A and B
  */
 export function useKeySteps(
   actedAt: Nanoseconds | null,
-  [endA, endB]: readonly BranchAnswer['end'][],
+  [inA, inB]: readonly BranchAnswer['shownAt'][],
 ): SessionState['keySteps'] {
   const { session, pair } = use(CompareContext);
   const [a, b] = pair?.runs ?? [session!, session!];
@@ -39,7 +38,7 @@ export function useKeySteps(
   );
   useEffect(() => player.attach(), [player]);
   useEffect(() => {
-    if (found) player.load(endAtAnswer(found, [endA, endB]), actedAt);
-  }, [player, found, actedAt, endA, endB]);
+    if (found) player.load(endAtAnswer(found, [inA, inB]), actedAt);
+  }, [player, found, actedAt, inA, inB]);
   return useStore(a.store, ({ keySteps }) => keySteps);
 }

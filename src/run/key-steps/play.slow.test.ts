@@ -91,8 +91,8 @@ async function stepToResult(session: OpenSession, stepper: KeyStepPlayer): Promi
   const { forkEvent, forkTime } = findBranch(branches, branch)!;
   const answered = await session.simulator.answer(info.run, branch, { kind: 'without' });
   if (!answered.ok) throw new Error(answered.problem.key);
-  const { end, sentences } = answered.value!;
-  const found = endAtAnswer((await session.simulator.keySteps(info.run, branch))!, [end]);
+  const { shownAt, sentences } = answered.value!;
+  const found = endAtAnswer((await session.simulator.keySteps(info.run, branch))!, [shownAt]);
   expect(Math.min(...found.steps.map(({ first }) => first.event))).toBe(forkEvent);
   stepper.load(found, forkTime);
   for (let presses = 0; presses <= found.steps.length; presses++) {
@@ -100,7 +100,7 @@ async function stepToResult(session: OpenSession, stepper: KeyStepPlayer): Promi
     await settle(session);
   }
   expect(session.store.getState().keyStep).toBe(found.steps.length);
-  expect(session.player.playhead).toEqual(end);
+  expect(shownAt).toContainEqual(session.player.playhead);
   const pairs = sentences.flatMap((sentence) => readStated(sentence, session));
   for (const [stated, state] of pairs) expect(state).toEqual(stated);
   return pairs.length;

@@ -94,6 +94,12 @@ describe('the branch that an action leaves from', () => {
     expect(trunkAt(branches, 1, at(8))).toBe(0);
   });
 
+  test('keeps a fault that has begun, with the end that the same action has added', () => {
+    const edit = { kind: 'add', at: at(10), do: { kind: 'crash', node: 'a' }, continues: true } as const;
+    const line = [branch(0, null, 0), branch(1, 0, 200, 20), { ...branch(2, 1, 100, 10, 20), edit }];
+    expect([15, 5].map((time) => trunkAt(line, 2, at(time)))).toEqual([2, 0]);
+  });
+
   test('the scenario’s own interventions do not change which branch is the trunk', () => {
     const root = branch(0, null, 0, 50);
     const child: BranchInfo = {

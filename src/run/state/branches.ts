@@ -123,6 +123,10 @@ export function trunkAt(
   // Editing the scenario's source text replaces its scripted interventions, so take them from the latest such edit.
   const root = sourceBranch(branches, branch);
   const own = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
+  // A fault that has begun keeps its end, which the same action has added.
+  for (const { edit, interventions } of line.filter(continuesAction)) {
+    if (edit?.kind === 'add' && compareAddresses(edit.at, at) < 0) for (const { id } of interventions) own.add(id);
+  }
   const trunk = line.find(({ interventions }) =>
     interventions.every((each) => own.has(each.id) || compareAddresses(each.at, at) < 0 || isFollowUp(each)),
   );

@@ -28,6 +28,12 @@ export function sessionNames(session: Session): SessionNames {
   return names;
 }
 
+/** The names in the question, the steps and the answer: `Denver`, where the stage has room only for `DNVR`. */
+export const longNames = (session: Session): SessionNames => ({
+  ...sessionNames(session),
+  node: sessionNames(session).long,
+});
+
 function makeNames(session: Session): SessionNames {
   // The lookup tables of nodes and links, cached per chunk of events and garbage-collected with the chunk.
   const directories = new WeakMap<EventChunk | Session, Directory>();

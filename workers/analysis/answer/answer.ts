@@ -6,6 +6,7 @@ import { answerLimit, type Suggestion } from '../../core/model/presentation/sugg
 import type { Pausable } from '../../core/tape/tape.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
+import { listResultPlaces, readResult, type ResultReading } from './result-places.ts';
 import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
@@ -32,15 +33,17 @@ export function* answerChange(
 ): Pausable<Answered> {
   const eventsMax = (suggestion.expect ?? suggestion.answer) ? WRITTEN_EVENTS_MAX : EVENTS_MAX;
   const limit = answerLimit(suggestion, from.time, kernels[0].setup.scenario.opening.time);
-  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit);
+  const earlier: ResultReading[] = [];
+  const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit, (sofar) => {
+    if (!suggestion.answer) earlier.push(readResult(sofar));
+  });
   const { results, written, figures, measured, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
   if (written) return { ...period, results, written, sentences: [], figures, measured, tracks };
-  const [, changed] = kernels;
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,
-    end: { event: changed.world.event - 1, time: changed.nextTime === null ? changed.world.time : told.until },
+    shownAt: listResultPlaces(told, earlier),
     results,
     written,
     measured: listChangedFigures(told),

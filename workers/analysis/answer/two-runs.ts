@@ -14,6 +14,7 @@ import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
 const PAUSE_EVENTS = 32;
+const VISITS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
 /** Two runs go beyond their end only up to this long after the change, and up to this many events. */
@@ -78,6 +79,7 @@ function conclude(runs: TwoRuns): TwoRuns {
  * @param kernels the run without the change and the run with it, neither of them beyond `from`
  * @param eventsMax how many events both may take together after `from`
  * @param limit ends them before the scenario does
+ * @param visit sees them a few times on the way
  * @throws InputError where a run halts
  */
 export function* runBoth(
@@ -86,13 +88,19 @@ export function* runBoth(
   wanted: Wanted,
   eventsMax: number,
   limit: Nanoseconds = Infinity,
+  visit: (runs: TwoRuns) => void = () => {},
 ): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
   const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
   const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
   const eventsLast = countEvents(without, changed) + eventsMax;
-  const until = yield* advance(without, changed, end, eventsLast);
-  return conclude({ without, with: changed, from: from.time, until, isCutShort: until < end });
+  for (let part = 1; ; part++) {
+    const next = from.time + Math.ceil(((end - from.time) * part) / VISITS);
+    const until = yield* advance(without, changed, next, eventsLast);
+    const runs = { without, with: changed, from: from.time, until, isCutShort: until < next };
+    if (runs.isCutShort || part === VISITS) return conclude(runs);
+    visit(runs);
+  }
 }
 
 /** Runs on beyond the scenario's end, second by second. @throws InputError where a run halts */

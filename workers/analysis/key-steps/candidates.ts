@@ -170,12 +170,14 @@ export function listCandidates(
     const isAfter = event.event >= (action?.event.event ?? 0);
     const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const kind = kindOf(happening, sentences);
+    // A later action of the same kind is a step of its own.
+    const slot = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     const shared = source === 'note' ? countShared(run, happening, sentences) : 0;
     const rank =
       action && wasDue(happening, action) ? 0 : 6 * shared + 3 * news + Number(isAfter) + Number(namesTarget);
     if (news === 0 && needsNews(happening, note)) continue;
-    if (rank <= (best.get(kind)?.rank ?? -1)) continue;
-    best.set(kind, {
+    if (rank <= (best.get(slot)?.rank ?? -1)) continue;
+    best.set(slot, {
       happening,
       kind,
       rank,

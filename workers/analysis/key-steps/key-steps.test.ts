@@ -9,7 +9,7 @@ import { createSimulator } from '../../service/simulator.ts';
 import { findKeySteps } from './key-steps.ts';
 import { stepText } from './plain-text.ts';
 import { loadStepsRequest } from './request.ts';
-import { changesNothing, isScripted } from './sentences.ts';
+import { changesNothing } from './sentences.ts';
 import { startSuggested } from './suggested.ts';
 import { slotsOf } from './wording.ts';
 
@@ -87,8 +87,9 @@ describe('the rule', () => {
   });
 
   test('says that a cut changes nothing, and which fault is the scenario’s own', async () => {
-    const { steps } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
-    expect(steps.slice(0, 2).map(({ reason }) => reason)).toEqual([changesNothing, isScripted]);
+    const { steps, en } = await tell('raft-lease', { at: 991 * MILLISECOND, do: [{ kind: 'cut', link: 'S3-C1' }] });
+    expect(steps[0]!.reason).toEqual(changesNothing);
+    expect(en[1]).toMatch(/^Scenario event: /);
   });
 
   test('tells the work that waits for a frozen node, and the end of the pause', async () => {

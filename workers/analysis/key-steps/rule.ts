@@ -22,7 +22,7 @@ import {
   type Candidate,
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
-import { changesNothing, isIgnored, isScripted, usuallyAt } from './sentences.ts';
+import { asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { readHappenings, type Happening, type Reading } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
@@ -118,9 +118,11 @@ function isAlike(told: readonly Candidate[], [run, without]: Readings, setup: Se
 }
 
 /** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
-function explainAction({ event: { input } }: Happening, setup: Setup, isIdle: boolean): Partial<StepWording> {
-  if (input.kind !== 'intervention') return {};
-  if (setup.scenario.interventions.some(({ id }) => id === input.intervention.id)) return { why: isScripted };
+function explainAction(happening: Happening, setup: Setup, isIdle: boolean): Partial<StepWording> {
+  const { input } = happening.event;
+  const says = wordingOf(happening, {})?.says;
+  if (input.kind !== 'intervention' || !says) return {};
+  if (setup.scenario.interventions.some(({ id }) => id === input.intervention.id)) return { says: asScripted(says) };
   return isIdle ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 

@@ -2,6 +2,7 @@
 import { formatFigure } from '../../core/model/presentation/answer.ts';
 import { say, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
@@ -9,13 +10,17 @@ const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', 
 const stuckWrite = say('A write is now overdue.', '有写入等待过久，已经逾期。');
 const stuckMessage = say('A message is now overdue.', '有消息等待过久，已经逾期。');
 
-/** The reasons of a user's action after which the protocols do the same, and of an action that is not the user's. */
+/** The reasons of a user's action after which the protocols do the same. */
 export const changesNothing = {
   en: 'The main events are the same without it.',
   zh: '没有这个操作，主要的事件也一样。',
 };
-export const isScripted = { en: 'This is part of the scenario.', zh: '这是场景预设的。' };
 export const isIgnored = { en: 'This setting is ignored here.', zh: '这项设置在这里不起作用。' };
+
+/** An event of the scenario must not be taken for the user's action, or for its effect. */
+export function asScripted(says: StepWording['says']): InEachLanguage {
+  return { en: `Scenario event: ${textInLanguage('en', says)}`, zh: `场景预设：${textInLanguage('zh', says)}` };
+}
 
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);

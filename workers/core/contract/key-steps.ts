@@ -2,16 +2,14 @@
 import type { NoteArgs } from '../model/event.ts';
 import type { Configure } from '../model/intervention.ts';
 import type { PacketId } from '../model/packet.ts';
+import type { EventPlace, RunDifference } from '../model/presentation/answer.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
-import type { Nanoseconds } from '../model/time.ts';
 import type { LinkId, NodeId } from '../model/topology.ts';
 
 /** Plain text, or a translation key with the values of its slots. The page has its own words for `changes`. */
 export type StepText =
   | (InEachLanguage & { readonly changes?: readonly Configure[] })
   | { readonly key: string; readonly args: NoteArgs };
-
-type EventPlace = { readonly event: number; readonly time: Nanoseconds };
 
 /** One event, or several like events. */
 export type KeyStep = {
@@ -40,11 +38,14 @@ export type KeySteps = {
 
 /**
  * The steps are found before the answer, which may read the runs for a longer or a shorter time.
- * @param ends for each run, the place whose state an answer tells
+ * @param shownAt of the answers about A and B
  */
-export function endAtAnswer(found: KeySteps, ends: readonly (EventPlace | undefined)[]): KeySteps {
+export function endAtAnswer(found: KeySteps, shownAt: readonly RunDifference['shownAt'][]): KeySteps {
+  const steps = found.steps.filter(({ last }) => shownAt.some((places) => places && last.time <= places.at(-1)!.time));
+  const step = steps.at(-1);
+  if (!step) return found;
+  const ends = shownAt.map((places) => places?.find(({ time }) => time >= step.last.time));
   const time = Math.max(...ends.flatMap((end) => end?.time ?? []));
   const run = ends.findIndex((end) => end?.time === time);
-  const steps = found.steps.filter(({ last }) => last.time <= time);
-  return steps.length === 0 ? found : { steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
+  return { steps, answerAt: { ...ends[run]!, run: run === 0 ? null : 'B' } };
 }

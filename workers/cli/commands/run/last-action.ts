@@ -29,7 +29,7 @@ export async function answerLastAction(
     }
     const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
     const answered: Answered = { results: [], measured: [], ...answer };
-    const { steps } = endAtAnswer((await simulator.keySteps(run, branch))!, [answer.end]);
+    const { steps } = endAtAnswer((await simulator.keySteps(run, branch))!, [answer.shownAt]);
     return { answered, steps, isSuggested: answer.isSuggested };
   } finally {
     await simulator.close(run);

@@ -78,6 +78,8 @@ export function slotsOf({ args, words = {} }: AnswerSentence, language: keyof In
   return { ...args, ...Object.fromEntries(slots.map((slot) => [slot, words[slot]![language]])) };
 }
 
+export type EventPlace = { readonly event: number; readonly time: Nanoseconds };
+
 export type RunDifference = {
   /** The scenario's own answer, with the text for each of its slots; null if it does not hold in these runs. */
   readonly written: { readonly text: LessonText; readonly slots: { readonly [slot: string]: string } } | null;
@@ -90,8 +92,8 @@ export type RunDifference = {
   readonly from: Nanoseconds;
   /** The time up to which the runs are compared. */
   readonly until: Nanoseconds;
-  /** For `sentences`: the place in the changed run whose state they tell. */
-  readonly end?: { readonly event: number; readonly time: Nanoseconds };
+  /** For `sentences`: places in the changed run whose state they tell. The last is the end of the comparison. */
+  readonly shownAt?: readonly EventPlace[];
   /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
   readonly stoppedAt: Nanoseconds | null;
 };

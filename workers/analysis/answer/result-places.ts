@@ -1,0 +1,26 @@
+/** Finds the places in a changed run whose picture shows what the answer says. */
+import type { EventPlace } from '../../core/model/presentation/answer.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { findRecovery } from '../runs/recovery.ts';
+import { listResults } from './result.ts';
+import type { TwoRuns } from './two-runs.ts';
+
+export type ResultReading = ReturnType<typeof readResult>;
+
+export function readResult({ without, with: changed, until }: TwoRuns) {
+  const { world, nextTime } = changed.kernel;
+  return {
+    place: { event: world.event - 1, time: nextTime === null ? world.time : until },
+    results: listResults(changed.kernel, without.kernel, until),
+    hasTraffic: changed.report(until).headline.recent.offered > 0,
+  };
+}
+
+/** Once the traffic has ended, a further action would test nothing. So earlier places with the same result count too. */
+export function listResultPlaces(runs: TwoRuns, earlier: readonly ResultReading[]): EventPlace[] {
+  const end = readResult(runs);
+  if (end.hasTraffic || runs.with.kernel.nextTime === null) return [end.place];
+  const { at } = findRecovery(runs.with.report(runs.until), runs.from);
+  const alike = earlier.filter(({ hasTraffic, results }) => hasTraffic && isSameJson(results, end.results));
+  return [...alike.map(({ place }) => place).filter(({ time }) => at === Infinity || time > at), end.place];
+}
