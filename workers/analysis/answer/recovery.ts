@@ -19,5 +19,5 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   if (!isNew && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatSpan(until) } }];
   if (at === from || at === Infinity) return [];
-  return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(report.outages, from, at)) } }];
+  return [{ key: 'answer.outage.ends', args: { time: formatSpan(sumOutages(outagesSince(report, from), 0, at)) } }];
 }
