@@ -268,7 +268,7 @@ export default defineConfig({
             { name: 'index', test: /src[\\/]app[\\/]main\.tsx/, priority: 2 },
             // Views, layouts and a second run need these before the first picture, and the deferred UI after it.
             { name: 'util', test: /workers[\\/]core[\\/]util[\\/](json|names)\.ts/, priority: 1 },
-            { name: 'branches', test: /[\\/](retarget|recorded-branches|counterparts|act-together)\.ts/, priority: 1 },
+            { name: 'branches', test: /[\\/](retarget|recorded-branches|counterparts|same-action)\.ts/, priority: 1 },
             { name: 'forces', test: /stage[\\/]layout[\\/]layout\.ts/, priority: 1 },
             { name: 'parts', test: /[\\/](part-names|diagram[\\/]boxes)\.ts/, priority: 1 },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },

@@ -1,5 +1,5 @@
 /** The page's keyboard shortcuts. The stage handles its own keys. */
-import { withoutPreviews } from '../../run/state/branches.ts';
+import { withoutPreviews } from '../../run/state/previews.ts';
 import { commands, type CommandActions } from './commands.ts';
 import { isText, keepsKeys, leavesSpace, writtenAs } from '../../base/ui/keys.ts';
 

@@ -10,7 +10,7 @@ import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
 import { Page } from '../shared/Page.tsx';
 import { listedBranches } from './listed-branches.ts';
-import { withoutPreviews } from '../../run/state/branches.ts';
+import { withoutPreviews } from '../../run/state/previews.ts';
 import type { DrawerPageEntry } from '../shared/drawer-pages.ts';
 
 const BranchDifference = lazyComponent(

@@ -8,7 +8,7 @@ import type { Session } from '../../run/state/types.ts';
 import { firstPage, type DrawerPageEntry } from '../shared/drawer-pages.ts';
 import { useOfferedPages } from './pages.ts';
 import { listedBranches } from './listed-branches.ts';
-import { withoutPreviews } from '../../run/state/branches.ts';
+import { withoutPreviews } from '../../run/state/previews.ts';
 
 type DrawerState = {
   readonly tabs: readonly Tab<DrawerPageId>[];

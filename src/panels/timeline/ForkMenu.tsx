@@ -8,7 +8,8 @@ import type { DisplayNames } from '../../base/i18n/names.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Menu, type MenuItem } from '../../base/ui/Menu.tsx';
-import { findBranch, withoutPreviews } from '../../run/state/branches.ts';
+import { findBranch } from '../../run/state/branches.ts';
+import { withoutPreviews } from '../../run/state/previews.ts';
 import type { Selection, Session } from '../../run/state/types.ts';
 
 type MenuProps = {

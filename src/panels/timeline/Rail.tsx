@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode } 
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import type { Mark } from '../../../workers/service/contract.ts';
-import { withoutPreviews } from '../../run/state/branches.ts';
+import { withoutPreviews } from '../../run/state/previews.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';

@@ -15,7 +15,7 @@ import { embedding } from '../../base/preferences/embedding.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { Pair } from '../session/pair.ts';
 import type { OpenSession } from '../session/session.ts';
-import { ownBranch, withoutPreviews } from '../state/branches.ts';
+import { ownBranch, withoutPreviews } from '../state/previews.ts';
 import { currentDraft, withDraft, type Draft } from '../state/drafts.ts';
 import { viewStateOf } from '../state/view-state.ts';
 import type { Session, SessionState } from '../state/types.ts';

@@ -1,6 +1,6 @@
 import type { RecordingExtras } from '../../../workers/service/contract.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
-import { ownBranch } from '../state/branches.ts';
+import { ownBranch } from '../state/previews.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';

@@ -5,7 +5,7 @@ import { attachedFile } from './attached-file.ts';
 import type { Json } from '../../../workers/core/util/json.ts';
 import { download } from '../../base/ui/download.ts';
 import { scenarioOfBranch } from '../state/branch-scenario.ts';
-import { ownBranch } from '../state/branches.ts';
+import { ownBranch } from '../state/previews.ts';
 import { extrasOf, sharedEvent } from '../state/view-state.ts';
 import type { RunOnPage } from '../state/runs.ts';
 import type { Session } from '../state/types.ts';

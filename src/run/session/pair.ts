@@ -5,7 +5,8 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Result, BranchEdit, BranchId, OpenRequest, SharedActions } from '../../../workers/service/contract.ts';
-import { isSameAction, type Action, type Intervention } from '../../../workers/core/model/intervention.ts';
+import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSameAction } from '../../../workers/core/model/same-action.ts';
 import { isSystem } from '../../../workers/core/model/members.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';

@@ -17,7 +17,7 @@ import {
   type NetworkChange,
 } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Playhead, Session, SessionState } from './types.ts';
+import type { Playhead, Session } from './types.ts';
 
 /**
  * Where in the event order to insert an intervention so that it comes directly after the playhead: the playhead's
@@ -172,21 +172,6 @@ export function momentIn(
   if (!atFork) return { event: event < fork.event ? event : null, time };
   const acts = ownLine(branches, to, from).some((info) => info.forkEvent === fork.event);
   return { event: acts ? fork.event : fork.event - 1, time };
-}
-
-/** The current branch, or the one that was left for the preview of a failure. */
-export const ownBranch = ({ previewedFailure, branch }: SessionState): BranchId =>
-  previewedFailure?.left.branch ?? branch;
-
-/** Leaves out the previews of failures, except those that lead to `current` or to a branch of the user's. */
-export function withoutPreviews(
-  { branches, branch, previewBranches }: SessionState,
-  current = branch,
-): readonly BranchInfo[] {
-  const unused = new Set(previewBranches);
-  unused.delete(current);
-  for (const info of branches.toReversed()) if (!unused.has(info.branch)) unused.delete(info.parent!);
-  return branches.filter((info) => !unused.has(info.branch));
 }
 
 export function placeOf({ store }: Session): RunBranch {

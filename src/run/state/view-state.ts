@@ -1,7 +1,8 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import type { Lesson } from '../../../workers/core/model/presentation/lesson.ts';
-import { findBranch, ownBranch, withoutPreviews } from './branches.ts';
+import { findBranch } from './branches.ts';
+import { ownBranch, withoutPreviews } from './previews.ts';
 import { isAuthoring } from './lesson.ts';
 import type { Session, SessionState } from './types.ts';
 

@@ -1,5 +1,4 @@
 import type { ClockError } from './clock.ts';
-import { isSameJson } from '../util/canonical.ts';
 import type { Json, JsonObject } from '../util/json.ts';
 import type { PacketId } from './packet.ts';
 import type { Nanoseconds } from './time.ts';
@@ -143,12 +142,3 @@ export const actionIdOf = ({ id }: AddressedIntervention): string => id.replace(
 export const isFollowUp = (each: AddressedIntervention): boolean => actionIdOf(each) !== each.id;
 
 export const withoutTarget = ({ target: _target, ...others }: AddressedIntervention): AddressedIntervention => others;
-
-/** An action or an event that hits several nodes numbers its interventions: `e1.1`, `e1.2`. */
-export const commonIdOf = (each: AddressedIntervention): string => actionIdOf(each).replace(/(\.\d+)+$/, '');
-
-/** Whether two interventions, of one run or of two, come from the same action or event. */
-export function isSameAction(a: AddressedIntervention, b: AddressedIntervention): boolean {
-  if (a.at.time !== b.at.time || a.do.kind !== b.do.kind) return false;
-  return commonIdOf(a) === commonIdOf(b) || isSameJson(a.target ?? a.do, b.target ?? b.do);
-}

@@ -9,12 +9,12 @@ import type { WorkReport } from '../model/headline.ts';
 import {
   compareAddresses,
   actionIdOf,
-  isSameAction,
   withFollowUps,
   withoutTarget,
   type Address,
   type AddressedIntervention,
 } from '../model/intervention.ts';
+import { isSameAction } from '../model/same-action.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';

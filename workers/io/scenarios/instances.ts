@@ -3,14 +3,8 @@
  * links and the events that it would have in a design with one more.
  */
 import type { Address, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
-import {
-  commonIdOf,
-  compareAddresses,
-  inOrder,
-  isFollowUp,
-  withFollowUps,
-  type FollowUp,
-} from '../../core/model/intervention.ts';
+import { compareAddresses, inOrder, isFollowUp, withFollowUps, type FollowUp } from '../../core/model/intervention.ts';
+import { commonIdOf } from '../../core/model/same-action.ts';
 import { changesInstances, dependsOnDesign, designAfter, findKind, memberChangesIn } from '../../core/model/members.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { partsOf, retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';

@@ -1,5 +1,6 @@
 /** The nodes and links that a target stands for in one design. */
-import { isSameAction, type Intervention, type NodeGroup, type Target } from '../../core/model/intervention.ts';
+import type { Intervention, NodeGroup, Target } from '../../core/model/intervention.ts';
+import { isSameAction } from '../../core/model/same-action.ts';
 import { changesIn, designAfter } from '../../core/model/members.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';

@@ -1,5 +1,6 @@
 /** Resolves what an action is aimed at in another design: after an edit, for a new instance, and side by side. */
-import { isSameAction, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
+import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import { isSameAction } from '../../core/model/same-action.ts';
 import { isSystem } from '../../core/model/members.ts';
 import { retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';

@@ -7,7 +7,7 @@ import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import type { Card } from '../../../../workers/analysis/diagram/layout.ts';
 import { readPartPositions, type PartPositions } from '../../../../workers/core/model/part-positions.ts';
 import { isSameJson } from '../../../../workers/core/util/canonical.ts';
-import { ownBranch } from '../../../run/state/branches.ts';
+import { ownBranch } from '../../../run/state/previews.ts';
 import { recordPartPositions } from '../../../run/state/part-moves.ts';
 import { agreeTo } from '../../../run/code/consent.ts';
 import { currentDraft, draftBranch, withDraft } from '../../../run/state/drafts.ts';
