@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { branchWithAncestors, continuesAction } from '../../run/state/branches.ts';
+import { branchWithAncestors, continuesAction, findBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
 
@@ -21,11 +21,12 @@ export function ActionList({ session, isFirst, children }: Props): ReactNode {
   const text = useText();
   const branch = useStore(session.store, (state) => state.branch);
   const { branches } = session.store.getState();
-  const [left, setLeft] = useState<{ session: Session; shown: BranchId; last: BranchId }>();
-  const last = left?.session === session && left.shown === branch ? left.last : branch;
+  const [left, setLeft] = useState<{ session: Session; last: BranchId }>();
+  const last =
+    left?.session === session && findBranch(branchWithAncestors(branches, left.last), branch) ? left.last : branch;
   const actions = listActions(branches, last);
   const show = ({ branch: shown, forkEvent, forkTime }: BranchInfo): void => {
-    setLeft({ session, shown, last });
+    setLeft({ session, last });
     session.player.pause();
     session.switchBranch(shown);
     session.player.seekEvent(forkEvent, forkTime);

@@ -1,5 +1,5 @@
 /** The nodes and links that a target stands for in one design. */
-import type { Intervention, NodeGroup, Target } from '../../core/model/intervention.ts';
+import { withoutTarget, type Intervention, type NodeGroup, type Target } from '../../core/model/intervention.ts';
 import { isSameAction } from '../../core/model/same-action.ts';
 import { changesIn, designAfter } from '../../core/model/members.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -52,11 +52,14 @@ export function aimAt(ids: readonly string[], action: Intervention): Interventio
 
 /** A saved text has its actions as events with a `target`, and its parts may have been edited since. */
 export function withTargetsResolved(scenario: Scenario): Scenario {
-  const all = scenario.interventions;
+  const { interventions: all, topology } = scenario;
+  const known = new Set([...topology.nodes, ...topology.links].map(({ id }) => id));
   const interventions = all.flatMap((one, index) => {
     if (!one.target) return one;
     const members = listMembers(one.target, designAfter(scenario, all.slice(0, index), one.at.time));
-    if (members.length === 0) return one;
+    // A name that was changed by hand holds over the target.
+    const isOutside = listHit(one.do).some((id) => known.has(id) && !members.includes(id));
+    if (members.length === 0 || isOutside) return withoutTarget(one);
     const together = all.filter((each) => isSameAction(each, one));
     const named = new Set(together.flatMap((each) => listHit(each.do)));
     const staying = listHit(one.do).filter((id) => members.includes(id));

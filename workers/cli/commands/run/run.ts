@@ -112,7 +112,6 @@ function endOf(options: RunOptions, scenario: Scenario, recording: Recording | u
   return { ...usualEnd(scenario), eventsMin: (recording?.playhead ?? -1) + 1 };
 }
 
-/** The interventions of `--with`. */
 function storyOf(kernel: Kernel, end: End): RunStory {
   const { folds, world, setup } = kernel;
   const report = folds.report(world, measuredAt(kernel, end))!;

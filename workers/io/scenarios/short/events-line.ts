@@ -1,4 +1,4 @@
-import type { AddressedIntervention } from '../../../core/model/intervention.ts';
+import { withoutTarget, type AddressedIntervention } from '../../../core/model/intervention.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { objectOf, omitted } from './reader.ts';
@@ -12,7 +12,7 @@ export function writeEventsLine(
   updated?: string,
 ): string {
   // A cut is at the middle of its link unless the event gives a position.
-  const events = eventsOf(interventions, (action) =>
+  const events = eventsOf(interventions.map(withoutTarget), (action) =>
     omitted(actionOf(action, registry), action.kind === 'cut' && action.position === 0.5 ? ['position'] : []),
   );
   const named = (event: Json): Json => {

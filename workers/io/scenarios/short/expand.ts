@@ -410,7 +410,9 @@ function readDocument(reader: Reader, document: JsonObject, registry: Registry):
   };
   const bugsAndExpectations = names.isIncomplete ? {} : readBugsAndExpectations(reader, document, draft, registry);
   const known = namesOf(draft, draft.interventions, registry);
-  for (const [{ do: action }, path] of events) reader.attempt(path, (name) => checkIntervention(action, known, name));
+  // An event with a target is checked once that is resolved.
+  const named = events.filter(([{ target }]) => !target);
+  for (const [{ do: action }, path] of named) reader.attempt(path, (name) => checkIntervention(action, known, name));
   const isTest = runsMaelstrom(document);
   const all = [
     ...importWarnings(document),

@@ -213,7 +213,7 @@ export const texts = {
   'metric.deadLetters': 'Messages dead-lettered after an error',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',
-  'metric.bottleneckPercent': 'Busiest node, mean while running (%)',
+  'metric.bottleneckPercent': 'Busiest node, last 60 s of uptime (%)',
 } as const satisfies Captions<'connection' | 'service'>;
 
 declare module '../../../core/model/presentation/texts.ts' {
