@@ -199,5 +199,5 @@ export const texts = {
   'metric.deadLetters': '出错后转入死信队列的消息',
   'metric.messagesSkipped': '出错后跳过的消息',
   'metric.cacheHitRatio': '缓存命中率',
-  'metric.bottleneckPercent': '最忙节点运行期间的平均利用率（%）',
+  'metric.bottleneckPercent': '最忙节点最近运行 60 s 的利用率（%）',
 } as const satisfies Translation<typeof english>;
