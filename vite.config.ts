@@ -295,8 +295,8 @@ export default defineConfig({
     maxWorkers: os.availableParallelism(),
     sequence: { sequencer: SlowFirst },
     // For what hangs. No test is about time, and a busy machine is no failure.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     coverage: {
       include: ['{workers,src}/**/*.{ts,tsx}'],
       exclude: ['workers/dev/**', '**/testing/**'],

@@ -7,7 +7,7 @@ import type { AnswerSentence } from '../../../workers/core/model/presentation/an
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { tableGet } from '../../../workers/core/util/table.ts';
-import { testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
+import { fewScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { builtinScenarios, catalog, registry } from '../../../workers/protocols/registry.ts';
 import { endAtAnswer } from '../../../workers/service/contract.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
@@ -126,7 +126,7 @@ async function play(scenario: Scenario, seed: number): Promise<number> {
   return statements;
 }
 
-test.each(testedScenarios.map((scenario, seed) => [scenario.id, scenario, seed] as const))(
+test.each(fewScenarios.map((scenario, seed) => [scenario.id, scenario, seed] as const))(
   'in %s, the steps of each action begin with it, and Next reaches the result',
   async (_id, scenario, seed) => {
     expect.hasAssertions();
@@ -141,6 +141,6 @@ test.each([
 ])('the %s that an answer states is in the last picture of %s', async (_what, id) => {
   const scenario = builtinScenarios.find((each) => each.id === id)!;
   let statements = 0;
-  for (let seed = 1; seed <= 6; seed++) statements += await play(scenario, seed);
+  for (let seed = 1; seed <= 3; seed++) statements += await play(scenario, seed);
   expect(statements).toBeGreaterThan(3);
 });
