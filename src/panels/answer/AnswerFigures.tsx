@@ -20,10 +20,12 @@ function metricName(name: string): string {
 
 /** At most three figures, each without and with the action. Figures over different periods have a heading each. */
 export function AnswerFigures({ answer, headings }: Props): ReactNode {
-  const { figures, tracks, written, from, until, stoppedAt } = answer;
+  const { figures, tracks, written, from, until, stoppedAt, shownAt } = answer;
   const text = useText();
   const language = useLanguage();
-  const period = stoppedAt === null ? null : text('answer.until', { time: formatDuration(stoppedAt) });
+  // A run that has not come to rest may still change after the comparison, as when a long timer expires.
+  const goesOn = stoppedAt !== null || shownAt?.at(-1)?.time === until;
+  const period = goesOn ? text('answer.until', { time: formatDuration(stoppedAt ?? until) }) : null;
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   const span = text('answer.period', { from: formatDuration(from), until: formatDuration(until) });
   const whole = text('answer.whole-run', { time: formatDuration(until) });

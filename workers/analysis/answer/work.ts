@@ -152,13 +152,24 @@ function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]): AnswerSen
   return sentences.slice(0, 1);
 }
 
+/** Work that is done late is as bad as work that still waits, so a repair that frees it is no finding. */
+function tellFreed(runs: TwoRuns, finding: Finding): AnswerSentence | null {
+  if (isClear(finding)) return null;
+  const [before = noUnits, now = noUnits] = readWork(runs).map((record) => findGroup(record, finding.group)?.units);
+  if (before.overdue === 0 || now.overdue > 0 || now.failed > before.failed) return null;
+  return {
+    key: 'answer.work.pending',
+    args: { now: formatCount(now.waiting.count), before: formatCount(before.waiting.count) },
+  };
+}
+
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   const told = findings.some(isClear)
     ? withVerdict(withNewFailures(chooseClear(findings.filter(isClear)), findings))
     : chooseUnclear(findings);
   const stall = [...(told.some(isUnserved) ? [] : tellLongestWait(runs, findings)), ...tellRecovery(runs, findings)];
   const sentences = told.map((finding) => ({
-    ...sentenceOf(finding, stall.length > 0),
+    ...(tellFreed(runs, finding) ?? sentenceOf(finding, stall.length > 0)),
     words: { work: nameWork(finding.group, findings), harm: nameHarm(finding) },
   }));
   const mayBeChance = sentences[0]?.key === 'answer.work.none' && hasUnclearDelay(told[0]!);

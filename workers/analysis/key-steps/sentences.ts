@@ -58,7 +58,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     '{link+} 的带宽变为 {value} kb/s。',
   ),
   'action.set-link_cost': say('The cost of {link+} is now {value}.', '{link+} 的代价变为 {value}。'),
-  'action.configure': say('{node+} now {node+:runs|run} with {set}.', '{node+} 的设置改为 {set}。'),
+  'action.configure': say('{node+} {node+:is|are} set to {set}.', '{node+} 的设置改为 {set}。'),
   'action.request': say('{node+} {node+:gets|get} a request.', '{node+} 收到一个请求。'),
   'action.add-node': say('A node is added.', '新增一个节点。'),
   'action.join': say('{node+} {node+:is|are} added and linked.', '新增 {node+}，并接入网络。'),

@@ -19,7 +19,7 @@ async function change(set: JsonObject, at = SECOND) {
 
 test('a step names the changed settings with their values', async () => {
   const { step } = await change({ attemptTimeout: 2 * SECOND, weights: [1, 1, 5] });
-  expect(step.sentence).toMatchObject({ en: 'LB now runs with attemptTimeout = 2s and weights = [1, 1, 5].' });
+  expect(step.sentence).toMatchObject({ en: 'LB is set to attemptTimeout = 2s and weights = [1, 1, 5].' });
 });
 
 test.each([0, 0.7, 1.3])(

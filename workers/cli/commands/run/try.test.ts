@@ -63,3 +63,13 @@ test('`try --with` refuses a file without an action', async () => {
   const { status, error } = await say(['try', 'routing-textbook', '--with', temporaryFile('none.json', '[]')]);
   expect([status, error]).toEqual([2, expect.stringContaining('has no action')]);
 });
+
+test('a repair that delivers the messages that were stuck is not called "no difference"', async () => {
+  const actions = [
+    { at: '200ms', do: { kind: 'cut', link: 'ticker-all' } },
+    { at: '3s', do: { kind: 'restore', link: 'ticker-all' } },
+  ];
+  const file = temporaryFile('repair.json', JSON.stringify(actions));
+  const { answer } = JSON.parse((await say(['try', 'broker-slow-joiner', '--with', file, '--json'])).out);
+  expect(answer).toMatch(/still waiting is 0 instead of \d+/);
+});
