@@ -2,14 +2,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { benchParts } from '../dev/bench/main.ts';
 import { builtinScenarios, catalog, registry } from '../protocols/registry.ts';
 import { netsplit } from './command.ts';
 import { say, temporaryFile, temporaryFolder } from './testing/terminal.ts';
-
-// Many runs: a busy machine takes its time.
-vi.setConfig({ testTimeout: 60_000 });
 
 /** A square of four routers with a link that is lossy, as a file of its own. */
 const direction = {

@@ -1,6 +1,6 @@
 // Whatever a file holds, it is read or refused: never anything but an InputError.
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Json } from '../core/util/json.ts';
 import { registry as protocols } from '../protocols/registry.ts';
 import { ringEntry, ringScenario } from '../dev/testing/ring.ts';
@@ -12,9 +12,6 @@ import { graphProtocolsOf } from './scenarios/offers.ts';
 import { readInterventions } from './recordings/recording.ts';
 import { readScenario } from './scenarios/scenario.ts';
 import { bytesOf, complaint, fixture, openGraph } from './testing/read.ts';
-
-// Many runs: a busy machine takes its time.
-vi.setConfig({ testTimeout: 60_000 });
 
 const registry = [ringEntry];
 

@@ -1,14 +1,12 @@
 // Whose files run as a module, and which other files they make a command read.
 import { existsSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ring } from '../../io/code/testing/ring.ts';
 import { catalog } from '../../protocols/registry.ts';
 import { program } from '../command.ts';
 import { ServedFile } from '../commands/serve/served-file.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 /** Whether a harmless source file, which leaves a mark where it has the user's rights, gets them. */
 async function hasRights(use: (file: string) => Promise<unknown>): Promise<boolean> {

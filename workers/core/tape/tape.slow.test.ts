@@ -1,5 +1,5 @@
 // Tapes: determinism, keyframes, branches, seeks, chunks (ARCHITECTURE, "A run is a tape").
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { TapeEvent } from '../model/event.ts';
 import type { AddressedIntervention, Intervention } from '../model/intervention.ts';
 import { MILLISECOND, SECOND } from '../model/time.ts';
@@ -24,9 +24,6 @@ import { Kernel } from '../kernel/kernel.ts';
 import { KEYFRAME_GAP, KeyframeStore } from './keyframes.ts';
 import { recordChunk } from './event-chunk.ts';
 import { interventionsAfterEdit, Tape } from './tape.ts';
-
-// Generous: the machine may be busy with other things.
-vi.setConfig({ testTimeout: 60_000 });
 
 const chance = {
   latency: 2 * MILLISECOND,

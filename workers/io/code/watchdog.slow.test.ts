@@ -3,8 +3,6 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { say, temporaryFile } from '../../cli/testing/terminal.ts';
 import { withTimeBudget } from './watchdog.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 beforeEach(() => {
   let now = performance.now();
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 3_600_000));

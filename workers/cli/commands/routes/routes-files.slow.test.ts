@@ -1,10 +1,8 @@
 // `netsplit routes` on graphs as exercises have them: what each is read as, and what is said of it.
 import { deflateRawSync, gzipSync } from 'node:zlib';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { RouteLine } from '../../testing/oracle.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 /** The costs from the first node, and after a semicolon the codes of the warnings. */
 async function read(file: string, ...options: string[]): Promise<string> {

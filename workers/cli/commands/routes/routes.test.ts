@@ -1,13 +1,10 @@
 // `netsplit routes` against an independent computation; the golden tables are in `routes.slow.test.ts`.
 import fc from 'fast-check';
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { settingsFor } from '../../testing/check-routes.ts';
 import { expectedLines, oracleOf } from '../../testing/oracle.ts';
 import type { RouteLine } from '../../testing/oracle.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
-
-// Many runs: a busy machine takes its time.
-vi.setConfig({ testTimeout: 60_000 });
 
 /** Two nodes with three links, one apart, and a self-loop; labels `Bern`, `Basel`, `Basel` and `Chur`. */
 const parallel = JSON.stringify({

@@ -1,8 +1,6 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { version } from '../../../../package.json';
 import { say, temporaryFile } from '../../testing/terminal.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 describe.each([
   ['sweep', 'balance-two-choices --until 500ms --seeds 1..2'],

@@ -1,12 +1,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { writeReport as writeFromPage } from '../../../analysis/report/report.ts';
 import { catalog } from '../../../protocols/registry.ts';
 import { findScenario } from '../../system/input.ts';
 import { say, temporaryFile, temporaryFolder } from '../../testing/terminal.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 async function writeReport(scenario: string, ...options: string[]) {
   const file = path.join(temporaryFolder(), 'report.html');

@@ -1,9 +1,7 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { separates } from '../../testing/separation-oracle.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 import type { WeakSpotsResult } from './weak-spots-result.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 async function find(scenario: string, ...options: string[]) {
   const name = scenario.includes('\n') ? temporaryFile('design.yaml', scenario) : scenario;

@@ -1,14 +1,11 @@
 // Many seeds of raft-chaos with random faults: whatever happens to a correct cluster, its clients see one store.
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults, type FaultKind } from '../../../core/model/fault.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { registry } from '../../registry.ts';
 import { chaos } from '../scenarios/chaos.ts';
-
-// Some 50 ms a seed, and a busy machine takes its time.
-vi.setConfig({ testTimeout: 300_000 });
 
 type Settings = { readonly [name: string]: Json };
 

@@ -1,14 +1,11 @@
 // Hunting finds a stale read inside a lease by chance, with the faults that everybody gets. The story itself:
 // stale-read.test.ts.
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
 import { registry } from '../../registry.ts';
 import { leaseChaos } from '../scenarios/lease-chaos.ts';
-
-// Some 60 ms a seed, and a busy machine takes its time.
-vi.setConfig({ testTimeout: 300_000 });
 
 /**
  * The first of all seeds from 1 on that shows it. After a change of faults or of the scenario it may be another:
