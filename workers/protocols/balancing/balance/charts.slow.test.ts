@@ -281,12 +281,16 @@ test('on the way back the charts are what they were on the way there', async () 
   const simulator = createSimulator(catalogOf(registry, [...balancingScenarios]));
   const opened = await simulator.open({ scenario: 'balance-unequal' });
   if (!opened.ok) throw new Error(opened.problem.key);
-  const { run } = opened.value;
+  const { run, scenario } = opened.value;
+  const whileComputed = await simulator.measure(run, 0, 2500);
+  // An outage is found after it has begun, so the strip's period is final only once the run is computed.
+  await simulator.locate(run, 0, scenario.horizon);
   const events = [100, 900, 2500];
   const there: (Measures | null)[] = [];
   for (const event of events) there.push(await simulator.measure(run, 0, event));
   for (const [index, event] of [...events.entries()].toReversed()) {
     expect(await simulator.measure(run, 0, event)).toEqual(there[index]);
   }
+  expect(there[2]!.charts).toEqual(whileComputed!.charts);
   expect(there[2]!.charts).not.toEqual(there[1]!.charts);
 });
