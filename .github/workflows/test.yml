@@ -26,6 +26,7 @@ jobs:
           - { name: quick, node: 20, command: npm test }
           - { name: quick-lts, node: lts/*, command: npm test }
           - { name: slow, node: 20, command: 'npm run test:full -- slow' }
+          - { name: fidelity, node: 20, command: 'npm ci && npx vitest run fidelity.slow' }
           - { name: chromium, node: 20, command: 'npm run test:full -- browser' }
     steps:
       - uses: actions/checkout@v5

@@ -32,7 +32,7 @@ A protocol or a setting that is not named here has not been compared in this way
 
 ## How well it agrees
 
-The table counts the cases that differ too. The recorded cases are in \`workers/dev/conformance/fixtures/\`, and \`npm run test:full\` replays them without any server.
+The table counts the cases that differ too. The recorded cases are in \`workers/dev/conformance/fixtures/\`, and \`npx vitest run fidelity\` replays them without any server.
 Of the others, only the counts are known, and later changes are not checked against them. The tables of times and errors further down cover the recorded cases.
 
 | Suite | System | Cases | Agree | Recorded |

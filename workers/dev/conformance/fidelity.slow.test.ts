@@ -5,7 +5,11 @@ import { readFixture } from './fixtures.ts';
 import { judge } from './suite.ts';
 import { suites } from './suites.ts';
 
-const results = suites.map((suite) => {
+// The suites that list their misses simulate whole systems for minutes, so the sample leaves them to a job of their own.
+const isSample = process.env['NETSPLIT_SCENARIOS'] === 'sample';
+const chosen = suites.filter(({ listsMisses }) => !isSample || !listsMisses);
+
+const results = chosen.map((suite) => {
   const { system, observations } = readFixture(suite.name);
   return { suite, system, verdicts: observations.map((observation) => judge(suite, observation)) };
 });
@@ -20,6 +24,6 @@ test.each(exact)('every case agrees with $system, or its run warns of a known de
   ).toEqual([]);
 });
 
-test('docs/fidelity.md has these results', async () => {
+test.skipIf(isSample)('docs/fidelity.md has these results (needs NETSPLIT_SCENARIOS=all)', async () => {
   await expect(fidelityPage(results)).toMatchFileSnapshot('../../../docs/fidelity.md');
 });
