@@ -33,7 +33,7 @@ export function ActionList({ session, isFirst, children }: Props): ReactNode {
   };
   const list = (label: string, listed: readonly BranchInfo[]): ReactNode =>
     listed.length === 0 ? null : (
-      <div className="actionlist" role="group" aria-label={label}>
+      <fieldset className="actionlist" aria-label={label}>
         {listed.map((info) => (
           <button
             key={info.branch}
@@ -46,7 +46,7 @@ export function ActionList({ session, isFirst, children }: Props): ReactNode {
             {actions.indexOf(info) + 1}. {describeChange(session, info.branch)}
           </button>
         ))}
-      </div>
+      </fieldset>
     );
   const at = actions.findIndex((info) => info.branch === branch);
   return (

@@ -19,7 +19,7 @@ import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
-import { useActionAnswer, useAnswerInStrip, useBranchAnswer } from './useBranchAnswer.ts';
+import { useActionAnswer, useAnswerInStrip, useBranchAnswer, type Asked } from './useBranchAnswer.ts';
 import './answer.css';
 
 type Props = {
@@ -46,15 +46,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
     ? { session: actedIn[0]!, answer: null, isOfPair: false }
     : { session, answer: value, isOfPair };
   const shownAt = runs.map((run) => (run.session === session ? value?.shownAt : undefined));
-  const footer = value && (
-    <>
-      <Figures runs={isOfPair ? runs : []} answer={value} />
-      <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
-      {suggestion && !value.isSuggested && value.without === null && !isOfPair ? (
-        <SuggestionButton runs={runs} suggestion={suggestion} />
-      ) : null}
-    </>
-  );
+  const footer = <Footer runs={runs} asked={asked} compareSettings={compareSettings} />;
   return (
     <section
       className={classes('answercard', { asks: question !== '', unchanged: isUnchanged })}
@@ -85,6 +77,24 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
 /** Null where nothing has been changed; 0 while the answer is being computed. */
 function timeOfAction(answer: BranchAnswer | null | undefined): number | null {
   return answer === null ? null : (answer?.from ?? 0);
+}
+
+type FooterProps = Pick<Props, 'compareSettings'> & { readonly runs: readonly RunOnPage[]; readonly asked: Asked };
+
+function Footer({ runs, asked: { session, answer, isOfPair }, compareSettings }: FooterProps): ReactNode {
+  const { suggestion } = runs[0]!.session.store.getState().info.scenario;
+  const value = answer?.ok ? answer.value : undefined;
+  return (
+    value && (
+      <>
+        <Figures runs={isOfPair ? runs : []} answer={value} />
+        <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
+        {suggestion && !value.isSuggested && value.without === null && !isOfPair ? (
+          <SuggestionButton runs={runs} suggestion={suggestion} />
+        ) : null}
+      </>
+    )
+  );
 }
 
 type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: readonly Session[] };

@@ -1,5 +1,5 @@
 /** Performs a scenario's suggested action on the page. */
-import type { BranchId } from '../../../workers/service/contract.ts';
+import type { BranchEdit, BranchId } from '../../../workers/service/contract.ts';
 import { changesRun, type Suggestion } from '../../../workers/core/model/presentation/suggestion.ts';
 import { sourceBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
@@ -7,6 +7,10 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 /** The branch for which the suggestion was written: the scenario as it was opened, or as its text was last edited. */
 export function untouchedBranch({ branches, branch }: SessionState): BranchId {
   return sourceBranch(branches, branch)?.branch ?? 0;
+}
+
+function asOneAction(edit: BranchEdit, first: BranchEdit): BranchEdit {
+  return edit.kind === 'add' && first.kind === 'add' && edit !== first ? { ...edit, continues: true } : edit;
 }
 
 /**
@@ -27,8 +31,7 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
   const { edits, time } = planned.value;
   if (changesRun(suggestion)) for (const run of runs) run.switchBranch(untouchedBranch(run.store.getState()));
   for (const edit of edits) {
-    const continues = edit.kind === 'add' && edits[0]!.kind === 'add' && edit !== edits[0];
-    await session.edit(continues ? { ...edit, continues } : edit, suggestion.in !== undefined);
+    await session.edit(asOneAction(edit, edits[0]!), suggestion.in !== undefined);
     // The run between two edits is only an intermediate state, so do not show the effect of a removal in it.
     if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
   }

@@ -6,7 +6,7 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import type { AnswerSentence } from '../../../workers/core/model/presentation/answer.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
-import { tableGet } from '../../../workers/core/util/table.ts';
+import { tableGet, type Table } from '../../../workers/core/util/table.ts';
 import { fewScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { builtinScenarios, catalog, registry } from '../../../workers/protocols/registry.ts';
 import { endAtAnswer } from '../../../workers/service/contract.ts';
@@ -57,26 +57,29 @@ function chooseAction({ player }: OpenSession, kind: string, target: number): In
   return wanted[target % wanted.length] ?? possible[target % possible.length]!;
 }
 
+type Search = { phase: string; labels: Table<{ distance: number }> };
+type Learner = { chosen: boolean; accepted: { wish: { value: string } } };
+
 /** What a sentence states, and the same as a new kernel has it at the playhead. */
 function readStated(
   { key, args }: AnswerSentence,
   { store, player }: OpenSession,
 ): [stated: unknown, found: unknown][] {
-  const statesOf = (protocol: string): any[] => {
+  const statesOf = <State>(protocol: string): State[] => {
     const { info, branches, branch } = store.getState();
     const kernel = kernelOf({ scenario: info.scenario, registry }, findBranch(branches, branch)!.interventions);
     while (kernel.world.event <= player.playhead.event) kernel.step();
-    return kernel.world.processes.flatMap(({ name, state }) => (name === protocol && state ? state : []));
+    return kernel.world.processes.flatMap(({ name, state }) => (name === protocol && state ? [state as State] : []));
   };
   if (key === 'answer.distance.path') {
-    const [{ phase, labels }] = statesOf('dijkstra');
+    const { phase, labels } = statesOf<Search>('dijkstra')[0]!;
     return [
       ['done', phase],
-      [args['now'], tableGet<any>(labels, String(args['to'])).distance],
+      [args['now'], tableGet(labels, String(args['to']))!.distance],
     ];
   }
   if (/^answer\.outcome\.(first|same|new|unknown)/.test(key)) {
-    return statesOf('paxos').flatMap(({ chosen, accepted }) =>
+    return statesOf<Learner>('paxos').flatMap(({ chosen, accepted }) =>
       chosen ? [[args['outcome'], accepted.wish.value]] : [],
     );
   }

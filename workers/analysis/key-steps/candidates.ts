@@ -139,6 +139,14 @@ function wasDue({ event: { input, time, cause } }: Happening, { event: action }:
   return input.kind === 'timer' && time === action.time && cause !== null && cause < action.event;
 }
 
+function rankAmongLike(happening: Happening, action: Happening | undefined, news: number, shared: number): number {
+  if (action && wasDue(happening, action)) return 0;
+  const target = action?.args['node'];
+  const isAfter = happening.event.event >= (action?.event.event ?? 0);
+  const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(happening.args).includes(target);
+  return 6 * shared + 3 * news + Number(isAfter) + Number(namesTarget);
+}
+
 /** A healthy run also has waiting work, and handshakes below its subject. */
 const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
   note ? note.isTransport : source === 'stuck';
@@ -155,26 +163,22 @@ export function listCandidates(
   const usualTimeOf = shiftAgainst(run, others[0], sentences);
   const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
-  const target = action?.args['node'];
   const best = new Map<string, Candidate & { readonly rank: number }>();
   for (const happening of run.happenings) {
     const note = notes.get(happening.key);
     const weight = weigh(happening, note, sentences);
     if (weight <= 0) continue;
-    const { source, args, event } = happening;
+    const { source, event } = happening;
     const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
     const news =
       source === 'action' || usualTime !== undefined
         ? 1
         : tests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
-    const isAfter = event.event >= (action?.event.event ?? 0);
-    const namesTarget = isAfter && news === 0 && target !== undefined && Object.values(args).includes(target);
     const kind = kindOf(happening, sentences);
     // A later action of the same kind is a step of its own.
     const slot = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     const shared = source === 'note' ? countShared(run, happening, sentences) : 0;
-    const rank =
-      action && wasDue(happening, action) ? 0 : 6 * shared + 3 * news + Number(isAfter) + Number(namesTarget);
+    const rank = rankAmongLike(happening, action, news, shared);
     if (news === 0 && needsNews(happening, note)) continue;
     if (rank <= (best.get(slot)?.rank ?? -1)) continue;
     best.set(slot, {

@@ -48,6 +48,12 @@ function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes
   return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;
 }
 
+/** The marks of weak spots are about the design, without the instances that join or leave. */
+function countInstances({ form, frame, card }: Props, isMarked: boolean): number {
+  const ids = isMarked || !frame ? listInstances(form, card) : listNodes(form, frame, card).map(({ spec }) => spec.id);
+  return ids.filter((id) => !isMonitor(form, id)).length;
+}
+
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
@@ -63,9 +69,7 @@ export function PartCard(
   const bottleneck = measures?.system?.bottleneck;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
-  // The marks of weak spots are about the design, without the instances that join or leave.
-  const ids = marks || !frame ? instances : nodes.map(({ spec }) => spec.id);
-  const { length } = ids.filter((id) => !isMonitor(form, id));
+  const length = countInstances(props, Boolean(marks));
   const states = {
     several: length > 1,
     bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
