@@ -27,6 +27,15 @@ export class ActionQueue {
     else void this.take(async () => work());
   }
 
+  /**
+   * Like `now`, for a move of the playhead, which a pending action would take back. A move takes no turn, so the next
+   * one can replace it.
+   */
+  after(move: () => void): void {
+    if (this.waiting === 0) move();
+    else void this.last.then(move);
+  }
+
   private async inTurn(work: () => Promise<void>): Promise<void> {
     const { last } = this;
     this.waiting++;

@@ -62,8 +62,10 @@ export class TapePlayer implements Player {
   }
 
   step(direction: 1 | -1, node?: NodeId): void {
-    if (node === undefined) this.shared.step(this.screen, direction);
-    else this.shared.stepTo(this.screen, node, direction);
+    this.shared.turns.after(() => {
+      if (node === undefined) this.shared.step(this.screen, direction);
+      else this.shared.stepTo(this.screen, node, direction);
+    });
   }
 
   loadedStep(from: number, direction: 1 | -1): LoadedStep | null {
@@ -76,11 +78,11 @@ export class TapePlayer implements Player {
   }
 
   seekTime(time: Nanoseconds): void {
-    this.shared.seekTime(Math.max(0, time));
+    this.shared.turns.after(() => this.shared.seekTime(Math.max(0, time)));
   }
 
   seekEvent(event: number, time?: Nanoseconds): void {
-    this.goTo(this.screen.store.getState().branch, event, time ?? null);
+    this.shared.turns.after(() => this.goTo(this.screen.store.getState().branch, event, time ?? null));
   }
 
   passTo(event: number, time: Nanoseconds, duration: number): void {

@@ -165,6 +165,19 @@ describe('a session', () => {
     ]);
   });
 
+  test('keeps a seek or a step that is asked for before an action is done', async () => {
+    const { session } = await sessionAt(8);
+    const first = session.act(cut(scenario.topology.links[0]!.id));
+    session.player.seekTime(SECOND);
+    const second = session.act(cut(scenario.topology.links[1]!.id));
+    session.player.step(-1);
+    await Promise.all([first, second]);
+    await idle(session);
+    const { forkTime, forkEvent } = session.store.getState().branches[2]!;
+    expect(forkTime).toBe(SECOND);
+    expect(session.player.playhead.event).toBe(forkEvent - 1);
+  });
+
   test('keeps both futures when something else is done before: the first is not in the second', async () => {
     const { session } = await sessionAt(40);
     await session.act(cut('l2'));
