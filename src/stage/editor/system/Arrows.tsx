@@ -133,7 +133,9 @@ function ArrowFigures({ arrow: { flow, hasRates, topics, states } }: Pick<ArrowP
     <>
       {states.severed ? <Icon name="scissors" /> : null}
       {failed > 0 ? <span>{text('system.failing', { count: failed })}</span> : null}
-      {flow && hasRates && failed === 0 ? <span className="detail">{formatNumber(rate, 3)}/s</span> : null}
+      {flow && hasRates && failed === 0 && !states.severed ? (
+        <span className="detail">{formatNumber(rate, 3)}/s</span>
+      ) : null}
       {retries > 0 ? <span className="retries">{text('system.retries', { count: retries })}</span> : null}
       {topics.length > 0 ? <span className="detail">{topics.join('\n')}</span> : null}
     </>

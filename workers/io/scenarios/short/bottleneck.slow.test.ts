@@ -157,6 +157,12 @@ describe('the bottleneck', () => {
     expect(find(parts, '')).toMatchObject({ name: 'worker', reason: 'busy' });
   });
 
+  test('is what stalls the clients, although a dead consumer has a longer backlog', () => {
+    const parts = `api: { is: service, publishes: bus, calls: db }, bus: rabbitmq,
+      worker: { is: service, consumes: bus }, db: database`;
+    expect(find(parts, '{ at: 1s, crash: worker }, { at: 6s, pause: db }')).toMatchObject({ name: 'db' });
+  });
+
   test('is the database that holds up a consumer', () => {
     const parts = `api: { is: service, publishes: bus }, bus: { is: rabbitmq, prefetch: 2 },
       worker: { is: service, consumes: bus, calls: db }, db: database`;

@@ -3,7 +3,7 @@ import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOutages } from '../../../../core/model/work/outages.ts';
-import { isWell } from '../../../../core/model/work/state.ts';
+import { covers, isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import type { Charge } from './charges.ts';
 import type { Locator, Place } from './locate.ts';
@@ -107,10 +107,17 @@ function nameHoldUp(
   };
 }
 
-/** The places at which a notable share of the requests waited or failed, the worst first. */
+/**
+ * The places at which a notable share of the work waited or failed, the worst first. The cause stands beside the clients'
+ * figures, so in their outage their requests come before any backlog of messages.
+ */
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
-  const all = [...chargesInPeriod(period), ...parts.flatMap((part) => chargeBacklog(part, period, locator))];
-  const notable = rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
+  const listNotable = (all: readonly Charge[]) =>
+    rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
+  const ofRequests = chargesInPeriod(period);
+  const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
+  const isOwnOutage = period.query.report.ownPeriods.some((own) => covers(own, period.last.time));
+  const notable = [...(isOwnOutage ? listNotable(ofRequests) : []), ...listNotable([...ofRequests, ...ofBacklogs])];
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
