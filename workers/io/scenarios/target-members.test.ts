@@ -17,3 +17,9 @@ test('a saved fault of a part follows it when the text gives it more or fewer in
 test('a name that was changed by hand holds over the target', () => {
   expect(crashedBy('users', { part: 'api' }, 2)).toEqual(['users']);
 });
+
+test('a misspelt target is said to be ignored', () => {
+  const events = [{ at: '1s', do: { kind: 'crash', node: 'api' }, target: { part: 'apii' } }];
+  const { warnings } = expandShort({ parts: { api: 'service' }, events }, registry);
+  expect(warnings.map(({ key }) => key)).toContain('warning.target');
+});

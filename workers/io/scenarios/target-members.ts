@@ -7,6 +7,7 @@ import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
 import { isObject } from '../../core/util/json.ts';
 import { findPartNode } from './short/part-nodes.ts';
 import { objectOf } from './short/reader.ts';
+import type { Warning } from './warnings.ts';
 
 export function listStaying({ topology, interventions }: Scenario): NodeSpec[] {
   const changes = interventions.flatMap((each) => changesIn(each.do));
@@ -71,4 +72,11 @@ export function withTargetsResolved(scenario: Scenario): Scenario {
     }));
   });
   return { ...scenario, interventions };
+}
+
+export function warnOfIgnoredTargets(written: Scenario, resolved: Scenario): Warning[] {
+  const untargeted = new Set(resolved.interventions.flatMap(({ id, target }) => (target ? [] : id)));
+  return written.interventions
+    .filter(({ id, target }) => target && untargeted.has(id))
+    .map(({ id, target }) => ({ key: 'warning.target', args: { id, target: JSON.stringify(target) } }));
 }

@@ -29,7 +29,7 @@ import { readSettings } from './values.ts';
 import { checkAccepted } from './accept.ts';
 import { checkPositions } from './positions.ts';
 import { listPartNodes } from './part-nodes.ts';
-import { withTargetsResolved } from '../target-members.ts';
+import { warnOfIgnoredTargets, withTargetsResolved } from '../target-members.ts';
 import { laidOut } from './layout.ts';
 import { partParameters, readPartRegions, readParts, type System } from './parts.ts';
 import type { ShortForm } from '../../../core/contract/types.ts';
@@ -455,5 +455,5 @@ export function expandShort(written: Json, registry: Registry, text?: string, is
   const source = { document, ...(text !== undefined && { text }) };
   const scenario = reader.attempt([], () => readScenario(withTargetsResolved({ ...draft.scenario, source }), registry));
   if (!scenario) throw new ShortFormError(reader.findings);
-  return { ...draft, scenario };
+  return { ...draft, scenario, warnings: [...draft.warnings, ...warnOfIgnoredTargets(draft.scenario, scenario)] };
 }

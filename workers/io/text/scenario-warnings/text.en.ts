@@ -119,6 +119,7 @@ export const texts = {
   'warning.positions': 'These "positions" belong to no part, and are ignored: {names}.',
   'warning.key-step':
     'The named key steps are not used, because this one does not occur: {step}. Each step needs a later event than the one before.',
+  'warning.target': 'The target {target} of event {id} is ignored: it does not include what "do" names.',
   'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
   'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
   'warning.guessed-workers':

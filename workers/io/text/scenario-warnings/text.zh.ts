@@ -103,6 +103,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.one-region': '所有节点都在同一个地域，"links.between" 不起作用。',
   'warning.positions': '"positions" 中的 {names} 不是组件，已忽略。',
   'warning.key-step': '没有采用场景指定的关键步骤，因为这一步没有发生：{step}。每一步对应的事件都必须晚于上一步。',
+  'warning.target': '事件 {id} 的 target {target} 不包含 do 所指的对象，已忽略。',
   'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
   'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
