@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -13,6 +13,9 @@ function listActions(branches: readonly BranchInfo[], last: BranchId): BranchInf
   return line.filter((_info, at) => at === 0 || (at <= first && !continuesAction(line[at - 1]))).reverse();
 }
 
+/** The branch that was left for an earlier action. It outlives the card, which a change of layout mounts anew. */
+const latestBranches = new WeakMap<Session, BranchId>();
+
 /** `isFirst`: the answer covers all earlier actions too. */
 type Props = { readonly session: Session; readonly isFirst: boolean; readonly children: ReactNode };
 
@@ -21,12 +24,11 @@ export function ActionList({ session, isFirst, children }: Props): ReactNode {
   const text = useText();
   const branch = useStore(session.store, (state) => state.branch);
   const { branches } = session.store.getState();
-  const [left, setLeft] = useState<{ session: Session; last: BranchId }>();
-  const last =
-    left?.session === session && findBranch(branchWithAncestors(branches, left.last), branch) ? left.last : branch;
+  const left = latestBranches.get(session) ?? branch;
+  const last = findBranch(branchWithAncestors(branches, left), branch) ? left : branch;
   const actions = listActions(branches, last);
   const show = ({ branch: shown, forkEvent, forkTime }: BranchInfo): void => {
-    setLeft({ session, last });
+    latestBranches.set(session, last);
     session.player.pause();
     session.switchBranch(shown);
     session.player.seekEvent(forkEvent, forkTime);
