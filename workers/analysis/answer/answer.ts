@@ -4,10 +4,13 @@ import type { Address } from '../../core/model/intervention.ts';
 import type { ComparedFigure, RunDifference } from '../../core/model/presentation/answer.ts';
 import { answerLimit, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
+import { outagesSince } from '../runs/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
 import { listResultPlaces, readResult, type ResultReading } from './result-places.ts';
-import { outlastDeadline, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
+import { tellResults } from './result.ts';
+import { outlastDeadline, outlastDetection, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
 
 /** The user is waiting, so two long runs are compared over at most this many events in total. */
@@ -52,6 +55,16 @@ export function* answerChange(
   const judged = yield* outlastDeadline(runs);
   // The kernels cannot go back, so this answer is taken before they run on.
   const atEnd = tell(judged);
-  const recovered = yield* outlastFailover(judged);
-  return recovered ? tell(recovered) : atEnd;
+  const longer = yield* outlastTimers(judged);
+  return longer ? tell(longer) : atEnd;
+}
+
+const hasOutage = (runs: TwoRuns): boolean => outagesSince(runs.with.report(runs.until), runs.from).length > 0;
+
+/** @returns longer runs if the protocol's timers bring news, or else null */
+function* outlastTimers(runs: TwoRuns): Pausable<TwoRuns | null> {
+  if (hasOutage(runs)) return yield* outlastFailover(runs);
+  const results = tellResults(runs);
+  const longer = yield* outlastDetection(runs);
+  return hasOutage(longer) || !isSameJson(results, tellResults(longer)) ? longer : null;
 }

@@ -17,8 +17,11 @@ const PAUSE_EVENTS = 32;
 const VISITS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
-/** Two runs go beyond their end only up to this long after the change, and up to this many events. */
-const EXTENDED_MAX = 60 * SECOND;
+/** A recovery is awaited for this long after the change. */
+const RECOVERY_MAX = 60 * SECOND;
+/** A protocol misses a silent peer within its settling time, and gives it up within this many. */
+const DETECTION_SETTLINGS = 3;
+/** Two runs go beyond their end only up to this many events. */
 const EXTENDED_EVENTS_MAX = 300_000;
 
 export type TwoRuns = {
@@ -108,8 +111,9 @@ function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanosecond
   const { without, with: changed, from } = runs;
   const hasEventsLeft = (): boolean => countEvents(without, changed) < EXTENDED_EVENTS_MAX;
   let { until } = runs;
-  while (hasEventsLeft() && until - from < EXTENDED_MAX && goesOn(changed.report(until), until - from)) {
+  while (hasEventsLeft() && goesOn(changed.report(until), until - from)) {
     until = yield* advance(without, changed, until + SECOND, EXTENDED_EVENTS_MAX);
+    yield;
   }
   return conclude({ ...runs, until });
 }
@@ -117,6 +121,13 @@ function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanosecond
 /** In a short run, work that hangs would not be late yet. */
 export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   return extend(runs, ({ headline }, elapsed) => headline.pending > 0 && elapsed < 2 * DEADLINE_MIN);
+}
+
+/** A silent fault does nothing until a timer ends. It keeps the changed run from rest, while the other is idle. */
+export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {
+  const { kernel } = runs.with;
+  const patience = runs.without.kernel.world.foreground === 0 ? DETECTION_SETTLINGS * kernel.settling : 0;
+  return extend(runs, (_report, elapsed) => !kernel.settled && elapsed < patience);
 }
 
 /** Waits for the protocol's own timeouts. @returns the longer runs if they end an outage, or else null */
@@ -127,7 +138,7 @@ export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
     findRecovery(report, runs.from).at > Math.max(runs.from, report.headline.time - CALM);
   const longer = yield* extend(
     runs,
-    (report, elapsed) => isDown(report) && elapsed < 2 * (kernel.settling + FAILOVER_MAX),
+    (report, elapsed) => isDown(report) && elapsed < Math.min(RECOVERY_MAX, 2 * (kernel.settling + FAILOVER_MAX)),
   );
   const lasting = outagesSince(longer.with.report(longer.until), longer.until);
   return longer.until === runs.until || lasting.length > 0 ? null : longer;
