@@ -221,7 +221,7 @@ export default defineConfig({
             // Nearly every protocol needs most of these, and each request costs a round trip.
             {
               name: 'shared',
-              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds|decoder|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds|charts[\\/](curves|readings)|variates|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|conflicts|givens|reachability)))/,
+              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds|decoder|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds[\\/](?!log-headline|quorum)|charts[\\/](curves|readings)|variates|streams[\\/]message-id|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|conflicts|givens|reachability)))/,
             },
             // Small modules that load together compress better as one.
             ...Object.entries({
@@ -229,15 +229,15 @@ export default defineConfig({
               brokers:
                 /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|\w+[\\/](settings|field-table))\.ts/,
               consensus:
-                /protocols[\\/](consensus[\\/](public|nodes|(raft|kv)[\\/]settings)|.*(election-timing|command-text))\.ts/,
+                /protocols[\\/](consensus[\\/](public|nodes|(raft|kv)[\\/]settings)|.*(election-timing|command-text|log-headline|folds[\\/]quorum))\.ts/,
               coordination: /protocols[\\/]coordination[\\/](\w+[\\/]settings|warnings)\.ts/,
               applications: /protocols[\\/]applications[\\/].*[\\/]settings\.ts/,
               messaging: /protocols[\\/]messaging[\\/](calls|dns|grpc|http|patterns|tls|udp)[\\/](settings|paths)\.ts/,
               routing:
                 /protocols[\\/]routing[\\/]([\w-]+[\\/]settings|nodes|route-oracle|judge-routes|forwarding-panel)\.ts/,
-              paxos: /protocols[\\/]paxos[\\/](?!.*(scenarios|key-steps|text\.))/,
+              paxos: /protocols[\\/]paxos[\\/](?!.*(scenarios|key-steps|tracer|text\.))/,
               web: /workers[\\/](protocols[\\/]messaging[\\/](dns|tls|quic|udp)[\\/](?!text\.)|wire[\\/]codecs[\\/]web[\\/]tls)/,
-              'definition-service': /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|trace)\.ts|text\.)/,
+              'definition-service': /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|tracer?)\.ts|text\.)/,
               tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
               traffic:
                 /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,

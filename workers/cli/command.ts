@@ -187,6 +187,11 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--pcapng <file>', 'write every packet into a capture that Wireshark opens')
     .option('--har <file>', 'write every HTTP request with its answer, as browsers and proxies save them')
     .option('--shiviz <file>', 'write who told whom, with vector clocks, as ShiViz reads them')
+    .addOption(
+      new Option('--follow <which>', 'tell the way of one request, and where its time went')
+        .choices(['slowest', 'typical', 'failed'])
+        .conflicts('steps'),
+    )
     .option('--steps', 'print the protocol’s tables of steps, as textbooks write them, in place of the summary')
     .option('--format <name>', FORMAT)
     .option('--no-digest', 'leave out the digest, which is faster')

@@ -81,6 +81,7 @@ async function loadKeySteps(loaders: readonly FamilyLoader[], needs: Needs): Pro
   const loaded = await Promise.all(used.map(async (loader) => (await loader.keySteps?.())?.keySteps));
   return {
     sentences: Object.assign({}, ...loaded.map((each) => each?.sentences)),
+    tracers: Object.assign({}, ...loaded.map((each) => each?.tracers)),
     labels: Object.assign({}, ...loaded.map((each) => each?.labels)),
     named: Object.assign({}, ...loaded.map((each) => each?.named)),
   };

@@ -48,11 +48,13 @@ import type {
   TrialTerms,
   WeakSpotPlan,
 } from '../core/contract/weak-spots.ts';
+import type { Followed, FollowQuery, RequestOffers } from '../core/contract/follow.ts';
 
 export type * from '../core/contract/types.ts';
 export { withInstance } from '../core/contract/with-instance.ts';
 export { assembleRecording } from '../core/contract/assemble-recording.ts';
 export { recordedBranches, recordedNumbers } from '../core/contract/recorded-branches.ts';
+export type * from '../core/contract/follow.ts';
 export { endAtAnswer } from '../core/contract/key-steps.ts';
 export { keptBy } from '../core/contract/source-edits.ts';
 export type { ProtocolDefinition, Self } from '../protocols/algorithms/own/interface.ts';
@@ -171,6 +173,10 @@ export interface Simulator {
    * @returns null if a run is closed, or a newer request for the same run cancelled this one
    */
   keySteps(run: RunId, branch: BranchId, beside?: { run: RunId; branch: BranchId }): Promise<KeySteps | null>;
+  /** The main request of each node, with its value filled in. */
+  requests(run: RunId, branch: BranchId): Promise<RequestOffers>;
+  /** @returns null if the branch has no such unit, its run is closed, or a newer query has cancelled this one */
+  follow(run: RunId, branch: BranchId, query: FollowQuery): Promise<Followed | null>;
   /**
    * How the run goes on after the cut, crash or repair at this event, found by simulating on from there.
    * @returns null if a newer request for the same run cancelled this one

@@ -33,6 +33,8 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
   const service: Service = { catalog, jobs, tasks, runs, operationsFollower, trafficFollower };
   const questions = new Map<RunId, unknown>();
   const stepRequests = new Map<RunId, unknown>();
+  const followQueries = new Map<string, unknown>();
+  const loadFollowing = async () => (await import('./methods/following.ts')).followingMethods(service, followQueries);
   return {
     ...openingMethods(service),
     ...editingMethods(service),
@@ -55,6 +57,9 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
       const isLatest = (): boolean => stepRequests.get(run) === args;
       return (await import('./methods/key-steps.ts')).keyStepMethods(service, isLatest).keySteps(...args);
     },
+
+    requests: async (...args) => (await loadFollowing()).requests(...args),
+    follow: async (...args) => (await loadFollowing()).follow(...args),
 
     async hello(_version, mayRun) {
       if (mayRun) service.catalog = { ...service.catalog, mayRun: (code) => mayRun(code) };

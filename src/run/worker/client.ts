@@ -302,6 +302,8 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       detours: ofRun('detours'),
       keySteps: ofRun('keySteps', askInBackground),
       answer: ofRun('answer', askInBackground),
+      requests: ofRun('requests', askInBackground),
+      follow: ofRun('follow', askInBackground),
       consequence: ofRun('consequence'),
       why: ofRun('why'),
       trials: ofRun('trials'),

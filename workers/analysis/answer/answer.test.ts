@@ -129,7 +129,10 @@ describe('any action has an answer', () => {
     const told = (action: string) => answerFile(RAFT, `{ at: 1s, do: ${action} }`).sentences[0];
     expect(told(`{ partition: [${leader}] }`)).toMatchObject({ key: 'answer.majority.two', args: { before: leader } });
     expect(told(`{ crash: ${leader} }`)).toMatchObject({ key: 'answer.majority.new', args: { before: leader } });
-    expect(told('{ crash: [n1, n2, n3] }')).toEqual({ key: 'answer.majority.none', args: {} });
+    expect(told('{ crash: [n1, n2, n3] }')).toMatchObject({
+      key: 'answer.majority.down',
+      args: { count: 2, all: 5, needed: 3 },
+    });
   });
 
   test('a finite job that only takes longer is answered with the time of its last message', () => {
@@ -319,4 +322,10 @@ test.each([
   ['sentBytes', 15_360, '15.4 kB'],
 ])('%s of %d reads %s', (name, value, text) => {
   expect(formatFigure(name, value)).toBe(text);
+});
+
+test('a frozen router is answered after its dead interval, which lies beyond the end of the scenario', () => {
+  const { sentences, until } = answerBuiltin('routing-two-ways', { at: 12e9, do: [{ kind: 'pause', node: 'C' }] });
+  expect(sentences[0]).toMatchObject({ key: 'answer.route.via', args: { via: 'D' } });
+  expect(until).toBeGreaterThan(50e9);
 });

@@ -5,6 +5,9 @@ export const texts = {
   'answer.check.same': '{violation}, as in the other run.',
   'answer.check.mended': 'This no longer happens: <b>{violation}</b>.',
   'answer.majority.none': '<b>No leader</b> has a majority.',
+  'answer.majority.down':
+    '<b>No leader</b>: {count} of {all} servers {count:is|are} up and running, and {needed} {needed:is|are} needed.',
+  'answer.majority.apart': '<b>No leader</b>: at most {count} of {all} servers are connected, and {needed} are needed.',
   'answer.majority.first': '<n>{node}</n> leads, with {count} of {all} servers.',
   'answer.majority.same': '<n>{node}</n> leads in the end, with {count} of {all} servers.',
   'answer.majority.new': '<n>{node}</n> leads, with {count} of {all} servers. In the other run, <n>{before}</n> does.',
@@ -27,6 +30,11 @@ export const texts = {
   'answer.outcome.same': 'The nodes still agree on <b>{outcome}</b>.',
   'answer.outcome.new': 'The nodes agree on <b>{outcome}</b> instead of {before}.',
   'answer.outcome.unknown': '<b>{outcome}</b> is chosen, but the news does not reach <n>{nodes}</n>.',
+  'answer.outcome.down':
+    'There is <b>no agreement</b>: {count} of {all} acceptors {count:is|are} up and running, and {needed} {needed:is|are} needed.',
+  'answer.outcome.apart':
+    'There is <b>no agreement</b>: a proposer reaches at most {count} of {all} acceptors, and needs {needed}.',
+  'answer.broker.down': '<n>{node}</n> is down, so <b>nobody gets anything</b> new.',
   'answer.outcome.never': 'The nodes reach <b>no agreement</b> in either run.',
   'answer.outcome.none': 'The nodes reach <b>no agreement</b>.',
   'answer.commit.committed': 'The transaction <b>commits</b> at <n>{nodes}</n>.',

@@ -4,6 +4,8 @@ export const texts = {
   'answer.check.same': '两次运行都有这个问题：{violation}。',
   'answer.check.mended': '这个问题不再出现：<b>{violation}</b>。',
   'answer.majority.none': '<b>没有领导者</b>得到多数派的支持。',
+  'answer.majority.down': '<b>没有领导者</b>：{all} 台服务器中只有 {count} 台在运行，而多数派需要 {needed} 台。',
+  'answer.majority.apart': '<b>没有领导者</b>：{all} 台服务器中最多 {count} 台连通，而多数派需要 {needed} 台。',
   'answer.majority.first': '<n>{node}</n> 成为领导者，{all} 台服务器中能联系上 {count} 台。',
   'answer.majority.same': '最终的领导者是 <n>{node}</n>，{all} 台服务器中能联系上 {count} 台。',
   'answer.majority.new':
@@ -27,6 +29,10 @@ export const texts = {
   'answer.outcome.same': '各节点仍然达成一致：<b>{outcome}</b>。',
   'answer.outcome.new': '各节点一致的结果从 {before} 变成了 <b>{outcome}</b>。',
   'answer.outcome.unknown': '<b>{outcome}</b> 已被选定，但 <n>{nodes}</n> 始终不知道。',
+  'answer.outcome.down': '<b>无法达成一致</b>：{all} 个接受者中只有 {count} 个在运行，而多数派需要 {needed} 个。',
+  'answer.outcome.apart':
+    '<b>无法达成一致</b>：{all} 个接受者中，提议者最多联系得上 {count} 个，而多数派需要 {needed} 个。',
+  'answer.broker.down': '<n>{node}</n> 已宕机，<b>谁也收不到</b>新消息。',
   'answer.outcome.never': '两次运行中，各节点都<b>无法达成一致</b>。',
   'answer.outcome.none': '各节点<b>无法达成一致</b>。',
   'answer.commit.committed': '事务在 <n>{nodes}</n> 上<b>提交</b>。',

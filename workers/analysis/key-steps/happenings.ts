@@ -65,7 +65,7 @@ function messageName(message: Json): string | null {
   return kind.slice(0, NAME_MAX) + (typeof number === 'number' ? ` ${number}` : '');
 }
 
-function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
+export function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
   const { input, effects, node } = event;
   const found: Happening[] = [];
   if (input.kind === 'intervention' && input.applied) {

@@ -25,7 +25,7 @@ export function plainText(key: string, args: NoteArgs, texts: Texts, nameOf: Nam
 
 /** @param texts the captions of the run's protocols in that language */
 export function stepText(
-  { run, sentence }: KeyStep,
+  { run, sentence }: Pick<KeyStep, 'run' | 'sentence'>,
   topology: Topology,
   texts: Texts,
   language: keyof InEachLanguage,

@@ -41,7 +41,7 @@ function joinLike(
 }
 
 /** Every node and link that the run has at some time. */
-function wholeTopology({ scenario: { topology }, interventions }: Setup): Topology {
+export function wholeTopology({ scenario: { topology }, interventions }: Setup): Topology {
   return withAdded(
     topology,
     interventions.flatMap((each) => changesIn(each.do)),

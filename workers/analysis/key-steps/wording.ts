@@ -71,7 +71,11 @@ function listText(items: readonly string[], { nodes }: Topology): InEachLanguage
     : { en: `${count} nodes`, zh: `${count} 个节点` };
 }
 
-export function fillIn(text: LessonText, members: readonly Happening[], topology: Topology): InEachLanguage {
+export function fillIn(
+  text: LessonText,
+  members: readonly Pick<Happening, 'args'>[],
+  topology: Topology,
+): InEachLanguage {
   const names = namesIn(topology);
   const isFraction = (value: unknown): value is number => typeof value === 'number' && !Number.isInteger(value);
   const valuesOf = (slot: string): string[] =>

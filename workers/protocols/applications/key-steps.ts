@@ -1,7 +1,9 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { replicationTracer } from './replication/tracer.ts';
 
 export const keySteps: FamilySteps = {
+  tracers: { replication: replicationTracer },
   labels: {
     'replication.confirm': [
       'replicas with {number}: {copies}, needed: {need}',

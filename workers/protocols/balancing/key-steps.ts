@@ -1,6 +1,7 @@
 import type { NoteArgs } from '../../core/model/event.ts';
 import { say, type FamilySteps, type StepLabel } from '../../core/model/presentation/key-steps.ts';
 import { inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { balanceTracer } from './balance/tracer.ts';
 
 const nextThree = step(
   'balance.pick',
@@ -30,6 +31,7 @@ function pickLabel({ arithmetic }: NoteArgs): StepLabel {
 }
 
 export const keySteps: FamilySteps = {
+  tracers: { balance: balanceTracer },
   labels: {
     'balance.pick': pickLabel,
     'balance.serve': ['takes {takes} ms', '耗时 {takes} ms'],

@@ -1,5 +1,6 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { tracers } from './tracers.ts';
 
 const routed = step(
   'broker.store',
@@ -34,6 +35,7 @@ const archived = step(
 );
 
 export const keySteps: FamilySteps = {
+  tracers,
   labels: {
     'broker.publish_hashed': ['hash({key}) mod {partitions} = {index}'],
     'broker.publish_waiting': ['not connected: {number} waits', '未连接：{number} 等待'],

@@ -158,6 +158,7 @@ export const texts = {
   'broker.chart.handled': 'Handled (messages per second)',
   'broker.node.producer': 'producer',
   'broker.node.broker': 'broker',
+  'broker.node.consumer.add': 'Add a consumer',
   'broker.node.consumer': 'consumer',
   'broker.node.program': 'program',
   'invariant.broker.once': 'No message is handled twice where the broker rules that out',

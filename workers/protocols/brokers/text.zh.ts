@@ -135,6 +135,7 @@ export const texts = {
   'broker.chart.handled': '处理速率（条/秒）',
   'broker.node.producer': '生产者',
   'broker.node.broker': '中间件（broker）',
+  'broker.node.consumer.add': '添加消费者',
   'broker.node.consumer': '消费者',
   'broker.node.program': '程序',
   'invariant.broker.once': '承诺只处理一次的消息不会重复处理',

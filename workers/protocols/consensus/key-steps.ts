@@ -1,5 +1,7 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { raftTracer } from './raft/tracer.ts';
+import { kvTracer } from './kv/tracer.ts';
 
 const seventhCommitted = step(
   'raft.apply',
@@ -26,6 +28,7 @@ const newMembers = step(
 );
 
 export const keySteps: FamilySteps = {
+  tracers: { raft: raftTracer, kv: kvTracer },
   labels: {
     'raft.election': ['election timeout', '选举超时'],
     'raft.pre-election': ['timeout: term stays {currentTerm}', '超时，任期仍为 {currentTerm}'],

@@ -1,5 +1,6 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { patternsTracer } from './patterns/tracer.ts';
 
 const allArrived = step(
   'tcp.finish',
@@ -11,6 +12,7 @@ const allArrived = step(
 const resends = say('{node} gets no acknowledgement, and TCP sends again.', '{node} 收不到确认，TCP 再次发送。');
 
 export const keySteps: FamilySteps = {
+  tracers: { patterns: patternsTracer },
   labels: {
     'patterns.again': ['no ack for {waited} ms', '{waited} ms 未收到确认'],
     'patterns.known': ['{message} seen before: discarded', '{message} 已收过：丢弃'],

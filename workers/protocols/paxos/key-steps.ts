@@ -1,7 +1,11 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { paxosTracer } from './paxos/tracer.ts';
+import { multiPaxosTracer } from './multi-paxos/tracer.ts';
+import { viewstampedTracer } from './viewstamped/tracer.ts';
 
 export const keySteps: FamilySteps = {
+  tracers: { paxos: paxosTracer, 'multi-paxos': multiPaxosTracer, viewstamped: viewstampedTracer },
   labels: {
     'paxos.adopt': ['must propose {value}', '必须提议 {value}'],
     'paxos.ask': ['no accepted value reported', '无人报告已接受的值'],

@@ -1,5 +1,6 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
+import { probeTracer } from './probe/tracer.ts';
 
 const recomputed = say(
   '{node+} {node+:recomputes|recompute} routes with Dijkstra.',
@@ -49,6 +50,7 @@ const viaNeighbour = [
 ] as const;
 
 export const keySteps: FamilySteps = {
+  tracers: { probe: probeTracer },
   labels: {
     'link-state.originate-lost': ['link to {neighbour} is down', '到 {neighbour} 的链路断了'],
     'link-state.spf-longer': ['to {to}: {was} → {distance}', '到 {to}：{was} → {distance}'],

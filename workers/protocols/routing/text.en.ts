@@ -3,6 +3,7 @@ import type { LabelsIn } from '../../core/model/presentation/texts.ts';
 /** English labels that all routing protocols share. */
 export const texts = {
   'word.next-hop': 'next hop',
+  'routing.node.router.add': 'Add a router',
   'routing.node.router': 'router',
   'routing.panel.forwarding': 'Forwarding table',
   'routing.panel.forwarding.changed': 'changed: {changed}',

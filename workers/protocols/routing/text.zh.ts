@@ -4,6 +4,7 @@ import type { texts as english } from './text.en.ts';
 /** Chinese labels that all routing protocols share. */
 export const texts = {
   'word.next-hop': '下一跳',
+  'routing.node.router.add': '添加路由器',
   'routing.node.router': '路由器',
   'routing.panel.forwarding': '转发表',
   'routing.panel.forwarding.changed': '{changed} 条路由有变化',

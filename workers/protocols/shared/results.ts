@@ -29,3 +29,12 @@ export function metricResult(...names: readonly MetricName[]): ResultTeller {
     return sentences[0] ?? null;
   };
 }
+
+/** For a protocol in which every message passes one broker: its death explains all else. */
+export function singleBrokerResult(otherwise: ResultTeller): ResultTeller {
+  return (changed, without) => {
+    const [broker, second] = without.running.filter(({ view }) => view.glyph === 'broker');
+    const isDown = broker && !second && !changed.worldView.isUp(broker.node);
+    return isDown ? { key: 'answer.broker.down', args: { node: broker.node } } : otherwise(changed, without);
+  };
+}

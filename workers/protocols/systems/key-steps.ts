@@ -1,5 +1,6 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { serviceTracer } from './service/tracer.ts';
 
 const slowed = labelled(['slow', '变慢'], step('action.configure', {}, 'api slows down.', 'api 变慢了。'));
 const fastAgain = labelled(
@@ -16,6 +17,7 @@ const working = labelled(
 );
 
 export const keySteps: FamilySteps = {
+  tracers: { service: serviceTracer },
   labels: {
     'service.cache_hit': ['hit: {key}', '命中 {key}'],
     'service.cache_miss': ['miss: {key}', '未命中 {key}'],

@@ -22,7 +22,7 @@ export class UnitsCounter {
   #batch: Nanoseconds[] = [];
   #lastMean: Nanoseconds | null = null;
 
-  add({ how, since, time, count, isLate }: UnitsFate): void {
+  add({ how, since, time, count, isLate }: Omit<UnitsFate, 'key' | 'place'>): void {
     const { record } = this;
     const delay = time - since;
     const outcome = how !== 'waiting' ? how : isLate ? 'overdue' : 'pending';

@@ -17,11 +17,15 @@ export function finish<Result>(work: Pausable<Result>): Result {
   return step.value;
 }
 
-export function describeSteps(steps: readonly KeyStep[], { scenario, registry }: Runnable) {
+export function describeSentence(step: Pick<KeyStep, 'run' | 'sentence'>, { scenario, registry }: Runnable) {
   const texts: Texts = Object.assign({}, ...Object.values(captions), ...registry.map((entry) => entry.texts?.en));
+  return stepText(step, scenario.topology, texts, 'en');
+}
+
+export function describeSteps(steps: readonly KeyStep[], run: Runnable) {
   return steps.map((step) => {
     const reason = step.reason && 'en' in step.reason ? step.reason.en : undefined;
-    return { time: step.last.time, text: stepText(step, scenario.topology, texts, 'en'), reason };
+    return { time: step.last.time, text: describeSentence(step, run), reason };
   });
 }
 

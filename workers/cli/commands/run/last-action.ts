@@ -29,8 +29,10 @@ export async function answerLastAction(
     }
     const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
     const answered: Answered = { results: [], measured: [], ...answer };
-    const { steps } = endAtAnswer((await simulator.keySteps(run, branch))!, [answer.shownAt]);
-    return { answered, steps, isSuggested: answer.isSuggested };
+    const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
+    const followed = await simulator.follow(run, branch, { sent });
+    const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer.shownAt]);
+    return { answered, steps, followed, isSuggested: answer.isSuggested };
   } finally {
     await simulator.close(run);
   }

@@ -28,6 +28,8 @@ import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { noEffect } from '../../unused-options.ts';
 import { listScenarioGaps } from '../shared/gaps.ts';
 import { hasUnreadRequests, isRecorded } from '../../../analysis/figures.ts';
+import type { Example } from '../../../core/contract/follow.ts';
+import { followedText, prepareFollowing } from './followed.ts';
 
 export type RunOptions = StrictOptions &
   CaptureFlags &
@@ -45,6 +47,7 @@ export type RunOptions = StrictOptions &
     readonly pcapng?: string;
     readonly har?: string;
     readonly shiviz?: string;
+    readonly follow?: Example;
     /** False with `--no-digest`. */
     readonly digest: boolean;
   };
@@ -163,6 +166,23 @@ function warnAtEnd(kernel: Kernel, end: End, steps: StepTables | undefined, term
   return warnings;
 }
 
+function listRecordingWarnings(
+  recording: Recording | undefined,
+  registry: Kernel['setup']['registry'],
+  terminal: Terminal,
+) {
+  return recording
+    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
+    : [];
+}
+
+function warnOfUnusedSeed({ seed }: RunOptions, { setup }: Kernel, terminal: Terminal): void {
+  // An added fault, such as loss on a link, does draw random numbers.
+  if (seed !== undefined && setup.interventions.length === 0 && isRecorded(setup)) {
+    terminal.fail(`netsplit: ${noEffect('--seed', 'on recorded traffic')}`);
+  }
+}
+
 /** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
 export async function run(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
   checkOptions(options);
@@ -173,27 +193,25 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const interventions = interventionsOf(scenario, addedInterventions(options.with, { scenario, registry }));
   // A run limited by `--events` may fit in the heap where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
-  const ofRecording = recording
-    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
-    : [];
+  const ofRecording = listRecordingWarnings(recording, registry, terminal);
   const warnings = warn(
     [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
     terminal,
   );
-  // An added fault, such as loss on a link, does draw random numbers.
-  if (options.seed !== undefined && interventions.length === 0 && isRecorded({ scenario, registry })) {
-    terminal.fail(`netsplit: ${noEffect('--seed', 'on recorded traffic')}`);
-  }
   const kernel = kernelOf(scenario, interventions, registry, isUnwatched(options));
+  warnOfUnusedSeed(options, kernel, terminal);
+  const followUpTo = options.follow && (await prepareFollowing(options.follow, kernel.setup, catalog));
   const signal = terminal.catchInterrupt?.();
   const reader = stepsReaderOf(kernel, options);
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
   const steps = reader?.read(kernel);
   warnings.push(...warnAtEnd(kernel, end, steps, terminal));
   const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
-  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial };
+  const followed = interrupted ? undefined : followUpTo?.(measuredAt(kernel, end));
+  const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
-  else await terminal.write(options.json ? jsonText(summary) : summaryText(summary, storyOf(kernel, end)));
+  else if (options.json) await terminal.write(jsonText(summary));
+  else await terminal.write(summaryText(summary, storyOf(kernel, end)) + followedText(followed));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));
   const missed = interrupted ? [] : summary.expectations.filter(({ met }) => !met);

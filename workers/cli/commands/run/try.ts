@@ -24,6 +24,7 @@ import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
 import { createContext, type Context } from '../shared/shards.ts';
+import { describeFate } from './followed.ts';
 
 export type TryOptions = StrictOptions & {
   readonly json?: true;
@@ -74,7 +75,7 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
 }
 
 function reportText(
-  scenario: Scenario,
+  answer: string,
   question: Question,
   answered: Answered,
   keySteps: readonly { time: number; text: string; reason: string | undefined }[],
@@ -88,7 +89,7 @@ function reportText(
   const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
   const missed =
     question.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
-  const lines = [question.text, ...missed, answerText(answered, scenario), ...period].filter((line) => line !== '');
+  const lines = [question.text, ...missed, answer, ...period].filter((line) => line !== '');
   return [
     lines.map((line) => table([line], [])).join(''),
     ...(stepRows.length === 0 ? [] : [table(['time', 'key step'], stepRows)]),
@@ -130,7 +131,7 @@ export async function trySuggestion(
   const document = {
     scenario: scenario.id,
     question: question.text,
-    answer: answerText(answered, scenario),
+    answer: last?.followed ? describeFate(last.followed, run) : answerText(answered, scenario),
     keySteps,
     isWritten: written !== null,
     until: answered.until,
@@ -139,7 +140,9 @@ export async function trySuggestion(
     expectations: answered.results,
   };
   await terminal.write(
-    options.json ? jsonText(document) : reportText(scenario, question, answered, keySteps) + searchHint(name, question),
+    options.json
+      ? jsonText(document)
+      : reportText(document.answer, question, answered, keySteps) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
   const own = options.strict ? await judgeAsWritten(run, createContext(terminal, newWorkerPool)) : [];

@@ -32,6 +32,9 @@ export const STARTUP = 5 * SECOND;
  */
 export const FURTHER_COPIES = ' ';
 
+/** The key of a request that is turned down before it has a name. */
+export const REFUSED = 'refused';
+
 /** The key for messages that are not routed yet, but known to be for this group: they count towards it alone. */
 export const unroutedFor = (group: string): string => `\n${group}`;
 
@@ -104,6 +107,8 @@ export type AccountRules = { readonly window: Nanoseconds; readonly terms: (grou
 
 /** What has become of `count` units at `time`. A negative count takes back the failure of units that have turned up. */
 export type UnitsFate = {
+  readonly key: string;
+  readonly place: string;
   readonly group: string;
   readonly how: 'done' | 'failed' | 'waiting';
   readonly since: Nanoseconds;
@@ -359,8 +364,17 @@ export class AccountDraft {
   }
 
   #tell(units: OpenUnits, how: UnitsFate['how'], count: number): void {
-    const { group, since } = units;
-    this.#listener?.({ group, how, since, time: this.#now, count, isLate: this.#tally(group).isOverdue(units) });
+    const { key, place, group, since } = units;
+    this.#listener?.({
+      key,
+      place,
+      group,
+      how,
+      since,
+      time: this.#now,
+      count,
+      isLate: this.#tally(group).isOverdue(units),
+    });
   }
 
   #find(key: string): OpenUnits | undefined {

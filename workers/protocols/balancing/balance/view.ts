@@ -4,6 +4,7 @@ import { notes } from './notes.ts';
 
 /** How the page draws nodes and requests. */
 export const balanceAppearance: ProtocolAppearance<Message> = {
+  requestText: () => 'request',
   nodes: {
     client: { name: 'balance.node.client', outline: 'circle', column: 0, end: true, offersWork: true },
     balancer: { name: 'balance.node.balancer', outline: 'diamond', column: 1, setting: 'balancers' },

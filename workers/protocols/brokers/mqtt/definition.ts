@@ -10,7 +10,7 @@ import { mqtt } from './protocol.ts';
 import { mqttRequests, mqttSettings } from './settings.ts';
 import { mqttWarnings } from './warnings.ts';
 import { overTcp } from '../../shared/layers/lower-layers.ts';
-import { metricResult } from '../../shared/results.ts';
+import { metricResult, singleBrokerResult } from '../../shared/results.ts';
 
 /** Where MQTT only carries another protocol, that protocol counts the work, which would otherwise count twice. */
 function hasOwnMessages({ processes }: Scenario): boolean {
@@ -32,7 +32,7 @@ export const mqttDefinition = defineEntry({
   charts: [mqttDeliveries, retainedDeliveries, publishedRate, handledRate, mqttAccounting.messages],
   headline: { ...mqttAccounting.headline, concerns: hasOwnMessages },
   keyMetric: 'messagesStored',
-  result: metricResult('messagesHandledAgain'),
+  result: singleBrokerResult(metricResult('messagesHandledAgain')),
   bugs: mqttBugs,
   warnings: mqttWarnings,
   lowerLayers: (_config, nodes) => [overTcp(nodes, 'mqtt')],

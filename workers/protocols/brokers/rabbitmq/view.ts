@@ -9,6 +9,7 @@ export const rabbitmqAppearance: ProtocolAppearance<Message> = {
   title: { en: 'RabbitMQ', zh: 'RabbitMQ 消息队列' },
   models: ({ version }) => `RabbitMQ ${typeof version === 'string' ? version : '4.2'}`,
   stepsAtNotes: true,
+  requestText: (request) => (request as { readonly kind: string }).kind,
   nodes: {
     producer: { name: 'broker.node.producer', outline: 'tag', column: 0, setting: 'producers', offersWork: true },
     broker: { name: 'broker.node.broker', outline: 'frame', column: 1, abreast: true, setting: 'brokers' },

@@ -10,7 +10,7 @@ import { patternsPlacements } from './placement.ts';
 import { deliveredAgain, patternsSums } from './charts/sums.ts';
 import { patternsWaiting } from './charts/waiting.ts';
 import { patternsRequests, patternsSettings } from './settings.ts';
-import { metricResult } from '../../shared/results.ts';
+import { metricResult, singleBrokerResult } from '../../shared/results.ts';
 import { patternsMessages } from './charts/messages.ts';
 
 /** Up to this many messages per sender count as one finite job. More, or 0 (unlimited), count as steady traffic. */
@@ -32,7 +32,7 @@ export const patternsDefinition = defineEntry({
   headline: patternsHeadline,
   keyMetric: 'messageCopies',
   resultMetrics: ({ processes }) => (processes.some(sendsFew) ? ['messageCopies'] : null),
-  result: metricResult('messagesAgain'),
+  result: singleBrokerResult(metricResult('messagesAgain')),
   bugs: patternsBugs,
   placements: patternsPlacements,
   limit: { nodes: 200 },

@@ -3,6 +3,7 @@ import type { Message } from './state.ts';
 import { notes } from './notes.ts';
 
 export const patternsAppearance: ProtocolAppearance<Message> = {
+  requestText: () => 'publish',
   nodes: {
     publisher: { name: 'patterns.node.publisher', outline: 'circle', column: 0, setting: 'senders', offersWork: true },
     broker: { name: 'patterns.node.broker', outline: 'diamond', column: 1, setting: 'broker' },

@@ -58,7 +58,7 @@ export const texts = {
 
   'setting.source': 'starting node',
   'setting.dijkstra.source': 'starting node',
-  'setting.source.here': 'Start from here',
+  'setting.source.here': 'Shortest path from here',
   'dijkstra.panel.steps': 'Table of steps',
   'dijkstra.panel.queue': 'Queue',
   'dijkstra.panel.queue.aside': 'nearest first',

@@ -11,6 +11,8 @@ import { isEventOf } from '../../shared/folds/access.ts';
 import { probeLoads } from './loads.ts';
 import { probe } from './protocol.ts';
 import { probeRoute } from './route.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import { isObject } from '../../../core/util/json.ts';
 
 /** A time, and the last probe sent by then. The arrival of a later probe proves that there is a route. */
 type Moment = { readonly at: Nanoseconds; readonly number: number };
@@ -52,8 +54,10 @@ function newStream(from: NodeId, to: NodeId): Seen {
 }
 
 /** A stream is tracked from its first probe on, so it ignores earlier interventions. */
-function seeAll(streams: readonly Seen[], event: TapeEvent): readonly Seen[] {
+function seeAll(streams: readonly Seen[], event: TapeEvent, { lastDropped }: WorldView): readonly Seen[] {
   const { input, process, node, effects } = event;
+  const message = input.kind === 'receive' ? input.message : input.kind === 'drop' && lastDropped?.message;
+  if (isObject(message) && message['kind'] !== 'Probe') return streams;
   const sent =
     process === 'probe' && input.kind !== 'receive' ? effects.find((effect) => effect.kind === 'send') : undefined;
   const isNew = sent && streams.length < STREAMS && !streams.some(({ from, to }) => from === node && to === sent.to);

@@ -27,7 +27,7 @@ const received = workMetric('probesReceived', ({ done }) => done);
 /** The arrivals beyond the first of each probe. The receiver cannot count them: a restarted sender repeats its numbers. */
 const duplicates: Metric<number> = {
   name: 'probesDuplicated',
-  on: ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate'],
+  on: ['probe.received', 'probe.gap', 'probe.late', 'probe.duplicate', 'probe.pong'],
   initial: 0,
   step: (arrivals) => arrivals + 1,
   read: (arrivals, ...rest) => arrivals - received.read(null, ...rest)!,

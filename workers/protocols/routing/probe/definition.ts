@@ -5,12 +5,13 @@ import { probeCharts } from './charts.ts';
 import { probeMetrics } from './checks.ts';
 import { probeView } from './panels.ts';
 import { probe } from './protocol.ts';
-import { probeSettings } from './settings.ts';
+import { probeRequests, probeSettings } from './settings.ts';
 
 export const probeDefinition = defineEntry({
   protocol: probe,
   view: probeView,
   settings: probeSettings,
+  requests: probeRequests,
   invariants: [],
   metrics: probeMetrics,
   charts: probeCharts,

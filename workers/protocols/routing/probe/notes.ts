@@ -10,6 +10,9 @@ export const notes = {
   },
   'probe.late': { weight: 25, slots: ['node', 'from', 'number', 'received', 'skipped', 'silence'] },
   'probe.duplicate': { weight: 40, slots: ['node', 'from', 'number'] },
+  'probe.ping': { weight: 60, slots: ['node', 'to'] },
+  'probe.echo': { weight: 60, slots: ['node', 'from'] },
+  'probe.pong': { weight: 60, slots: ['node', 'from'] },
 } as const satisfies NoteKinds;
 
 declare module '../../../core/model/note.ts' {

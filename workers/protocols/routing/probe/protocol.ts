@@ -1,12 +1,14 @@
 import type { Protocol, Self } from '../../../core/model/protocol.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 import { UDP_HEADERS } from '../../shared/packets/header-sizes.ts';
-import type { Config, Message, State, Timer } from './state.ts';
+import type { Config, Message, Request, State, Timer } from './state.ts';
 
 type Process = Self<Config, Message, Timer>;
 
 /** The maximum number of missing probes that are remembered. */
 const MISSING_MAX = 64;
+/** The default of the program `ping`. */
+const PING_BYTES = 56;
 
 function send(self: Process, state: State): State {
   const { to, size, interval, count } = self.config;
@@ -24,7 +26,7 @@ function begin(self: Process): void {
 }
 
 /** A stream of data packets from one node to another, forwarded hop by hop by the forwarding tables. */
-export const probe: Protocol<Config, State, Message, Timer, never> = {
+export const probe: Protocol<Config, State, Message, Timer, Request> = {
   name: 'probe',
   behaviour: 1,
   header: UDP_HEADERS,
@@ -34,7 +36,18 @@ export const probe: Protocol<Config, State, Message, Timer, never> = {
     begin(self);
     return { sent: 0, received: 0, duplicated: 0, expected: 1, missing: [], lastAt: null };
   },
-  receive(self, state, from, { number }) {
+  request(self, state, { to }) {
+    const pings = (state.pings ?? 0) + 1;
+    self.send(to, { kind: 'Ping', number: pings, size: PING_BYTES });
+    self.note('probe.ping', { node: self.id, to });
+    return { ...state, pings };
+  },
+  receive(self, state, from, { kind, number, size }) {
+    if (kind !== 'Probe') {
+      if (kind === 'Ping') self.send(from, { kind: 'Pong', number, size });
+      self.note(kind === 'Ping' ? 'probe.echo' : 'probe.pong', { node: self.id, from });
+      return state;
+    }
     const gap = state.missing.includes(number);
     if (number < state.expected && !gap) {
       self.note('probe.duplicate', { node: self.id, from, number });

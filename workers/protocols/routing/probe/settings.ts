@@ -1,4 +1,4 @@
-import type { Settings } from '../../../core/model/setting.ts';
+import type { Requests, Settings } from '../../../core/model/setting.ts';
 import { DAY, MICROSECOND, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 
 /** A stream of packets between the nodes `from` and `to`; without these two, nothing is sent. */
@@ -13,3 +13,5 @@ export const probeSettings = {
   /** The total number of packets; 0: unlimited. */
   count: { type: 'integer', default: 0, minimum: 0, maximum: 1_000_000_000, limitsLoad: true },
 } as const satisfies Settings;
+
+export const probeRequests = { ping: { to: { type: 'node' } } } as const satisfies Requests;

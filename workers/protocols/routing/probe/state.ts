@@ -1,13 +1,17 @@
-import type { ConfigOf } from '../../../core/model/setting.ts';
+import type { ConfigOf, RequestOf } from '../../../core/model/setting.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { probeSettings } from './settings.ts';
+import type { probeRequests, probeSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof probeSettings>;
 
-export type Message = { readonly kind: 'Probe'; readonly number: number; readonly size: number };
+export type Request = RequestOf<typeof probeRequests>;
+
+/** A `Pong` answers a `Ping`. Neither belongs to the stream. */
+export type Message = { readonly kind: 'Probe' | 'Ping' | 'Pong'; readonly number: number; readonly size: number };
 
 export type State = {
   readonly sent: number;
+  readonly pings?: number;
   readonly received: number;
   readonly duplicated: number;
   /** The next expected probe number: one above the highest received. */

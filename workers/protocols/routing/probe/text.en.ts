@@ -3,6 +3,13 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 /** English captions and labels for the probe stream. */
 export const texts = {
   'probe.message.Probe': 'Probe',
+  'probe.message.Ping': 'Ping',
+  'probe.message.Pong': 'Pong',
+  'ask.ping': 'Ping',
+  'ask.field.target': 'destination',
+  'probe.ping.sentence': '<n>{node}</n> sends a ping to <n>{to}</n>.',
+  'probe.echo.sentence': '<n>{node}</n> answers the ping from <n>{from}</n>.',
+  'probe.pong.sentence': '<n>{node}</n> has the answer from <n>{from}</n>.',
   'probe.layer': 'Probes',
   'probe.sent.sentence':
     '<n>{node}</n> sent probe {number} to <n>{to}</n>. Each router on the way chooses the next hop.',

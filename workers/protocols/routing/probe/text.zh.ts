@@ -4,6 +4,13 @@ import type { texts as english } from './text.en.ts';
 /** Chinese captions and labels for the probe stream. */
 export const texts = {
   'probe.message.Probe': '探测包',
+  'probe.message.Ping': 'Ping 请求',
+  'probe.message.Pong': 'Ping 应答',
+  'ask.ping': '发送 ping',
+  'ask.field.target': '目的地',
+  'probe.ping.sentence': '<n>{node}</n> 向 <n>{to}</n> 发出 ping。',
+  'probe.echo.sentence': '<n>{node}</n> 应答 <n>{from}</n> 的 ping。',
+  'probe.pong.sentence': '<n>{node}</n> 收到 <n>{from}</n> 的应答。',
   'probe.layer': '探测流',
   'probe.sent.sentence': '<n>{node}</n> 向 <n>{to}</n> 发出第 {number} 个探测包，沿途路由器逐跳选择下一跳。',
   'probe.sent.why': '<v>大小</v>= <b>{size}</b> 字节的数据',

@@ -4,13 +4,14 @@ import type { NoteArgs } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
-import { nodesInRole } from '../results.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { REFUSED, type AccountDraft } from '../../../core/model/work/account.ts';
 import type { Election } from '../charts/leadership.ts';
 import { numberKey } from '../streams/message-id.ts';
 import { reachableNodes } from './reach.ts';
+import { findMissingQuorum } from './quorum.ts';
+import type { AnswerSentence } from '../../../core/model/presentation/answer.ts';
 
 type Cluster = {
   readonly protocol: string;
@@ -82,8 +83,8 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
  */
 function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeId | null): boolean {
   if (work.agreement?.value !== null && server !== proposer) return false;
-  work.send('refused');
-  work.fail('refused');
+  work.send(REFUSED);
+  work.fail(REFUSED);
   return true;
 }
 
@@ -149,12 +150,19 @@ function listVoters({ running, agreement }: RunEnd): NodeId[] {
   return [...new Set([...votersOld, ...voters])].sort();
 }
 
+function tellNoLeader({ protocol }: Cluster, { worldView, running }: RunEnd): AnswerSentence {
+  const servers = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
+  const voters = running.find(({ view }) => view.voters?.length)?.view.voters ?? servers;
+  const missing = findMissingQuorum(worldView, voters, servers);
+  return missing ? { key: `answer.majority.${missing.why}`, args: missing } : { key: 'answer.majority.none', args: {} };
+}
+
 function logResult(cluster: Cluster): ResultTeller {
   return (changed, without) => {
     const [node = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
-    if (node === null) return { key: 'answer.majority.none', args: {} };
-    const role = changed.running.find((each) => each.node === node)?.view.role ?? '';
-    const stale = nodesInRole(changed, role).find((other) => other !== node);
+    if (node === null) return tellNoLeader(cluster, changed);
+    const role = changed.running.find((each) => each.node === node)?.view.role;
+    const stale = changed.running.find((other) => other.node !== node && other.view.role === role)?.node;
     if (stale !== undefined) return { key: 'answer.majority.two', args: { node, before: stale } };
     const [voters, usual] = [listVoters(changed), listVoters(without)];
     if (before !== null && voters.join() !== usual.join()) {

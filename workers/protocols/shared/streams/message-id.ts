@@ -29,3 +29,10 @@ export function messageIdOf({ origin, topic, number }: MessageId): MessageId {
 export function labelOf({ topic, number }: MessageId): string {
   return topic === '' ? String(number) : `${topic} ${number}`;
 }
+
+/** The reverse of `messageKey`. */
+export function messageIdIn(key: string): MessageId {
+  const [number, length, ...words] = key.split(' ');
+  const names = words.join(' ');
+  return { number: Number(number), origin: names.slice(0, Number(length)), topic: names.slice(Number(length) + 1) };
+}

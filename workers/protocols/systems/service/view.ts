@@ -6,6 +6,7 @@ import { listIn } from '../../../core/model/members.ts';
 
 export const serviceAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Services', zh: '服务' },
+  requestText: () => 'request',
   nodes: {
     clients: {
       name: 'service.node.clients',

@@ -1,0 +1,155 @@
+import fc from 'fast-check';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Intervention } from '../../core/model/intervention.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { builtinScenarios, catalog, registry } from '../../protocols/registry.ts';
+import type { Followed, FollowQuery, StepText } from '../../service/contract.ts';
+import { createSimulator } from '../../service/simulator.ts';
+
+const textOf = (text: StepText) => ('en' in text ? text.en : text.key);
+const answerOf = ({ verdict, reasons }: Followed) => [verdict, ...reasons].map(textOf).join(' ');
+const stepsOf = ({ steps }: Followed) => steps.map(({ sentence }) => textOf(sentence));
+const sumOf = ({ spans }: Followed) => spans.reduce((sum, { duration }) => sum + duration, 0);
+
+/** Plays a scenario as the page does. */
+async function open(id: string) {
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.open({ scenario: id });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const { run } = opened.value;
+  onTestFinished(() => simulator.close(run));
+  let branch = 0;
+  const sent: string[] = [];
+  const follow = (query: FollowQuery) => simulator.follow(run, branch, query);
+  async function act(milliseconds: number, action: Intervention) {
+    const at = { time: milliseconds * MILLISECOND, done: 0, order: branch + 10 };
+    const made = await simulator.branch(run, branch, { kind: 'add', id: `own${branch}`, at, do: action });
+    if (!made.ok) throw new Error(made.problem.key);
+    if (action.kind === 'request') sent.push(`own${branch}`);
+    branch = made.value.branch;
+    return { followed: (await follow({ sent }))!, interventions: made.value.interventions };
+  }
+  async function send(milliseconds: number, node: string) {
+    const { requests } = await simulator.requests(run, branch);
+    return (await act(milliseconds, requests.find(({ action }) => action.node === node)!.action)).followed;
+  }
+  return { act, send, follow };
+}
+
+test('a write in the minority is not committed, and is overwritten when the partition heals', async () => {
+  const { act, send } = await open('raft-election');
+  const links = ['S1-S4', 'S1-S5', 'S2-S4', 'S2-S5', 'S3-S4', 'S3-S5'];
+  await act(300, { kind: 'partition', cuts: links.map((link) => ({ link })) });
+  expect(answerOf(await send(1000, 'S4'))).toBe('Not committed. It is on 2 of 5 servers, and needs 3.');
+  expect(answerOf(await send(1100, 'S5'))).toMatch(/^Not committed. raft.propose-refused/);
+  expect(answerOf(await send(1200, 'S2'))).toMatch(/^Committed after/);
+  const { followed } = await act(1500, { kind: 'heal', links });
+  expect(stepsOf(followed).at(-1)).toMatch(/^It is overwritten at S4 and S5/);
+  expect((await act(3000, { kind: 'crash', node: 'S1' })).followed).toBeNull();
+});
+
+test('a write to a frozen leader waits unread, and one that outlives its leader waits for the election', async () => {
+  const frozen = await open('raft-election');
+  await frozen.act(900, { kind: 'pause', node: 'S4' });
+  expect(answerOf(await frozen.send(1000, 'S4'))).toBe('Not committed. It waits unread at S4. S4 is frozen.');
+  const { send, act } = await open('raft-election');
+  await send(1000, 'S4');
+  expect(answerOf((await act(1009, { kind: 'crash', node: 'S4' })).followed)).toMatch(/^Committed.*election/);
+});
+
+test('a message that its consumer has dropped waits at the dead broker', async () => {
+  const { send, act } = await open('broker-work-queue');
+  await send(1000, 'shop');
+  const { followed } = await act(1050, { kind: 'crash', node: 'broker' });
+  expect(followed.spans.at(-1)).toMatchObject({ where: 'broker', kind: 'wait' });
+});
+
+test('a ping takes the way there and back, and is lost at a link that is cut ahead of it', async () => {
+  const { act, send } = await open('routing-two-ways');
+  const ping = await send(12_000, 'A');
+  const way = ping.spans.filter(({ kind }) => kind === 'propagation').map(({ where }) => where);
+  expect(way).toEqual(['A → C', 'C → B', 'B → C', 'C → A']);
+  const { followed } = await act(12_021, { kind: 'cut', link: 'C-B' });
+  expect(answerOf(followed)).toMatch(/^Failed after .* Ping 1 for B is lost at the cut link C–B.$/);
+});
+
+test('a proposal without a majority says how many acceptors it lacks', async () => {
+  const { act, send } = await open('paxos-round');
+  for (const node of ['S3', 'S4']) await act(1, { kind: 'crash', node });
+  expect(answerOf(await send(5, 'S2'))).toMatch(/1 of 3 acceptors, and needs 2/);
+});
+
+test.each([
+  ['balance-turns', 'C1'],
+  ['raft-retry', 'C1'],
+  ['paxos-multi', 'S1'],
+  ['message-slow-subscriber', 'shop'],
+  ['broker-work-queue', 'shop'],
+  ['broker-partitions', 'shop'],
+  ['broker-sensors', 's1'],
+  ['system-connection-pool', 'users'],
+])('in %s, two requests at one instant are told apart, and a packet leads back to its own', async (id, node) => {
+  const { send, follow } = await open(id);
+  const first = await send(1200, node);
+  const second = await send(1200, node);
+  expect(second.unit).not.toEqual(first.unit);
+  const example = (await follow({ example: 'typical', from: 0, to: 1200 * MILLISECOND }))!;
+  const { packets, last } = example.steps.find((step) => step.packets.length > 0)!;
+  expect((await follow({ packet: packets[0]!, event: last.event }))?.unit.since).toBe(example.unit.since);
+});
+
+/** By scenario, the slots by which its notes name a unit. */
+const naming = {
+  'routing-ring': ['number'],
+  'balance-turns': ['client', 'request'],
+  'raft-retry': ['client', 'request'],
+  'paxos-multi': ['slot'],
+  'message-delivery': ['message'],
+  'broker-work-queue': ['origin', 'number'],
+  'application-lost-write': ['client', 'number'],
+  'system-connection-pool': ['trace'],
+};
+
+const namesIn = ({ effects }: TapeEvent, slots: string[]) =>
+  effects.flatMap((effect) =>
+    effect.kind === 'note' && slots.every((slot) => slot in effect.args) ? JSON.stringify(effect.args, slots) : [],
+  );
+
+describe.each(Object.entries(naming))('%s with a random fault', (id, slots) => {
+  const scenario = builtinScenarios.find((each) => each.id === id)!;
+  const { nodes, links } = scenario.topology;
+  const faults = fc.constantFrom<Intervention>(
+    ...nodes.flatMap(({ id: node }) => (['crash', 'pause'] as const).map((kind) => ({ kind, node }))),
+    ...links.map(({ id: link }) => ({ kind: 'cut', link }) as const),
+  );
+  const start = Math.ceil(scenario.opening.time / MILLISECOND);
+  const cases = fc.sample(fc.tuple(faults, fc.integer({ min: start + 1, max: start + 1000 })), { seed: 1, numRuns: 3 });
+
+  test.each(cases)(
+    '%j at %i ms: the examples agree with the figures, and each tells of one unit',
+    async (fault, at) => {
+      const { act, follow } = await open(id);
+      const { interventions } = await act(at, fault);
+      const to = at * MILLISECOND + 2 * SECOND;
+      const kernel = new Kernel({ scenario, registry, interventions, seed: scenario.seed });
+      const events: TapeEvent[] = [];
+      for (let event; (event = kernel.step(to));) events.push(event);
+      const { done, failed, delays } = kernel.folds.outcomes(kernel.world);
+      const all = [];
+      for (const example of ['slowest', 'typical', 'failed'] as const) all.push(await follow({ example, from: 0, to }));
+      expect(all[0]?.delay ?? 0).toBeGreaterThanOrEqual(delays.max);
+      expect([all[1]?.outcome === 'done', all[2]?.outcome === 'failed']).toEqual([done > 0, failed > 0]);
+      for (const followed of all.filter((each) => each !== null)) {
+        expect(sumOf(followed)).toBe(followed.delay);
+        expect([answerOf(followed), ...stepsOf(followed)].join(' ')).not.toMatch(/[{}]|undefined|NaN/);
+        const named = followed.steps
+          .flatMap(({ first }) => events[first.event] ?? [])
+          .map((event) => namesIn(event, slots));
+        const [first = [''], ...others] = named.filter((names) => names.length > 0);
+        expect(first.some((name) => others.every((names) => names.includes(name)))).toBe(true);
+      }
+    },
+  );
+});

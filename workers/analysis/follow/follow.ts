@@ -1,0 +1,147 @@
+/** Follows one unit of work by replay: its steps, its fate with the reason, and where its time went. */
+import type { Followed, FollowQuery } from '../../core/contract/follow.ts';
+import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import type { Trace } from '../../core/model/presentation/tracer.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { REFUSED } from '../../core/model/work/account.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { wholeTopology } from '../key-steps/step.ts';
+import { fillIn, namesIn } from '../key-steps/wording.ts';
+import { explainDelay, explainFailure, formatDelay, type Reason } from './reasons.ts';
+import { verdicts } from './sentences.ts';
+import { findCriticalPath, listSpans } from './spans.ts';
+import { listSteps, makeStep } from './steps.ts';
+import { Trail } from './trail.ts';
+import {
+  countsInFigures,
+  delayOf,
+  findExample,
+  findFate,
+  findSent,
+  listOpen,
+  replayFrom,
+  replayUntil,
+  tracerOf,
+  type Fate,
+  type TracedRun,
+} from './units.ts';
+
+type Run = TracedRun & { readonly wording: FamilySteps };
+
+/** A packet is sought among this many of the open units, the newest first. Each of them reads every event. */
+const CANDIDATES_MAX = 200;
+/** Each earlier request costs a replay after each action. */
+const SENT_MAX = 8;
+
+/** A request that has not become a unit has a single event: its refusal, or its arrival at a frozen node. */
+const refusal: Trace = {
+  read: (notes, { input, node }) => (input.kind === 'wait' ? [{ key: 'unread', args: { node } }] : notes),
+  carries: () => false,
+};
+
+function startTrail(run: Run, { account, key }: Fate): Trail {
+  const roles = Object.values(run.tracers).flatMap((tracer) => Object.entries(tracer.roles ?? {}));
+  const trace = key === REFUSED ? refusal : tracerOf(run, account)!.trace(key, run.tracers);
+  return new Trail(trace, Object.fromEntries(roles));
+}
+
+/** An entry that has failed stays in the logs until it is overwritten, so its trail goes on. */
+function* readTrail(run: Run, fate: Fate) {
+  const isRefused = fate.key === REFUSED;
+  const goesOn = fate.how !== 'done' && !isRefused && tracerOf(run, fate.account)?.verdicts !== undefined;
+  const kernel = yield* replayFrom(run.tape, fate.since, 'invariants');
+  const trail = startTrail(run, fate);
+  yield* replayUntil(kernel, goesOn ? run.until : fate.time, (event) => {
+    const isEnd = event.event === fate.event;
+    if (isEnd || !isRefused) trail.see(event, kernel);
+    return isEnd && !goesOn;
+  });
+  return { trail, kernel };
+}
+
+function* tell(run: Run, fate: Fate | undefined): Pausable<Followed | null> {
+  const tracer = fate && tracerOf(run, fate.account);
+  if (!tracer) return null;
+  const { account, key, since, how } = fate;
+  const { setup } = run.tape;
+  const { trail, kernel } = yield* readTrail(run, fate);
+  const topology = wholeTopology(setup);
+  const names = namesIn(topology);
+  const path = findCriticalPath(trail, fate);
+  const spans = listSpans(path, fate, (node) => names.get(node) ?? '–');
+  const steps = listSteps(trail, path, setup, run.wording);
+  const isDone = how === 'done';
+  const stated = trail.trace.explain?.(kernel.worldView, isDone);
+  const found = isDone ? explainDelay(spans, trail) : stated ? [] : explainFailure(trail, kernel, how === 'failed');
+  const textOf = (reason: Reason) =>
+    'says' in reason ? fillIn(reason.says, [reason], topology) : makeStep([reason], setup, run.wording).sentence;
+  const verdict = tracer.verdicts?.[isDone ? 'done' : 'open'] ?? verdicts[how];
+  const last = steps.at(-1)?.last;
+  return {
+    unit: { account, key, since },
+    outcome: how,
+    delay: delayOf(fate),
+    verdict: fillIn(verdict, [{ args: { delay: formatDelay(delayOf(fate)) } }], topology),
+    reasons: [...(stated ? [stated] : []), ...found.map(textOf)],
+    spans,
+    steps,
+    answerAt: last ? { ...last, run: null } : null,
+    view: trail.trace.view?.(),
+  };
+}
+
+function* findCarried(run: Run, packet: string, event: number): Pausable<Fate | undefined> {
+  const now = yield* run.tape.kernelAt(event + 1);
+  if (!now) return undefined;
+  const open = listOpen(now, now.world.time).filter(countsInFigures(now));
+  const candidates = open.sort((a, b) => b.since - a.since).slice(0, CANDIDATES_MAX);
+  const trails = candidates.map((fate) => ({ fate, trail: startTrail(run, fate) }));
+  const kernel = yield* replayFrom(run.tape, candidates.at(-1)?.since ?? now.world.time, 'invariants');
+  yield* replayUntil(kernel, now.world.time, (each) => {
+    for (const { fate, trail } of trails) if (each.time >= fate.since) trail.see(each, kernel);
+    return each.event === event;
+  });
+  const found = trails.find(({ trail }) => trail.senders.has(packet));
+  return found && (yield* findFate(run, found.fate));
+}
+
+function findLastAction({ tape: { setup } }: Run) {
+  return setup.interventions.findLast(({ id }) => !setup.scenario.interventions.some((own) => own.id === id));
+}
+
+/** A unit stays followed for as long as further actions can change its story. */
+function* outlastsAction(run: Run, followed: Followed | null): Pausable<boolean> {
+  const last = findLastAction(run);
+  const actedAt = last && (yield* run.tape.eventOf(last.id, run.until));
+  return followed?.outcome === 'waiting' || (followed?.answerAt?.event ?? -1) >= (actedAt ?? 0);
+}
+
+function* followSent(run: Run, ids: readonly string[]): Pausable<Followed | null> {
+  const requests = run.tape.setup.interventions.filter(({ id }) => ids.includes(id));
+  for (const sent of requests.slice(-SENT_MAX).reverse()) {
+    const followed = yield* tell(run, yield* findSent(run, sent));
+    const isCurrent = sent === findLastAction(run) || (yield* outlastsAction(run, followed));
+    if (isCurrent) return followed && { ...followed, sentBy: sent.do };
+  }
+  return null;
+}
+
+export function canFollow(tape: Tape, { tracers = {} }: FamilySteps): boolean {
+  return tracerOf({ tape, tracers, until: 0 }, 0) !== undefined;
+}
+
+/** @returns null if the run has no such unit up to `until` */
+export function* follow(
+  tape: Tape,
+  query: FollowQuery,
+  wording: FamilySteps,
+  until: Nanoseconds,
+): Pausable<Followed | null> {
+  if (!canFollow(tape, wording)) return null;
+  const run = { tape, wording, until, tracers: wording.tracers ?? {} };
+  if ('sent' in query) return yield* followSent(run, query.sent);
+  if ('packet' in query) return yield* tell(run, yield* findCarried(run, query.packet, query.event));
+  if ('example' in query) return yield* tell(run, yield* findExample(tape, query.example, query.from, query.to));
+  const followed = yield* tell(run, yield* findFate(run, query.unit));
+  return !query.hasActed || (yield* outlastsAction(run, followed)) ? followed : null;
+}

@@ -1,0 +1,51 @@
+/** What is said of a followed unit in any protocol. */
+import type { Tracer } from '../../core/model/presentation/tracer.ts';
+
+const lost = { en: '{message} from {from} to {to+} is lost.', zh: '{from} 发往 {to+} 的 {message} 丢失。' };
+
+export const wayWords: Tracer['sentences'] = {
+  hop: { en: '{node} forwards it to {to}.', zh: '{node} 把它转发给 {to}。' },
+  unread: { en: 'It waits unread at {node}.', zh: '它停在 {node}，无人读取。' },
+  'holder.crash': { en: '{node} crashes while it has it.', zh: '它还在 {node} 上时，{node} 崩溃了。' },
+  'holder.pause': { en: '{node} freezes while it has it.', zh: '它还在 {node} 上时，{node} 暂停了。' },
+  'lost.cut': {
+    en: '{message} for {to+} is lost at the cut {link+:link|links} {link+}.',
+    zh: '发往 {to+} 的 {message} 在断开的链路 {link+} 上丢失。',
+  },
+  'lost.receiver-down': {
+    en: '{node+} {node+:is|are} down, so {message} from {from+} is lost.',
+    zh: '{node+} 已宕机，{from+} 发来的 {message} 丢失。',
+  },
+  'lost.sender-down': lost,
+  'lost.no-process': lost,
+  'lost.removed': lost,
+  'lost.checksum': lost,
+  'lost.connection': lost,
+  'lost.hand': lost,
+};
+
+export const verdicts = {
+  done: { en: 'Done after {delay}.', zh: '已完成，用时 {delay}。' },
+  failed: { en: 'Failed after {delay}.', zh: '失败，历时 {delay}。' },
+  waiting: { en: 'Still waiting after {delay}.', zh: '等了 {delay}，仍未完成。' },
+};
+
+/** Where most of the time went. */
+export const shares = {
+  transmission: { en: 'Transmission took {time}.', zh: '其中发送时延占 {time}。' },
+  propagation: { en: 'Propagation on the links took {time}.', zh: '其中链路的传播时延占 {time}。' },
+  queue: { en: 'It spent {time} in the queue at {where}.', zh: '其中 {time} 在 {where} 排队。' },
+  work: { en: '{where} worked on it for {time}.', zh: '其中 {where} 处理了 {time}。' },
+  timer: { en: 'It waited {time} for a timer at {where}.', zh: '其中 {time} 在等 {where} 的定时器。' },
+  retry: { en: 'It waited {time} for {where} to retransmit.', zh: '其中 {time} 在等 {where} 重传。' },
+  wait: { en: 'It waited {time} at {where}.', zh: '其中 {time} 在 {where} 等待。' },
+};
+
+/** The state at its end. */
+export const facts = {
+  queue: { en: 'It is still in the queue at {node}.', zh: '它还在 {node} 排队。' },
+  work: { en: '{node} is still working on it.', zh: '{node} 还在处理它。' },
+  down: { en: '{node} {node:is|are} down.', zh: '{node} 已宕机。' },
+  paused: { en: '{node} {node:is|are} frozen.', zh: '{node} 已暂停。' },
+  cut: { en: 'The {link:link|links} {link} {link:is|are} cut.', zh: '链路 {link} 已断开。' },
+};

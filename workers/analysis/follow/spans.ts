@@ -1,0 +1,76 @@
+/** Splits a unit's delay along its critical path: from its end, back to what each visit has waited for. */
+import type { DelaySpan } from '../../core/contract/follow.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { findBusy, type Departure, type Trail, type Visit } from './trail.ts';
+import type { Fate } from './units.ts';
+
+type NameOf = (node: string | null) => string;
+
+/** A span that ends at `to`, and begins where the one before it ends. */
+type Stretch = Omit<DelaySpan, 'duration'> & { readonly to: Nanoseconds };
+
+export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): Visit[] {
+  const inTime = visits.filter((visit) => (event === null ? visit.event.time <= time : visit.event.event <= event));
+  // An open unit is no longer at a node that has dropped it.
+  const left = new Set(
+    inTime.flatMap(({ node, happenings }) => (happenings.some(({ key }) => roles[key] === 'obstacle') ? node : [])),
+  );
+  const held = event === null ? (findBusy(inTime) ?? inTime.findLast(({ node }) => !left.has(node))) : undefined;
+  const path = [];
+  for (let visit = held ?? inTime.at(-1); visit; visit = visit.previous) path.push(visit);
+  return path.reverse();
+}
+
+function onTheWay(
+  from: Visit,
+  { flight, to }: Departure,
+  { event: { input, time } }: Visit,
+  nameOf: NameOf,
+): Stretch[] {
+  const where = `${nameOf(from.node)} → ${nameOf(flight?.to ?? to)}`;
+  if (flight) {
+    return [
+      { where, kind: 'queue', to: flight.transmitStart },
+      { where, kind: 'transmission', to: flight.transmitEnd },
+      { where, kind: 'propagation', to: flight.arrive },
+      { where, kind: 'wait', to: time },
+    ];
+  }
+  // Inside a connection, only the times of the last segment are known.
+  const { transmission = 0, propagation = 0 } = input.kind === 'receive' ? input : {};
+  return [
+    { where, kind: 'wait', to: time - propagation - transmission },
+    { where, kind: 'transmission', to: time - propagation },
+    { where, kind: 'propagation', to: time },
+  ];
+}
+
+function kindOfWait({ event: { input, effects } }: Visit): DelaySpan['kind'] {
+  if (effects.some((effect) => effect.kind === 'send' && effect.again)) return 'retry';
+  return input.kind === 'timer' ? 'timer' : 'wait';
+}
+
+function stretchesTo(visit: Visit, nameOf: NameOf): Stretch[] {
+  const { previous, arrival, event } = visit;
+  if (!previous) return [{ where: nameOf(visit.node), kind: 'wait', to: event.time }];
+  if (arrival) {
+    return onTheWay(previous, arrival, visit, nameOf).map((each) => ({ ...each, to: Math.min(each.to, event.time) }));
+  }
+  const where = nameOf(previous.node ?? visit.node);
+  return [{ where, kind: previous.activity ?? kindOfWait(visit), to: event.time }];
+}
+
+export function listSpans(path: readonly Visit[], { since, time }: Fate, nameOf: NameOf): DelaySpan[] {
+  // After a loss, it is the sender that waits.
+  const last = path.findLast(({ event }) => event.input.kind !== 'drop');
+  const rest: Stretch = { where: nameOf(last?.node ?? null), kind: last?.activity ?? 'wait', to: time };
+  const spans: DelaySpan[] = [];
+  let from = since;
+  for (const { where, kind, to } of [...path.flatMap((visit) => stretchesTo(visit, nameOf)), rest]) {
+    if (to <= from) continue;
+    const same = spans.at(-1)?.where === where && spans.at(-1)?.kind === kind ? spans.pop() : undefined;
+    spans.push({ where, kind, duration: (same?.duration ?? 0) + to - from });
+    from = to;
+  }
+  return spans;
+}

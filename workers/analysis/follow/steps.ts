@@ -1,0 +1,98 @@
+/** The key steps of one unit. */
+import type { KeyStep } from '../../core/contract/key-steps.ts';
+import type { Setup } from '../../core/kernel/world.ts';
+import type { FamilySteps, StepWording } from '../../core/model/presentation/key-steps.ts';
+import type { Happening } from '../key-steps/happenings.ts';
+import { makeSteps } from '../key-steps/step.ts';
+import { nameOf, slotsOf, valuesIn, wordingOf } from '../key-steps/wording.ts';
+import { wayWords } from './sentences.ts';
+import type { Trail, Visit } from './trail.ts';
+
+/** A way across a network has more stations than the answer to a fault has steps. */
+const STEPS_MAX = 12;
+
+/** Like happenings, which one sentence tells. */
+type Group = [Happening, ...Happening[]];
+
+/** @returns null for a note that is no step */
+function findWording(happening: Happening, { tracers = {}, sentences = {} }: FamilySteps): Partial<StepWording> | null {
+  const name = happening.source === 'note' ? nameOf(happening) : happening.key;
+  const own = [wayWords, ...Object.values(tracers).map((tracer) => tracer.sentences)].find(
+    (each) => each && name in each,
+  );
+  if (!own) return wordingOf(happening, sentences) ?? (happening.source === 'note' ? {} : null);
+  const says = own[name];
+  return says ? { says } : null;
+}
+
+export function makeStep(members: Group, setup: Setup, wording: FamilySteps): KeyStep {
+  const chosen = { run: null, members, wording: findWording(members[0], wording) ?? {}, isLike: () => false };
+  return makeSteps([chosen], [], setup, wording.labels ?? {})[0]!;
+}
+
+function listHappenings({ visits, actions }: Trail, path: readonly Visit[]): Happening[] {
+  const places = new Set<unknown>(
+    visits.flatMap(({ node, departures }) => [node, ...departures.flatMap(({ to, flight }) => [to, flight?.link])]),
+  );
+  const end = visits.at(-1)?.event.event ?? -1;
+  const isOnItsWay = ({ args, event }: Happening): boolean =>
+    event.event <= end && [args['node'] ?? args['link'] ?? []].flat().some((id) => places.has(id));
+  const hops = path.flatMap(({ event, node, departures }): Happening[] => {
+    const to = event.input.kind === 'hop' && departures[0]?.flight?.to;
+    return to ? [{ source: 'note', key: 'hop', args: { node, to }, event }] : [];
+  });
+  const all = [...actions.filter(isOnItsWay), ...hops, ...visits.flatMap(({ happenings }) => happenings)];
+  return all.sort((a, b) => a.event.event - b.event.event);
+}
+
+/** Joins what one sentence can list, and drops what it would only repeat. An action begins a new part of the story. */
+function groupLike(happenings: readonly Happening[], wording: FamilySteps): Group[] {
+  const groups: Group[] = [];
+  const open = new Map<string, Group>();
+  for (const happening of happenings) {
+    const words = findWording(happening, wording);
+    if (!words) continue;
+    if (happening.source === 'action') open.clear();
+    const { same, listed } = slotsOf(words);
+    const id = nameOf(happening) + valuesIn(happening, same);
+    const group = listed.length > 0 || happening.source === 'lost' ? open.get(id) : undefined;
+    if (!group) {
+      groups.push([happening]);
+      open.set(id, groups.at(-1)!);
+    } else if (group.every((each) => valuesIn(each, listed) !== valuesIn(happening, listed))) group.push(happening);
+  }
+  return groups;
+}
+
+/** The first and the last stay, then what holds the unit up, then its critical path. A repetition counts less. */
+function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly Visit[]): Group[] {
+  const critical = new Set(path.map(({ event }) => event));
+  const told = new Set<string>();
+  const weighed = groups.map((group, at) => {
+    const [{ source, key, event }] = group;
+    const id = `${nameOf(group[0])} ${event.node}`;
+    const holdsUp = source !== 'note' || roles[key] === 'queue' || roles[key] === 'obstacle';
+    const ranks = [at === 0 || at === groups.length - 1, key !== 'hop' && !told.has(id), holdsUp, critical.has(event)];
+    told.add(id);
+    return { group, weight: ranks.reduce((weight, holds) => 2 * weight + Number(holds), 0) };
+  });
+  const best = weighed.toSorted((a, b) => b.weight - a.weight).slice(0, STEPS_MAX);
+  return weighed.filter((each) => best.includes(each)).map(({ group }) => group);
+}
+
+/** Each step lights the whole way so far. */
+export function listSteps(trail: Trail, path: readonly Visit[], setup: Setup, wording: FamilySteps): KeyStep[] {
+  const groups = chooseGroups(groupLike(listHappenings(trail, path), wording), trail, path);
+  const steps = groups.map((group) => {
+    const step = makeStep(group, setup, wording);
+    const visits = trail.visits.filter(({ event }) => event.event <= step.last.event);
+    const departures = visits.flatMap((visit) => visit.departures);
+    return {
+      ...step,
+      nodes: [...new Set(visits.flatMap(({ node }) => node ?? []))],
+      links: [...new Set(departures.flatMap(({ flight }) => flight?.link ?? []))],
+      packets: [...new Set(departures.map(({ packet }) => packet))],
+    };
+  });
+  return steps.sort((a, b) => a.last.event - b.last.event);
+}

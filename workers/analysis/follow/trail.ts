@@ -1,0 +1,132 @@
+/** Collects the events of one unit: those with its notes, and those that send, forward, lose or receive its packets. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import { originalPacketId, type Flight, type PacketId } from '../../core/model/packet.ts';
+import type { Trace, Tracer } from '../../core/model/presentation/tracer.ts';
+import type { NodeId } from '../../core/model/topology.ts';
+import { holdsObject } from '../../core/util/json-search.ts';
+import { happeningsOf, type Happening } from '../key-steps/happenings.ts';
+
+type Activity = 'queue' | 'work';
+
+export type Departure = { readonly packet: PacketId; readonly to: NodeId; readonly flight: Flight | null };
+
+export type Visit = {
+  readonly event: TapeEvent;
+  readonly node: NodeId | null;
+  readonly happenings: readonly Happening[];
+  readonly departures: readonly Departure[];
+  /** The visit that this one has waited for. */
+  readonly previous: Visit | undefined;
+  /** The packet that has come from there. */
+  readonly arrival: Departure | undefined;
+  /** What the unit does at this node from now on. */
+  readonly activity: Activity | undefined;
+};
+
+export class Trail {
+  readonly visits: Visit[] = [];
+  /** The faults and repairs since the unit began, but for those of a node that holds it. */
+  readonly actions: Happening[] = [];
+  /** The last visit at each node. */
+  readonly #atNode = new Map<NodeId | null, Visit>();
+  /** The visit that has last sent or forwarded each packet. */
+  readonly senders = new Map<PacketId, Visit>();
+  readonly trace: Trace;
+  readonly roles: NonNullable<Tracer['roles']>;
+
+  constructor(trace: Trace, roles: Trail['roles']) {
+    this.trace = trace;
+    this.roles = roles;
+  }
+
+  see(event: TapeEvent, kernel: Kernel): void {
+    const all = happeningsOf(event, kernel);
+    const notes = this.trace.read(
+      all.filter(({ source }) => source === 'note'),
+      event,
+      kernel.worldView,
+    );
+    for (const action of all) if (action.source === 'action') this.#seeAction(action);
+    if (event.input.kind === 'intervention') return;
+    const arrival = this.#findArrival(event);
+    const departures = this.#listDepartures(event, kernel, arrival);
+    const happenings = [
+      ...(arrival ? all.filter(({ source }) => source === 'lost') : []),
+      ...notes.map((note): Happening => ({ ...note, source: 'note', event })),
+    ];
+    if (!arrival && departures.length + happenings.length === 0) return;
+    const { node } = event;
+    const previous = arrival ? this.senders.get(arrival.packet) : (this.#atNode.get(node) ?? this.visits.at(-1));
+    this.#add({
+      event,
+      node,
+      happenings,
+      departures,
+      previous,
+      arrival,
+      activity: this.#activityAfter(node, happenings),
+    });
+  }
+
+  #add(visit: Visit): void {
+    this.visits.push(visit);
+    this.#atNode.set(visit.node, visit);
+    for (const { packet } of visit.departures) this.senders.set(packet, visit);
+  }
+
+  /** A node that dies or freezes works on nothing, and serves no queue. */
+  #seeAction(action: Happening): void {
+    if (this.visits.length === 0 || action.key === 'action.request') return;
+    const previous = this.#atNode.get(String(action.args['node']));
+    if (!previous?.activity || !['action.crash', 'action.pause'].includes(action.key)) {
+      this.actions.push(action);
+      return;
+    }
+    const { event } = action;
+    this.#add({
+      ...previous,
+      event,
+      previous,
+      happenings: [{ ...action, key: action.key.replace('action', 'holder') }],
+      departures: [],
+      arrival: undefined,
+      activity: undefined,
+    });
+  }
+
+  #activityAfter(node: NodeId | null, happenings: readonly Happening[]): Activity | undefined {
+    const since = happenings.findLast(({ key }) => this.roles[key]);
+    if (!since) return this.#atNode.get(node)?.activity;
+    const kind = this.roles[since.key];
+    return kind === 'queue' || kind === 'work' ? kind : undefined;
+  }
+
+  #findArrival({ input, cause, node }: TapeEvent): Departure | undefined {
+    // At a paused node, an event does not name the packet that waits.
+    if (input.kind === 'wait' && input.what === 'message') {
+      return this.visits.findLast(({ event }) => event.event === cause)?.departures.find(({ to }) => to === node);
+    }
+    if (!('packet' in input)) return undefined;
+    const id = this.senders.has(input.packet) ? input.packet : originalPacketId(input.packet);
+    return this.senders.get(id)?.departures.find(({ packet }) => packet === id);
+  }
+
+  #listDepartures(event: TapeEvent, { worldView }: Kernel, arrival: Departure | undefined): Departure[] {
+    if (event.input.kind === 'hop') return arrival ? event.effects.filter((effect) => 'flight' in effect) : [];
+    // A segment of a transport protocol holds the packets that it carries.
+    return event.effects
+      .filter((effect) => effect.kind === 'send')
+      .filter(
+        (send) =>
+          this.trace.carries(send, event, worldView) ||
+          holdsObject(send.message, ({ packet }) => typeof packet === 'string' && this.senders.has(packet)),
+      );
+  }
+}
+
+/** The latest of the places at which the unit is still in a queue, or worked on, after these visits. */
+export function findBusy(visits: readonly Visit[]): Visit | undefined {
+  const last = new Map(visits.map((visit) => [visit.node, visit]));
+  return visits.findLast((visit) => visit.activity && last.get(visit.node) === visit);
+}

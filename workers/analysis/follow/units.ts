@@ -1,0 +1,176 @@
+/** Finds a unit of work and its fate. Both come from the accounts, so they agree with the figures. */
+import type { Example, UnitName } from '../../core/contract/follow.ts';
+import { Kernel } from '../../core/kernel/kernel.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import type { Tracer, Tracers } from '../../core/model/presentation/tracer.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
+import { REFUSED, type UnitsFate } from '../../core/model/work/account.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { lookUp } from '../../core/util/names.ts';
+import { tableValues } from '../../core/util/table.ts';
+import { firstEventAt } from '../key-steps/happenings.ts';
+
+const PAUSE_EVENTS = 64;
+
+/** A run, read up to a time. */
+export type TracedRun = { readonly tape: Tape; readonly tracers: Tracers; readonly until: Nanoseconds };
+
+/** `event` has ended the unit; null if none has. */
+export type Fate = UnitsFate & UnitName & { readonly event: number | null };
+
+export const delayOf = ({ time, since }: Fate): Nanoseconds => time - since;
+
+export function tracerOf({ tape: { head }, tracers }: TracedRun, account: number): Tracer | undefined {
+  return lookUp(tracers, head.folds.accounts(head.world)[account]?.account.entry?.protocol.name ?? '');
+}
+
+export function* replayFrom(tape: Tape, time: Nanoseconds, folds: 'metrics' | 'invariants'): Pausable<Kernel> {
+  const kernel = yield* tape.kernelAt(yield* firstEventAt(tape, time));
+  return new Kernel({ ...tape.setup, folds, isUnwatched: false }, kernel!.world);
+}
+
+/** @returns the event at which `isLast` has ended the replay, if any */
+export function* replayUntil(kernel: Kernel, until: Nanoseconds, isLast: (event: TapeEvent) => boolean) {
+  for (let event = kernel.step(until); event; event = kernel.step(until)) {
+    if (isLast(event)) return event;
+    if (event.event % PAUSE_EVENTS === 0) yield;
+  }
+  return null;
+}
+
+const idOf = ({ account, group, place }: Fate): string => `${account} ${place} ${group}`;
+
+export function listOpen({ folds, world }: Kernel, time: Nanoseconds): Fate[] {
+  return folds.accounts(world).flatMap(({ kept }, account) =>
+    tableValues(kept.account.open).map((units): Fate => ({
+      ...units,
+      account,
+      time,
+      how: 'waiting',
+      isLate: false,
+      event: null,
+    })),
+  );
+}
+
+/** The last fate of each unit that ends in a replay. */
+class Fates {
+  readonly ended = new Map<string, Fate>();
+  #heard: Fate[] = [];
+
+  constructor({ folds, world }: Kernel) {
+    for (const [account, { account: fold }] of folds.accounts(world).entries()) {
+      fold.listeners.add((fate) => this.#heard.push({ ...fate, account, event: null }));
+    }
+  }
+
+  /** @returns the wanted fates that this event has brought */
+  take(event: TapeEvent, isWanted: (fate: Fate) => boolean): readonly Fate[] {
+    const news = this.#heard.filter(isWanted);
+    this.#heard = [];
+    for (const fate of news) {
+      // A request to a dead node has no event of its own, and a lost message may turn up.
+      if (fate.count > 0) this.ended.set(idOf(fate), { ...fate, event: fate.time === event.time ? event.event : null });
+      else if (this.ended.get(idOf(fate))?.how === 'failed') this.ended.delete(idOf(fate));
+    }
+    return news;
+  }
+}
+
+/** Whether the strip's figures count a unit. */
+export function countsInFigures({ folds, world, setup }: Kernel): (fate: Fate) => boolean {
+  const counted = folds.judgedAccounts(world).filter(({ isCounted }) => isCounted);
+  return (fate) =>
+    counted.some(
+      ({ index, account }) => index === fate.account && !account.headline.detailOf?.(setup.scenario, fate.group),
+    );
+}
+
+export function* findExample(
+  tape: Tape,
+  example: Example,
+  from: Nanoseconds,
+  to: Nanoseconds,
+): Pausable<Fate | undefined> {
+  const kernel = yield* replayFrom(tape, from, 'metrics');
+  const fates = new Fates(kernel);
+  const isCounted = countsInFigures(kernel);
+  yield* replayUntil(kernel, to, (event) => {
+    fates.take(event, isCounted);
+    return false;
+  });
+  const ended = [...fates.ended.values()];
+  if (example === 'failed') return ended.findLast(({ how }) => how === 'failed');
+  const byDelay = (a: Fate, b: Fate): number => delayOf(a) - delayOf(b);
+  if (example === 'typical') {
+    const done = ended.filter(({ how }) => how === 'done').sort(byDelay);
+    return done[(done.length - 1) >> 1];
+  }
+  const hasOverdue = kernel.folds.outcomes(kernel.world, to).overdue > 0;
+  return [...ended, ...(hasOverdue ? listOpen(kernel, to).filter(isCounted) : [])].sort(byDelay).at(-1);
+}
+
+const OUTCOMES_WORST_FIRST = ['failed', 'waiting', 'done'];
+
+/** Reads on until a message has ended at all its receivers. @returns their fates, the worst first */
+function* readFates(
+  run: TracedRun,
+  kernel: Kernel,
+  fates: Fates,
+  known: readonly (UnitName | Fate)[],
+): Pausable<Fate[]> {
+  const { account, since } = known[0]!;
+  const tracer = tracerOf(run, account);
+  const nameOf = ({ key }: UnitName): string => tracer?.nameOf?.(key) ?? key;
+  const names = new Set(known.map(nameOf));
+  // A unit that is renamed keeps its place.
+  const ids = new Set(known.flatMap((each) => ('place' in each ? idOf(each) : [])));
+  const isOwn = (fate: Fate): boolean =>
+    fate.account === account && fate.since === since && (names.has(nameOf(fate)) || ids.has(idOf(fate)));
+  const listOwn = (): Fate[] => [...fates.ended.values(), ...listOpen(kernel, run.until)].filter(isOwn);
+  yield* replayUntil(kernel, run.until, (event) => {
+    const news = fates.take(event, isOwn);
+    return news.length > 0 && listOwn().every(({ how }) => how === 'done');
+  });
+  const rankOf = ({ how }: Fate): number => OUTCOMES_WORST_FIRST.indexOf(how);
+  return listOwn().sort((a, b) => rankOf(a) - rankOf(b) || delayOf(b) - delayOf(a));
+}
+
+export function* findFate(run: TracedRun, unit: UnitName): Pausable<Fate | undefined> {
+  const kernel = yield* replayFrom(run.tape, unit.since, 'metrics');
+  const found = yield* readFates(run, kernel, new Fates(kernel), [unit]);
+  return found.find(({ key }) => key === unit.key) ?? found[0];
+}
+
+/** The event in which a node handles a user's request, or else that in which the request begins to wait there. */
+function* findRequestEvent(
+  { tape, until }: TracedRun,
+  { id, at }: AddressedIntervention,
+): Pausable<TapeEvent | undefined> {
+  const own: TapeEvent[] = [];
+  yield* replayUntil(yield* replayFrom(tape, at.time, 'invariants'), until, (event) => {
+    if (event.by === id && event.input.kind !== 'intervention') own.push(event);
+    return own.at(-1)?.input.kind === 'request';
+  });
+  return own.at(-1);
+}
+
+/** The fate of a user's request; undefined if it is handled, and neither begins a unit nor is refused. */
+export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable<Fate | undefined> {
+  const asked = yield* findRequestEvent(run, sent);
+  if (!asked) return undefined;
+  const { time, event, input, effects } = asked;
+  const unnamed = { account: 0, key: REFUSED, place: '', group: '', since: time, count: 1, isLate: false, event };
+  if (input.kind === 'wait') return { ...unnamed, how: 'waiting', time: run.until };
+  const roles = tracerOf(run, 0)?.roles ?? {};
+  const isRefused = effects.some((effect) => effect.kind === 'note' && roles[effect.key] === 'refusal');
+  if (isRefused) return { ...unnamed, how: 'failed', time };
+  const kernel = (yield* run.tape.kernelAt(event))!;
+  const before = new Set(listOpen(kernel, time).map(idOf));
+  const fates = new Fates(kernel);
+  const isNew = (fate: Fate): boolean => fate.since === time && !before.has(idOf(fate));
+  const begun = [...fates.take(kernel.step()!, isNew), ...listOpen(kernel, time).filter(isNew)];
+  const own = begun.filter(countsInFigures(kernel));
+  return own.length === 0 ? undefined : (yield* readFates(run, kernel, fates, own))[0];
+}

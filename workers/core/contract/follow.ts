@@ -1,0 +1,51 @@
+/** One request, message or entry, followed through a run. */
+import type { Intervention } from '../model/intervention.ts';
+import type { PacketId } from '../model/packet.ts';
+import type { InEachLanguage } from '../model/presentation/language.ts';
+import type { StageView } from '../model/presentation/stage-view.ts';
+import type { MainRequest } from '../model/presentation/tracer.ts';
+import type { Nanoseconds } from '../model/time.ts';
+import type { UnitsFate } from '../model/work/account.ts';
+import type { KeySteps, StepText } from './key-steps.ts';
+
+/** A unit's name, which holds in other branches too. `account` is an index into the run's accounts of work. */
+export type UnitName = Pick<UnitsFate, 'key' | 'since'> & { readonly account: number };
+
+export type Example = 'slowest' | 'typical' | 'failed';
+
+export type FollowQuery =
+  /** Among the units that ended in a period, or were overdue at its end. */
+  | { readonly example: Example; readonly from: Nanoseconds; readonly to: Nanoseconds }
+  /** The unit that a packet carries after an event. */
+  | { readonly packet: PacketId; readonly event: number }
+  /** Of the requests of these interventions, the latest that was not over before the last action. */
+  | { readonly sent: readonly string[] }
+  /** If the user `hasActed` since choosing it: only if it was not over before that action. */
+  | { readonly unit: UnitName; readonly hasActed: boolean };
+
+/** A part of a unit's delay. `where` is the name of a node, or `A → B`. */
+export type DelaySpan = {
+  readonly where: string;
+  readonly kind: 'transmission' | 'propagation' | 'queue' | 'work' | 'timer' | 'retry' | 'wait';
+  readonly duration: Nanoseconds;
+};
+
+export type Followed = KeySteps & {
+  readonly unit: UnitName;
+  /** The intervention that has sent it. */
+  readonly sentBy?: Intervention;
+  readonly outcome: UnitsFate['how'];
+  readonly delay: Nanoseconds;
+  readonly verdict: InEachLanguage;
+  readonly reasons: readonly StepText[];
+  /** The critical path. Its durations add up to `delay`. */
+  readonly spans: readonly DelaySpan[];
+  readonly view: StageView | undefined;
+};
+
+export type OfferedRequest = Omit<MainRequest, 'request'> & {
+  readonly action: Extract<Intervention, { kind: 'request' }>;
+};
+
+/** `canFollow`: the units that the live metrics count can be followed. */
+export type RequestOffers = { readonly canFollow: boolean; readonly requests: readonly OfferedRequest[] };

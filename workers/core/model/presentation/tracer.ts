@@ -1,0 +1,55 @@
+/** What a protocol declares so that a user can send one unit of its work, and follow it. None of it changes a run. */
+import type { Json, JsonObject } from '../../util/json.ts';
+import type { Effect, NoteArgs, TapeEvent } from '../event.ts';
+import type { WorldView } from '../invariant.ts';
+import type { NodeId } from '../topology.ts';
+import type { InEachLanguage } from './language.ts';
+import type { StageView } from './stage-view.ts';
+
+export type TracedNote = { readonly key: string; readonly args: NoteArgs };
+
+export type Send = Extract<Effect, { kind: 'send' }>;
+
+/** Recognises one unit. It sees the events from the unit's start on, and may learn further names of it from them. */
+export type Trace = {
+  /** The notes that are about the unit. It may add notes of its own, which its tracer then words. */
+  read(notes: readonly TracedNote[], event: TapeEvent, worldView: WorldView): readonly TracedNote[];
+  /** Whether a message of the event that was just read carries the unit, or the answer to it. */
+  carries(send: Send, event: TapeEvent, worldView: WorldView): boolean;
+  /** The reason for its fate, where the protocol's state has one. */
+  explain?(worldView: WorldView, isDone: boolean): InEachLanguage | null;
+  /** The view that marks it. */
+  view?(): StageView | undefined;
+};
+
+/**
+ * What a note means to its unit: from then on it is in a `queue`, is at `work`, or has to `wait` for something else at
+ * that node. An `obstacle` is a reason why it fails. After a `refusal` a request has not even become a unit.
+ */
+export type NoteRole = 'queue' | 'work' | 'wait' | 'obstacle' | 'refusal';
+
+export type MainRequest = {
+  readonly verb: 'ping' | 'request' | 'write' | 'read' | 'propose' | 'publish';
+  /** What follows the verb: a value, or the id of a node. */
+  readonly value?: string;
+  /** The kinds of nodes that take it. Default: all. */
+  readonly glyphs?: readonly string[];
+  readonly request: Json;
+};
+
+export interface Tracer<Config = JsonObject> {
+  /** @param key of the unit in the account of work */
+  trace(key: string, all: Tracers): Trace;
+  /** What the keys of one message share, if it has one for each receiver or stage. */
+  nameOf?(key: string): string;
+  /** @param number counts the run's requests, from 1 */
+  requests?(node: NodeId, config: Config, number: number): readonly MainRequest[];
+  readonly roles?: { readonly [note: string]: NoteRole };
+  /** Sentences that speak of the unit, by a note's key or by `KEY_FORM`. With null, the note is no step. */
+  readonly sentences?: { readonly [note: string]: InEachLanguage | null };
+  /** The protocol's words for "done" and "not done". A unit that has them is followed beyond its failure. */
+  readonly verdicts?: { readonly done: InEachLanguage; readonly open: InEachLanguage };
+}
+
+/** By the name of a protocol. */
+export type Tracers = { readonly [protocol: string]: Tracer };

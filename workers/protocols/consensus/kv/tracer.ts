@@ -1,0 +1,54 @@
+import type { Trace, Tracer, Tracers } from '../../../core/model/presentation/tracer.ts';
+import { holdsObject } from '../../../core/util/json-search.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import { splitNames } from '../../../core/util/names.ts';
+
+const sequenceIn = (message: Json | undefined) => (isObject(message) ? message['sequence'] : undefined);
+
+/** A client knows an operation by its number, a server by its sequence number, and the log by its entry. */
+function trace(key: string, tracers: Tracers): Trace {
+  const [client, request] = splitNames(key);
+  let sequence: Json | undefined = -1;
+  let entry: Trace | undefined;
+  const namesIt = (fields: { readonly [name: string]: unknown }) =>
+    fields['client'] === client && fields['sequence'] === sequence;
+  return {
+    read(notes, event, worldView) {
+      const { input, process, effects } = event;
+      const atClient = notes.filter(({ args }) => args['client'] === client && args['request'] === Number(request));
+      const begunAt = notes.filter((note) => note.key === 'client.invoke').findIndex((note) => atClient.includes(note));
+      if (begunAt >= 0) sequence = sequenceIn(effects.filter((effect) => effect.kind === 'send')[begunAt]?.message);
+      const isProposed = input.kind === 'told' && input.layer === 'kv' && holdsObject(input.data, namesIt);
+      const attempt = isProposed ? tracers[process!]?.trace('', tracers) : undefined;
+      const added = attempt?.read(notes, event, worldView) ?? [];
+      if (added.length > 0) entry = attempt;
+      const inLog = added.length > 0 ? added : (entry?.read(notes, event, worldView) ?? []);
+      return [...atClient, ...notes.filter(({ args }) => namesIt(args)), ...inLog];
+    },
+    carries(send, event, worldView) {
+      if (event.process !== 'kv') return entry?.carries(send, event, worldView) ?? false;
+      return (event.node === client || send.to === client) && sequenceIn(send.message) === sequence;
+    },
+    explain: (worldView, isDone) => (isDone ? null : (entry?.explain?.(worldView, isDone) ?? null)),
+  };
+}
+
+export const kvTracer: Tracer = {
+  trace,
+  requests: (_node, _config, number) => [
+    {
+      verb: 'write',
+      value: `x ← ${number}`,
+      glyphs: ['client'],
+      request: { kind: 'operation', operation: { op: 'put', key: 'x', value: String(number) } },
+    },
+    {
+      verb: 'read',
+      value: 'x',
+      glyphs: ['client'],
+      request: { kind: 'operation', operation: { op: 'get', key: 'x' } },
+    },
+  ],
+  roles: { 'client.waits': 'obstacle', 'kv.expired': 'obstacle' },
+  sentences: { 'kv.proposed': null },
+};

@@ -1,0 +1,47 @@
+import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import { isObject } from '../../../core/util/json.ts';
+import { findMissingAcceptors } from './result.ts';
+import type { Config } from './state.ts';
+
+const BEGINNINGS = ['paxos.prepare', 'paxos.prepare-again', 'paxos.prepare-given'];
+const ENDINGS = ['paxos.chosen', 'paxos.learn'];
+
+/** A proposal consists of its proposer's ballots, and ends when the proposer learns the chosen value. */
+function trace(proposer: string): Trace {
+  const ballots = new Set<unknown>();
+  let chosen = '';
+  return {
+    read(notes, { node }) {
+      const own = node === proposer ? notes : [];
+      for (const { key, args } of own) {
+        if (BEGINNINGS.includes(key)) ballots.add(args['ballot']);
+        if (ENDINGS.includes(key)) chosen = String(args['value']);
+      }
+      const ends = own.filter(({ key }) => key === 'paxos.hand-on' || ENDINGS.includes(key));
+      return notes.filter((note) => ballots.has(note.args['ballot']) || ends.includes(note));
+    },
+    carries: ({ message }, { node }) =>
+      isObject(message) && (ballots.has(message['ballot']) || (node === proposer && message['kind'] === 'Propose')),
+    explain(worldView, isDone) {
+      if (isDone) return { en: `The chosen value is ${chosen}.`, zh: `选定的值是 ${chosen}。` };
+      const missing = findMissingAcceptors(worldView, proposer);
+      if (!missing) return null;
+      const { count, all, needed } = missing;
+      return {
+        en: `It reaches at most ${count} of ${all} acceptors, and needs ${needed}.`,
+        zh: `${all} 个接受者中最多联系得上 ${count} 个，而选定需要 ${needed} 个。`,
+      };
+    },
+  };
+}
+
+export const paxosTracer: Tracer<Config> = {
+  trace,
+  requests(node, { clients, proposers }, number) {
+    const value = `v${number}`;
+    const proposes = proposers.length > 0 ? proposers.includes(node) : !clients.includes(node);
+    return proposes ? [{ verb: 'propose', value, request: { kind: 'propose', value } }] : [];
+  },
+  roles: { 'paxos.over': 'refusal', 'paxos.prepare-refused': 'obstacle', 'paxos.accept-refused': 'obstacle' },
+  sentences: { 'paxos.promised': null, 'paxos.accepted': null, 'paxos.late': null },
+};

@@ -1,0 +1,149 @@
+/** Follows an entry of a replicated log, by looking for it in the servers' logs. */
+import type { TapeEvent } from '../../../core/model/event.ts';
+import type { WorldView } from '../../../core/model/invariant.ts';
+import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
+import type { Send, Trace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
+import { isSameJson } from '../../../core/util/canonical.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import type { Election } from '../charts/leadership.ts';
+
+export type ReplicatedLog = {
+  readonly protocol: string;
+  readonly words: Pick<Election, 'leads' | 'proposes' | 'applies' | 'index' | 'tells'>;
+  readonly refuses: readonly string[];
+  /** @param stored a server's state, or the disk of one that is down */
+  entryAt(stored: Json, index: number): Json | undefined;
+  entryIn(message: Json, index: number): Json | undefined;
+};
+
+const afterElection = { en: 'It had to wait for a new leader’s election.', zh: '它要等新的领导者当选。' };
+const overwritten = { en: 'A new leader’s entry has overwritten it.', zh: '它已被新领导者的条目覆盖。' };
+const gone = { en: 'No server has it any more.', zh: '已经没有服务器存着它了。' };
+
+class EntryTrace implements Trace {
+  readonly #log: ReplicatedLog;
+  /** The entry's key in the account; empty for the next entry that is proposed. */
+  readonly #key: string;
+  readonly #holders = new Set<NodeId>();
+  #proposal: { index: number; entry: Json | undefined; args: TracedNote['args'] } | undefined;
+  #hasJustStored = false;
+  #isCommitted = false;
+  #isOvertaken = false;
+  #hasNewLeader = false;
+  #lastChange: string | null = null;
+
+  constructor(log: ReplicatedLog, key: string) {
+    this.#log = log;
+    this.#key = key;
+  }
+
+  read(notes: readonly TracedNote[], { node, process }: TapeEvent, worldView: WorldView): readonly TracedNote[] {
+    const { protocol, words } = this.#log;
+    this.#hasJustStored = false;
+    if (process !== protocol || node === null || this.#isCommitted) return [];
+    const change = this.#proposal ? this.#readLog(node, worldView) : this.#readProposal(notes, node, worldView);
+    const index = this.#proposal?.index ?? null;
+    const isDecided = notes.some(({ key, args }) => key === words.applies && args[words.index] === index);
+    this.#isCommitted = isDecided && this.#holders.has(node);
+    this.#isOvertaken ||= isDecided && !this.#isCommitted;
+    this.#lastChange = change ?? this.#lastChange;
+    const leads = this.#holders.has(node) && notes.some(({ key }) => key === words.leads);
+    this.#hasNewLeader ||= leads;
+    const keys = [change, leads && 'entry.taken-over', this.#isCommitted && 'entry.committed'];
+    return keys.flatMap((key) => (key ? { key, args: { node, index } } : []));
+  }
+
+  #entryOf(node: NodeId, index: number, worldView: WorldView): Json | undefined {
+    const stored = worldView.state(node, this.#log.protocol) ?? worldView.disk(node, this.#log.protocol);
+    return isObject(stored) && 'log' in stored ? this.#log.entryAt(stored, index) : undefined;
+  }
+
+  #holds(node: NodeId, worldView: WorldView): boolean {
+    const { index, entry } = this.#proposal!;
+    return isSameJson(this.#entryOf(node, index, worldView), entry);
+  }
+
+  #readProposal(notes: readonly TracedNote[], node: NodeId, worldView: WorldView): string | null {
+    const { words } = this.#log;
+    const isOwn = ({ args }: TracedNote): boolean =>
+      parseInt(this.#key) === args[words.index] && this.#key.endsWith(` ${String(args[words.tells])}`);
+    const { args } = notes.find((note) => note.key === words.proposes && (this.#key === '' || isOwn(note))) ?? {};
+    if (!args) return null;
+    const index = Number(args[words.index]);
+    this.#proposal = { index, args, entry: this.#entryOf(node, index, worldView) };
+    this.#holders.add(node);
+    return 'entry.added';
+  }
+
+  #readLog(node: NodeId, worldView: WorldView): string | null {
+    const holds = this.#holds(node, worldView);
+    if (holds === this.#holders.has(node)) return null;
+    this.#hasJustStored = holds;
+    if (holds) this.#holders.add(node);
+    else this.#holders.delete(node);
+    if (holds) return 'entry.stored';
+    return this.#entryOf(node, this.#proposal!.index, worldView) === undefined ? 'entry.removed' : 'entry.overwritten';
+  }
+
+  carries({ message }: Send, { process }: TapeEvent): boolean {
+    if (!this.#proposal || process !== this.#log.protocol || this.#isCommitted) return false;
+    return this.#hasJustStored || isSameJson(this.#log.entryIn(message, this.#proposal.index), this.#proposal.entry);
+  }
+
+  explain(worldView: WorldView): InEachLanguage | null {
+    if (!this.#proposal) return null;
+    if (this.#isCommitted) return this.#hasNewLeader ? afterElection : null;
+    const { args, index } = this.#proposal;
+    const count = worldView.nodes.filter((node) => this.#holds(node, worldView)).length;
+    const all = Number(args['servers'] ?? args['replicas']);
+    const needed = Number(args['majority']);
+    if (count === 0) return this.#lastChange === 'entry.overwritten' ? overwritten : gone;
+    const on = { en: `It is on ${count} of ${all} servers`, zh: `${all} 台服务器中有 ${count} 台存了它` };
+    if (this.#isOvertaken) {
+      return {
+        en: `${on.en}, but another entry ${index} is committed.`,
+        zh: `${on.zh}，但位置 ${index} 上提交的是另一个条目。`,
+      };
+    }
+    return count < needed
+      ? { en: `${on.en}, and needs ${needed}.`, zh: `${on.zh}，而提交需要 ${needed} 台。` }
+      : { en: `${on.en}, but no leader has committed it.`, zh: `${on.zh}，但还没有领导者提交它。` };
+  }
+
+  view() {
+    if (!this.#proposal) return undefined;
+    const { entry, index } = this.#proposal;
+    const command = isObject(entry) && entry['data'];
+    return { kind: 'logs', mark: typeof command === 'string' ? command : index } as const;
+  }
+}
+
+export function logTracer(log: ReplicatedLog): Tracer {
+  return {
+    trace: (key) => new EntryTrace(log, key),
+    requests(_node, _config, number) {
+      const data = `x ← ${number}`;
+      return [{ verb: 'write', value: data, request: { kind: 'propose', data } }];
+    },
+    roles: Object.fromEntries(log.refuses.map((key) => [key, 'refusal'])),
+    verdicts: {
+      done: { en: 'Committed after {delay}.', zh: '已提交，用时 {delay}。' },
+      open: { en: 'Not committed.', zh: '未提交。' },
+    },
+    sentences: {
+      'entry.added': {
+        en: '{node} adds it to its log, as entry {index}.',
+        zh: '{node} 把它追加到日志的位置 {index}。',
+      },
+      'entry.stored': { en: '{node+} {node+:stores|store} it.', zh: '{node+} 存下了它。' },
+      'entry.taken-over': { en: '{node}, which has it, becomes the leader.', zh: '存有它的 {node} 当选领导者。' },
+      'entry.committed': { en: 'A majority has it, so {node} commits it.', zh: '多数派已存下，{node} 提交了它。' },
+      'entry.removed': { en: '{node+} no longer {node+:has|have} it.', zh: '{node+} 的日志里已经没有它了。' },
+      'entry.overwritten': {
+        en: 'It is overwritten at {node+} by the new leader’s entry {index}.',
+        zh: '在 {node+} 上，它被新领导者的条目 {index} 覆盖。',
+      },
+    },
+  };
+}

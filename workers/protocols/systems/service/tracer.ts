@@ -1,0 +1,53 @@
+import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import { holdsObject } from '../../../core/util/json-search.ts';
+import { isObject, type Json } from '../../../core/util/json.ts';
+import { balancerRoles, queued } from '../../shared/tracers/requests.ts';
+
+const callOf = (message: Json): string | null =>
+  isObject(message) && 'request' in message ? JSON.stringify([message['client'], message['request']]) : null;
+
+/** Notes and calls name their request's trace. A response names only its call. */
+function trace(key: string): Trace {
+  const calls = new Set<string | null>();
+  const namesIt = (value: Json): boolean => holdsObject(value, (fields) => fields['trace'] === key);
+  return {
+    read(notes, { process, node, effects }) {
+      if (process !== 'service') return [];
+      for (const effect of effects) {
+        if (effect.kind === 'send' && namesIt(effect.message)) calls.add(callOf(effect.message));
+      }
+      const own = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args)));
+      const publishes = effects.some((effect) => effect.kind === 'tell' && namesIt(effect.data));
+      return publishes ? [...own, { key: 'request.publishes', args: { node } }] : own;
+    },
+    carries: ({ message }) => calls.has(callOf(message)),
+  };
+}
+
+export const serviceTracer: Tracer = {
+  trace,
+  requests: () => [{ verb: 'request', glyphs: ['clients'], request: { kind: 'ask' } }],
+  roles: {
+    ...balancerRoles,
+    'service.queue': 'queue',
+    'service.pool-wait': 'queue',
+    'service.work': 'work',
+    'service.pool': 'wait',
+    'service.call': 'wait',
+    'service.cache': 'wait',
+    'service.answer': 'wait',
+    'request.publishes': 'wait',
+    'service.refuse': 'obstacle',
+    'service.unpublished': 'obstacle',
+    'service.breaker-refuses': 'obstacle',
+  },
+  sentences: {
+    'service.queue': queued,
+    'service.work': { en: '{node} works on it.', zh: '{node} 开始处理它。' },
+    'service.done': { en: 'The answer reaches {node}.', zh: '响应回到 {node}。' },
+    'request.publishes': { en: '{node} publishes a message.', zh: '{node} 发布一条消息。' },
+    'service.request': null,
+    'service.return': null,
+    'service.pool': null,
+  },
+};

@@ -1,0 +1,67 @@
+/** Offers a run's main requests, and follows one unit of its work. */
+import { findAnswerStart } from '../../analysis/answer/branches.ts';
+import { canFollow, follow } from '../../analysis/follow/follow.ts';
+import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
+import { deadlineAfter } from '../../analysis/runs/run.ts';
+import type { OfferedRequest } from '../../core/contract/follow.ts';
+import type { Tracers } from '../../core/model/presentation/tracer.ts';
+import type { Tape } from '../../core/tape/tape.ts';
+import { isObject } from '../../core/util/json.ts';
+import { lookUp } from '../../core/util/names.ts';
+import type { RunId, Simulator } from '../contract.ts';
+import { Urgency } from '../jobs.ts';
+import { untouched } from './answers.ts';
+import type { Service } from './service.ts';
+
+/** Those of the protocol whose work the live metrics count. */
+function listRequests({ head: { folds, world, worldView }, setup }: Tape, tracers: Tracers): OfferedRequest[] {
+  const process = folds.accounts(world)[0]?.account.entry?.protocol.name ?? '';
+  const earlier = setup.interventions.filter((each) => each.do.kind === 'request');
+  const number = setup.scenario.workload.length + earlier.length + 1;
+  return worldView.nodes.flatMap((node) => {
+    const config = worldView.config(node, process);
+    const requests = isObject(config) ? lookUp(tracers, process)?.requests?.(node, config, number) : [];
+    return (requests ?? []).map(({ request, ...shown }): OfferedRequest => ({
+      ...shown,
+      action: { kind: 'request', node, process, request },
+    }));
+  });
+}
+
+/** @param latest the newest query for each job */
+export function followingMethods(
+  { jobs, runs, catalog }: Service,
+  latest: Map<string, unknown>,
+): Pick<Simulator, 'requests' | 'follow'> {
+  /** Undefined if the run has been closed meanwhile. */
+  async function load(id: RunId, branch: number) {
+    const tape = runs.tape(id, branch);
+    const wording = tape && (await loadStepsRequest(tape.setup.scenario, [tape], catalog)).wording;
+    return wording && runs.tape(id, branch) && { tape, wording };
+  }
+
+  return {
+    async requests(id, branch) {
+      const loaded = await load(id, branch);
+      if (!loaded) return { canFollow: false, requests: [] };
+      const { tape, wording } = loaded;
+      return { canFollow: canFollow(tape, wording), requests: listRequests(tape, wording.tracers ?? {}) };
+    },
+
+    async follow(id, number, query) {
+      // A choice of a unit must not cancel the story that is shown. Loads end in any order.
+      const job = `${id}/follow/${'sent' in query || 'unit' in query ? 'story' : 'choice'}`;
+      latest.set(job, query);
+      const loaded = await load(id, number);
+      if (!loaded || latest.get(job) !== query) return null;
+      const { tape, wording } = loaded;
+      const { run, branch } = runs.find(id, number);
+      const original = untouched(run, branch).tape.setup;
+      // A request that the scenario suggests has its author's answer.
+      if ('sent' in query && findAnswerStart(original.scenario, original, tape.setup)) return null;
+      const { scenario, interventions } = tape.setup;
+      const from = Math.max(interventions.at(-1)?.at.time ?? 0, 'unit' in query ? query.unit.since : 0);
+      return jobs.newest(job, Urgency.keySteps, follow(tape, query, wording, deadlineAfter(from, scenario)));
+    },
+  };
+}
