@@ -22,7 +22,7 @@ const words = {
     draw: 'Draw your own',
     runs: 'What runs on this network',
     first: 'Who begins',
-    here: 'Start from here',
+    here: 'Shortest path from here',
     share: 'Share',
     undo: /^Undo/,
     forward: 'Step forward',

@@ -1,11 +1,11 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { NodeSpec } from '../../workers/core/model/topology.ts';
-import { useText } from '../base/i18n/text.ts';
+import { translateOr, useText } from '../base/i18n/text.ts';
 import { Icon } from '../base/ui/icons.tsx';
 import { copyOf } from '../run/actions/actions.ts';
 import { withInstance } from '../../workers/service/contract.ts';
-import { findServer } from '../run/actions/members.ts';
+import { findServer, membershipOf } from '../run/actions/members.ts';
 import { scenarioOfBranch } from '../run/state/branch-scenario.ts';
 import type { Session } from '../run/state/types.ts';
 import { editingOf } from './editor/system/editing.ts';
@@ -33,8 +33,12 @@ function serverOf({ store, player }: Session): NodeSpec | undefined {
 
 function ForNetwork({ session }: Props): ReactNode {
   const scenario = useStore(session.store, ({ info }) => info.scenario);
-  const isOffered = useMemo(() => findServer(scenario, scenario.topology.nodes), [scenario]);
-  return isOffered ? <CopyButton session={session} find={() => serverOf(session)} /> : null;
+  const selected = useStore(session.store, ({ asksOnly, selection }) => (asksOnly ? undefined : selection?.id));
+  const server = useMemo(() => findServer(scenario, scenario.topology.nodes, selected), [scenario, selected]);
+  if (!server) return null;
+  return (
+    <CopyButton session={session} kind={membershipOf(server.id, scenario).kind.name} find={() => serverOf(session)} />
+  );
 }
 
 /** An instance of the selected part, or else of the first service. */
@@ -54,10 +58,13 @@ function ForSystem({ session }: Props): ReactNode {
   );
 }
 
-type CopyProps = Props & { readonly part?: string; readonly find: () => NodeSpec | undefined };
+type CopyProps = Props & { readonly part?: string; readonly kind?: string; readonly find: () => NodeSpec | undefined };
 
-/** @param find asked on use, since the nodes change with the playhead */
-function CopyButton({ session, part, find }: CopyProps): ReactNode {
+/**
+ * @param kind the text key of the node's kind, whose protocol may have a label of its own
+ * @param find asked on use, since the nodes change with the playhead
+ */
+function CopyButton({ session, part, kind = '', find }: CopyProps): ReactNode {
   const text = useText();
   const add = (): void => {
     const original = find();
@@ -67,6 +74,7 @@ function CopyButton({ session, part, find }: CopyProps): ReactNode {
     <button
       type="button"
       className="btn addserver"
+      aria-label={text('members.add')}
       title={part && text('members.add.like', { name: part })}
       onPointerEnter={({ currentTarget }) =>
         currentTarget.setAttribute('title', text('members.add.like', { name: find()?.label ?? null }))
@@ -75,7 +83,7 @@ function CopyButton({ session, part, find }: CopyProps): ReactNode {
     >
       <Icon name="plus" />
       <span>
-        {text('members.add')}
+        {translateOr(`${kind}.add`, text('members.add'))}
         {part ? <small aria-hidden>{part}</small> : null}
       </span>
     </button>

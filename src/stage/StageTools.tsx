@@ -28,9 +28,9 @@ const ViewButtons = lazyComponent(
   (module) => module.ViewButtons,
 );
 
-const AddServerButton = lazyComponent(
-  () => import('./AddServerButton.tsx'),
-  (module) => module.AddServerButton,
+const ProtocolButtons = lazyComponent(
+  () => import('./ProtocolButtons.tsx'),
+  (module) => module.ProtocolButtons,
 );
 
 const tools: readonly { readonly tool: Tool; readonly icon: IconName; readonly shortcut: string }[] = [
@@ -85,7 +85,7 @@ export function StageTools({ session, fit, preview, scene }: Props): ReactNode {
     <div className="tools" role="toolbar" aria-label={text('stage.tools')}>
       {(hasSource || drawing) && isAlone ? <ViewButtons session={session} /> : null}
       {drawing ? <ShapesButton session={session} fit={fit} /> : null}
-      {calm || fixed ? null : <AddServerButton session={session} />}
+      {calm || fixed ? null : <ProtocolButtons session={session} />}
       {calm ? (
         <button
           type="button"

@@ -27,7 +27,7 @@ function repairOf(action: Intervention): Repair | null {
 }
 
 /** Offered while the user's fault is the last one before the playhead. */
-function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
+export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
   const followed = useStore(session.store, (state) => state.followed);
   if (!followed?.isOwn) return null;
@@ -35,7 +35,9 @@ function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const edit = findBranch(state.branches, state.branch)?.edit;
   // The card is about the last action, also where a later event of the scenario is followed.
   const faults =
-    edit?.kind === 'add' && edit.at.time <= followed.fault.time ? listLastAction(state) : [followed.action];
+    edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time
+      ? listLastAction(state)
+      : [followed.action];
   const repairs = faults.flatMap((each) => repairOf(each) ?? []);
   const [repair] = repairs;
   if (!repair) return null;

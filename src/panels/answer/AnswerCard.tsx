@@ -1,6 +1,6 @@
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Result, BranchAnswer } from '../../../workers/service/contract.ts';
+import type { Result, BranchAnswer, Followed } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -10,10 +10,13 @@ import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
+import { DelayWaterfall } from '../follow/DelayWaterfall.tsx';
+import { Fate, FollowHeading } from '../follow/Fate.tsx';
+import { useFollowed } from '../follow/useFollowed.ts';
 import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { ActionList } from './ActionList.tsx';
-import { AnswerButtons } from './AnswerButtons.tsx';
+import { AnswerButtons, RepairButton } from './AnswerButtons.tsx';
 import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
@@ -34,43 +37,95 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   const runs = useRuns(focused);
   const asked = useBranchAnswer(runs);
   useAnswerInStrip(asked, runs[0]!.session);
-  const { session, answer, isOfPair, actedIn } = asked;
+  const followed = useFollowed(focused);
   const { suggestion, text: words } = useStore(runs[0]!.session.store, ({ info }) => info.scenario);
   const question = words[useLanguage()].try;
-  const value = answer?.ok ? answer.value : undefined;
-  const isInEach = actedIn.length > 0;
-  // The question stays until the answer turns out to be about something else.
-  const heading = isInEach || question === '' || value?.isSuggested === false ? text('answer.question') : question;
-  const isUnchanged = !isInEach && value === null;
-  const change = isInEach
-    ? { session: actedIn[0]!, answer: null, isOfPair: false }
-    : { session, answer: value, isOfPair };
-  const shownAt = runs.map((run) => (run.session === session ? value?.shownAt : undefined));
-  const footer = <Footer runs={runs} asked={asked} compareSettings={compareSettings} />;
+  const isUnchanged = followed === null && hasNoChange(asked);
   return (
     <section
       className={classes('answercard', { asks: question !== '', unchanged: isUnchanged })}
       aria-label={text('answer.title')}
-      aria-busy={answer === undefined}
+      aria-busy={(followed === null ? asked.answer : followed) === undefined}
       // The card takes the focus from a button that disappears when pressed.
       tabIndex={-1}
     >
-      {isUnchanged && question === '' ? <Hint session={session} /> : <h2>{keepUnits(heading)}</h2>}
-      {isUnchanged ? null : (
-        <ActionList session={change.session} isFirst={change.isOfPair || value?.isSuggested === true}>
-          <Change runs={runs} {...change} />
-        </ActionList>
-      )}
-      {runs.length === 1 ? <DroppedFaults session={session} /> : null}
-      {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
-      {isInEach ? (
-        <AnswerInEach runs={runs} actedIn={actedIn} />
+      {followed ? (
+        <FollowHeading session={focused} followed={followed} />
       ) : (
-        <KeyStepList session={session} actedAt={timeOfAction(value)} shownAt={shownAt} footer={footer}>
-          <Paragraph session={session} answer={answer} />
-        </KeyStepList>
+        <Heading asked={asked} question={question} />
+      )}
+      {hasNoChange(asked) ? null : <Actions runs={runs} asked={asked} />}
+      {runs.length === 1 ? <DroppedFaults session={asked.session} /> : null}
+      {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
+      {followed === null && asked.actedIn.length > 0 ? (
+        <AnswerInEach runs={runs} actedIn={asked.actedIn} />
+      ) : (
+        <Story focused={focused} followed={followed} runs={runs} asked={asked} compareSettings={compareSettings} />
       )}
     </section>
+  );
+}
+
+const valueOf = ({ answer }: Asked): BranchAnswer | null | undefined => (answer?.ok ? answer.value : undefined);
+
+const hasNoChange = (asked: Asked): boolean => asked.actedIn.length === 0 && valueOf(asked) === null;
+
+/** The question stays until the answer turns out to be about something else. */
+function Heading({ asked, question }: { readonly asked: Asked; readonly question: string }): ReactNode {
+  const text = useText();
+  if (hasNoChange(asked) && question === '') return <Hint session={asked.session} />;
+  const isOther = asked.actedIn.length > 0 || question === '' || valueOf(asked)?.isSuggested === false;
+  return <h2>{keepUnits(isOther ? text('answer.question') : question)}</h2>;
+}
+
+function Actions({ runs, asked }: Pick<FooterProps, 'runs' | 'asked'>): ReactNode {
+  const { session, isOfPair, actedIn } = asked;
+  const answer = valueOf(asked);
+  const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
+  return (
+    <ActionList session={change.session} isFirst={change.isOfPair || answer?.isSuggested === true}>
+      <Change runs={runs} {...change} />
+    </ActionList>
+  );
+}
+
+type StoryProps = FooterProps & { readonly focused: Session; readonly followed: Followed | null | undefined };
+
+/** The steps and the fate of a followed unit, or else the steps and the answer of the last action. */
+function Story({ focused, followed, ...props }: StoryProps): ReactNode {
+  const { runs, asked } = props;
+  if (followed !== null) {
+    const footer = followed && (
+      <>
+        <DelayWaterfall followed={followed} />
+        <RepairButton session={focused} />
+      </>
+    );
+    return (
+      <KeyStepList
+        session={focused}
+        actedAt={followed?.unit.since ?? 0}
+        shownAt={[]}
+        followed={followed}
+        footer={footer}
+      >
+        {followed ? <Fate session={focused} followed={followed} /> : <Paragraph session={focused} answer={undefined} />}
+      </KeyStepList>
+    );
+  }
+  const { session, answer } = asked;
+  const value = valueOf(asked);
+  const shownAt = runs.map((run) => (run.session === session ? value?.shownAt : undefined));
+  return (
+    <KeyStepList
+      session={session}
+      actedAt={timeOfAction(value)}
+      shownAt={shownAt}
+      followed={null}
+      footer={<Footer {...props} />}
+    >
+      <Paragraph session={session} answer={answer} />
+    </KeyStepList>
   );
 }
 
@@ -104,7 +159,7 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
   const shownAt = answers.map((answer) => (answer?.ok ? answer.value?.shownAt : undefined));
   return (
-    <KeyStepList session={actedIn[0]!} actedAt={actedAt} shownAt={shownAt}>
+    <KeyStepList session={actedIn[0]!} actedAt={actedAt} shownAt={shownAt} followed={null}>
       {runs.map(({ session, letter }, at) =>
         actedIn.includes(session) ? (
           <AnswerInRun key={letter} session={session} answer={answers[at]} hasButtons={session === actedIn.at(-1)} />

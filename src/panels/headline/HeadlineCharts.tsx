@@ -4,6 +4,7 @@ import type { Session } from '../../run/state/types.ts';
 import { formatTick } from '../charts/amounts.ts';
 import { Curves, topOf } from './Curves.tsx';
 import type { Figure } from './figures.ts';
+import { FollowButtons } from './FollowButtons.tsx';
 import { Groups } from './Groups.tsx';
 import { useHeadlines, type Headlines } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
@@ -33,16 +34,26 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
         : null}
       <div className="headlinecharts">
         {charted.map((figure) => (
-          <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id} />
+          <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id}>
+            <FollowButtons
+              session={session}
+              figure={figure.id}
+              reading={runs.find((run) => run.session === session)?.now}
+            />
+          </FigureChart>
         ))}
       </div>
     </div>
   );
 }
 
-type ChartProps = Pick<Headlines, 'runs' | 'end'> & { readonly figure: Figure; readonly isAsked: boolean };
+type ChartProps = Pick<Headlines, 'runs' | 'end'> & {
+  readonly figure: Figure;
+  readonly isAsked: boolean;
+  readonly children: ReactNode;
+};
 
-function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
+function FigureChart({ figure, runs, end, isAsked, children }: ChartProps): ReactNode {
   const top = topOf(figure.series, runs);
   return (
     <figure data-asked={isAsked}>
@@ -52,6 +63,7 @@ function FigureChart({ figure, runs, end, isAsked }: ChartProps): ReactNode {
       {runs.map((run) => (
         <Values key={run.letter} figure={figure} run={run} />
       ))}
+      {children}
       <div className="plot" aria-hidden="true">
         <span className="top">{figure.format(top)}</span>
         <Curves series={figure.series} runs={runs} end={end} />

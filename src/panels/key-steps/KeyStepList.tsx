@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { BranchAnswer, KeyStep } from '../../../workers/service/contract.ts';
+import type { BranchAnswer, KeyStep, KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
@@ -18,15 +18,17 @@ type Props = {
   /** The time of the action that the answer is about; null without an answer. */
   readonly actedAt: Nanoseconds | null;
   readonly shownAt: readonly BranchAnswer['shownAt'][];
+  /** Null unless a unit is followed. */
+  readonly followed: KeySteps | null | undefined;
   /** The answer, which ends the list. It is there without steps too. */
   readonly children: ReactNode;
   /** What scrolls with the list, below it. */
   readonly footer?: ReactNode;
 };
 
-export function KeyStepList({ session, actedAt, shownAt, children, footer }: Props): ReactNode {
+export function KeyStepList({ session, actedAt, shownAt, followed, children, footer }: Props): ReactNode {
   const text = useText();
-  const { steps = [], controls } = useKeySteps(actedAt, shownAt) ?? {};
+  const { steps = [], controls } = useKeySteps(actedAt, shownAt, followed) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);

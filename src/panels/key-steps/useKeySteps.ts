@@ -1,6 +1,6 @@
 import { use, useCallback, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { endAtAnswer, type BranchAnswer } from '../../../workers/service/contract.ts';
+import { endAtAnswer, type BranchAnswer, type KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -15,10 +15,12 @@ const branchOf = ({ branch }: SessionState) => branch;
 /**
  * Asks the worker for the key steps of the runs on the page, and lets them drive the playhead.
  * @param actedAt the time of the action that the answer is about; null without an answer
+ * @param followed the steps of a followed unit, which take their place; undefined while those are sought
  */
 export function useKeySteps(
   actedAt: Nanoseconds | null,
   [inA, inB]: readonly BranchAnswer['shownAt'][],
+  followed: KeySteps | null | undefined,
 ): SessionState['keySteps'] {
   const { session, pair } = use(CompareContext);
   const [a, b] = pair?.runs ?? [session!, session!];
@@ -26,10 +28,11 @@ export function useKeySteps(
   const [runB, branchB] = [useStore(b.store, runOf), useStore(b.store, branchOf)];
   // The calm first screen asks its question first.
   const waits = useStore(a.store, ({ calm }) => calm === true) && branch === 0;
+  const isNeeded = !waits && followed === null;
   const ask = useCallback(
     async () =>
-      waits ? NONE : a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }),
-    [a, run, branch, runB, branchB, waits],
+      isNeeded ? a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB }) : NONE,
+    [a, run, branch, runB, branchB, isNeeded],
   );
   const found = useAsync(a, ask);
   const player = useMemo(
@@ -38,7 +41,8 @@ export function useKeySteps(
   );
   useEffect(() => player.attach(), [player]);
   useEffect(() => {
-    if (found) player.load(endAtAnswer(found, [inA, inB]), actedAt);
-  }, [player, found, actedAt, inA, inB]);
+    if (followed) player.load(followed, actedAt);
+    else if (found && followed === null) player.load(endAtAnswer(found, [inA, inB]), actedAt);
+  }, [player, found, followed, actedAt, inA, inB]);
   return useStore(a.store, ({ keySteps }) => keySteps);
 }

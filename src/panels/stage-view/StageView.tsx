@@ -26,7 +26,7 @@ const LOW = '(max-height: 639px)';
 export function StageView({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const scenario = useStore(session.store, ({ info }) => info.scenario);
-  const view = useStore(session.store, ({ lessonView }) => lessonView) ?? viewOfScenario(scenario);
+  const view = useStore(session.store, (state) => state.lessonView ?? state.followedView) ?? viewOfScenario(scenario);
   const hasDrawer = useStore(session.store, ({ drawer }) => drawer !== 'closed' && !embedding);
   const isPhone = useMedia(PHONE);
   const isPair = useRuns(session).length > 1;

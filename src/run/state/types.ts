@@ -3,6 +3,8 @@ import type {
   BranchAnswer,
   BranchEdit,
   BranchId,
+  RequestOffers,
+  UnitName,
   BranchInfo,
   KeyStep,
   LinkFrame,
@@ -145,6 +147,11 @@ export type SessionState = {
   /** Playback in "Auto" mode is fast-forwarding right now. */
   readonly skips?: boolean;
   readonly followed?: FollowedFault | null;
+  readonly requestOffers?: RequestOffers;
+  /** The user's last choice of a unit to follow. A request that is sent from the branch `since` on replaces it. */
+  readonly following?: { readonly unit: UnitName | null; readonly since: BranchId } | undefined;
+  /** The view that marks the followed unit. */
+  readonly followedView?: StageView | undefined;
   /** Null while the steps are being found. Two side-by-side runs have the same. */
   readonly keySteps?: { readonly steps: readonly KeyStep[]; readonly controls: KeyStepControls } | null;
   /** The index of the current key step: −1 before the first, and their number at the answer. */

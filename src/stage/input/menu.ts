@@ -1,6 +1,7 @@
 import type { Selection } from '../../run/state/types.ts';
 import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { actionsOn, actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
+import { requestLabel, requestsAt, startFollowing } from '../../run/actions/requests.ts';
 import { offeredChangesAt } from '../../run/settings/offered-changes.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
 import { messageName } from '../../base/protocols/appearance.ts';
@@ -136,7 +137,13 @@ function verbOf(context: StageContext, { id, icon, shortcut, intervention, cuts 
 
 function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
   const at = context.appearance.nodeAt(node);
-  const offers = offeredChangesAt(context.session.store.getState().info.scenario, node, translate).map(
+  const { session } = context;
+  const requests = (at ? requestsAt(session, at) : []).map((request) => ({
+    id: `request-${request.verb}`,
+    name: requestLabel(session, request),
+    action: request.action,
+  }));
+  const offers = [...requests, ...offeredChangesAt(session.store.getState().info.scenario, node, translate)].map(
     ({ id, name, action }): Verb => ({
       id,
       name,
@@ -174,7 +181,19 @@ function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[
 
 function packetVerbs(context: StageContext, id: string): readonly Verb[] {
   const target = { kind: 'packet', id } as const;
-  return [...actionsOn(target, context.frame()).map((action) => verbOf(context, action)), inspect(context, target)];
+  const { session } = context;
+  const query = { packet: id, event: session.player.playhead.event };
+  const follow: Verb = {
+    id: 'follow',
+    name: translate('follow.packet'),
+    icon: 'right',
+    onSelect: () => void startFollowing(session, query),
+  };
+  return [
+    ...actionsOn(target, context.frame()).map((action) => verbOf(context, action)),
+    inspect(context, target),
+    ...(session.store.getState().requestOffers?.canFollow ? [follow] : []),
+  ];
 }
 
 /** The centre of a target, where its menu opens without a pointer. */

@@ -1,0 +1,33 @@
+// Sending one request, and following it.
+import { isAccessible } from './support/accessible.ts';
+import { answerCard, button, keySteps, link, node, openScenario, settle, WORK } from './support/person.ts';
+import { expect, test, withoutMotion } from './support/test.ts';
+
+test.use(withoutMotion);
+
+test('a ping is sent from a node’s menu, and is lost at a link that is cut ahead of it', async ({ page }) => {
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await expect(button(page, 'Ping')).toBeEnabled(WORK);
+  await node(page, 'A').press('Shift+F10');
+  await page.getByRole('menuitem', { name: 'Ping B' }).click();
+  await expect(answerCard(page)).toContainText(/Done after 80/, WORK);
+  await keySteps(page)
+    .getByRole('button', { name: /C forwards it to B/ })
+    .click();
+  await expect(keySteps(page).locator('[aria-current]')).toContainText('C forwards it to B', WORK);
+  await settle(page);
+  await link(page, 'C–B').press('x');
+  await expect(answerCard(page)).toContainText(/Failed after.*lost at the cut link C–B/, WORK);
+  await button(page, 'Stop following').click();
+  await expect(answerCard(page)).toContainText(/now goes through/, WORK);
+});
+
+test('the delay leads to its slowest request, and to the queue in which that has waited', async ({ page }) => {
+  await openScenario(page, 'system-connection-pool', '8 s');
+  await button(page, /^Delay p99/).click();
+  await button(page, 'Follow the slowest').click();
+  await expect(answerCard(page)).toContainText(/in the queue at db/, WORK);
+  await expect(answerCard(page).getByRole('row', { name: /^queue at db/ })).toBeAttached();
+  await settle(page);
+  await isAccessible(page, '.delaywaterfall');
+});

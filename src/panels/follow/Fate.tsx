@@ -1,0 +1,43 @@
+import type { ReactNode } from 'react';
+import type { Followed } from '../../../workers/service/contract.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
+import { useLanguage, useText } from '../../base/i18n/text.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
+import { IconButton } from '../../base/ui/IconButton.tsx';
+import { longNames } from '../../run/state/session-names.ts';
+import type { Session } from '../../run/state/types.ts';
+import { keyStepText } from '../key-steps/KeyStepText.tsx';
+import './follow.css';
+
+type Props = { readonly session: Session; readonly followed: Followed };
+
+export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNode {
+  const text = useText();
+  const request = sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request);
+  const stop = (): void =>
+    session.store.setState(({ branches }) => ({ following: { unit: null, since: branches.length } }));
+  return (
+    <div className="followheading">
+      <h2>{request ? text('follow.question.named', { request }) : text('follow.question')}</h2>
+      <IconButton
+        icon="close"
+        name={text('follow.stop')}
+        onClick={({ currentTarget }) => {
+          currentTarget.closest('section')?.focus();
+          stop();
+        }}
+      />
+    </div>
+  );
+}
+
+export function Fate({ session, followed: { verdict, reasons } }: Props): ReactNode {
+  const language = useLanguage();
+  const sentences = reasons.map((reason) => keyStepText(reason, longNames(session)));
+  return (
+    <p className="answer" aria-live="polite">
+      <b>{keepUnits(verdict[language])}</b>
+      {keepUnits(['', ...sentences].join(language === 'en' ? ' ' : ''))}
+    </p>
+  );
+}

@@ -1,0 +1,29 @@
+/** Sending and following one request. Its steps and its fate come from the worker. */
+export const texts = {
+  'request.ping': 'Ping',
+  'request.request': 'Send a request',
+  'request.write': 'Write',
+  'request.read': 'Read',
+  'request.propose': 'Propose',
+  'request.publish': 'Publish',
+  'follow.packet': 'Follow',
+  'follow.slowest': 'Follow the slowest',
+  'follow.typical': 'Follow a typical one',
+  'follow.failed': 'Follow one that failed',
+  'follow.none': 'No request or message of the workload was found for this.',
+  'follow.question': 'What happens to it?',
+  'follow.question.named': 'What happens to “{request}”?',
+  'follow.stop': 'Stop following',
+  'follow.time': 'Where its {delay} went',
+  'follow.span.transmission': 'transmission',
+  'follow.span.propagation': 'propagation',
+  'follow.span.queue': 'queue at {where}',
+  'follow.span.work': '{where} works',
+  'follow.span.timer': 'timer at {where}',
+  'follow.span.retry': '{where} retransmits',
+  'follow.span.wait': 'waits at {where}',
+} as const;
+
+declare module '../../base/i18n/keys.ts' {
+  interface PageTexts extends Readonly<typeof texts> {}
+}

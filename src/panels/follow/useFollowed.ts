@@ -1,0 +1,54 @@
+import { useCallback, useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { Followed, FollowQuery } from '../../../workers/service/contract.ts';
+import { branchWithAncestors } from '../../run/state/branches.ts';
+import { useRuns } from '../../run/state/runs.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
+import { useAsync } from '../../run/state/useAsync.ts';
+
+/** The requests that were sent after the user's last choice, or else that choice. */
+function queryOf({
+  branches,
+  branch,
+  following,
+}: Pick<SessionState, 'branches' | 'branch' | 'following'>): FollowQuery | null {
+  const line = branchWithAncestors(branches, branch);
+  const before = line.find((info) => info.branch < (following?.since ?? 1) || info.edit?.kind === 'draw');
+  const sent = (line[0]?.interventions ?? [])
+    .filter((each) => each.do.kind === 'request' && !before?.interventions.some(({ id }) => id === each.id))
+    .map(({ id }) => id);
+  if (sent.length > 0) return { sent };
+  // After an edit, the card tells what the edit has changed.
+  if (!following?.unit || (before?.branch ?? 0) >= following.since) return null;
+  return { unit: following.unit, hasActed: branch >= following.since };
+}
+
+function inRun(followed: Followed, run: 'A' | 'B' | null): Followed {
+  const { steps, answerAt } = followed;
+  return { ...followed, steps: steps.map((step) => ({ ...step, run })), answerAt: answerAt && { ...answerAt, run } };
+}
+
+/** The unit that is followed in the current branch: null if none is, and undefined while it is sought. */
+export function useFollowed(session: Session): Followed | null | undefined {
+  const { store, simulator } = session;
+  const letter = useRuns(session).find((each) => each.session === session)?.letter ?? null;
+  const run = useStore(store, ({ info }) => info.run);
+  const branch = useStore(store, (state) => state.branch);
+  const following = useStore(store, (state) => state.following);
+  const query = useMemo(
+    () => queryOf({ branches: store.getState().branches, branch, following }),
+    [store, branch, following],
+  );
+  const ask = useCallback(async () => {
+    const found = query && (await simulator.follow(run, branch, query));
+    return found && inRun(found, letter);
+  }, [simulator, run, branch, query, letter]);
+  const followed = useAsync(session, ask);
+  const followedView = followed?.view;
+  useEffect(() => {
+    if (!followedView) return undefined;
+    store.setState({ followedView });
+    return () => store.setState({ followedView: undefined });
+  }, [store, followedView]);
+  return query && followed;
+}

@@ -1,0 +1,33 @@
+/** Sending a protocol's main request, and choosing a unit to follow. */
+import type { FollowQuery, OfferedRequest } from '../../../workers/service/contract.ts';
+import { translate } from '../../base/i18n/text.ts';
+import { sessionNames } from '../state/session-names.ts';
+import type { NodeAt, Session } from '../state/types.ts';
+
+export function requestsAt({ store }: Session, { spec, up, processes }: NodeAt): readonly OfferedRequest[] {
+  const isTaken = ({ action, glyphs }: OfferedRequest): boolean =>
+    action.node === spec.id &&
+    processes.some(({ process, view }) => process === action.process && (glyphs?.includes(view.glyph) ?? true));
+  return (up && store.getState().requestOffers?.requests.filter(isTaken)) || [];
+}
+
+export function requestLabel(session: Session, { verb, value = '' }: OfferedRequest): string {
+  return `${translate(`request.${verb}`)} ${sessionNames(session).node(value)}`.trim();
+}
+
+const latestQueries = new WeakMap<Session['store'], FollowQuery>();
+
+/** Stores the unit's name, by which it is found again after further actions. */
+export async function startFollowing({ store, simulator, player }: Session, query: FollowQuery): Promise<void> {
+  const { info, branch, branches } = store.getState();
+  latestQueries.set(store, query);
+  player.pause();
+  // If the worker has died, the session tells the user, so the error is ignored here.
+  const followed = await simulator.follow(info.run, branch, query).catch(() => undefined);
+  if (latestQueries.get(store) !== query || store.getState().branch !== branch) return;
+  if (followed === null) store.setState({ problem: { key: 'follow.none', args: {} } });
+  if (!followed) return;
+  store.setState({ following: { unit: followed.unit, since: branches.length }, asksOnly: true, showsWeakSpots: false });
+  const first = followed.steps[0]?.first;
+  if (first && 'example' in query) player.seekEvent(first.event - 1, first.time);
+}

@@ -1,0 +1,58 @@
+import { useCallback, useEffect, useSyncExternalStore, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { OfferedRequest } from '../../workers/service/contract.ts';
+import { useText } from '../base/i18n/text.ts';
+import { leads } from '../base/protocols/appearance.ts';
+import { requestLabel, requestsAt } from '../run/actions/requests.ts';
+import { sessionNames } from '../run/state/session-names.ts';
+import type { Session } from '../run/state/types.ts';
+import { useAsync } from '../run/state/useAsync.ts';
+
+/** The request of the selected node, or else of a leader, or else of any node that takes one. */
+function chooseRequest(session: Session): OfferedRequest | undefined {
+  const { selection, asksOnly } = session.store.getState();
+  const nodes = session.player.frame()?.nodes ?? [];
+  const selected = nodes.filter(({ spec }) => !asksOnly && spec.id === selection?.id);
+  const leaders = nodes.filter(({ processes }) => processes.some(leads));
+  const node = [...selected, ...leaders, ...nodes].find((each) => requestsAt(session, each).length > 0);
+  return node && requestsAt(session, node)[0];
+}
+
+/** Keeps the offers of the current branch in the store, where the menus read them too. */
+function useRequestOffers(session: Session): void {
+  const { store, simulator } = session;
+  const run = useStore(store, ({ info }) => info.run);
+  const branch = useStore(store, (state) => state.branch);
+  const ask = useCallback(() => simulator.requests(run, branch), [simulator, run, branch]);
+  const requestOffers = useAsync(session, ask);
+  useEffect(() => {
+    if (requestOffers) store.setState({ requestOffers });
+  }, [store, requestOffers]);
+}
+
+/** Sends the protocol's main request. */
+export function RequestButton({ session }: { readonly session: Session }): ReactNode {
+  const text = useText();
+  useRequestOffers(session);
+  const verb = useStore(session.store, ({ requestOffers }) => requestOffers?.requests[0]?.verb);
+  const subscribe = useCallback(
+    (changed: () => void) => {
+      const stops = [session.player.onFrame(changed), session.store.subscribe(changed)];
+      return () => stops.forEach((stop) => stop());
+    },
+    [session],
+  );
+  const request = useSyncExternalStore(subscribe, () => verb && chooseRequest(session));
+  if (!verb) return null;
+  return (
+    <button
+      type="button"
+      className="btn primary sendrequest"
+      disabled={!request}
+      title={request && `${sessionNames(session).node(request.action.node)}: ${requestLabel(session, request)}`}
+      onClick={() => request && void session.act(request.action)}
+    >
+      {text(`request.${verb}`)}
+    </button>
+  );
+}
