@@ -7,6 +7,7 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
 import { keyStepText } from '../key-steps/KeyStepText.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import './follow.css';
 
 type Props = { readonly session: Session; readonly followed: Followed };
@@ -36,7 +37,7 @@ export function Fate({ session, followed: { verdict, reasons } }: Props): ReactN
   const sentences = reasons.map((reason) => keyStepText(reason, longNames(session)));
   return (
     <p className="answer" aria-live="polite">
-      <b>{keepUnits(verdict[language])}</b>
+      <RunLabel session={session} /> <b>{keepUnits(verdict[language])}</b>
       {keepUnits(['', ...sentences].join(language === 'en' ? ' ' : ''))}
     </p>
   );

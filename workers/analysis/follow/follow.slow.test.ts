@@ -66,6 +66,16 @@ test('a message that its consumer has dropped waits at the dead broker', async (
   expect(followed.spans.at(-1)).toMatchObject({ where: 'broker', kind: 'wait' });
 });
 
+test('a poison message ends as a dead letter, and its time at the consumers is no time in the queue', async () => {
+  const { follow } = await open('broker-poison');
+  const followed = (await follow({ example: 'failed', from: 0, to: 10 * SECOND }))!;
+  expect(answerOf(followed)).toMatch(/dead-letter/);
+  expect(answerOf(followed)).not.toMatch(/still in the queue/);
+  expect(sumOf({ ...followed, spans: followed.spans.filter(({ kind }) => kind === 'queue') })).toBeLessThan(
+    followed.delay / 2,
+  );
+});
+
 test('a ping takes the way there and back, and is lost at a link that is cut ahead of it', async () => {
   const { act, send } = await open('routing-two-ways');
   const ping = await send(12_000, 'A');

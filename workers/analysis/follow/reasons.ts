@@ -17,7 +17,7 @@ export const formatDelay = (time: Nanoseconds): string => formatFigure('Ms', tim
 function listObstacles(visits: readonly Visit[], { roles }: Trail): Happening[] {
   return visits
     .flatMap(({ happenings }) => happenings)
-    .filter(({ source, key }) => source !== 'note' || roles[key] === 'obstacle' || roles[key] === 'refusal');
+    .filter(({ source, key }) => source !== 'note' || ['obstacle', 'end', 'refusal'].includes(roles[key] ?? ''));
 }
 
 /** The largest share of the delay, with the links' shares added up. A wait comes with what has led to it. */
@@ -57,14 +57,15 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
     ({ arrival, event }) =>
       !arrival || event.input.kind === 'receive' || (lastReceipt.get(arrival.to) ?? -1) < event.event,
   );
-  const [obstacle] = listObstacles(lasting, trail);
-  const givenUpAt = hasEnded && obstacle?.source === 'note' ? obstacle.event.event : Infinity;
+  const [obstacle, ...later] = listObstacles(lasting, trail);
+  const end = later.findLast(({ key }) => trail.roles[key] === 'end');
+  const givenUpAt = hasEnded && obstacle?.source === 'note' ? (end ?? obstacle).event.event : Infinity;
   const busy = findBusy(visits.filter(({ event }) => event.event <= givenUpAt));
   const own = [
-    ...(obstacle ? [obstacle] : []),
+    ...[obstacle, end].filter((each) => each !== undefined),
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
-  if (obstacle && obstacle.source !== 'note') return own;
+  if (obstacle && trail.roles[obstacle.key] !== 'obstacle') return own;
   const last = own.length === 0 ? visits.flatMap(({ happenings }) => happenings).slice(-1) : [];
   return [...own, ...last, ...listFaults(kernel)];
 }

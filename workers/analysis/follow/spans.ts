@@ -11,13 +11,17 @@ type Stretch = Omit<DelaySpan, 'duration'> & { readonly to: Nanoseconds };
 
 export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): Visit[] {
   const inTime = visits.filter((visit) => (event === null ? visit.event.time <= time : visit.event.event <= event));
-  // An open unit is no longer at a node that has dropped it.
-  const left = new Set(
-    inTime.flatMap(({ node, happenings }) => (happenings.some(({ key }) => roles[key] === 'obstacle') ? node : [])),
-  );
-  const held = event === null ? (findBusy(inTime) ?? inTime.findLast(({ node }) => !left.has(node))) : undefined;
+  const last = (event === null && findBusy(inTime)) || inTime.at(-1);
   const path = [];
-  for (let visit = held ?? inTime.at(-1); visit; visit = visit.previous) path.push(visit);
+  for (let visit = last; visit; visit = visit.previous) path.push(visit);
+  // An open unit that a node has dropped waits where it came from.
+  const isDropped = event === null && last?.happenings.some(({ key }) => roles[key] === 'obstacle');
+  if (isDropped) {
+    path.splice(
+      0,
+      path.findIndex(({ node }) => node !== last?.node),
+    );
+  }
   return path.reverse();
 }
 

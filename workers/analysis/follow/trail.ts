@@ -21,7 +21,7 @@ export type Visit = {
   /** The packet that has come from there. */
   readonly arrival: Departure | undefined;
   /** What the unit does at this node from now on. */
-  readonly activity: Activity | undefined;
+  activity: Activity | undefined;
 };
 
 export class Trail {
@@ -49,6 +49,7 @@ export class Trail {
     );
     for (const action of all) if (action.source === 'action') this.#seeAction(action);
     if (event.input.kind === 'intervention') return;
+    if (notes.length > 0) this.#adoptReply(event);
     const arrival = this.#findArrival(event);
     const departures = this.#listDepartures(event, kernel, arrival);
     const happenings = [
@@ -69,7 +70,21 @@ export class Trail {
     });
   }
 
+  /** A reply, such as a consumer's rejection, need not name the unit. It links two events that do. */
+  #adoptReply({ input }: TapeEvent): void {
+    if (input.kind !== 'receive' || this.senders.has(input.packet)) return;
+    const sender = this.#atNode.get(input.from);
+    const reply = sender?.event.effects
+      .filter((effect) => effect.kind === 'send')
+      .find(({ packet }) => packet === input.packet);
+    // Its hops were not recorded, so its first flight is not its whole way.
+    if (sender && reply) this.senders.set(reply.packet, { ...sender, departures: [{ ...reply, flight: null }] });
+  }
+
   #add(visit: Visit): void {
+    // A unit that its receiver takes up has left its sender's queue.
+    const sender = visit.arrival && visit.activity && this.#atNode.get(visit.previous?.node ?? null);
+    if (visit.happenings.length > 0 && sender?.activity === 'queue') sender.activity = undefined;
     this.visits.push(visit);
     this.#atNode.set(visit.node, visit);
     for (const { packet } of visit.departures) this.senders.set(packet, visit);

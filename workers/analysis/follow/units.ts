@@ -96,12 +96,15 @@ export function* findExample(
   const kernel = yield* replayFrom(tape, from, 'metrics');
   const fates = new Fates(kernel);
   const isCounted = countsInFigures(kernel);
+  const judged = kernel.folds.judgedAccounts(kernel.world).map(({ index }) => index);
   yield* replayUntil(kernel, to, (event) => {
-    fates.take(event, isCounted);
+    fates.take(event, (fate) => isCounted(fate) || (fate.account > 0 && judged.includes(fate.account)));
     return false;
   });
-  const ended = [...fates.ended.values()];
-  if (example === 'failed') return ended.findLast(({ how }) => how === 'failed');
+  const all = [...fates.ended.values()];
+  const ended = all.filter(isCounted);
+  // Where every request succeeds, a broker behind them may still lose a message.
+  if (example === 'failed') return [...all, ...ended].findLast(({ how }) => how === 'failed');
   const byDelay = (a: Fate, b: Fate): number => delayOf(a) - delayOf(b);
   if (example === 'typical') {
     const done = ended.filter(({ how }) => how === 'done').sort(byDelay);

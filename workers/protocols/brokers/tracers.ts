@@ -54,6 +54,7 @@ function brokerTracer<Config extends Workload>(
       'broker.reject': 'obstacle',
       'broker.forget': 'obstacle',
       'broker.lose': 'obstacle',
+      'rabbitmq.dead-letter': 'end',
     },
     sentences: { 'broker.settle': null },
   };

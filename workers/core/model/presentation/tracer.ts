@@ -24,9 +24,10 @@ export type Trace = {
 
 /**
  * What a note means to its unit: from then on it is in a `queue`, is at `work`, or has to `wait` for something else at
- * that node. An `obstacle` is a reason why it fails. After a `refusal` a request has not even become a unit.
+ * that node. An `obstacle` is a reason why it fails, and at an `end` it is given up. After a `refusal` a request has
+ * not even become a unit.
  */
-export type NoteRole = 'queue' | 'work' | 'wait' | 'obstacle' | 'refusal';
+export type NoteRole = 'queue' | 'work' | 'wait' | 'obstacle' | 'end' | 'refusal';
 
 export type MainRequest = {
   readonly verb: 'ping' | 'request' | 'write' | 'read' | 'propose' | 'publish';
