@@ -35,6 +35,7 @@ const samples: Texts = {
   '--to': '1s',
   '--filter': 'tcp',
   '--manifests': 'design.yaml',
+  '--follow': 'slowest',
   '--seed': '7',
   '--seeds': '3..4',
   '--until': '1ms',

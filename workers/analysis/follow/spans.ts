@@ -16,13 +16,8 @@ export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate
   for (let visit = last; visit; visit = visit.previous) path.push(visit);
   // An open unit that a node has dropped waits where it came from.
   const isDropped = event === null && last?.happenings.some(({ key }) => roles[key] === 'obstacle');
-  if (isDropped) {
-    path.splice(
-      0,
-      path.findIndex(({ node }) => node !== last?.node),
-    );
-  }
-  return path.reverse();
+  const end = isDropped ? path.findIndex(({ node }) => node !== last?.node) : 0;
+  return path.slice(Math.max(0, end)).reverse();
 }
 
 function onTheWay(

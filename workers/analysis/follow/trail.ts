@@ -82,12 +82,17 @@ export class Trail {
   }
 
   #add(visit: Visit): void {
-    // A unit that its receiver takes up has left its sender's queue.
-    const sender = visit.arrival && visit.activity && this.#atNode.get(visit.previous?.node ?? null);
-    if (visit.happenings.length > 0 && sender?.activity === 'queue') sender.activity = undefined;
+    if (visit.arrival && visit.activity && visit.happenings.length > 0) this.#leaveQueue(visit.previous!);
     this.visits.push(visit);
     this.#atNode.set(visit.node, visit);
     for (const { packet } of visit.departures) this.senders.set(packet, visit);
+  }
+
+  /** A unit that its receiver takes up has left its sender's queue. */
+  #leaveQueue(sender: Visit): void {
+    for (const visit of [sender, this.#atNode.get(sender.node)]) {
+      if (visit?.activity === 'queue') visit.activity = undefined;
+    }
   }
 
   /** A node that dies or freezes works on nothing, and serves no queue. */
