@@ -14,6 +14,7 @@ import {
   placeOfNode,
   placeOnLink,
   settle,
+  undoButton,
   WORK,
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
@@ -72,6 +73,33 @@ test('under Link-State a drawn ring shows a route at once; a cut before the firs
   expect(await now(page)).toEqual(fault);
   await page.keyboard.press(']');
   await expect(keySteps(page).locator('li').nth(1)).toHaveAttribute('aria-current');
+});
+
+test('a network stays if a protocol is chosen before its picture has come', async ({ page }) => {
+  await openScenario(page, 'sheet-consequence');
+  const release = await page.evaluateHandle(() => {
+    const post = Reflect.get(Worker.prototype, 'postMessage');
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (message: { path?: string[] }, transfer: unknown) {
+      const send = (): void => void Reflect.apply(post, this, [message, transfer]);
+      if (message.path?.[0] === 'chunk') held.push(send);
+      else send();
+    };
+    return () => {
+      Worker.prototype.postMessage = post;
+      for (const send of held) send();
+    };
+  });
+  await button(page, 'Start from a shape').click();
+  await page.getByLabel('Paste a list').fill('a b');
+  await page.keyboard.press('Escape');
+  await expect(undoButton(page)).toHaveAccessibleName(/^Undo: /, WORK);
+  await button(page, /^Runs/).click();
+  await button(page, /^Link-State/).click();
+  await release.evaluate((sendHeld) => sendHeld());
+  await expect(button(page, /^Runs.*Link-State/)).toBeVisible(WORK);
+  await settle(page);
+  await expect(link(page, 'a–b')).toBeAttached();
 });
 
 test('undo takes back a drag before the cut that came earlier, and redo brings it again', async ({ page }) => {

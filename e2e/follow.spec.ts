@@ -11,6 +11,8 @@ test('a ping is sent from a node’s menu, and is lost at a link that is cut ahe
   await node(page, 'A').press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Ping B' }).click();
   await expect(answerCard(page)).toContainText(/Done after 80/, WORK);
+  await keySteps(page).getByRole('button', { name: 'Next' }).click();
+  await settle(page);
   await keySteps(page)
     .getByRole('button', { name: /C forwards it to B/ })
     .click();

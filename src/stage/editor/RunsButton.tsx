@@ -8,6 +8,7 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 import { OpenMenuContext } from '../../base/ui/open-menu.ts';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { factsOfBranch } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { changesBetween, topologyOfFrame } from '../../run/actions/network-changes.ts';
 import { Popover } from './Popover.tsx';
@@ -65,6 +66,16 @@ type ChoicesProps = {
   readonly close: () => void;
 };
 
+/**
+ * The nodes and links that came or went during the run, which the next algorithm keeps. Right after an edit the picture
+ * is still that of the branch before, so it is compared with that branch's network.
+ */
+function listChangesInRun({ player, store }: Session) {
+  const frame = player.frame();
+  const shown = factsOfBranch(store.getState().branches, player.chunk()?.branch ?? 0);
+  return frame && shown ? changesBetween(shown.scenario.topology, topologyOfFrame(frame)) : [];
+}
+
 function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
   const text = useText();
   const language = useLanguage();
@@ -80,8 +91,7 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
     ...(node !== undefined && { first: node }),
   });
   const choose = (offer: Offer, node?: NodeId): void => {
-    // Nodes and links added during the run are kept for the next algorithm.
-    const changes = frame ? changesBetween(scenario.topology, topologyOfFrame(frame)) : [];
+    const changes = listChangesInRun(session);
     void session.edit({ kind: 'draw', do: { kind: 'run', runs: runsOf(offer, node), changes } }).then(() => {
       const { runs, topology } = session.store.getState().info.scenario;
       if (runs?.traffic && topology.links.length > 0) session.player.seekTime(offer.convergedBy ?? 0);

@@ -4,6 +4,7 @@ import type { Topology } from '../../../workers/core/model/topology.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { Tabs } from '../../base/ui/Tabs.tsx';
+import { trackWork } from '../../base/util/pending-work.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -184,7 +185,7 @@ function List({ session, fit }: Props): ReactNode {
     const after = applyEdgeList(before, plan);
     const changes = changesBetween(before, after);
     if (changes.length === 0) return;
-    const { places, anew } = await placesFor(before, after, sheetOf(session).positions);
+    const { places, anew } = await trackWork('answers', placesFor(before, after, sheetOf(session).positions));
     sheetOf(session).put(...places);
     await session.act({ kind: 'redraw', changes });
     if (anew) fit();
