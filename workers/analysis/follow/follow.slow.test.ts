@@ -76,6 +76,13 @@ test('a poison message ends as a dead letter, and its time at the consumers is n
   );
 });
 
+test('a message that dies unsent with its sender names the crash', async () => {
+  const { send, act, follow } = await open('message-slow-subscriber');
+  const { unit } = await send(1000, 'shop');
+  await act(1100, { kind: 'crash', node: 'shop' });
+  expect(answerOf((await follow({ unit, hasActed: false }))!)).toMatch(/shop is down/);
+});
+
 test('a ping takes the way there and back, and is lost at a link that is cut ahead of it', async () => {
   const { act, send } = await open('routing-two-ways');
   const ping = await send(12_000, 'A');

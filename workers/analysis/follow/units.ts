@@ -30,13 +30,11 @@ export function* replayFrom(tape: Tape, time: Nanoseconds, folds: 'metrics' | 'i
   return new Kernel({ ...tape.setup, folds, isUnwatched: false }, kernel!.world);
 }
 
-/** @returns the event at which `isLast` has ended the replay, if any */
 export function* replayUntil(kernel: Kernel, until: Nanoseconds, isLast: (event: TapeEvent) => boolean) {
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
-    if (isLast(event)) return event;
+    if (isLast(event)) return;
     if (event.event % PAUSE_EVENTS === 0) yield;
   }
-  return null;
 }
 
 const idOf = ({ account, group, place }: Fate): string => `${account} ${place} ${group}`;

@@ -23,10 +23,6 @@ function traceUnsent(sender: string): Trace {
       isTold = true;
       return [{ key: 'message.unsent', args: { node } }];
     },
-    explain: () => ({
-      en: 'It is not sent: its sender waits for the answers to earlier messages.',
-      zh: '它没有发出：发送方在等前面消息的应答。',
-    }),
     carries: () => false,
   };
 }
@@ -63,7 +59,7 @@ export const patternsTracer: Tracer<Config> = {
   nameOf: (key) => splitNames(key)[0]!,
   requests: (node, { senders }) => (senders.includes(node) ? [{ verb: 'publish', request: { kind: 'send' } }] : []),
   roles: {
-    'message.unsent': 'queue',
+    'message.unsent': 'obstacle',
     'patterns.wait': 'queue',
     'patterns.hold': 'queue',
     'patterns.handle': 'work',
