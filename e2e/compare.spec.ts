@@ -248,13 +248,13 @@ test('a link holds both runs, with what was done in both and in one alone, and i
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('both runs stand one above the other, and a tap turns to one of them', async ({ page }) => {
-    await openPair(page);
-    const [upper, lower] = [await run(page, 'A').boundingBox(), await run(page, 'B').boundingBox()];
-    expect((upper?.y ?? 0) + (upper?.height ?? 0)).toBeLessThanOrEqual((lower?.y ?? 0) + 1);
-    for (const letter of ['A', 'B'] as const) {
-      await expect(policy(page, letter)).toBeVisible();
-    }
+  test('one run is on the stage at a time, and a switch turns to the other', async ({ page }) => {
+    await openScenario(page, 'balance-unequal');
+    await expect(policy(page, 'A')).toBeVisible();
+    await expect(run(page, 'B')).toBeHidden();
+    await page.getByRole('button', { name: /^B /, pressed: false }).first().tap();
+    await expect(policy(page, 'B')).toBeVisible();
+    await expect(run(page, 'A')).toBeHidden();
     const place = await placeOfNode(node(page, 'B', 'S1'));
     await page.touchscreen.tap(place.x, place.y);
     await expect(page.getByRole('tab', { name: 'Inspector' })).toBeVisible();

@@ -110,8 +110,13 @@ async function faultsOfKeySteps(page: Page, id: string): Promise<readonly string
   await settle(page);
   // The action plays on, until a step is chosen.
   await keySteps(page).locator('li button').first().dispatchEvent('click');
+  await untilRedrawn(page);
+  const place = await button(page, 'Next').boundingBox();
   for (let step = 1; ; step++) {
-    faults.push(...(await faultsNow(page, `${id} at step ${step}`)));
+    const moment = `${id} at step ${step}`;
+    faults.push(...(await faultsNow(page, moment)));
+    await expect(keySteps(page).locator('[aria-current]'), moment).toBeInViewport({ ratio: 0.98 });
+    expect(await button(page, 'Next').boundingBox(), moment).toEqual(place);
     if (await button(page, 'Next').isDisabled()) return faults.filter((fault) => !ABRIDGED.test(fault));
     await button(page, 'Next').click();
   }

@@ -46,10 +46,9 @@ test('a suggested setting is shown beside the run without it, until it is undone
   await expect(page.locator('.stageview .sequence')).toHaveCount(1);
 });
 
-test('on a phone one button switches both runs between their networks and their views', async ({ page }) => {
+test('on a phone one of two runs has its network and its view together', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openScenario(page, 'balance-losing-a-server');
-  await expect(page.locator('.stageview')).toHaveCount(0);
-  await button(page, 'View on the stage').click();
-  await expect(page.locator('.viewring')).toHaveCount(2);
+  await expect(page.locator('.sheetview')).toBeVisible();
+  await expect(page.locator('.viewring')).toBeVisible();
 });

@@ -1,7 +1,8 @@
-import { useEffect, type ComponentProps, type ReactNode } from 'react';
+import { useEffect, useRef, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
+import { heightOf, useMeasured } from '../../base/ui/useMeasured.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
@@ -16,10 +17,15 @@ const RunHead = lazyComponent(() => import('../../panels/compare/RunHead.tsx'), 
 type Props = Pick<StageProps, 'pair' | 'deferredUi'> & {
   /** The focused run. */
   readonly session: OpenSession;
+  /** The runs that are drawn. */
   readonly stages: readonly OpenSession[];
 };
 
 export function RunStages({ session, stages, pair, deferredUi }: Props): ReactNode {
+  const { followFaults } = deferredUi;
+  const [first, second] = pair?.runs ?? [session];
+  useEffect(() => followFaults(first), [followFaults, first]);
+  useEffect(() => second && followFaults(second), [followFaults, second]);
   return stages.map((run) => (
     <RetryBoundary key={run.number}>
       <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
@@ -45,13 +51,15 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
     ({ branches, branch }) => branchWithAncestors(branches, branch).find(isSourceEdit)?.branch,
   );
   const besidestep = useStore((pair?.other(run) ?? run).store, ({ litStep }) => Boolean(pair && litStep));
-  const { followFaults, StageView } = deferredUi;
-  useEffect(() => followFaults(run), [followFaults, run]);
+  const { StageView } = deferredUi;
+  const box = useRef<HTMLDivElement>(null);
+  const height = useMeasured(box, heightOf, Infinity);
   const { hasPolicy = false } = run.store.getState().info;
   // The heading imports the deferred UI, which must not load before the first picture.
   const showsHead = (hasPolicy || pair !== null) && deferredUi !== placeholders;
   return (
     <div
+      ref={box}
       className={classes('runstage', { named: hasPolicy || pair !== null, headed: hasPolicy, besidestep })}
       data-focused={pair !== null && focused}
       {...label}
@@ -61,7 +69,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
       <Stage key={draft} session={run} deferredUi={deferredUi}>
         {showsHead ? <RunHead session={run} /> : null}
       </Stage>
-      <StageView session={run} />
+      <StageView session={run} stageHeight={height} />
     </div>
   );
 }

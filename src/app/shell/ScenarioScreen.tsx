@@ -31,10 +31,11 @@ import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
-import { useMedia } from '../../base/ui/useMedia.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { RunAnswer } from './RunAnswer.tsx';
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
+const RunSwitch = lazyComponent(() => import('../../panels/compare/RunSwitch.tsx'), 'RunSwitch');
 const Warnings = lazyComponent(() => import('./Warnings.tsx'), 'Warnings');
 
 const SystemSheet = lazyComponent(() => import('../../stage/editor/system/SystemSheet.tsx'), 'SystemSheet');
@@ -189,6 +190,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const calm = useStore(session.store, (state) => state.calm ?? false);
   const deferredUi = useDeferredUi(session);
   const writesCode = writing && isCode;
+  const isPhone = useMedia(PHONE);
   const isWide = useMedia(WIDE) && !writesCode;
   const {
     Bar,
@@ -224,9 +226,10 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
         {writesCode ? <CodePane session={session} /> : null}
         {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
-          <section className={classes('stage', { two: pair !== null })}>
+          <section className={classes('stage', { two: pair !== null && !isPhone })}>
+            {pair && isPhone ? <RunSwitch pair={pair} /> : null}
             {showsParts ? <SystemSheet session={session} /> : null}
-            <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
+            <RunStages session={session} pair={pair} stages={isPhone ? [session] : stages} deferredUi={deferredUi} />
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
           </section>

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 
-const AMOUNT = /(\d[\d.,]* (?:[nµm]?s|min|[kMG]?(?:B|bit))(?:\/s)?)\b/;
+const UNBROKEN = /(\b[a-zA-Z]{1,16}-\w{1,2}|\d[\d.,]* (?:[nµm]?s|min|[kMG]?(?:B|bit))(?:\/s)?)\b/;
 
-/** Keeps each number on one line with its unit. A no-break space would not be found by a search for the text. */
+/** Keeps "5 ms" and "shop-b" on one line. A no-break space or hyphen would not be found by a search for the text. */
 export function keepUnits(text: string): ReactNode {
-  return text.split(AMOUNT).map((piece, at) =>
+  return text.split(UNBROKEN).map((piece, at) =>
     at % 2 === 0 ? (
       piece
     ) : (

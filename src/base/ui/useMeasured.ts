@@ -1,5 +1,8 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
+export const widthOf = (box: HTMLElement): number => box.offsetWidth;
+export const heightOf = (box: HTMLElement): number => box.offsetHeight;
+
 /**
  * A length of an element in px, measured again whenever its size changes.
  * @param measure has to be the same function each time

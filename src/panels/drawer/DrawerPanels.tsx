@@ -116,7 +116,7 @@ function PhonePage({ session, reveal }: Props & { readonly reveal: () => void })
 
 const inspectedIn = ({ asked, selection }: SessionState) => asked ?? selection;
 
-/** A new selection raises the drawer over the answer, until there is a new answer to read or a run to watch. */
+/** A new selection raises the drawer over the answer, until there is a new answer or step to read or a run to watch. */
 function useIsRaised({ store }: Props['session']): boolean {
   const [isRaised, setRaised] = useState(false);
   useEffect(
@@ -124,6 +124,7 @@ function useIsRaised({ store }: Props['session']): boolean {
       store.subscribe((now, before) => {
         if (now.selection !== before.selection) setRaised(now.selection !== null && !now.lesson);
         else if (now.branch !== before.branch || (now.playing && !before.playing)) setRaised(false);
+        else if (!now.playing && now.isPassing && !before.isPassing) setRaised(false);
       }),
     [store],
   );

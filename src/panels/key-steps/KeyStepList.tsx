@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchAnswer, KeyStep, KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
@@ -9,6 +9,7 @@ import { useRuns } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { KeyStepControls, Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
+import { keepInView } from './keep-in-view.ts';
 import { KeyStepText } from './KeyStepText.tsx';
 import { useKeySteps } from './useKeySteps.ts';
 import './key-steps.css';
@@ -35,7 +36,7 @@ export function KeyStepList({ session, isAlone, actedAt, shownAt, followed, chil
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
   const list = useRef<HTMLDivElement>(null);
-  useEffect(() => keepInView(list.current!, current), [current]);
+  useLayoutEffect(() => keepInView(list.current!, current), [current, driving, stepped, steps.length]);
   const [hasSteps, hasAnswer] = [steps.length > 0, actedAt !== null];
   const isAtAnswer = current === steps.length;
   return (
@@ -87,27 +88,28 @@ export function KeyStepList({ session, isAlone, actedAt, shownAt, followed, chil
   );
 }
 
-/** Scrolls the list alone: `scrollIntoView` would also scroll the page around an embedded run. */
-function keepInView(list: HTMLElement, at: number): void {
-  const items = list.querySelectorAll('li');
-  // The answer sticks to the lower edge, so its own place is found from the step before it.
-  const before = items[at - 1];
-  const room = Math.max(0, list.clientHeight - (items[at]?.offsetHeight ?? 0));
-  list.scrollTop = before ? before.offsetTop + before.offsetHeight - room / 4 : 0;
-}
-
 type StepperProps = { readonly controls: KeyStepControls; readonly isFirst: boolean; readonly isLast: boolean };
 
 /** The buttons are never `disabled`, which would take the focus from them. */
 function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
   const text = useText();
+  const row = useRef<HTMLDivElement>(null);
+  const showDetails = (): void => row.current?.closest('.answercard')?.scrollIntoView();
+  const step = (direction: 1 | -1): void => {
+    row.current?.closest('.main')?.scrollTo(0, 0);
+    controls.step(direction);
+  };
   return (
-    <div className="keystepper">
+    <div ref={row} className="keystepper">
       <b>{text('key-steps.title')}</b>
-      <button type="button" className="btn" aria-disabled={isFirst} onClick={() => isFirst || controls.step(-1)}>
+      <button type="button" className="btn details" onClick={showDetails}>
+        {text('key-steps.details')}
+        <Icon name="down" />
+      </button>
+      <button type="button" className="btn" aria-disabled={isFirst} onClick={() => isFirst || step(-1)}>
         {text('key-steps.back')}
       </button>
-      <button type="button" className="btn primary" aria-disabled={isLast} onClick={() => controls.step(1)}>
+      <button type="button" className="btn primary" aria-disabled={isLast} onClick={() => step(1)}>
         {text('key-steps.next')}
         <Icon name="right" />
       </button>

@@ -3,6 +3,7 @@ export const texts = {
   'key-steps.title': 'Key steps',
   'key-steps.next': 'Next',
   'key-steps.back': 'Back',
+  'key-steps.details': 'Details',
   'key-steps.answer': 'Go to the result',
   'key-steps.at-answer': 'The stage now shows the result.',
   'key-steps.set': 'From now on, {set}.',

@@ -2,6 +2,7 @@ export const texts = {
   'key-steps.title': '关键步骤',
   'key-steps.next': '下一步',
   'key-steps.back': '上一步',
+  'key-steps.details': '详情',
   'key-steps.answer': '转到结果',
   'key-steps.at-answer': '画面上现在就是结果。',
   'key-steps.set': '设置改为：{set}。',

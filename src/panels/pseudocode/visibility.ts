@@ -21,8 +21,10 @@ export function algorithmOf({ store }: Session): string | null {
 export function isPseudocodeOpen(session: Session, chosen: boolean | null, hasRoom: boolean): boolean {
   if (algorithmOf(session) === null) return false;
   const { info, lesson, asksOnly, hasKeyStepped = false } = session.store.getState();
+  // In a low window the key steps need the whole column.
+  const opensByKeyStep = hasKeyStepped && matchMedia('(min-height: 800px)').matches;
   const opensByStep = !asksOnly && mappable(info.scenario.topology.nodes) === null;
-  return chosen ?? (hasRoom && !lesson && !info.scenario.runs && (hasKeyStepped || opensByStep));
+  return chosen ?? (hasRoom && !lesson && !info.scenario.runs && (opensByKeyStep || opensByStep));
 }
 
 export function useIsPseudocodeOpen(session: Session): boolean {

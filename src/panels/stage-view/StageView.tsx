@@ -4,7 +4,7 @@ import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { useMeasured } from '../../base/ui/useMeasured.ts';
+import { heightOf, useMeasured, widthOf } from '../../base/ui/useMeasured.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -22,15 +22,19 @@ import './views.css';
 
 /** A frame in which the view would leave the network too little height. */
 const LOW = '(max-height: 639px)';
+/** The least height of a phone's stage for a network above a view (px). */
+const SHARED_HEIGHT_MIN = 350;
+
+type Props = { readonly session: Session; readonly stageHeight: number };
 
 /** A followed unit without a view of its own has its waterfall on the stage, where that has room for it. */
-export function StageView({ session }: { readonly session: Session }): ReactNode {
+export function StageView({ session, stageHeight }: Props): ReactNode {
   const text = useText();
   const spans = useStore(session.store, ({ followedUnit, lessonView, drawer, info }) =>
     (lessonView ?? followedUnit?.view ?? info.scenario.runs) || drawer !== 'closed' ? undefined : followedUnit?.spans,
   );
   const isFull = [useRuns(session).length > 1, useMedia(PHONE), useShowsParts(session), embedding].some(Boolean);
-  if (!spans?.length || isFull) return <RunView session={session} />;
+  if (!spans?.length || isFull) return <RunView session={session} stageHeight={stageHeight} />;
   return (
     <figure className="stageview wideview" aria-label={text('stage-view.waterfall')}>
       <DelayWaterfall spans={spans} />
@@ -47,7 +51,7 @@ function useView({ store }: Session) {
 }
 
 /** The view that explains a run, beside or below its network. */
-function RunView({ session }: { readonly session: Session }): ReactNode {
+function RunView({ session, stageHeight }: Props): ReactNode {
   const text = useText();
   const scenario = useStore(session.store, ({ info }) => info.scenario);
   const view = useView(session);
@@ -58,13 +62,13 @@ function RunView({ session }: { readonly session: Session }): ReactNode {
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged) && isPhone;
   const isLowFrame = useMedia(LOW) && Boolean(embedding);
-  const showsTwo = useStore(session.store, (now) => isPair || (showsAnswer(now) && originalBranch(now) !== null));
+  const showsTwo = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
   const kind = kinds[view.kind];
   if (!kind || hasCards || isEnlarged) return null;
   const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;
-  const isCramped = (isLowFrame && needsHeight) || (isPhone && showsTwo);
+  const isCramped = (isLowFrame && needsHeight) || (isPhone && (showsTwo || stageHeight < SHARED_HEIGHT_MIN));
   // Above an open drawer there is height only for one network with a view beside it.
   if (hasDrawer && !isPhone && needsHeight) return null;
   const figure = (
@@ -111,9 +115,6 @@ function InTurn({ session, isMain, children }: TurnProps): ReactNode {
     </>
   );
 }
-
-const widthOf = (box: HTMLElement): number => box.offsetWidth;
-const heightOf = (box: HTMLElement): number => box.offsetHeight;
 
 type RoomProps = { readonly session: Session; readonly children: (width: number, height: number) => ReactNode };
 
