@@ -1,16 +1,14 @@
-import { useCallback, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { hasText, useText } from '../base/i18n/text.ts';
 import { kindOfNode } from '../base/protocols/appearance.ts';
 import { Glyph } from '../base/protocols/Glyph.tsx';
 import { FoldedLegend } from '../base/ui/FoldedLegend.tsx';
 import { lazyComponent } from '../base/ui/lazy-component.tsx';
-import { PHONE } from '../base/ui/useMedia.ts';
 import { useRuns } from '../run/state/runs.ts';
 import { sessionNames } from '../run/state/session-names.ts';
 import type { Frame, NodeAt, Session } from '../run/state/types.ts';
 import { GLYPHS_MAX, NAMED_MAX } from './layout/detail.ts';
-import type { Size } from './layout/geometry.ts';
 import { RouteKey } from './overlays/route/StageRoute.tsx';
 import { carriedOf } from './paint/glyphs.ts';
 import type { StageDescription } from './scene/description.ts';
@@ -30,25 +28,22 @@ const SearchKey = lazyComponent(() => import('./overlays/search/SearchKey.tsx'),
 type Props = {
   readonly session: Session;
   readonly description: StageDescription;
-  /** Receives the legend's extent from the lower left corner of the stage. */
-  readonly measured: (size: Size) => void;
 };
 
 /** The legend: the marks on the stage that carry no label, and on request all others. */
-export function StageKey({ session, description, measured }: Props): ReactNode {
+export function StageKey({ session, description }: Props): ReactNode {
   const text = useText();
   const onStage = useOnStage(session, marksIn);
   const lines = useLines(session);
   const hasSpacetime = useStore(session.store, (state) => state.drawer === 'spacetime');
   const hasView = useStore(session.store, (state) => state.hasStageView);
-  const ref = useCallback((key: HTMLDivElement) => watchReach(key, measured), [measured]);
   if (description.searches) return <SearchKey />;
   // The space-time diagram has a legend of its own.
   if (description.cluster && hasSpacetime && !description.hasLanes) return null;
   const flying = lines.filter(({ looks }) => looks.flat().some(({ id }) => onStage.includes(id)));
   const others = lines.filter((line) => !flying.includes(line));
   return (
-    <FoldedLegend ref={ref} className="mapkey" role="note" aria-label={text('stage.key')}>
+    <FoldedLegend className="mapkey" role="note" aria-label={text('stage.key')}>
       {description.hasLanes ? null : <PathKey session={session} root={description.root} />}
       {description.hasArrows ? <ArrowKey session={session} /> : null}
       {hasView ? null : <LogKey onStage={onStage} />}
@@ -186,21 +181,4 @@ function VersionKey({ isMinor }: { readonly isMinor: boolean }): ReactNode {
       </span>
     </>
   );
-}
-
-/** @returns a function that stops observing */
-function watchReach(key: HTMLElement, measured: (size: Size) => void): () => void {
-  // A hidden legend has no `offsetParent`.
-  const observer = new ResizeObserver(() =>
-    measured({
-      width: key.offsetLeft + key.offsetWidth,
-      // On a phone the legend is below the drawing, and covers nothing.
-      height: matchMedia(PHONE).matches ? 0 : (key.offsetParent?.clientHeight ?? 0) - key.offsetTop,
-    }),
-  );
-  observer.observe(key);
-  return () => {
-    observer.disconnect();
-    measured({ width: 0, height: 0 });
-  };
 }

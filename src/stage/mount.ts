@@ -5,9 +5,8 @@ import { Arrangement } from './arrangement.ts';
 import type { StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
 import { mountFocus } from './input/focus.ts';
-import type { Box, Point, Size } from './layout/geometry.ts';
+import type { Box, Point } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
-import { LazyLayer } from './paint/lazy-layer.ts';
 import type { contextOf } from './input/make-context.ts';
 import type { StageMenu } from './input/menu.ts';
 import type { VersionSpread } from './scene/version-spread.ts';
@@ -33,10 +32,8 @@ export type MountedStage = {
   redraw(): void;
   /** Previews the links that an action would cut. */
   preview(links: readonly LinkId[]): void;
-  /** Reports the areas of the run's name, the chips and the tools, for labels to avoid. */
+  /** Reports the areas of the run's name, the chips, the tools and the legend, for labels to avoid. */
   setControls(boxes: readonly Box[]): void;
-  /** Reports the legend's extent from the lower left corner, for labels to avoid. */
-  keyed(size: Size): void;
   readonly scene: Scene;
   /** Builds the context for gestures and keys. The caller passes the factory, which is loaded lazily. */
   connect(makeContext: typeof contextOf): StageContext;
@@ -52,22 +49,15 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const picture = new StagePicture({
     root,
     layers,
+    session,
     heal: (group) => context?.heal(group.key),
     redraw,
     described: options.described,
   });
-  const keyStep = new LazyLayer(
-    null,
-    async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers, session, picture),
-    redraw,
-  );
   const stepNode = () => player.loadedStep(player.playhead.event + 1, -1)?.event.node ?? null;
   const painter = painterOf(player, picture, () => {
     const frame = player.frame();
-    if (!frame) return;
-    picture.draw(frame, store.getState(), arrangement, focus, stepNode);
-    if (store.getState().litStep) keyStep.want();
-    keyStep.draw(arrangement.scene, frame);
+    if (frame) picture.draw(frame, store.getState(), arrangement, focus, stepNode);
   });
   const arrangement: Arrangement = new Arrangement({
     sheet,
@@ -131,10 +121,6 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     },
     setControls(boxes) {
       picture.controls = boxes;
-      redraw();
-    },
-    keyed(size) {
-      picture.key = size;
       redraw();
     },
     get scene() {

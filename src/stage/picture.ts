@@ -1,5 +1,5 @@
 import { withoutHidden } from '../run/frames/hidden.ts';
-import type { Frame, SessionState } from '../run/state/types.ts';
+import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { PacketId } from '../../workers/core/model/packet.ts';
 import type { Scenario } from '../../workers/core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
@@ -15,14 +15,16 @@ import { stageTokens } from './paint/colours.ts';
 import { culpritFinder } from './scene/culprits.ts';
 import type { Cuts } from './paint/cut-layers.ts';
 import type { CutGroup } from './scene/cuts.ts';
-import { labelsAll, NAMED_MAX } from './layout/detail.ts';
+import { labelsAll, NAMED_MAX, wordDetailFor } from './layout/detail.ts';
 import { describer, type StageDescription } from './scene/description.ts';
 import type { Focus } from './input/focus.ts';
-import { cornerOf, type Box, type Point, type Size } from './layout/geometry.ts';
+import type { Box, Point } from './layout/geometry.ts';
 import type { Layers } from './paint/layers.ts';
 import { LazyLayer } from './paint/lazy-layer.ts';
-import type { ClientTags } from './overlays/clients/clients.ts';
-import { labelPlacer, type Labels } from './paint/label-placer.ts';
+import { linkLabels } from './labels/link-labels.ts';
+import { nodeLabels, placedWords } from './labels/node-labels.ts';
+import { withPlaces, type Placed } from './labels/place.ts';
+import { labelPlacer, type Submission } from './labels/placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
 import { mountLinks } from './paint/links.ts';
@@ -30,7 +32,7 @@ import { Appearance } from './scene/appearance.ts';
 import { VersionSpread } from './scene/version-spread.ts';
 import { NodeAppearances } from './scene/node-appearance.ts';
 import { mountNodes } from './paint/nodes.ts';
-import { mountOverlay, type Pill } from './paint/overlay.ts';
+import { mountOverlay } from './paint/overlay.ts';
 import { mountPackets } from './paint/packets.ts';
 import type { NodeMark, Scene } from './scene/scene.ts';
 import type { Splits } from './scene/split.ts';
@@ -38,11 +40,12 @@ import type { Splits } from './scene/split.ts';
 /** Time budget of one batch of redraws after a camera move (ms). */
 const CATCHING_UP = 8;
 
-const unsplit: Splits = { list: [], inSheet: new Map(), boxes: [] };
+const unsplit: Splits = { list: [], inSheet: new Map() };
 
 export type PictureParts = {
   readonly root: HTMLElement;
   readonly layers: Layers;
+  readonly session: Session;
   readonly heal: (group: CutGroup) => void;
   readonly redraw: () => void;
   readonly described: (description: StageDescription) => void;
@@ -64,19 +67,14 @@ export class StagePicture {
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
   splits = unsplit;
-  /** The labels of the last draw. */
-  labels: Labels | null = null;
-  cutLabels: readonly Box[] = [];
-  /** The legend's extent from the lower left corner. */
-  key: Size = { width: 0, height: 0 };
-  /** The areas of the run's name, the chips and the tools. */
+  /** The areas of the run's name, the chips, the tools and the legend. */
   controls: readonly Box[] = [];
   private readonly parts: PictureParts;
   private readonly groups;
   private readonly dragLayers;
   private readonly nodeAppearances = new NodeAppearances(this.appearance, this.versions);
   private readonly linkAppearances = new LinkAppearances(this.appearance);
-  private readonly placeLabels = labelPlacer(this.appearance);
+  private readonly placeLabels = labelPlacer();
   private readonly findCulprits = culpritFinder();
   private readonly reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly describe;
@@ -96,10 +94,10 @@ export class StagePicture {
   private readonly arrows;
   private readonly regions;
   private readonly clients;
-  private readonly clientTags: ClientTags = { workload: [], entries: [], controls: [], covered: [] };
+  private readonly keyStep;
 
   constructor(parts: PictureParts) {
-    const { root, layers } = parts;
+    const { root, layers, session } = parts;
     this.parts = parts;
     this.nodes = mountNodes(layers.nodes, layers.moving.nodes);
     this.dragLayers = { nodes: mountDragLayer(layers.moving.nodes), links: mountDragLayer(layers.moving.links) };
@@ -110,7 +108,7 @@ export class StagePicture {
     );
     this.gossip = new LazyLayer(
       ({ gossip }) => gossip !== undefined,
-      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links, this),
+      async () => (await import('./overlays/gossip/gossip.ts')).mountGossip(layers.links),
       parts.redraw,
     );
     this.arrows = new LazyLayer(
@@ -121,17 +119,22 @@ export class StagePicture {
     );
     this.regions = new LazyLayer(
       (_view, { region }) => region !== undefined,
-      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links, this),
+      async () => (await import('./overlays/regions/regions.ts')).mountRegions(layers.links),
       parts.redraw,
     );
     this.clients = new LazyLayer(
       ({ strip }) => strip !== undefined,
-      async () => (await import('./overlays/clients/clients.ts')).mountClients(layers.moving.nodes, this.clientTags),
+      async () => (await import('./overlays/clients/clients.ts')).mountClients(layers.moving.nodes, session),
+      parts.redraw,
+    );
+    this.keyStep = new LazyLayer(
+      null,
+      async () => (await import('./overlays/key-step/key-step.ts')).mountKeyStep(root, layers, session),
       parts.redraw,
     );
     this.links = mountLinks(layers.links);
     this.packets = mountPackets(layers.packets, layers.moving.links, parts.redraw);
-    this.over = mountOverlay(layers.all, parts.heal);
+    this.over = mountOverlay(layers.all);
     this.colours = watchTokens(root, stageTokens, parts.redraw);
     this.describe = describer(parts.described);
   }
@@ -223,7 +226,7 @@ export class StagePicture {
     if (this.loading) return;
     this.loading = true;
     void importWithRetry(() => import('./paint/cut-layers.ts')).then(({ mountCuts }) => {
-      this.cuts = mountCuts(this.parts.layers.links);
+      this.cuts = mountCuts(this.parts.layers.links, this.over.cuts, this.parts.heal);
       this.parts.redraw();
     });
   }
@@ -279,68 +282,52 @@ export class StagePicture {
     return { nodes: all ? null : touched, links: touched };
   }
 
-  private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
-    const { scene, version, size, lanes, search } = arrangement;
-    const { cuts, appearance, opening } = this;
-    const splits = cuts?.find(frame, state, scene, version, appearance, size) ?? unsplit;
+  /** Draws what lies over and between the marks, except for its labels. */
+  private drawOverlays(frame: Frame, state: SessionState, { scene, version, size, search }: Arrangement): Submission[] {
+    const { appearance, opening } = this;
+    this.splits = this.cuts?.find(frame, state, scene, version, appearance, size) ?? unsplit;
     // The first frame without cuts must still run, to erase the previous cuts.
-    const isApart = appearance.apart || this.wasApart;
+    const cuts = appearance.apart || this.wasApart ? this.cuts : null;
     this.wasApart = appearance.apart;
-    this.splits = splits;
-    const covered = [...this.controls, cornerOf(this.key, size), ...(lanes?.covered(scene) ?? [])];
-    const pills = cuts?.pillsOf(frame, state, scene, splits, size, covered) ?? [];
-    this.clientTags.workload = state.info.scenario.workload;
-    this.clientTags.entries = state.markedEntries ?? [];
-    this.clientTags.controls = this.controls;
-    this.clients.draw(scene, frame);
-    const labels = this.placeLabels(
-      scene,
-      version,
-      size,
-      [...covered, ...this.clientTags.covered, ...pills.flatMap(({ box }) => box ?? [])],
-      splits.boxes,
-    );
+    cuts?.cracks.draw(this.splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
+    if (state.litStep) this.keyStep.want();
+    const layers = [search, this.keyStep, this.clients, this.groups, this.gossip, this.arrows, this.regions];
+    const submissions = layers.flatMap((layer) => layer?.draw(scene, frame) ?? []);
+    return cuts ? [...submissions, cuts.submit(this.splits, frame, scene, appearance)] : submissions;
+  }
+
+  private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
+    const { scene, size, lanes } = arrangement;
+    const taken = [...this.controls, ...(lanes?.draw(size.width) ?? [])];
+    const overlays = this.drawOverlays(frame, state, arrangement);
+    const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
+    const ofNodes = nodeLabels(scene, this.appearance, detail);
+    const ofLinks = linkLabels(scene, this.appearance, detail);
+    const labels = [...ofNodes, ...ofLinks, ...overlays.flatMap((overlay) => overlay.labels)];
+    const lines = overlays.flatMap((overlay) => overlay.lines ?? []);
+    const placement = this.placeLabels(labels, arrangement, taken, lines);
+    for (const overlay of overlays) overlay.draw(placement);
+    this.drawNetwork(frame, arrangement, placedWords(ofNodes, placement));
+    const costs = withPlaces(ofLinks, placement);
+    this.links.drawTexts(costs);
+    this.drawPackets(frame, state, scene, costs, [...taken, ...[...placement.values()].map(({ box }) => box)]);
+  }
+
+  private drawNetwork(frame: Frame, arrangement: Arrangement, beside: ReturnType<typeof placedWords>): void {
+    const { scene } = arrangement;
+    const { inSheet } = this.splits;
     const until = performance.now() + CATCHING_UP;
     const touched = this.touched(frame, arrangement);
-    this.nodes.draw(
-      scene,
-      (node) => this.nodeAppearances.of(node, labels.words.get(node.spec.id) ?? null, labels.places.get(node.spec.id)),
-      frame.playhead.time,
-      labels.words.keys(),
-      touched.nodes,
-      until,
-    );
-    lanes?.draw(size.width);
-    search?.draw(scene);
-    this.groups.draw(scene, frame);
-    this.links.draw(
-      scene,
-      (link) => this.linkAppearances.of(link, (id) => !splits.inSheet.has(id) && opening.delete(id)),
-      splits.inSheet,
-      touched.links,
-      until,
-    );
-    if (isApart) cuts?.cracks.draw(splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
-    this.links.drawTexts(labels.costs);
-    this.labels = labels;
-    if (cuts && isApart) this.cutLabels = this.drawCutLabels(cuts, pills, frame, arrangement);
-    this.gossip.draw(scene, frame);
-    this.arrows.draw(scene, frame);
-    this.regions.draw(scene, frame);
-    this.drawPackets(frame, state, scene, labels);
+    const appearanceOfNode = (node: NodeMark) => {
+      const { words = null, offset } = beside.get(node.spec.id) ?? {};
+      return this.nodeAppearances.of(node, words, offset);
+    };
+    const opens = (id: LinkId): boolean => !inSheet.has(id) && this.opening.delete(id);
+    this.nodes.draw(scene, appearanceOfNode, frame.playhead.time, beside.keys(), touched.nodes, until);
+    this.links.draw(scene, (link) => this.linkAppearances.of(link, opens), inSheet, touched.links, until);
   }
 
-  /** Draws the labels of the cuts and the notes of the islands, and returns their areas. */
-  private drawCutLabels(cuts: Cuts, pills: readonly Pill[], frame: Frame, { scene, size }: Arrangement): Box[] {
-    const { places, obstacles } = this.labels!;
-    const boxes = this.over.drawPills(pills, obstacles);
-    const onCrack = boxes.find((_box, at) => pills[at]!.box) ?? null;
-    const taken = [...[...places.values()].flatMap(({ box }) => box ?? []), ...obstacles.taken, ...boxes];
-    const notes = cuts.notesOf(this.appearance.islands, frame, this.splits, scene, size, onCrack, this.key, taken);
-    return [...boxes, ...cuts.drawNotes(this.over.islands, notes, scene, taken, size)];
-  }
-
-  private drawPackets(frame: Frame, state: SessionState, scene: Scene, labels: Labels): void {
+  private drawPackets(frame: Frame, state: SessionState, scene: Scene, texts: Placed[], taken: Box[]): void {
     const selected = state.selection?.kind === 'packet' ? state.selection.id : null;
     this.packets.draw(withoutHidden(frame, state.hidden), scene, this.colours.colours(), {
       selected,
@@ -349,10 +336,10 @@ export class StagePicture {
       lifted: this.lifted,
       viewOf: this.viewOf,
       matching: state.filter?.packets ?? (state.litStep ? new Set(state.litStep.packets) : null),
-      texts: labels.costs,
+      texts,
       // A key step names its messages along their whole way.
       namedMax: state.litStep ? 0 : NAMED_MAX[state.playing ? 'playing' : 'paused'],
-      obstacles: labels.obstacles,
+      taken,
     });
   }
 

@@ -13,7 +13,11 @@ import { distance, overlap, type Box, type Size } from './layout/geometry.ts';
 import { findAreas } from './overlays/regions/areas.ts';
 import { blockPainter } from './paint/block.ts';
 import { createCamera } from './paint/camera.ts';
-import { labelPlacer } from './paint/label-placer.ts';
+import { linkLabels } from './labels/link-labels.ts';
+import { nodeLabels, placedWords } from './labels/node-labels.ts';
+import { placeLabels, withPlaces } from './labels/place.ts';
+import { roomOf } from './labels/placer.ts';
+import { wordDetailFor } from './layout/detail.ts';
 import type { Layers } from './paint/layers.ts';
 import { Appearance } from './scene/appearance.ts';
 import type { NodeMark } from './scene/scene.ts';
@@ -94,8 +98,13 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
   const chips = { x: size.width / 5, y: 24, halfWidth: size.width / 5, halfHeight: 20 };
   const tools = { x: size.width - 96, y: 30, halfWidth: 88, halfHeight: 22 };
-  const covered = [chips, tools, ...(lanes?.covered(scene) ?? [])];
-  return { scene, named: appearance.named, labels: labelPlacer(appearance)(scene, 0, size, covered, []) };
+  const room = roomOf(scene, size, [chips, tools, ...(lanes?.draw(size.width) ?? [])]);
+  const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
+  const ofNodes = nodeLabels(scene, appearance, detail);
+  const ofLinks = linkLabels(scene, appearance, detail);
+  const placement = placeLabels([...ofNodes, ...ofLinks], room);
+  const labels = { places: placedWords(ofNodes, placement), costs: withPlaces(ofLinks, placement) };
+  return { scene, named: appearance.named, labels };
 }
 
 /** A box without the air around its letters, and a disc as the square within it. */
@@ -110,8 +119,8 @@ const bodyOf = ({ box, round, disc }: NodeMark): Box =>
 function findOverlaps({ scene, labels }: Awaited<ReturnType<typeof arrange>>): readonly string[] {
   const marks = [
     ...scene.nodes.map((node) => ({ name: node.spec.id, box: bodyOf(node) })),
-    ...[...labels.places].flatMap(([id, { box }]) => (box ? [{ name: `the words of ${id}`, box: inner(box, 3) }] : [])),
-    ...labels.costs.map(({ link, place }) => ({ name: `the cost of ${link.spec.id}`, box: inner(place, 3) })),
+    ...[...labels.places].map(([id, { box }]) => ({ name: `the words of ${id}`, box: inner(box, 3) })),
+    ...labels.costs.map(({ link, box }) => ({ name: `the cost of ${link.spec.id}`, box: inner(box, 3) })),
   ];
   const discs = scene.nodes.filter(({ round, outline }) => round && outline !== 'diamond');
   return [
@@ -150,7 +159,7 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     const unnamed = pictures.flatMap(({ scene, labels, named, stage }) =>
       named.flatMap((id) => {
         const { inside, spec } = scene.node(id)!;
-        return inside || scene.faces?.sizeOf(scene.node(id)!) || labels.words.get(id)?.text === spec.label
+        return inside || scene.faces?.sizeOf(scene.node(id)!) || labels.places.get(id)?.words.text === spec.label
           ? []
           : `${stage}: ${id}`;
       }),
@@ -160,8 +169,8 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
 
   test('a table stands nearer to its own node than to another', () => {
     const strays = pictures.flatMap(({ scene, labels, stage }) =>
-      [...labels.places].flatMap(([id, { box }]) => {
-        if (!box || !labels.words.get(id)?.block?.table) return [];
+      [...labels.places].flatMap(([id, { box, words }]) => {
+        if (!words.block?.table) return [];
         const nearest = Math.min(...scene.nodes.map((node) => distance(node.box, box)));
         return nearest < 0.9 * distance(scene.node(id)!.box, box) ? `${stage}: ${id}` : [];
       }),

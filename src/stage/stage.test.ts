@@ -2,8 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { detailFor, labelsAll } from './layout/detail.ts';
 import { newLink, newNode } from '../../workers/core/model/new-elements.ts';
 import { cutGroups, cutPosition, healAction, linksBetween, strokeAction } from './scene/cuts.ts';
-import { overlap } from './layout/geometry.ts';
-import { placeBeside } from './paint/labels.ts';
 import { costText } from './scene/link-appearance.ts';
 import { isCopy, nearestPlace } from './paint/packets.ts';
 import { Scene } from './scene/scene.ts';
@@ -157,17 +155,6 @@ describe('the keyboard', () => {
     );
     expect(walkFrom('0,0', scene, frame).map(({ kind }) => kind)).toEqual(['node', 'link', 'link']);
   });
-});
-
-test('a name keeps off the links of its node', () => {
-  const box = { x: 100, y: 100, halfWidth: 25, halfHeight: 13 };
-  const east = [
-    { x: 100, y: 100 },
-    { x: 300, y: 100 },
-  ] as const;
-  const [place] = placeBeside([{ node: box, width: 60 }], { boxes: [box], segments: [east], width: 400, height: 200 });
-  expect(place?.anchor).not.toBe('start');
-  expect(place && overlap(place.box, box)).toBe(0);
 });
 
 test('a copy of a packet is told by its name (workers/core/model/packet.ts)', () => {

@@ -5,7 +5,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import type { Point, Size } from '../../stage/layout/geometry.ts';
+import type { Point } from '../../stage/layout/geometry.ts';
 import type { StageMenu } from '../../stage/input/menu.ts';
 import type { StageDescription } from '../../stage/scene/description.ts';
 import { mountStage, type MountedStage } from '../../stage/mount.ts';
@@ -55,7 +55,6 @@ export function Stage({
   const stage = useRef<MountedStage | null>(null);
   const [opened, setOpened] = useState<OpenMenu | null>(null);
   const [description, setDescription] = useState(unknown);
-  const [key, setKey] = useState<Size>({ width: 0, height: 0 });
   const looked = useStore(session.store, ({ selection }) => selection?.kind === 'packet');
   const asks = useStore(session.store, ({ asked }) => Boolean(asked));
   // A router's own tree, or a search, takes the place of the route.
@@ -78,7 +77,6 @@ export function Stage({
     };
   }, [session]);
   useEffect(() => (stage.current ? mountInput(stage.current) : undefined), [session, mountInput]);
-  useEffect(() => stage.current?.keyed(key), [session, key]);
   useEffect(
     () => watchControls(controls.current!, element.current!, (boxes) => stage.current?.setControls(boxes)),
     [session],
@@ -116,7 +114,7 @@ export function Stage({
         />
       </div>
       {description.searches ? <SearchStrip session={session} /> : null}
-      <StageKey session={session} description={description} measured={setKey} />
+      <StageKey session={session} description={description} />
       {looked ? <StageDelay session={session} /> : null}
       {opened ? (
         <Menu

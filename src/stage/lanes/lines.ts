@@ -6,7 +6,7 @@ import type { RequestQueue } from '../../../workers/core/model/presentation/view
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
-import { textWidth, type Box } from '../layout/geometry.ts';
+import { boxBetween, textWidth, type Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { shadeOf, type Slots } from './slots.ts';
 
@@ -18,6 +18,8 @@ export type LineLayer = {
 /** Gap between a box and its queue length (px). */
 const COUNT_GAP = 14;
 const COUNT_GAP_NARROW = 8;
+/** The room right of a box for its queue length and its weight (px). */
+const COUNT_ROOM = 56;
 export const HEAD_GAP = 7;
 /** A box this wide has room for the rate with its unit (px). */
 const WIDE = 70;
@@ -78,6 +80,20 @@ export function mountLines(svg: SVGSVGElement): LineLayer {
         });
     },
   };
+}
+
+/** The texts around the servers: each one's status and queue length, and the headings above the first. */
+export function coveredByLines(servers: readonly { box: Box; slots: Slots; line: RequestQueue | null }[]): Box[] {
+  const highest = Math.min(...servers.map(({ box }) => box.y));
+  return servers.flatMap(({ box: { x, y, halfWidth, halfHeight }, slots, line }) => {
+    const end = x + halfWidth + COUNT_ROOM;
+    const head = y - halfHeight - HEAD_GAP;
+    return [
+      slots.words !== '' && boxBetween(slots.tail, y - 6, x + slots.wordsEnd, y + 6),
+      line !== null && boxBetween(x, y - 6, end, y + 6),
+      y === highest && 2 * halfWidth >= WIDE && boxBetween(x - halfWidth, head - 10, end, head + 2),
+    ].filter((box) => box !== false);
+  });
 }
 
 function partsIn(element: SVGGElement): Parts {

@@ -14,7 +14,7 @@ import { cutOf } from '../../run/frames/connection.ts';
 import { coveredByBand, mountBand } from './band.ts';
 import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
-import { lineOf, mountLines } from './lines.ts';
+import { coveredByLines, lineOf, mountLines } from './lines.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
@@ -79,13 +79,13 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
       waiting = putLines(scene, frame, (at) => outText(choices, at.spec.id) || statusOf(at, names), waiting);
     },
     draw(width) {
-      if (!seen) return;
+      if (!seen) return [];
       lines.draw(seen.scene, seen.frame, waiting);
       drawWeights(seen.scene, choices.weights);
-      queues.draw(seen.scene, seen.frame, width);
       drawBand(seen.scene, seen.frame);
+      const beside = queues.draw(seen.scene, seen.frame, width);
+      return [...beside, ...coveredByBand(seen.scene), ...coveredByLines([...waiting.values()])];
     },
-    covered: coveredByBand,
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;
     },

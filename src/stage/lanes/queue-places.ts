@@ -3,7 +3,9 @@ import type { Queue, QueueCell } from '../../../workers/core/model/presentation/
 import { translate } from '../../base/i18n/text.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import type { Group } from '../svg.ts';
+import { measureText } from '../labels/forms.ts';
+import { boxBetween, type Box } from '../layout/geometry.ts';
+import { addText, type Group } from '../svg.ts';
 import { drawCell, GAP, LINE, PLAIN, truncateName, WORD } from './queue-cells.ts';
 
 /** The maximum number of free slots drawn, and a slot's width (px). */
@@ -43,8 +45,8 @@ export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): 
   return working < 0 ? last : Math.min(working, last);
 }
 
-/** Draws a worker's messages as cells. The caption goes below them, or replaces them if several rows do not fit. */
-export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): void {
+/** Draws a worker's messages as cells, and returns their areas. The caption replaces them if several rows do not fit. */
+export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): Box[] {
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
@@ -59,30 +61,27 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }
     FREE_MAX,
     Math.floor((room.wide - start - (width === SMALL_PLACE ? 0 : DOTS)) / (width + GAP)),
   );
-  if (fitting < 1) return;
+  if (fitting < 1) return [];
+  const areaOf = (y: number, length: number, half: number): Box =>
+    boxBetween(box.x + start, box.y + y - half, box.x + start + length, box.y + y + half);
+  const write = (y: number, text: string): Box => {
+    addText(group, 'qsays', start, y + 4, text);
+    return areaOf(y, measureText(text, 11), 6);
+  };
   // Text lines that reach the next node's would be read as that node's.
   if (isCrowded && queues.length * LINE + WORD > room.high) {
-    const names = truncateName(queues.map(({ name }) => name).join(' '), room.wide - start);
-    group.append('text').attr('class', 'qsays').attr('x', start).attr('y', 4).text(names);
-    return;
+    return [write(0, truncateName(queues.map(({ name }) => name).join(' '), room.wide - start))];
   }
   const belowLink = room.isCrossed && queues.length === 1 ? height : 0;
-  queues.forEach((queue, at) => {
+  return queues.flatMap((queue, at) => {
     const { says } = queue;
-    const row = group
-      .append('g')
-      .attr(
-        'transform',
-        `translate(${start} ${belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0)})`,
-      );
-    if (!isCrowded) drawPlaces(row, queue, fitting, width, height);
-    if (says && isRoomy) {
-      row
-        .append('text')
-        .attr('class', 'qsays')
-        .attr('y', isCrowded ? 4 : 26)
-        .text(translate(runtimeKey(says.key), says.args ?? {}));
-    }
+    const y = belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0);
+    const caption =
+      says && isRoomy ? [write(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {}))] : [];
+    if (isCrowded) return caption;
+    drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, fitting, width, height);
+    const slots = Math.min(fitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));
+    return [...caption, areaOf(y, slots * (width + GAP) + DOTS, height / 2)];
   });
 }
 

@@ -13,7 +13,8 @@ import './sources.css';
 
 /** The layer of all nodes' queues, above the nodes: rows in a frame, or slots beside a smaller node. */
 export type QueueLayer = {
-  /** @param width of the stage (px) */ draw(scene: Scene, frame: Frame, width: number): void;
+  /** @returns the areas of the slots beside nodes */
+  draw(scene: Scene, frame: Frame, stageWidth: number): readonly Box[];
 };
 
 /** Most events give a node new queues that look the same, so their `content` is compared. */
@@ -22,13 +23,14 @@ type Drawn = { readonly queues: readonly Queue[]; readonly content: string; read
 export function mountQueues(svg: SVGSVGElement): QueueLayer {
   const layer = select(svg).append('g').attr('class', 'queues').attr('aria-hidden', 'true');
   const drawn = new WeakMap<SVGGElement, Drawn>();
+  const covered = new WeakMap<SVGGElement, readonly Box[]>();
   let hues: ReadonlyMap<string, string> = new Map();
   return {
     draw(scene, { nodes }, width) {
       const states = new Map(nodes.map((node) => [node.spec.id, node]));
       const committed = committedIn(nodes);
       hues = logHuesIn(nodes, hues);
-      layer
+      const groups = layer
         .selectAll<SVGGElement, NodeMark>('g.of')
         .data(
           scene.nodes.filter(({ spec }) => queuesOf(states, spec.id).length > 0),
@@ -48,6 +50,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
           const content = last?.queues === queues ? last.content : JSON.stringify(queues);
           drawn.set(this, { queues, content, box: mark.box, rest });
           if (last?.box === mark.box && last.content === content && last.rest === rest) return;
+          covered.delete(this);
           const group = select<SVGGElement, unknown>(this);
           group
             .attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`)
@@ -62,8 +65,9 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
               { ...mark, spec: { ...mark.spec, label } },
               widestLabelInColumn(mark, scene.nodes),
             );
-          } else drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width));
+          } else covered.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width)));
         });
+      return groups.nodes().flatMap((group) => covered.get(group) ?? []);
     },
   };
 }

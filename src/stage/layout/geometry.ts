@@ -8,7 +8,8 @@ export type Size = { readonly width: number; readonly height: number };
 export type Point = { readonly x: number; readonly y: number };
 
 /** A rectangle by its middle and half its sides. */
-export type Box = { readonly x: number; readonly y: number; readonly halfWidth: number; readonly halfHeight: number };
+export type Box = Point & Extent;
+export type Extent = { readonly halfWidth: number; readonly halfHeight: number };
 
 /**
  * A cubic Bézier curve. A straight one has its control points on the thirds, so that fractions of it are fractions of
@@ -275,6 +276,7 @@ export function totalOverlap(box: Box, others: readonly Box[]): number {
 
 /** How much of the segment a–b lies in a rectangle (px), by clipping it (Liang–Barsky). */
 export function lengthInside(box: Box, a: Point, b: Point): number {
+  if (Math.max(a.x, b.x) < box.x - box.halfWidth || Math.min(a.x, b.x) > box.x + box.halfWidth) return 0;
   let start = 0;
   let end = 1;
   const dx = b.x - a.x;
@@ -297,7 +299,7 @@ export function lengthInside(box: Box, a: Point, b: Point): number {
   return end > start ? (end - start) * Math.hypot(dx, dy) : 0;
 }
 
-/** Width of a text in px, near enough to lay out labels without asking the browser. */
+/** Width of a text in px, estimated, so that nodes have the same size in every browser. */
 export function textWidth(text: string, size: number, bold = false): number {
   let units = 0;
   for (const character of text) {
@@ -326,7 +328,15 @@ export function lineOf(curve: Curve): { readonly tag: string; readonly attribute
     : { tag: 'path', attribute: 'd', value: path };
 }
 
-/** The lower left corner of the stage that the legend covers. */
-export function cornerOf(key: Size, { height }: Size): Box {
-  return { x: key.width / 2, y: height - key.height / 2, halfWidth: key.width / 2, halfHeight: key.height / 2 };
+export function padded({ x, y, halfWidth, halfHeight }: Box, by: number): Box {
+  return { x, y, halfWidth: halfWidth + by, halfHeight: halfHeight + by };
+}
+
+export function boxBetween(left: number, top: number, right: number, bottom: number): Box {
+  return {
+    x: (left + right) / 2,
+    y: (top + bottom) / 2,
+    halfWidth: (right - left) / 2,
+    halfHeight: (bottom - top) / 2,
+  };
 }

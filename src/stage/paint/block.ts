@@ -47,7 +47,7 @@ function drawBlock(element: SVGGElement, role: string, block: Block, { dx, dy, a
     return;
   }
   if (strip) drawStrip(group.append('g'), strip, anchor);
-  addAnchoredText(group, 'says halo', 0, strip ? SAYS_Y : STRIP_Y + 13, anchor, says);
+  addAnchoredText(group, block.isTight ? 'status halo' : 'says halo', 0, strip ? SAYS_Y : STRIP_Y + 13, anchor, says);
 }
 
 /** @param top the upper edge of the cells, with the headings above it */

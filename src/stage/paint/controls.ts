@@ -1,6 +1,7 @@
-import type { Box } from '../layout/geometry.ts';
+import { boxBetween, type Box } from '../layout/geometry.ts';
 
-const CONTROLS = '.tools, .viewswitch, .chips > :not(dialog), .stagestate > :not(.chips)';
+const CONTROLS =
+  '.tools, .mapkey, .searchkey, .searchstrip, .viewswitch, .chips > :not(dialog), .stagestate > :not(.chips)';
 
 /** Reports the areas of a drawing that the controls in and beside `parent` cover, until the returned function is called. */
 export function watchControls(
@@ -9,12 +10,12 @@ export function watchControls(
   measured: (boxes: readonly Box[]) => void,
 ): () => void {
   const stage = parent.parentElement!;
-  const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS)];
+  const controls = (): Element[] => [...stage.querySelectorAll(CONTROLS), ...document.querySelectorAll('.opener')];
   const sizes = new ResizeObserver(() => {
     const { left, top } = drawing.getBoundingClientRect();
     const boxOf = (control: Element): Box => {
-      const { x, y, width, height } = control.getBoundingClientRect();
-      return { x: x - left + width / 2, y: y - top + height / 2, halfWidth: width / 2, halfHeight: height / 2 };
+      const { x, y, right, bottom } = control.getBoundingClientRect();
+      return boxBetween(x - left, y - top, right - left, bottom - top);
     };
     measured(
       controls()

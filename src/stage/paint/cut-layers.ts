@@ -1,71 +1,61 @@
 /** The layers that draw cuts. This module loads with the first visible cut. */
-import type { Frame, SessionState } from '../../run/state/types.ts';
-import { mountCracks, type CrackLayer } from './cracks.ts';
-import { pointAt, type Box, type Size } from '../layout/geometry.ts';
-import { drawIslands } from './island-notes.ts';
-import type { Pill } from './overlay.ts';
-import { isLegible } from './shortening.ts';
-import type { Scene } from '../scene/scene.ts';
-import { islandNotes, noteBox, ownPart, pillOn, splitter, type IslandNote, type Splits } from '../scene/split.ts';
+import { select } from 'd3-selection';
 import { cutOf } from '../../run/frames/connection.ts';
+import type { Frame } from '../../run/state/types.ts';
+import { withPlaces, type Line } from '../labels/place.ts';
+import { linesThrough, type Submission } from '../labels/placer.ts';
+import { pointAt, type Point } from '../layout/geometry.ts';
+import type { Appearance } from '../scene/appearance.ts';
+import type { CutGroup } from '../scene/cuts.ts';
+import type { LinkMark, Scene } from '../scene/scene.ts';
+import { splitter, type Splits } from '../scene/split.ts';
+import { mountCracks } from './cracks.ts';
+import { drawPills, pillLabels } from './cut-pills.ts';
+import { drawIslands, islandLabels } from './island-notes.ts';
 
-/** The cuts of one stage: the cracks in the sheet, and their labels. */
-export type Cuts = {
-  readonly find: ReturnType<typeof splitter>;
-  readonly cracks: CrackLayer;
-  readonly pillsOf: typeof pillsOf;
-  readonly notesOf: typeof islandNotes;
-  readonly drawNotes: typeof drawNotes;
-};
+export type Cuts = ReturnType<typeof mountCuts>;
 
-export function mountCuts(links: SVGSVGElement): Cuts {
-  return { find: splitter(), cracks: mountCracks(links), pillsOf, notesOf: islandNotes, drawNotes };
+/** Labels keep this far from the middle of a crack (px). */
+const CLEARANCE = 14;
+
+export function mountCuts(links: SVGSVGElement, over: HTMLElement, heal: (group: CutGroup) => void) {
+  const drawing = select(over).append('svg').attr('class', 'scene').attr('aria-hidden', 'true');
+  // A label may lie on an intact link, so a line leads to its cut.
+  const pointers = drawing.append('path').attr('class', 'cutpointer');
+  const submit = (splits: Splits, frame: Frame, scene: Scene, appearance: Appearance): Submission => {
+    const { selection } = appearance.attention;
+    const gaps = findGaps(splits, appearance);
+    const pills = pillLabels(splits, gaps, selection?.kind === 'link' ? selection.id : null, scene.detail !== 'full');
+    const notes = islandLabels(appearance.islands, frame, scene);
+    return {
+      labels: [...pills, ...notes],
+      lines: listLines(splits, gaps),
+      draw(placement) {
+        const placed = withPlaces(pills, placement);
+        const paths = placed.map(({ box, pointsAt }) => pointsAt && `M${box.x} ${box.y}L${pointsAt.x} ${pointsAt.y}`);
+        pointers.attr('d', paths.join(''));
+        drawPills(over, placed, heal);
+        drawIslands(over, withPlaces(notes, placement));
+      },
+    };
+  };
+  return { find: splitter(), cracks: mountCracks(links), submit };
 }
 
-/**
- * Draws the islands' notes. A small stage omits those that have found no place beside the nodes and the `taken` areas.
- * @returns the areas of the drawn notes
- */
-function drawNotes(
-  parent: HTMLElement,
-  notes: readonly IslandNote[],
-  scene: Scene,
-  taken: readonly Box[],
-  size: Size,
-): Box[] {
-  const isSmall = scene.detail !== 'full';
-  const drawn = notes.filter((note) => !isSmall || isLegible(noteBox(note, scene), scene, taken, size));
-  drawIslands(parent, drawn, isSmall);
-  return drawn.map((note) => noteBox(note, scene));
-}
-
-/** The maximum number of labels on cuts; more would hide the cuts themselves. */
-const PILLS_MAX = 3;
-
-/** The labels of the visible cuts: the newest if there is room, and always that of the selected link. */
-function pillsOf(
-  frame: Frame,
-  session: SessionState,
-  scene: Scene,
-  splits: Splits,
-  size: Size,
-  covered: readonly Box[],
-): readonly Pill[] {
-  const taken = splits.inSheet.size === 0 ? [] : [...covered, ...scene.nodes.map(({ box }) => box)];
-  const selected = session.selection?.kind === 'link' ? session.selection.id : null;
-  return splits.list.flatMap(({ group, crack }, rank) => {
-    const chosen = selected !== null && group.links.includes(selected) ? selected : null;
-    // On a small stage only a partition has its label, a short one.
-    const small = scene.detail !== 'full';
-    const isPartition = crack !== null || (rank === 0 && group.links.length > 1);
-    if (chosen === null && ((small && !isPartition) || rank >= PILLS_MAX)) return [];
-    const id = chosen ?? group.links[Math.floor(group.links.length / 2)] ?? '';
-    const link = scene.link(id);
-    const state = frame.links.find(({ spec }) => spec.id === id)?.state;
+function findGaps({ list }: Splits, appearance: Appearance): ReadonlyMap<LinkMark, Point> {
+  const gaps = new Map<LinkMark, Point>();
+  for (const link of list.flatMap(({ links }) => links)) {
+    const state = appearance.linkAt(link.spec.id)?.state;
     const cut = state && cutOf(state);
-    if (!link || !cut) return [];
-    const box = crack && pillOn(crack, size, small, taken, ownPart(splits, rank));
-    if (box) taken.push(box);
-    return [{ group: small ? { ...group, time: null } : group, link, at: pointAt(link.curve, cut.at), box }];
+    if (cut) gaps.set(link, pointAt(link.curve, cut.at));
+  }
+  return gaps;
+}
+
+function listLines({ list }: Splits, gaps: ReadonlyMap<LinkMark, Point>): Line[] {
+  const across = ({ x, y }: Point): Point[] => [-CLEARANCE, CLEARANCE].map((dy) => ({ x, y: y + dy }));
+  return list.flatMap(({ group, crack, links }) => {
+    const ways = crack ? [crack.line] : links.flatMap((link) => gaps.get(link) ?? []).map(across);
+    return ways.flatMap((points) => linesThrough(group.key, points, CLEARANCE));
   });
 }

@@ -1,10 +1,33 @@
 import { select } from 'd3-selection';
 import { translate } from '../../base/i18n/text.ts';
-import type { IslandNote } from '../scene/split.ts';
+import type { Frame } from '../../run/state/types.ts';
+import { around, measureText } from '../labels/forms.ts';
+import type { Form, Label, Placed } from '../labels/place.ts';
+import type { Islands } from '../scene/islands.ts';
+import type { Scene } from '../scene/scene.ts';
+import { countIslands, type IslandCount } from '../scene/split.ts';
+
+type IslandLabel = Label & IslandCount;
+type IslandNote = IslandLabel & Placed;
+
+/** Each island's note stands beside one of its nodes, the lowest if possible. Frames leave no room for notes. */
+export function islandLabels(islands: Islands | null, frame: Frame, scene: Scene): IslandLabel[] {
+  if (!islands || islands.list.length < 2 || scene.nodes.some(({ outline }) => outline === 'frame')) return [];
+  return countIslands(islands, frame).map((count, at) => {
+    const owners = count.island.voters.flatMap((id) => scene.node(id) ?? []).toSorted((a, b) => b.box.y - a.box.y);
+    const forms = [false, true].map((isShort): Form => {
+      const size = {
+        halfWidth: (measureText(wordsOf(count, isShort), 12) + widthOfDots(count)) / 2 + 6,
+        halfHeight: 9,
+      };
+      return { ...size, places: (earlier) => owners.flatMap(({ box }) => around(box, size, [12, 48]).places(earlier)) };
+    });
+    return { ...count, id: `island ${at} ${count.island.voters.join()}`, priority: 'area', forms, owners };
+  });
+}
 
 /** Draws each partition's share of the voters as text and dots: its voters are filled, and a bar marks the majority. */
-export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[], short: boolean): void {
-  parent.closest('.runstage')?.classList.toggle('withislands', notes.length > 0);
+export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[]): void {
   select(parent)
     .selectAll<HTMLDivElement, IslandNote>('div.islandnote')
     .data(notes)
@@ -14,17 +37,16 @@ export function drawIslands(parent: HTMLElement, notes: readonly IslandNote[], s
       note.append('svg').attr('aria-hidden', 'true').attr('height', 16);
       return note;
     })
-    .attr('data-anchor', ({ anchor }) => anchor)
-    .style('transform', ({ x, y }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`)
+    .style('transform', ({ box: { x, y } }) => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`)
     .each(function write(note) {
-      const words = wordsOf(note, short);
+      const words = wordsOf(note, note.form > 0);
       const said = select(this).select<HTMLSpanElement>('span');
       if (said.text() !== words) said.text(words);
       drawDots(select(this).select<SVGSVGElement>('svg').node(), note);
     });
 }
 
-function wordsOf({ island: { up, shares, majority }, of }: IslandNote, short: boolean): string {
+function wordsOf({ island: { up, shares, majority }, of }: IslandCount, short: boolean): string {
   const [newShare, oldShare] = shares.map((share) => translate('stage.island.short', share));
   if (newShare && oldShare) {
     const key = short ? 'stage.island.joint' : majority ? 'stage.island.joint-majority' : 'stage.island.joint-none';
@@ -40,19 +62,22 @@ const DOTS_MAX = 15;
 const PITCH = 9.6;
 const BAR = 5;
 
-function drawDots(svg: SVGSVGElement | null, { island: { up, shares }, of, majority }: IslandNote): void {
+/** One row of dots cannot show the two majorities of joint consensus. */
+function widthOfDots({ island, of }: IslandCount): number {
+  return of > DOTS_MAX || island.shares.length > 1 ? 0 : of * PITCH + BAR;
+}
+
+function drawDots(svg: SVGSVGElement | null, count: IslandCount): void {
+  const { of, majority } = count;
+  const { up, shares } = count.island;
   if (!svg) return;
   const key = `${up} ${of} ${shares.length}`;
   if (svg.dataset['dots'] === key) return;
   svg.dataset['dots'] = key;
   const drawing = select(svg);
   drawing.selectChildren().remove();
-  // One row of dots cannot show the two majorities of joint consensus.
-  if (of > DOTS_MAX || shares.length > 1) {
-    drawing.attr('width', 0);
-    return;
-  }
-  drawing.attr('width', of * PITCH + BAR);
+  drawing.attr('width', widthOfDots(count));
+  if (widthOfDots(count) === 0) return;
   for (let at = 0; at < of; at += 1) {
     drawing
       .append('circle')

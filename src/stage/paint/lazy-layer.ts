@@ -1,10 +1,11 @@
 import type { View } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
-import type { Frame } from '../../run/state/types.ts';
+import type { Frame, NodeAt } from '../../run/state/types.ts';
+import type { Submission } from '../labels/placer.ts';
 import type { Scene } from '../scene/scene.ts';
 
-export type DrawnLayer = { draw(scene: Scene, frame: Frame): void };
+export type DrawnLayer = { draw(scene: Scene, frame: Frame): Submission | void };
 
 type Holds = (view: View, node: NodeSpec) => boolean;
 
@@ -25,16 +26,13 @@ export class LazyLayer {
     this.redraw = redraw;
   }
 
-  draw(scene: Scene, frame: Frame): void {
-    this.layer?.draw(scene, frame);
+  draw(scene: Scene, frame: Frame): Submission | void {
     const { nodes: before, holds } = this;
     this.nodes = frame.nodes;
-    if (this.wanted || !holds) return;
-    if (
-      frame.nodes.some((node, at) => node !== before[at] && node.processes.some(({ view }) => holds(view, node.spec)))
-    ) {
-      this.want();
-    }
+    const hasNews = (node: NodeAt, at: number): boolean =>
+      node !== before[at] && node.processes.some(({ view }) => holds?.(view, node.spec));
+    if (!this.wanted && frame.nodes.some(hasNews)) this.want();
+    return this.layer?.draw(scene, frame);
   }
 
   want(): void {

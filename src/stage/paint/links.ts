@@ -12,19 +12,13 @@ import {
   type Point,
 } from '../layout/geometry.ts';
 import { brackets } from './nodes.ts';
+import type { LinkLabel } from '../labels/link-labels.ts';
 import { MarkGroups } from './mark-groups.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
 import type { LinkAppearance } from '../scene/link-appearance.ts';
 
 /** A cost or a loss rate written on a link. */
-export type LinkText = {
-  readonly link: LinkMark;
-  readonly text: string;
-  readonly strong: boolean;
-  /** Font size (px). */
-  readonly size: number;
-  readonly place: Box;
-};
+type LinkText = LinkLabel & { readonly box: Box };
 
 type Written = {
   readonly appearance: LinkAppearance;
@@ -114,15 +108,17 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
       });
     },
     drawTexts(list) {
-      if (list === shown || list.length + shown.length === 0) return;
+      const isSame = ({ box, text, strong }: LinkText, at: number): boolean =>
+        box === shown[at]?.box && text === shown[at].text && strong === shown[at].strong;
+      if (list.length === shown.length && list.every(isSame)) return;
       shown = list;
       texts
         .selectAll<SVGTextElement, LinkText>('text')
         .data(list, (item) => item.link.spec.id)
         .join('text')
         .attr('class', (item) => (item.strong ? 'cost halo on' : 'cost halo'))
-        .attr('x', (item) => item.place.x.toFixed(1))
-        .attr('y', (item) => (item.place.y + item.size * 0.36).toFixed(1))
+        .attr('x', (item) => item.box.x.toFixed(1))
+        .attr('y', (item) => (item.box.y + item.size * 0.36).toFixed(1))
         .style('font-size', (item) => `${item.size}px`)
         // Larger text needs a wider halo to stand out from its line.
         .style('stroke-width', (item) => `${Math.max(4, item.size * 0.6)}px`)

@@ -3,7 +3,9 @@ import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
-import { textWidth, type Box } from '../layout/geometry.ts';
+import { measureWords } from '../labels/node-labels.ts';
+import type { BlockSize } from '../scene/block.ts';
+import { textWidth, type Box, type LabelOffset } from '../layout/geometry.ts';
 import { MarkGroups } from './mark-groups.ts';
 import { moveRing, type Moving } from '../scene/roles.ts';
 import { RIM, type NodeMark, type Scene } from '../scene/scene.ts';
@@ -188,7 +190,7 @@ function drawBody(element: SVGGElement, node: NodeMark, detail: Detail, appearan
   if (node.inside) drawInside(element, node, appearance.badge);
   if (appearance.beside && labelsAll(detail)) {
     drawWords(element, detail === 'full' ? 'city halo' : 'lbl halo', appearance.beside);
-    drawBridge(element, node.box, appearance.beside);
+    drawBridge(element, node.box, appearance.beside.place, measureWords(appearance.beside, detail));
   }
 }
 
@@ -281,13 +283,7 @@ function drawWords(
 }
 
 /** Assistive tools and scripts press the middle of a button. With words beside the node, that lies outside its body. */
-function drawBridge(
-  element: SVGGElement,
-  box: Box,
-  { text, value, block, place }: NonNullable<NodeAppearance['beside']>,
-): void {
-  const line = { width: textWidth(`${text} ${value}`, 12), halfHeight: 7, lower: -4 };
-  const { width, halfHeight, lower } = block?.painter.measure(text, block) ?? line;
+function drawBridge(element: SVGGElement, box: Box, place: LabelOffset, { width, halfHeight, lower }: BlockSize): void {
   const left = place.dx - width * { start: 0, middle: 0.5, end: 1 }[place.anchor];
   const middle = (half: number, from: number, length: number): number =>
     (Math.min(-half, from) + Math.max(half, from + length)) / 2;

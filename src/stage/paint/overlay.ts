@@ -1,21 +1,8 @@
 import { select } from 'd3-selection';
 import type { PacketId } from '../../../workers/core/model/packet.ts';
-import { translate } from '../../base/i18n/text.ts';
-import { pathOf, piece, pointAt, type Box, type Point } from '../layout/geometry.ts';
-import { placeAround, type Obstacles } from './labels.ts';
-import type { CutGroup } from '../scene/cuts.ts';
-import { endsOf } from '../scene/link-appearance.ts';
+import { pathOf, piece, pointAt, type Point } from '../layout/geometry.ts';
 import type { PacketPlace } from './packets.ts';
 import type { LinkMark } from '../scene/scene.ts';
-
-/** A cut's label, and the position of its crack. */
-export type Pill = {
-  readonly group: CutGroup;
-  readonly link: LinkMark;
-  readonly at: Point;
-  /** The label's box, if it has a fixed position on a crack of the sheet. */
-  readonly box: Box | null;
-};
 
 /** The layer above the drawing: labels of cuts, the tooltip, the pen's stroke, and the one real button for a packet. */
 export type Overlay = {
@@ -23,10 +10,8 @@ export type Overlay = {
   readonly packetButton: HTMLButtonElement;
   /** Takes the focus when the user leaves the stage by Esc; Tab goes on from there. */
   readonly exit: HTMLElement;
-  /** @returns the box of each label */
-  drawPills(pills: readonly Pill[], obstacles: Obstacles): readonly Box[];
-  /** The container of the notes on each partition's share of the voters. */
-  readonly islands: HTMLElement;
+  /** The container of the labels of cuts and islands. */
+  readonly cuts: HTMLElement;
   drawPacketButton(place: PacketPlace | null, name: string, focused: boolean): void;
   /** Shows a two-line tooltip beside the pointer; null hides it. */
   tip(at: Point | null, first?: string, second?: string): void;
@@ -39,15 +24,13 @@ export type Overlay = {
 export const SCISSORS =
   'M5.7 5.5 13.5 11M5.7 10.5 13.5 5M6 4.4a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0M6 11.6a1.8 1.8 0 1 1-3.6 0 1.8 1.8 0 0 1 3.6 0';
 
-export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void): Overlay {
+export function mountOverlay(root: HTMLElement): Overlay {
   const layer = select(root).append('div').attr('class', 'over');
   const drawing = layer.append('svg').attr('class', 'scene').attr('aria-hidden', 'true');
   const wire = drawing.append('path').attr('class', 'penstroke');
-  const pointers = drawing.append('path').attr('class', 'cutpointer');
   const parts = drawing.append('g');
   const stroke = drawing.append('path').attr('class', 'penstroke');
-  const pills = layer.append('div');
-  const islands = layer.append('div');
+  const cuts = layer.append('div');
   const packetButton = layer
     .append('button')
     .attr('type', 'button')
@@ -61,24 +44,8 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
 
   return {
     packetButton: packetButton.node() as HTMLButtonElement,
-    islands: islands.node() as HTMLElement,
+    cuts: cuts.node() as HTMLElement,
     exit: exit.node() as HTMLElement,
-    drawPills(list, obstacles) {
-      const boxes = [...obstacles.boxes];
-      const placed = list.map((pill) => {
-        const width = pill.group.time === null ? 72 : 128;
-        const box = inside(
-          pill.box ?? placeAround(pill.at, { width, height: 26 }, 46, { ...obstacles, boxes }),
-          obstacles,
-        );
-        boxes.push(box);
-        return { pill, box };
-      });
-      // Draw a line from each label to its cut, since the label may lie on an intact link.
-      pointers.attr('d', placed.map(pointerOf).join(''));
-      drawPills(pills.node() as HTMLElement, placed, heal);
-      return placed.map(({ box }) => box);
-    },
     drawPacketButton(place, name, focused) {
       const element = packetButton.node();
       if (!element) return;
@@ -116,9 +83,6 @@ export function mountOverlay(root: HTMLElement, heal: (group: CutGroup) => void)
   };
 }
 
-/** The least distance of labels from the edge (px). */
-const EDGE = 4;
-
 /** Half of the gap that opens under the pen (px). */
 const PEN_GAP = 11;
 
@@ -145,52 +109,4 @@ function endsPath(link: LinkMark, fraction: number): string {
       return `M${leg(-5)}L${leg(5)}`;
     })
     .join('');
-}
-
-/** Shifts a label's box to lie fully within the stage. */
-function inside(box: Box, { width, height }: Pick<Obstacles, 'width' | 'height'>): Box {
-  const within = (middle: number, half: number, end: number): number =>
-    Math.max(half + EDGE, Math.min(end - half - EDGE, middle));
-  return { ...box, x: within(box.x, box.halfWidth, width), y: within(box.y, box.halfHeight, height) };
-}
-
-type PlacedPill = { readonly pill: Pill; readonly box: Box };
-
-/** The line from a label to its cut; none for a label on a crack of the sheet. */
-function pointerOf({ pill: { at, box: own }, box }: PlacedPill): string {
-  return own ? '' : `M${box.x.toFixed(1)} ${box.y.toFixed(1)}L${at.x.toFixed(1)} ${at.y.toFixed(1)}`;
-}
-
-function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], heal: (group: CutGroup) => void): void {
-  const joined = select(parent)
-    .selectAll<HTMLDivElement, PlacedPill>('div.cutpill')
-    .data(placed, ({ pill }) => pill.group.key)
-    .join((enter) => {
-      const pill = enter.append('div').attr('class', 'cutpill');
-      const icon = pill
-        .append('svg')
-        .attr('class', 'i')
-        .attr('width', 14)
-        .attr('height', 14)
-        .attr('viewBox', '0 0 16 16')
-        .attr('aria-hidden', 'true');
-      icon.append('path').attr('d', SCISSORS);
-      pill.append('span');
-      pill.append('button').attr('type', 'button');
-      return pill;
-    });
-  joined.style(
-    'transform',
-    ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
-  );
-  joined.select('span').text(({ pill }) => (pill.group.time === null ? '' : translate('stage.cut')));
-  joined
-    .select('button')
-    .text(translate('stage.heal'))
-    .attr('aria-label', ({ pill }) =>
-      pill.group.links.length === 1
-        ? translate('stage.heal.link', { ends: endsOf(pill.link) })
-        : translate('stage.heal.links', { links: pill.group.links.length }),
-    )
-    .on('click', (_, { pill }) => heal(pill.group));
 }

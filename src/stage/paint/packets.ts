@@ -10,7 +10,6 @@ import { drawBar, drawBatch, keyOf, type PacketBatch } from './batches.ts';
 import { burstSpreader, freerSide, type Shift } from './bursts.ts';
 import type { Colours } from './colours.ts';
 import type { Density } from './density.ts';
-import type { Obstacles } from './labels.ts';
 import type { mountPacketLabels } from './packet-labels.ts';
 import { GLYPHS_MAX } from '../layout/detail.ts';
 import {
@@ -53,11 +52,11 @@ export type PacketOptions = {
   /** The packets that match the filter; all others are dimmed. Null without a filter. */
   readonly matching: ReadonlySet<PacketId> | null;
   /** The labels on links, which trails and bars pass behind. */
-  readonly texts: readonly { readonly place: Box }[];
+  readonly texts: readonly { readonly box: Box }[];
   /** With more packets than this, none carries its name. */
   readonly namedMax: number;
-  /** What those names must not cover. */
-  readonly obstacles: Obstacles;
+  /** What those names must not cover, besides the nodes. */
+  readonly taken: readonly Box[];
 };
 
 /** The opacity that packets lose when they do not match the filter. */
@@ -90,7 +89,8 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
     if (places.length === 0 || places.length > options.namedMax) return;
     loadingLabels ??= loadLabels();
     const named = frame.flights.filter(({ packet }) => options.matching?.has(packet) ?? true);
-    drawLabels?.(named, places, scene.glyphRadius, options.obstacles, colours);
+    const taken = [...options.taken, ...(scene.detail === 'dot' ? [] : scene.nodes.map(({ box }) => box))];
+    drawLabels?.(named, places, scene.glyphRadius, { ...size, taken }, colours);
   };
 
   return {
@@ -140,8 +140,8 @@ function uncover(
   places: readonly Point[],
   radius: number,
 ): void {
-  for (const { place } of texts) {
-    const { x, y, halfWidth, halfHeight } = place;
+  for (const { box } of texts) {
+    const { x, y, halfWidth, halfHeight } = box;
     const isOn = (at: Point): boolean =>
       Math.abs(at.x - x) < halfWidth + radius && Math.abs(at.y - y) < halfHeight + radius;
     if (!places.some(isOn)) context.clearRect(x - halfWidth, y - halfHeight, 2 * halfWidth, 2 * halfHeight);

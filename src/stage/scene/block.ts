@@ -1,6 +1,7 @@
 /** The lines beside a disc: its role, its log or its table, and a few words. Sizes only; `paint/block.ts` draws them. */
 import type { Strip, TableColumn } from '../../../workers/core/model/presentation/view.ts';
-import { textWidth, type LabelOffset } from '../layout/geometry.ts';
+import { measureText } from '../labels/forms.ts';
+import type { LabelOffset } from '../layout/geometry.ts';
 import type { blockWords, shortenBlock } from './block-words.ts';
 import { layOutStrip } from './strip.ts';
 
@@ -27,20 +28,20 @@ export type BlockSize = { readonly width: number; readonly halfHeight: number; r
 
 /** Heights of a line of words, of a table's headings and of its cells (px). */
 export const ROW = { words: 18, heading: 15, cell: 24 };
-/** The fixed size of a block without a table (px), so that the block does not move when its text changes. */
+/** The fixed size of a block without a table (px), which has room for a timer's countdown. */
 const USUAL: BlockSize = { width: 138, halfHeight: 25, lower: 3 };
 const TWO_LINES = { halfHeight: 17, lower: -6 };
 
 export function measureColumn({ heading, value }: TableColumn): number {
-  return Math.ceil(Math.max(26, textWidth(heading, 11) + 8, textWidth(value, 14, true) + 10));
+  return Math.ceil(Math.max(26, measureText(heading, 11) + 8, measureText(value, 14, true) + 10));
 }
 
 export function measureBlock(role: string, { strip, table, says, isTight }: Block): BlockSize {
   const last = isTight && strip ? layOutStrip(strip).at(-1) : undefined;
-  const least = Math.max(textWidth(role, 13), last ? last.x + last.width : 0, isTight ? 0 : USUAL.width);
-  if (!table) return { ...USUAL, ...(!strip && TWO_LINES), width: Math.max(least, textWidth(says, 12)) };
+  const least = Math.max(measureText(role, 13), last ? last.x + last.width : 0, isTight ? 0 : USUAL.width);
+  if (!table) return { ...USUAL, ...(!strip && TWO_LINES), width: Math.max(least, measureText(says, 12)) };
   const columns = table.reduce((sum, column) => sum + measureColumn(column), 0);
   const lines = [role, says].filter((line) => line !== '').length;
   const height = lines * ROW.words + (table.some(({ heading }) => heading !== '') ? ROW.heading : 0) + ROW.cell;
-  return { width: Math.max(columns, textWidth(role, 13), textWidth(says, 12)), halfHeight: height / 2, lower: 0 };
+  return { width: Math.max(columns, measureText(role, 13), measureText(says, 12)), halfHeight: height / 2, lower: 0 };
 }

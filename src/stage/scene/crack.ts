@@ -1,4 +1,4 @@
-import { centroid, distance, lengthInside, lengthOfWay, type Box, type Point } from '../layout/geometry.ts';
+import { centroid, between, distance, lengthInside, lengthOfWay, type Box, type Point } from '../layout/geometry.ts';
 
 /** A crack in the sheet: its centre line from end to end, and its paths. */
 export type SheetCrack = {
@@ -168,19 +168,11 @@ function pathThrough(points: readonly Point[]): string {
   return points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
 }
 
-/** Boxes along a crack, for labels to avoid. */
-export function boxesAlong({ line }: SheetCrack): readonly Box[] {
+/** Points on a crack, about a label's height apart. */
+export function pointsAlong({ line }: SheetCrack): readonly Point[] {
   return line.slice(1).flatMap((point, at) => {
     const before = line[at] ?? point;
     const steps = Math.max(1, Math.round(distance(before, point) / 24));
-    return Array.from({ length: steps }, (_, step): Box => {
-      const share = (step + 0.5) / steps;
-      return {
-        x: before.x + (point.x - before.x) * share,
-        y: before.y + (point.y - before.y) * share,
-        halfWidth: HALF_WIDTH + 8,
-        halfHeight: 14,
-      };
-    });
+    return Array.from({ length: steps }, (_, step) => between(before, point, (step + 0.5) / steps));
   });
 }

@@ -19,10 +19,8 @@ export type LaneLayout = {
 export type LaneView = {
   /** Updates the queues' ends and the balancers' choices from a frame. */
   update(frame: Frame, scene: Scene): void;
-  /** Draws the queues and the servers' work of the last `update`, on a stage of this width (px). */
-  draw(width: number): void;
-  /** The areas that labels have to avoid, besides nodes and links. */
-  covered(scene: Scene): readonly Box[];
+  /** Draws the queues and the work of the last `update`, and returns what they cover outside their nodes. */
+  draw(stageWidth: number): readonly Box[];
   roleOf(link: LinkMark): LaneRole | null;
   /** Whether the nodes are in rows below a queue of tickets. */
   readonly hasBand: boolean;

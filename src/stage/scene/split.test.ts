@@ -2,17 +2,20 @@ import { describe, expect, test } from 'vitest';
 import type { BranchInfo } from '../../../workers/service/contract.ts';
 import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
 import { meshLayout } from '../layout/mesh.ts';
-import { cornerOf, overlap, type Box } from '../layout/geometry.ts';
+import { placeLabels, withPlaces } from '../labels/place.ts';
+import { roomOf } from '../labels/placer.ts';
+import { pillLabels } from '../paint/cut-pills.ts';
+import { islandLabels } from '../paint/island-notes.ts';
+import { boxBetween, overlap, type Box } from '../layout/geometry.ts';
 import { Appearance } from './appearance.ts';
 import { islandsOf } from './islands.ts';
 import { Scene } from './scene.ts';
-import { countIslands, islandNotes, pillOn, splitter } from './split.ts';
+import { countIslands, splitter } from './split.ts';
 import { frameOf, linkAt, mesh, node, server } from '../testing/network.ts';
 
 const five = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const links = mesh(five);
 const size = { width: 1076, height: 456 };
-const noKey = { width: 0, height: 0 };
 const cut = links
   .filter(({ ends: [a, b] }) => ['S1', 'S2'].includes(a) !== ['S1', 'S2'].includes(b))
   .map(({ id }) => id);
@@ -62,22 +65,10 @@ function drawn(ids: readonly string[], labels: readonly Box[] = [], place?: numb
     ],
   };
   const splits = splitter()(frame, { branches: [branch], branch: 0 }, scene, 0, appearance, size);
-  const crack = splits.list[0]?.crack;
-  return {
-    frame,
-    scene,
-    splits,
-    notes: islandNotes(
-      appearance.islands,
-      frame,
-      splits,
-      scene,
-      size,
-      crack ? pillOn(crack, size) : null,
-      noKey,
-      labels,
-    ),
-  };
+  const pills = pillLabels(splits, new Map(scene.links.map((link) => [link, link.curve.from])), null, false);
+  const notes = islandLabels(appearance.islands, frame, scene);
+  const placement = placeLabels([...pills, ...notes], roomOf(scene, size, labels));
+  return { splits, pill: withPlaces(pills, placement)[0], notes: withPlaces(notes, placement) };
 }
 
 describe('a partition of five servers', () => {
@@ -88,30 +79,20 @@ describe('a partition of five servers', () => {
   });
 
   test('is told of on both sides of the crack', () => {
-    const { notes, splits } = drawn(cut);
-    const crack = splits.list[0]?.crack;
-    const label = crack && pillOn(crack, size);
-    expect(notes.map(({ island, anchor }) => [island.up, island.majority, anchor])).toEqual([
-      [2, false, 'end'],
-      [3, true, 'start'],
+    const sides = drawn(cut).notes.map(({ island, box }) => [
+      island.up,
+      island.majority,
+      box.x < 430 ? 'left' : 'right',
     ]);
-    expect(notes[0]?.x).toBeLessThan((label?.x ?? NaN) - 75);
-    expect(notes[1]?.x).toBeGreaterThan((label?.x ?? NaN) + 75);
+    expect(sides).toEqual([
+      [2, false, 'left'],
+      [3, true, 'right'],
+    ]);
   });
 
   test('is told of beside the words of nodes, not on them', () => {
-    const { x, y } = drawn(cut).notes[0]!;
-    const words = { x: x - 40, y, halfWidth: 30, halfHeight: 20 };
-    expect(Math.abs(drawn(cut, [words]).notes[0]!.y - y)).toBeGreaterThan(words.halfHeight);
-  });
-
-  test('keeps its notes off its own label, wherever words push them', () => {
-    const { splits, frame, scene } = drawn(cut);
-    const label = pillOn(splits.list[0]!.crack!, size);
-    const words = { ...label, y: label.y - 80, halfWidth: 300, halfHeight: 55 };
-    const narrow = { ...size, width: label.x + 300 };
-    const notes = islandNotes(islandsOf(frame.nodes, frame.links), frame, splits, scene, narrow, label, noKey, [words]);
-    expect(notes.map(({ x, y }) => overlap({ x, y, halfWidth: 9, halfHeight: 9 }, label))).toEqual([0, 0]);
+    const words = drawn(cut).notes[0]!.box;
+    expect(drawn(cut, [words]).notes.map(({ box }) => overlap(box, words))).toEqual([0, 0]);
   });
 
   test('has two majorities where the leaders of its sides know different voters', () => {
@@ -131,16 +112,9 @@ describe('a partition of five servers', () => {
   });
 
   test('has its label farther up the crack where the key is in the way', () => {
-    const crack = drawn(cut).splits.list[0]!.crack!;
-    const key = cornerOf({ width: 480, height: 90 }, size);
-    expect(overlap(pillOn(crack, size), key)).toBeGreaterThan(0);
-    expect(overlap(pillOn(crack, size, false, [key]), key)).toBe(0);
-  });
-
-  test('that shares its crack has its label at its own part of it', () => {
-    const crack = drawn(cut).splits.list[0]!.crack!;
-    const own = { x: pillOn(crack, size).x, y: size.height / 4 };
-    expect(Math.abs(pillOn(crack, size, false, [], own).y - own.y)).toBeLessThan(30);
+    const key = boxBetween(0, size.height - 90, 480, size.height);
+    expect(overlap(drawn(cut).pill!.box, key)).toBeGreaterThan(0);
+    expect(overlap(drawn(cut, [key]).pill!.box, key)).toBe(0);
   });
 
   test('that leaves a way round divides nothing: its crack ends on the sheet, and no majorities are told', () => {

@@ -10,21 +10,14 @@ import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { appearanceOf } from '../../../base/protocols/appearance.ts';
 import { weakCache } from '../../../base/util/weak-cache.ts';
-import type { MarkedEntry } from '../../../run/state/types.ts';
-import { totalOverlap, textWidth, type Box } from '../../layout/geometry.ts';
+import type { Frame, MarkedEntry, Session } from '../../../run/state/types.ts';
+import { measureText } from '../../labels/forms.ts';
+import { withPlaces, type Label } from '../../labels/place.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
-import type { NodeMark } from '../../scene/scene.ts';
+import type { NodeMark, Scene } from '../../scene/scene.ts';
 import './clients.css';
 
 type Workload = Scenario['workload'];
-
-/** The stage sets all else before it draws, and then keeps labels clear of the `covered` areas. */
-export type ClientTags = {
-  workload: Workload;
-  entries: readonly MarkedEntry[];
-  controls: readonly Box[];
-  covered: readonly Box[];
-};
 
 type Write = { readonly time: Nanoseconds; readonly data: string };
 
@@ -50,62 +43,59 @@ function writesOf(workload: Workload): ReadonlyMap<NodeId, readonly Write[]> {
   return writes;
 }
 
-/** Stacks a node's own tags above it, or below it if they cover less there. */
-function stackTags(tags: readonly MarkedEntry[], { spec, box, disc }: NodeMark, taken: readonly Box[]) {
-  const own = tags.filter(({ node }) => node === spec.id);
-  const stack = (side: -1 | 1) =>
-    own.map((tag, at) => ({
-      ...tag,
-      side,
-      x: box.x,
-      y: box.y + side * (disc + TIP + HALF_HEIGHT + at * (TIP + 2 * HALF_HEIGHT)),
-      halfWidth: textWidth(tag.text, 11) / 2 + HALF_HEIGHT,
-      halfHeight: HALF_HEIGHT,
-    }));
-  const covered = (side: -1 | 1): number => stack(side).reduce((sum, tag) => sum + totalOverlap(tag, taken), 0);
-  return stack(covered(1) < covered(-1) ? 1 : -1);
+function listClients(workload: Workload, { playhead, nodes }: Frame, { detail }: Scene): MarkedEntry[] {
+  return [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
+    const latest = writes.findLast(({ time }) => time <= playhead.time);
+    const server = nodes.find(({ spec }) => spec.id === id);
+    // The kernel makes no request of a server that is down.
+    if (!latest || !server?.up) return [];
+    const { time, data } = latest;
+    const isTaken = playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
+    if (!isTaken && latest === writes.at(-1)) return [];
+    const isQuoted = isTaken && detail === 'full' && data.length <= DATA_MAX;
+    const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
+    return [{ node: id, text, className: '' }];
+  });
 }
 
-export function mountClients(svg: SVGSVGElement, shared: ClientTags): DrawnLayer {
+/** Even places are above the node, and odd ones below. */
+function labelTag(tag: MarkedEntry, node: NodeMark, at: number): Label & MarkedEntry {
+  const { x, y, halfHeight } = node.box;
+  const near = halfHeight + HALF_HEIGHT + 1;
+  const far = near + at * (TIP + 2 * HALF_HEIGHT);
+  const places = () => [-near, near, -far, far].map((dy) => ({ x, y: y + dy }));
+  const forms = [{ halfWidth: measureText(tag.text, 12) / 2 + HALF_HEIGHT, halfHeight: HALF_HEIGHT, places }];
+  return { ...tag, id: `tag ${at} ${tag.node}`, priority: 'tag', forms, owners: [node] };
+}
+
+export function mountClients(svg: SVGSVGElement, { store }: Session): DrawnLayer {
   const layer = select(svg).append('g').attr('class', 'clients').attr('aria-hidden', 'true');
   let written = '[]';
   return {
-    draw(scene, { playhead, nodes }) {
-      const { workload, controls } = shared;
+    draw(scene, frame) {
+      const { info, markedEntries } = store.getState();
       // Among small nodes a tag on each would hide the others, and the view of the logs has the same.
-      const entries = scene.detail === 'full' ? shared.entries : [];
-      const clients = [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
-        const latest = writes.findLast(({ time }) => time <= playhead.time);
-        const server = nodes.find(({ spec }) => spec.id === id);
-        // The kernel makes no request of a server that is down.
-        if (!latest || !server?.up) return [];
-        const { time, data } = latest;
-        const isTaken =
-          playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
-        if (!isTaken && latest === writes.at(-1)) return [];
-        const isQuoted = isTaken && scene.detail === 'full' && data.length <= DATA_MAX;
-        const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
-        return [{ node: id, text, className: '' }];
-      });
-      const all = [...entries, ...clients];
-      const tags = scene.nodes
-        .filter(({ inside, spec }) => inside && all.some(({ node }) => node === spec.id))
-        .flatMap((node) =>
-          stackTags(all, node, [...controls, ...scene.nodes.flatMap((other) => (other === node ? [] : other.box))]),
-        );
-      const next = JSON.stringify(tags);
-      if (next === written) return;
-      written = next;
-      shared.covered = tags;
-      layer.selectChildren().remove();
-      for (const { text, className, x, y, halfWidth, side } of tags) {
-        const tag = layer.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
-        tag
-          .append('path')
-          .attr('d', outlineOf(halfWidth - HALF_HEIGHT))
-          .attr('transform', `scale(1 ${-side})`);
-        tag.append('text').attr('y', 4).text(text);
-      }
+      const entries = scene.detail === 'full' ? (markedEntries ?? []) : [];
+      const tags = [...entries, ...listClients(info.scenario.workload, frame, scene)];
+      const labels = scene.nodes.flatMap((node) =>
+        tags.filter((tag) => node.inside && tag.node === node.spec.id).map((tag, at) => labelTag(tag, node, at)),
+      );
+      return {
+        labels,
+        draw(placement) {
+          const placed = withPlaces(labels, placement);
+          const next = JSON.stringify(placed.map(({ text, className, box }) => [text, className, box]));
+          if (next === written) return;
+          written = next;
+          layer.selectChildren().remove();
+          for (const { text, className, box, place } of placed) {
+            const tag = layer.append('g').attr('class', className).attr('transform', `translate(${box.x} ${box.y})`);
+            const outline = tag.append('path').attr('d', outlineOf(box.halfWidth - HALF_HEIGHT));
+            if (place % 2 === 1) outline.attr('transform', 'scale(1 -1)');
+            tag.append('text').attr('y', 4).text(text);
+          }
+        },
+      };
     },
   };
 }

@@ -5,13 +5,14 @@
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { GossipState } from '../../../../workers/core/model/presentation/view.ts';
-import { currentLanguage, translate } from '../../../base/i18n/text.ts';
+import { translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
-import { rimPoint, textWidth, type Box } from '../../layout/geometry.ts';
-import type { Labels } from '../../paint/label-placer.ts';
-import { placeBeside } from '../../paint/labels.ts';
+import { around, measureLine } from '../../labels/forms.ts';
+import type { Placement } from '../../labels/place.ts';
+import { drawTexts, type TextLabel } from '../../labels/placer.ts';
+import { rimPoint } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
-import { isLegible } from '../../paint/shortening.ts';
+import type { Group } from '../../svg.ts';
 import type { Scene } from '../../scene/scene.ts';
 import './gossip.css';
 
@@ -24,9 +25,6 @@ const CORNER = 7;
 type Told = { readonly node: NodeId; readonly path: string };
 type Arc = { readonly node: NodeId; readonly status: 'doubted' | 'gone'; readonly from: number; readonly part: number };
 type Ring = Arc & { readonly x: number; readonly y: number; readonly radius: number };
-
-/** What the stage has written before this overlay. */
-type Picture = { readonly labels: Labels | null; readonly cutLabels: readonly Box[] };
 
 type Holder = { readonly node: NodeId; readonly gossip: GossipState };
 
@@ -82,31 +80,37 @@ function ringsOf(scene: Scene, holders: readonly Holder[]): readonly Ring[] {
 }
 
 /** The rings' counts in words, the largest first, as far as there is room. */
-function countsBeside(rings: readonly Ring[], holders: readonly Holder[], scene: Scene, picture: Picture) {
-  const { places, obstacles } = picture.labels!;
-  const others = scene.nodes.map(({ box }) => box);
-  const counts = rings
+function labelCounts(rings: readonly Ring[], holders: readonly Holder[], scene: Scene): TextLabel[] {
+  return rings
     .filter(({ node, from }) => from === 0 && scene.node(node)!.outline !== 'frame')
     .toSorted((a, b) => b.part - a.part)
     .map(({ node, status }) => {
       const count = holders.filter(({ gossip }) => gossip[status]?.includes(node)).length;
       const text = translate(`gossip.by.${status}`, { count });
-      return { text, node: scene.node(node)!.box, width: textWidth(text, 12), others };
+      const owner = scene.node(node)!;
+      const forms = [around(owner.box, measureLine(text, 12), [2 * GAP])];
+      return { id: `gossip ${node}`, priority: 'area', forms, owners: [owner], text };
     });
-  const taken = [...obstacles.taken, ...picture.cutLabels, ...[...places.values()].flatMap(({ box }) => box ?? [])];
-  const boxes = placeBeside(counts, { ...obstacles, boxes: [...others, ...taken] }).map(({ box }) => box);
-  return boxes
-    .map((box, at) => ({ ...box, text: counts[at]!.text }))
-    .filter((box, at) => isLegible(box, scene, [...taken, ...boxes.slice(0, at)], obstacles));
+}
+
+function drawRings(group: Group, rings: readonly Ring[]): void {
+  group
+    .selectAll<SVGCircleElement, Ring>('circle')
+    .data(rings, ({ status, node }) => `${status} ${node}`)
+    .join('circle')
+    .attr('class', ({ status }) => status)
+    .attr('pathLength', 100)
+    .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
+    .attr('transform', ({ x, y, from }) => `translate(${x} ${y}) rotate(${3.6 * from - 90})`)
+    .attr('r', ({ radius }) => radius);
 }
 
 /** Mounts the gossip overlay above the links. */
-export function mountGossip(svg: SVGSVGElement, picture: Picture): DrawnLayer {
+export function mountGossip(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
-  const rings = group.append('g');
   let written = '';
-  let avoided: Labels['places'] | undefined;
+  let drawn: Placement | undefined;
   return {
     draw(scene, frame) {
       const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
@@ -118,33 +122,22 @@ export function mountGossip(svg: SVGSVGElement, picture: Picture): DrawnLayer {
         const path = from === null ? null : arrowOf(scene, from, node);
         return path === null ? [] : [{ node, path }];
       });
-      const around = ringsOf(scene, holders);
-      const next = JSON.stringify([told, around, picture.cutLabels, currentLanguage()]);
-      if (next === written && picture.labels?.places === avoided) return;
-      written = next;
-      avoided = picture.labels?.places;
-      arrows
-        .selectAll<SVGPathElement, Told>('path')
-        .data(told, ({ node }) => node)
-        .join('path')
-        .attr('d', ({ path }) => path);
-      rings
-        .selectAll<SVGCircleElement, Ring>('circle')
-        .data(around, ({ status, node }) => `${status} ${node}`)
-        .join('circle')
-        .attr('class', ({ status }) => status)
-        .attr('pathLength', 100)
-        .attr('stroke-dasharray', ({ part }) => `${part} ${100 - part}`)
-        .attr('transform', ({ x, y, from }) => `translate(${x} ${y}) rotate(${3.6 * from - 90})`)
-        .attr('r', ({ radius }) => radius);
-      rings
-        .selectAll('text')
-        .data(labelsAll(scene.detail) ? countsBeside(around, holders, scene, picture) : [])
-        .join('text')
-        .attr('class', 'halo')
-        .attr('x', ({ x }) => x)
-        .attr('y', ({ y }) => y)
-        .text(({ text }) => text);
+      const rings = ringsOf(scene, holders);
+      const labels = labelsAll(scene.detail) ? labelCounts(rings, holders, scene) : [];
+      const draw = (placement: Placement): void => {
+        const next = JSON.stringify([told, rings, holders.length]);
+        if (next === written && placement === drawn) return;
+        written = next;
+        drawn = placement;
+        arrows
+          .selectAll<SVGPathElement, Told>('path')
+          .data(told, ({ node }) => node)
+          .join('path')
+          .attr('d', ({ path }) => path);
+        drawRings(group, rings);
+        drawTexts(group, 'halo', labels, placement);
+      };
+      return { labels, draw };
     },
   };
 }

@@ -6,23 +6,14 @@ import { messageLabel } from '../../../base/i18n/message-names.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Session } from '../../../run/state/types.ts';
-import {
-  angleAt,
-  cornerOf,
-  overlap,
-  pathOf,
-  piece,
-  pointAt,
-  textWidth,
-  totalOverlap,
-  type Box,
-} from '../../layout/geometry.ts';
-import { isAstray, type Obstacles } from '../../paint/labels.ts';
+import { along, alongside, around, measureText } from '../../labels/forms.ts';
+import { withPlaces, type Label, type Placed } from '../../labels/place.ts';
+import { angleAt, pathOf, piece, pointAt } from '../../layout/geometry.ts';
 import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
-import type { StagePicture } from '../../picture.ts';
 import { classes } from '../../scene/classes.ts';
-import type { NodeMark, Scene } from '../../scene/scene.ts';
+import type { Scene } from '../../scene/scene.ts';
+import { addRect, type Group } from '../../svg.ts';
 import { listHops, type Hop } from './hops.ts';
 import './key-step.css';
 
@@ -30,141 +21,106 @@ import './key-step.css';
 const NAMED_MAX = 24;
 /** A flood repeats its name only so often. */
 const REPEATS_MAX = 4;
-/** The places that a name tries, as fractions of its message's way. */
-const FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8];
-/** On a short link, a name moves up or down by this much (px). */
-const SHIFTS = [0, -22, 22, -40, 40];
 /** The distances that a node's label tries from its outline (px). */
-const GAPS = [8, 26, 44];
-/** Between the frames on a phone there may be no room at all. */
-const FAR_GAPS = [...GAPS, 60, 75, 90, 105, 120];
+const GAPS = [12, 2, 44];
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
-/** The boxes that a text must avoid. Those of texts have their `name`. */
-type Taken = (Box & { name?: string })[];
+type StepLabel = Label & { readonly name: string; readonly className: string };
 
 function sizeOf(text: string, scene: Scene) {
-  return { halfWidth: textWidth(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
+  return { halfWidth: measureText(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
 }
 
-/** Takes the first of the boxes that covers least. Only the first of equal names may cover another label. */
-function takeBox(name: string, boxes: readonly Box[], taken: Taken, room: Obstacles): Box | undefined {
-  const repeats = taken.filter((other) => other.name === name).length;
-  const covered = (box: Box): number => totalOverlap(box, room.boxes);
-  const free = boxes
-    .map((box) => ({ ...box, x: Math.max(box.halfWidth, Math.min(room.width - box.halfWidth, box.x)) }))
-    .filter(({ y, halfHeight }) => y >= halfHeight && y + halfHeight <= room.height)
-    .filter((each) => taken.every((other) => overlap(each, other) === 0));
-  const [box] =
-    repeats === 0
-      ? free.toSorted((a, b) => covered(a) - covered(b))
-      : free.filter((each) => repeats < REPEATS_MAX && covered(each) === 0);
-  if (box) taken.push({ ...box, name });
-  return box;
-}
-
-/** A label around its node, with a line to it. */
-function shapeLabel(name: string, { spec, box: node }: NodeMark, scene: Scene, taken: Taken, room: Obstacles): Shape[] {
-  const size = sizeOf(name, scene);
-  const around = (gap: number): Box[] => {
-    const [dx, dy] = [node.halfWidth + size.halfWidth + gap, node.halfHeight + size.halfHeight + gap];
-    const across = [0, size.halfWidth, -size.halfWidth, dx, -dx];
-    return across.flatMap((x) => [-dy, dy, 0].map((y) => ({ x: node.x + x, y: node.y + y, ...size })));
-  };
-  const nodes = scene.nodes.map(({ box }) => box);
-  const near = GAPS.flatMap(around).filter((box) => !isAstray(box, node, nodes));
-  let box = takeBox(spec.id, near, taken, room);
-  // The nearest place comes before the emptiest: far away, a label seems to be about another node.
-  for (const gap of FAR_GAPS) box ??= takeBox(spec.id, around(gap), taken, room);
-  return box
-    ? [{ name, box, className: 'cause', way: `M${box.x} ${box.y}L${node.x} ${node.y}`, tip: '', tipAt: '' }]
-    : [];
+/** What has happened in the step's nodes up to an event. */
+function labelCauses(step: KeyStep | null, event: number, scene: Scene): StepLabel[] {
+  const past = step?.labels.filter((label) => label.event <= event);
+  const texts = new Map(past?.map(({ node, text }) => [node, text[currentLanguage()]]));
+  return [...texts].slice(0, REPEATS_MAX).flatMap(([id, name]): StepLabel[] => {
+    const node = scene.node(id);
+    if (!node) return [];
+    const forms = [around(node.box, sizeOf(name, scene), GAPS)];
+    return [{ id: `cause ${id}`, priority: 'step', forms, owners: [node], name, className: 'cause' }];
+  });
 }
 
 type Passage = NonNullable<KeyStep['way']>[number];
 
-/** An arrow along a link, or up to a cross. `points` are the places for its name. */
-function shapeArrow({ link, from, lostAt }: Passage, scene: Scene) {
+/** An arrow along a link, or up to a cross. */
+function shapeArrow({ link, from, lostAt }: Passage, scene: Scene, className: string, name = '') {
   const { curve, spec } = scene.link(link)!;
   const isForward = spec.ends[0] === from;
-  const along = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
-  const { x, y } = pointAt(curve, along(1));
-  const degrees = (angleAt(curve, along(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
+  const onLink = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
+  const { x, y } = pointAt(curve, onLink(1));
+  const degrees = (angleAt(curve, onLink(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
   return {
-    points: FRACTIONS.map((part) => pointAt(curve, along(part))),
-    way: pathOf(isForward ? piece(curve, 0, along(1)) : piece(curve, along(1), 1)),
+    link,
+    className,
+    name,
+    way: (part: number) => pointAt(curve, onLink(part)),
+    path: pathOf(isForward ? piece(curve, 0, onLink(1)) : piece(curve, onLink(1), 1)),
     tip: lostAt === undefined ? 'M-2 0l-9 -4.5v9z' : 'M-5 -5l10 10m0 -10l-10 10',
     tipAt: `translate(${x} ${y}) rotate(${degrees})`,
   };
 }
 
-function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene, taken: Taken, room: Obstacles) {
-  const { points, ...arrow } = shapeArrow({ ...flight, lostAt }, scene);
-  const name = messageLabel(message, process);
-  const size = sizeOf(name, scene);
-  const boxes = SHIFTS.flatMap((shift) => points.map(({ x, y }) => ({ x, y: y + shift, ...size })));
+type Arrow = ReturnType<typeof shapeArrow>;
+
+function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene): Arrow {
   const { hue, hollow } = glyphOf(message, process);
-  return {
-    ...arrow,
-    name,
-    box: takeBox(name, boxes, taken, room),
-    className: classes(`k-${hue}`, { reply: hollow === true, refusal: marksOf(message, process).refused === true }),
-  };
+  const className = classes(`k-${hue}`, {
+    reply: hollow === true,
+    refusal: marksOf(message, process).refused === true,
+  });
+  return shapeArrow({ ...flight, lostAt }, scene, className, messageLabel(message, process));
 }
 
-type Shape = ReturnType<typeof shapeHop>;
+/** Only the first of equal names takes another label's place. */
+function labelArrows(arrows: readonly Arrow[], scene: Scene): StepLabel[] {
+  return arrows.flatMap(({ link, name, className, way, tipAt }, at): StepLabel[] => {
+    const repeats = arrows.slice(0, at).filter((other) => other.name === name).length;
+    if (name === '' || repeats >= REPEATS_MAX) return [];
+    const size = sizeOf(name, scene);
+    const near = [along(way, size), alongside(way, size, 4)];
+    const label = { id: `arrow ${link} ${tipAt}`, on: link, name, className };
+    if (repeats > 0) return [{ ...label, priority: 'extra', forms: near }];
+    return [{ ...label, priority: 'step', forms: [...near, alongside(way, size, 16), alongside(way, size, 30)] }];
+  });
+}
 
 /** The way of a followed unit, in one colour. `hops` add the messages that a connection has carried. */
-function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): Shape[] {
+function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): Arrow[] {
   const carried = hops
     .map(({ flight }): Passage => flight)
     .filter(({ link }) => way.every((each) => each.link !== link));
-  return [...way.filter(({ link }) => scene.link(link)), ...carried].map((passage) => ({
-    ...shapeArrow(passage, scene),
-    name: '',
-    box: undefined,
-    className: classes('k-teal followed', { lost: passage.lostAt !== undefined }),
-  }));
+  return [...way.filter(({ link }) => scene.link(link)), ...carried].map((passage) =>
+    shapeArrow(passage, scene, classes('k-teal followed', { lost: passage.lostAt !== undefined })),
+  );
 }
 
 const standsAtUnit = (step: KeyStep | null, event: number): boolean =>
   step?.way !== undefined && step.last.event === event;
 
-function drawShapes(ways: SVGGElement, group: SVGGElement, shapes: readonly Shape[], fontSize: number): void {
-  ways.replaceChildren();
-  group.replaceChildren();
-  for (const { name, box, className, way, tip, tipAt } of shapes) {
-    const arrow = select(ways).append('g').attr('class', className);
-    arrow.append('path').attr('d', way).attr('fill', 'none');
-    // A lost packet lies where its cross is.
-    const tipped = arrow.classed('lost') ? select(group).append('g').attr('class', 'refusal cross') : arrow;
-    tipped.append('path').attr('d', tip).attr('transform', tipAt);
-    if (!box) continue;
-    const { x, y, halfWidth, halfHeight } = box;
-    const label = select(group).append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
-    const pill = label.append('rect').attr('x', -halfWidth).attr('y', -halfHeight).attr('rx', halfHeight);
-    pill.attr('width', 2 * halfWidth).attr('height', 2 * halfHeight);
-    label.append('text').attr('font-size', fontSize).text(name);
-  }
+function drawArrow(below: Group, above: Group, { className, path, tip, tipAt }: Arrow): void {
+  const arrow = below.append('g').attr('class', className);
+  arrow.append('path').attr('d', path).attr('fill', 'none');
+  // A lost packet lies where its cross is.
+  const tipped = arrow.classed('lost') ? above.append('g').attr('class', 'refusal cross') : arrow;
+  tipped.append('path').attr('d', tip).attr('transform', tipAt);
 }
 
-function letterBox(element: Element): Box {
-  const { x, y, width, height } = element.getBoundingClientRect();
-  return { x: x + width / 2, y: y + height / 2, halfWidth: width / 2 - 1, halfHeight: height / 2 - 2 };
-}
-
-function covers(label: Element, text: Element): boolean {
-  const isAbove = label.compareDocumentPosition(text) === Node.DOCUMENT_POSITION_PRECEDING;
-  return isAbove && overlap(letterBox(label), letterBox(text)) > 0;
-}
-
-/** Where a stage has no room for both, a text gives way to the step's: half of it could be misread. */
-function hideCovered({ all }: Layers, group: SVGGElement): void {
-  const labels = [...group.children, ...all.querySelectorAll('.sum')];
-  const texts = [...all.querySelectorAll(':is(.links, .nodes) text, .islandnote > *')];
-  const covered = new Set(texts.filter((text) => labels.some((label) => covers(label, text))));
-  for (const text of texts) text.toggleAttribute('data-covered', covered.has(text));
+function drawLabel(
+  below: Group,
+  above: Group,
+  { name, className, box, owners }: StepLabel & Placed,
+  size: number,
+): void {
+  const { x, y, halfWidth, halfHeight } = box;
+  const node = owners?.[0]?.box;
+  if (node) below.append('g').attr('class', className).append('path').attr('d', `M${x} ${y}L${node.x} ${node.y}`);
+  const label = above.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
+  addRect(label, null, -halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight).attr('rx', halfHeight);
+  label.append('text').attr('font-size', size).text(name);
 }
 
 /** Dims the nodes, links and parts of a system that have no share in the step. Without a step, none. */
@@ -180,54 +136,44 @@ function dimOthers(root: HTMLElement, step: KeyStep | null, scene: Scene): void 
   }
 }
 
-export function mountKeyStep(
-  root: HTMLElement,
-  layers: Layers,
-  { store, player }: Session,
-  picture: Pick<StagePicture, 'labels' | 'cutLabels' | 'controls' | 'key'>,
-): DrawnLayer {
+export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player }: Session): DrawnLayer {
   // The arrows pass below all labels, and the names lie above the packets.
-  const ways = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages').node()!;
+  const below = select(layers.links).insert('g', '.linktexts').attr('class', 'stepmessages');
   const svg = select(layers.all)
     .append('svg')
     .attr('class', 'scene')
     .attr('aria-hidden', 'true')
     .style('pointer-events', 'none');
-  const group = svg.append('g').attr('class', 'stepmessages').node()!;
-  let drawn = {
-    step: null as KeyStep | null,
-    scene: null as Scene | null,
-    shapes: '',
-    event: -1,
-    obstacles: picture.labels?.obstacles,
-  };
+  const above = svg.append('g').attr('class', 'stepmessages');
+  let lit: { readonly step?: KeyStep | null; readonly scene?: Scene } = {};
+  let written = '';
   return {
     draw(scene, { playhead }) {
       const { litStep: step = null, hidden, followedUnit } = store.getState();
       markCells(root, followedUnit?.view);
-      const obstacles = picture.labels?.obstacles;
-      if (!obstacles || (!step && !drawn.step)) return;
-      if (step !== drawn.step || scene !== drawn.scene) dimOthers(root, step, scene);
+      if (!step && !lit.step) return undefined;
+      if (step !== lit.step || scene !== lit.scene) dimOthers(root, step, scene);
+      lit = { step, scene };
       root.classList.toggle('atstep', step !== null);
-      const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
-      const taken = [...scene.nodes.map(({ box }) => box), ...picture.controls, cornerOf(picture.key, obstacles)];
-      const room = { ...obstacles, boxes: [...obstacles.boxes, ...picture.cutLabels] };
-      const labels = step?.labels.filter(({ node, event }) => event <= playhead.event && scene.node(node));
-      const texts = new Map(labels?.map(({ node, text }) => [node, text[currentLanguage()]]));
-      const way = step?.way;
-      const named = hops.length > NAMED_MAX ? [] : hops;
-      const shapes = [
-        ...[...texts]
-          .slice(0, REPEATS_MAX)
-          .flatMap(([node, text]) => shapeLabel(text, scene.node(node)!, scene, taken, room)),
-        ...(way ? shapeWay(way, hops, scene) : named.map((hop) => shapeHop(hop, scene, taken, room))),
-      ];
       root.classList.toggle('atunit', standsAtUnit(step, playhead.event));
-      const described = JSON.stringify(shapes);
-      if (described !== drawn.shapes) drawShapes(ways, group, shapes, fontSizeIn(scene));
-      const hasOtherTexts = obstacles !== drawn.obstacles || playhead.event !== drawn.event;
-      if (described !== drawn.shapes || hasOtherTexts) hideCovered(layers, group);
-      drawn = { step, scene, shapes: described, event: playhead.event, obstacles };
+      const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
+      const named = hops.length > NAMED_MAX ? [] : hops;
+      const arrows = step?.way ? shapeWay(step.way, hops, scene) : named.map((hop) => shapeHop(hop, scene));
+      const labels = [...labelCauses(step, playhead.event, scene), ...labelArrows(arrows, scene)];
+      return {
+        labels,
+        // A label would hide where an arrow leads.
+        lines: arrows.map(({ link, way }) => ({ id: link, from: way(0.5), to: way(1), halfWidth: 4 })),
+        draw(placement) {
+          const placed = withPlaces(labels, placement);
+          const next = JSON.stringify([arrows, placed.map(({ name, box }) => [name, box])]);
+          if (next === written) return;
+          written = next;
+          for (const group of [below, above]) group.selectChildren().remove();
+          for (const arrow of arrows) drawArrow(below, above, arrow);
+          for (const label of placed) drawLabel(below, above, label, fontSizeIn(scene));
+        },
+      };
     },
   };
 }

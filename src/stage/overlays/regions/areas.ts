@@ -1,12 +1,12 @@
 /** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import { anyOverlap, textWidth, totalOverlap, type Box, type Point } from '../../layout/geometry.ts';
+import { anyOverlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
 import { outlineAround } from '../../paint/groups.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
 
-/** `box`: null if the area is not a rectangle. `name`: the start of the baseline of the region's name. */
-export type Area = { readonly region: string; readonly path: string; readonly box: Box | null; readonly name: Point };
+/** `box`: null if the area is not a rectangle. `around`: the rectangle in whose corners its name may stand. */
+export type Area = { readonly region: string; readonly path: string; readonly box: Box | null; readonly around: Box };
 
 /** The height of the line with a region's name, and the radius of the corners (px). */
 const REGION_HEAD = 18;
@@ -28,27 +28,18 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
   return { x: (left + right) / 2, y: (top + bottom) / 2, halfWidth, halfHeight: (bottom - top) / 2 };
 }
 
-/** In the first corner where no text is in the way, from the upper left one. */
-function placeName(region: string, area: Box, texts: readonly Box[]): Point {
-  const size = { halfWidth: textWidth(region, 12, true) / 2, halfHeight: REGION_HEAD / 2 };
-  const aside = area.halfWidth - CORNER - size.halfWidth;
-  // Only the top has room for a name; below, the name lies on the outline.
-  const rows = [size.halfHeight - area.halfHeight, area.halfHeight];
-  const corners = rows.flatMap((dy) => [-aside, aside].map((dx) => ({ x: area.x + dx, y: area.y + dy })));
-  const { x, y } = corners.find((corner) => totalOverlap({ ...corner, ...size }, texts) === 0) ?? corners[0]!;
-  return { x: x - size.halfWidth, y: y + size.halfHeight - 3 };
+/** The corners of an area, from the upper left one. Only the top has room for a name; below, it lies on the outline. */
+export function placesOfName({ around: { x, y, halfWidth, halfHeight } }: Area, halfOfName: number): Point[] {
+  const aside = halfWidth - CORNER - halfOfName;
+  const rows = [REGION_HEAD / 2 - halfHeight, halfHeight, halfHeight + REGION_HEAD / 2, -halfHeight - REGION_HEAD / 2];
+  return rows.flatMap((dy) => [-aside, aside, 0].map((dx) => ({ x: x + dx, y: y + dy })));
 }
 
 /**
  * The areas are rectangles, which include their nodes' labels if there is room. If rectangles would overlap, as after a
  * node was dragged, each area closely follows its nodes instead.
- * @param texts the labels on links and the controls, which the names avoid
  */
-export function findAreas(
-  nodes: readonly Member[],
-  wordsAt?: (node: NodeId) => Box | undefined,
-  texts: readonly Box[] = [],
-): readonly Area[] {
+export function findAreas(nodes: readonly Member[], wordsAt?: (node: NodeId) => Box | undefined): readonly Area[] {
   const regions = [...new Set(nodes.flatMap(({ region }) => region ?? []))];
   const members = regions.map((region) => nodes.filter((node) => node.region === region));
   const outside = nodes.filter(({ region }) => region === undefined).map(({ box }) => box);
@@ -61,7 +52,7 @@ export function findAreas(
         region: regions[at]!,
         path: outlineAround(cornersOf(box, CORNER), CORNER),
         box,
-        name: placeName(regions[at]!, box, texts),
+        around: box,
       }));
     }
   }
@@ -71,11 +62,6 @@ export function findAreas(
       own.flatMap((node) => cornersOf(node.box, CORNER / 2)),
       CORNER,
     );
-    return {
-      region: regions[at]!,
-      path,
-      box: null,
-      name: { x: box.x - box.halfWidth, y: box.y - box.halfHeight - CORNER },
-    };
+    return { region: regions[at]!, path, box: null, around: enclose(regions[at]!, [box], CORNER) };
   });
 }

@@ -9,7 +9,6 @@ import { drawFaces } from './faces.ts';
 import { lengthText, ordinal } from './format.ts';
 import { faceSize, sizeOfFace, type FaceSize } from './sizes.ts';
 import { drawTried } from './tried-link.ts';
-import type { Size } from '../../layout/geometry.ts';
 import type { SearchView } from '../../scene/search-view.ts';
 
 /** @returns a function that takes the current search and returns its view; null without a search */
@@ -21,7 +20,6 @@ export function mountSearch({
   const faces = select(nodes).append('g').attr('class', 'faces').attr('aria-hidden', 'true');
   let view: SearchView | null = null;
   let size: FaceSize | null = null;
-  let room: Size = { width: 0, height: 0 };
   return (search) => {
     if (search === null) {
       for (const layer of [tried, faces]) layer.selectChildren().remove();
@@ -32,11 +30,10 @@ export function mountSearch({
         search,
         resize(marks, scale, stage) {
           size = faceSize(marks, scale, stage.width);
-          room = stage;
         },
         draw(scene) {
-          drawTried(tried, scene, search, size, room);
           drawFaces(faces, scene, search, size);
+          return drawTried(tried, scene, search, size);
         },
         get costSize() {
           return size?.costs ?? null;

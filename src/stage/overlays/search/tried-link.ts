@@ -1,18 +1,9 @@
-import { select } from 'd3-selection';
 import type { Search, TriedLink } from '../../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../../base/i18n/text.ts';
-import {
-  angleAt,
-  lengthInside,
-  lengthOf,
-  overlap,
-  pathOf,
-  piece,
-  pointAt,
-  textWidth,
-  type Box,
-  type Size,
-} from '../../layout/geometry.ts';
+import { along, alongside, measureText } from '../../labels/forms.ts';
+import type { Form } from '../../labels/place.ts';
+import type { Submission } from '../../labels/placer.ts';
+import { angleAt, lengthInside, lengthOf, pathOf, piece, pointAt, type Box } from '../../layout/geometry.ts';
 import type { LinkMark, Scene } from '../../scene/scene.ts';
 import { addRect, addText, type Group } from '../../svg.ts';
 import { lengthText } from './format.ts';
@@ -22,10 +13,15 @@ import type { FaceSize } from './sizes.ts';
 const HEAD = { large: [22, 13], middle: [20, 12], small: [14, 8] } as const;
 
 /** Draws the link being tried as an arrow with its sum beside it, and strikes out the link that it replaces. */
-export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: FaceSize | null, room: Size): void {
+export function drawTried(
+  layer: Group,
+  scene: Scene,
+  { tried }: Search,
+  size: FaceSize | null,
+): Submission | undefined {
   layer.selectChildren().remove();
   const link = tried && scene.link(tried.link);
-  if (!tried || !link) return;
+  if (!tried || !link) return undefined;
   const forward = link.spec.ends[0] === tried.from;
   for (const id of tried.replaced) {
     const replaced = scene.link(id);
@@ -49,7 +45,7 @@ export function drawTried(layer: Group, scene: Scene, { tried }: Search, size: F
       `translate(${tip.x.toFixed(1)} ${tip.y.toFixed(1)}) rotate(${((angle * 180) / Math.PI).toFixed(1)})`,
     );
   if (tried.outcome === 'refused') strike(layer, link, forward ? 0.8 : 0.2);
-  if (size) drawSum(layer, scene, tried, link, size, room);
+  return size ? submitSum(layer, scene, tried, link, size) : undefined;
 }
 
 /** Strikes out the link of a replaced path. */
@@ -91,36 +87,48 @@ function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: strin
 /** The font sizes of the numbers and of their captions (px). */
 const LETTERS = { large: [29, 13], middle: [24, 12], small: [16, 0] } as const;
 
-function layOutSum(parts: readonly Part[], name: FaceSize['name'], link: LinkMark, scene: Scene, room: Size) {
+function layOutSum(parts: readonly Part[], name: FaceSize['name']) {
   const [letters, words] = LETTERS[name];
   const gap = letters * 0.4;
   const widths = parts.map(({ text, unit }) =>
-    Math.max(textWidth(text, letters, true), words ? textWidth(unit, words) : 0),
+    Math.max(measureText(text, letters, true), words ? measureText(unit, words) : 0),
   );
   const halfWidth = widths.reduce((sum, width) => sum + width + gap, gap) / 2;
   const halfHeight = words ? letters * 0.85 + words * 0.55 : letters * 0.85;
-  return { letters, words, gap, widths, box: placeOnLink(link, { halfWidth, halfHeight }, scene, room) };
+  return { letters, words, gap, widths, size: { halfWidth, halfHeight } };
 }
 
-function liesOnOtherLink(box: Box, own: LinkMark['curve'], { links }: Scene): boolean {
-  return links.some(({ curve }) => curve !== own && lengthInside(box, curve.from, curve.to) > 0);
+/** On another link, a sum would be read as that link's. */
+function clearOfOthers(form: Form, own: LinkMark, { links }: Scene): Form {
+  const isClear = (box: Box): boolean =>
+    links.every(({ curve }) => curve === own.curve || lengthInside(box, curve.from, curve.to) === 0);
+  return { ...form, places: (earlier) => form.places(earlier).filter((point) => isClear({ ...form, ...point })) };
 }
 
 /** A sum that would reach over another link is written small. */
-function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize, room: Size): void {
+function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): Submission {
   const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
-  const usual = layOutSum(parts, name, link, scene, room);
-  const { letters, words, gap, widths, box } = liesOnOtherLink(usual.box, link.curve, scene)
-    ? layOutSum(parts, 'small', link, scene, room)
-    : usual;
+  const usual = layOutSum(parts, name);
+  const small = layOutSum(parts, 'small');
+  const way = (fraction: number) => pointAt(link.curve, fraction);
+  const gaps = [12, link.ends[0].box.halfHeight + 4];
+  const formsOf = ({ size }: SumLayout) => [along(way, size), ...gaps.map((gap) => alongside(way, size, gap))];
+  const large = formsOf(usual).map((form) => clearOfOthers(form, link, scene));
+  const id = `sum ${tried.link}`;
+  return {
+    labels: [{ id, priority: 'step', on: tried.link, forms: [...large, ...formsOf(small)] }],
+    draw(placement) {
+      const placed = placement.get(id);
+      if (placed) drawSum(layer, parts, placed.form < large.length ? usual : small, placed.box);
+    },
+  };
+}
+
+type SumLayout = ReturnType<typeof layOutSum>;
+
+function drawSum(layer: Group, parts: readonly Part[], { letters, words, gap, widths }: SumLayout, box: Box): void {
   const { x, y, halfWidth, halfHeight } = box;
-  const group = select(
-    layer
-      .append('g')
-      .attr('class', 'sum')
-      .attr('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`)
-      .node()!,
-  );
+  const group = layer.append('g').attr('class', 'sum').attr('transform', `translate(${x} ${y})`);
   addRect(group, null, -halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight).attr('rx', 10);
   const baseline = words ? letters * 0.35 - words * 0.6 : letters * 0.35;
   let left = gap - halfWidth;
@@ -137,53 +145,4 @@ function drawSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, {
     }
     left += width + gap;
   });
-}
-
-/** The room for labels beside a node, and above or below it (px). */
-const WORDS = 115;
-const LINE = 22;
-/** The penalty for lying on another link: more than for covering text, less than for covering a node (px²). */
-const MISLEADING = 15_000;
-
-/** The position on or beside the link at which the sum covers the nodes least. The queue is below the network. */
-function placeOnLink(
-  { curve, ends }: LinkMark,
-  size: Pick<Box, 'halfWidth' | 'halfHeight'>,
-  scene: Scene,
-  { width, height }: Size,
-): Box {
-  const below = size.halfHeight + 12;
-  // A sum that is longer than its link must also clear the nodes and their labels.
-  const past = size.halfHeight + Math.max(...ends.map(({ box }) => box.halfHeight)) + LINE + 2;
-  const aside = size.halfWidth + 14;
-  const bottom = Math.min(height, Math.max(...scene.nodes.map(({ box }) => box.y + box.halfHeight)) + LINE);
-  const places = [0.5, 0.42, 0.58, 0.34, 0.66].flatMap((at) => {
-    const { x, y } = pointAt(curve, at);
-    return [
-      [0, 0],
-      [0, -below],
-      [0, below],
-      [-aside, 0],
-      [aside, 0],
-      [0, -past],
-      [0, past],
-    ].map(([dx = 0, dy = 0]): Box => ({
-      ...size,
-      x: Math.max(size.halfWidth + 4, Math.min(width - size.halfWidth - 4, x + dx)),
-      y: Math.max(size.halfHeight, Math.min(bottom - size.halfHeight, y + dy)),
-    }));
-  });
-  // On another link the sum would be read as that link's, especially if it lies off its own.
-  const misleading = (place: Box): number =>
-    liesOnOtherLink(place, curve, scene) ? MISLEADING * (lengthInside(place, curve.from, curve.to) === 0 ? 2 : 1) : 0;
-  // Covering a node's label is penalised too, though much less than covering the node.
-  const covered = (place: Box): number =>
-    scene.nodes.reduce(
-      (sum, { box }) =>
-        sum +
-        50 * overlap(place, box) +
-        overlap(place, { ...box, halfWidth: box.halfWidth + WORDS, halfHeight: box.halfHeight + LINE }),
-      misleading(place),
-    );
-  return places.reduce((best, place) => (covered(place) < covered(best) ? place : best));
 }

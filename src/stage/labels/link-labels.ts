@@ -1,0 +1,90 @@
+import { defaultDirection, type LinkDirection } from '../../../workers/core/model/topology.ts';
+import { labelsAll, type Detail } from '../layout/detail.ts';
+import { pointAt } from '../layout/geometry.ts';
+import { along, alongside, measureLine } from './forms.ts';
+import type { Label } from './place.ts';
+import { costText } from '../scene/link-appearance.ts';
+import type { Appearance } from '../scene/appearance.ts';
+import { cutOf } from '../../run/frames/connection.ts';
+import type { LinkMark, Scene } from '../scene/scene.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
+import { translate } from '../../base/i18n/text.ts';
+
+/** Font size of costs (px). */
+const COST_SIZE = 11;
+/** Beyond this many links there is no room for their costs. */
+const PRICED_MAX = 60;
+/** Up to this many links show their costs even on a phone. */
+const PRICED_ALWAYS = 10;
+
+export type LinkLabel = Label & Price & { readonly size: number };
+
+/** A cost that does not fit is omitted: the link's accessible name and the inspector have it. */
+export function linkLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly LinkLabel[] {
+  const isRoomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
+  if (!isRoomy || !labelsAll(scene.detail) || scene.links.length > PRICED_MAX) return [];
+  const size = scene.faces?.costSize ?? COST_SIZE;
+  return pricesOf(scene, appearance).map((price) => {
+    const { spec, curve } = price.link;
+    const way = (fraction: number) => pointAt(curve, fraction);
+    const extent = measureLine(price.text, size);
+    const forms = [along(way, extent), alongside(way, extent, 6)];
+    return { ...price, id: `link ${spec.id}`, priority: 'cost', on: spec.id, forms, size };
+  });
+}
+
+type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
+
+/** The text on links: relation, cost and loss. Costs are omitted if every hop costs 1. */
+function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
+  const states = scene.links.flatMap((link) => {
+    const state = appearance.linkAt(link.spec.id)?.state;
+    return state ? [{ link, state }] : [];
+  });
+  const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
+  const hasRegions = scene.nodes.some(({ spec }) => spec.region);
+  const prices = states.flatMap(({ link, state }) => {
+    // A cut link shows no cost, and the link being tried shows its cost in the sum.
+    if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
+    const loss = Math.max(...state.directions.map((direction) => direction.loss));
+    const parts = [
+      appearance.relationOn(link.spec),
+      appearance.search?.sumOf(link.spec, state.directions) ??
+        (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
+      appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
+      loss > 0 ? translate('stage.link.loss', { percent: Number((loss * 100).toPrecision(3)) }) : '',
+    ];
+    // Separate with a bar: the link shows through a middle dot's halo, so "4 · 20 ms" would read as a range.
+    const text = parts.filter((part) => part !== '').join(' | ');
+    return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
+  });
+  return hasRegions ? withoutRepeats(scene, prices) : prices;
+}
+
+/** If all links between two regions have the same text, only the first and the last show it, to avoid clutter. */
+function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Price[] {
+  const regions = new Map(nodes.map(({ spec }) => [spec.id, spec.region]));
+  const pairs = new Map<string, Price[]>();
+  for (const price of prices) {
+    const [from, to] = price.link.spec.ends.map((end) => regions.get(end) ?? end).sort();
+    const key = JSON.stringify(from === to ? price.link.spec.id : [from, to]);
+    pairs.set(key, [...(pairs.get(key) ?? []), price]);
+  }
+  return [...pairs.values()].flatMap((all) =>
+    all.every(({ text }) => text === all[0]!.text) ? [...new Set([all[0]!, all.at(-1)!])] : all,
+  );
+}
+
+/**
+ * `80 ms`, `20–50 ms` with jitter, or `80 ms / 5 ms` if the directions differ. The default is omitted, except among
+ * regions: there an unlabelled link would seem to have the label of a long link that crosses it.
+ */
+function latencyText(directions: readonly LinkDirection[], hasRegions: boolean): string {
+  if (!hasRegions && directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
+  const spans = directions.map(({ latency, jitter }) => {
+    const [least, most] = [formatDuration(latency), formatDuration(latency + jitter)];
+    // A common unit is written once.
+    return least === most ? least : `${least}–${most}`.replace(/(\s\S+)(–.*\1)$/, '$2');
+  });
+  return [...new Set(spans)].join(' / ');
+}

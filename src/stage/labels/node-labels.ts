@@ -1,0 +1,85 @@
+/** The words beside the nodes. Where they are shortened, the inspector and the accessible name keep the full text. */
+import { weakCache } from '../../base/util/weak-cache.ts';
+import { labelsAll, type Detail } from '../layout/detail.ts';
+import { mean, type Box, type LabelOffset } from '../layout/geometry.ts';
+import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
+import type { Appearance } from '../scene/appearance.ts';
+import type { BlockSize } from '../scene/block.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
+import { around, measureText } from './forms.ts';
+import { withPlaces, type Form, type Label, type Placement } from './place.ts';
+
+/** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
+const GAPS = { line: [7, 1], block: [12, 1] };
+const HALO = 2;
+
+type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };
+type NodeLabel = Omit<Label, 'forms'> & { readonly node: NodeMark; readonly forms: readonly NodeForm[] };
+
+export const labelIdOf = (node: string): string => `node ${node}`;
+
+export function measureWords({ text, value, block }: NodeWords, detail: Detail): BlockSize {
+  if (block) return block.painter.measure(text, block);
+  const size = detail === 'full' ? 12 : 11;
+  const width = measureText(text, size) + measureText(value, size, true) + (text && value ? size / 2 : 0);
+  return { width, halfHeight: size / 2 + 1, lower: -4 };
+}
+
+/** A name that is not inside its node is dropped last. */
+function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeWords | null {
+  if (block) return block.painter.shorten(text, block, inside);
+  if (!text || !value) return null;
+  return inside ? { text: '', value, block } : { text, value: '', block };
+}
+
+function listForms(node: NodeMark, words: NodeWords | null, detail: Detail, side: number): NodeForm[] {
+  if (!words) return [];
+  const { width, halfHeight, lower } = measureWords(words, detail);
+  const form = around(
+    node.box,
+    { halfWidth: width / 2 + HALO, halfHeight },
+    words.block ? GAPS.block : GAPS.line,
+    side,
+  );
+  return [{ ...form, words, lower }, ...listForms(node, shorten(node, words), detail, side)];
+}
+
+export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly NodeLabel[] {
+  const { named } = appearance;
+  const names = new AccessibleNames(appearance);
+  const nodes = labelsAll(scene.detail) ? scene.nodes : named.flatMap((id) => scene.node(id) ?? []);
+  const middle = mean(nodes.map(({ box }) => box.x));
+  return nodes.flatMap((node): NodeLabel[] => {
+    // The inner side of a cluster's server is full of links and packets.
+    const side = node.outline === 'disc' && !scene.lanes && node.box.x < middle ? -1 : 1;
+    const forms = listForms(node, names.of(node, detail), scene.detail, side);
+    const shortest = forms.at(-1);
+    if (!shortest) return [];
+    const label = { id: labelIdOf(node.spec.id), node, owners: [node], forms };
+    if (node.inside || appearance.search?.costSize) return [{ ...label, priority: 'status' }];
+    if (!named.includes(node.spec.id)) return [{ ...label, priority: 'name' }];
+    return [{ ...label, priority: 'named', forms: [...forms, { ...shortest, mayCoverBodies: true }] }];
+  });
+}
+
+/** Text is aligned towards its node. */
+function offsetOf({ x, y, halfWidth }: Box, node: Box, lower: number): LabelOffset {
+  const half = halfWidth - HALO;
+  const dx = x - node.x;
+  const dy = y - node.y - lower;
+  if (Math.abs(dx) < half) return { dx, dy, anchor: 'middle' };
+  return dx > 0 ? { dx: dx - half, dy, anchor: 'start' } : { dx: dx + half, dy, anchor: 'end' };
+}
+
+/** A node is drawn again when its offset is another object. */
+const offsets = weakCache<LabelOffset>();
+
+/** By node, the words that have found a place. */
+export function placedWords(labels: readonly NodeLabel[], placement: Placement) {
+  return new Map(
+    withPlaces(labels, placement).map(({ node, forms, form, box }) => {
+      const { words, lower } = forms[form]!;
+      return [node.spec.id, { words, box, offset: offsets(box, () => offsetOf(box, node.box, lower)) }];
+    }),
+  );
+}

@@ -1,0 +1,122 @@
+/** Places all labels of a stage in one pass, as a map does: the important ones first, and none on another. */
+import {
+  lengthInside,
+  overlap,
+  padded,
+  totalOverlap,
+  type Box,
+  type Extent,
+  type Point,
+  type Size,
+} from '../layout/geometry.ts';
+
+/** The kinds of labels, in the order in which they choose their places. */
+export const PRIORITIES = ['named', 'step', 'name', 'cut', 'tag', 'status', 'area', 'cost', 'extra'] as const;
+
+/** A node, or what else a label can belong to. */
+export type Body = { readonly box: Box; readonly round: boolean };
+
+/** A straight piece of a link or a crack. */
+export type Line = { readonly id: string; readonly from: Point; readonly to: Point; readonly halfWidth: number };
+
+/** One way to write a label: its size, and the places for its middle, the best first. */
+export type Form = Extent & {
+  readonly places: (earlier: Placement) => readonly Point[];
+  /** For a name that the user has asked for, where the nodes leave no room. */
+  readonly mayCoverBodies?: true;
+};
+
+export type Label = {
+  /** The same from frame to frame. */
+  readonly id: string;
+  readonly priority: (typeof PRIORITIES)[number];
+  /** The first form that has a free place is taken. Without one, the label is omitted. */
+  readonly forms: readonly Form[];
+  /** No other body may be nearer to the label than these. */
+  readonly owners?: readonly Body[];
+  /** The id of the lines that the label is meant to lie on. */
+  readonly on?: string;
+};
+
+/** Labels cover neither `bodies` nor `taken` areas, and as little of the `lines` as they can. */
+export type Room = Size & {
+  readonly bodies: readonly Body[];
+  readonly taken: readonly Box[];
+  readonly lines: readonly Line[];
+};
+
+/** `form` and `place` are indices. */
+export type Placed = { readonly box: Box; readonly form: number; readonly place: number };
+export type Placement = ReadonlyMap<string, Placed>;
+
+/** Costs, in px of covered line: of each later place, of leaving the last one, and of each px² taken from another label. */
+const COST = { later: 1, moving: 30, displacing: 0.3 };
+
+/** The distance between a label and a body's outline; negative where they overlap. */
+function gapTo(label: Box, { box, round }: Body): number {
+  const dx = Math.abs(label.x - box.x) - label.halfWidth - (round ? 0 : box.halfWidth);
+  const dy = Math.abs(label.y - box.y) - label.halfHeight - (round ? 0 : box.halfHeight);
+  return (dx > 0 && dy > 0 ? Math.hypot(dx, dy) : Math.max(dx, dy)) - (round ? box.halfWidth : 0);
+}
+
+function clearsBodies(box: Box, { owners }: Label, { bodies }: Room): boolean {
+  const least = owners ? Math.min(...owners.map((owner) => gapTo(box, owner))) : 0;
+  return least >= 0 && bodies.every((body) => gapTo(box, body) >= least);
+}
+
+/** A label that reaches over the edge moves inwards. Null if its middle is out of view, or it is too large. */
+function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width, height }: Size): Box | null {
+  if (Math.min(x, y, width - x, height - y, width - 2 * halfWidth, height - 2 * halfHeight) < 0) return null;
+  const within = (middle: number, half: number, end: number): number => Math.max(half, Math.min(end - half, middle));
+  return { x: within(x, halfWidth, width), y: within(y, halfHeight, height), halfWidth, halfHeight };
+}
+
+function coveredLength(box: Box, { on }: Label, { lines }: Room): number {
+  let length = 0;
+  for (const { id, from, to, halfWidth } of lines) {
+    if (id !== on) length += lengthInside(padded(box, halfWidth), from, to) * halfWidth;
+  }
+  return length;
+}
+
+function findPlace(label: Label, room: Room, earlier: Placement, before: Placement): Placed | undefined {
+  const last = before.get(label.id);
+  const waiting = [...before].flatMap(([id, { box }]) => (id === label.id || earlier.has(id) ? [] : box));
+  let best: Placed | undefined;
+  let least = Infinity;
+  for (const [form, shape] of label.forms.entries()) {
+    for (const [place, point] of shape.places(earlier).entries()) {
+      const base = place * COST.later - (form === last?.form && place === last.place ? COST.moving : 0);
+      const box = base < least && boxOnStage(point, shape, room);
+      if (!box || room.taken.some((other) => overlap(box, other) > 0)) continue;
+      if (!shape.mayCoverBodies && !clearsBodies(box, label, room)) continue;
+      const cost = base + coveredLength(box, label, room) + totalOverlap(box, waiting) * COST.displacing;
+      if (cost < least) best = { box, form, place };
+      least = Math.min(least, cost);
+    }
+    if (best) break;
+  }
+  return best;
+}
+
+/** @param before the last frame's placement, from which labels move only for a clearly better place */
+export function placeLabels(labels: readonly Label[], room: Room, before: Placement = new Map()): Placement {
+  const placement = new Map<string, Placed>();
+  const taken = [...room.taken];
+  const rank = ({ priority }: Label): number => PRIORITIES.indexOf(priority);
+  for (const label of labels.toSorted((a, b) => rank(a) - rank(b))) {
+    const placed = findPlace(label, { ...room, taken }, placement, before);
+    if (!placed) continue;
+    placement.set(label.id, placed);
+    taken.push(placed.box);
+  }
+  return placement;
+}
+
+/** Those of a layer's labels that have a place. */
+export function withPlaces<Own extends Label>(labels: readonly Own[], placement: Placement): (Own & Placed)[] {
+  return labels.flatMap((label) => {
+    const placed = placement.get(label.id);
+    return placed ? [{ ...label, ...placed }] : [];
+  });
+}

@@ -1,0 +1,69 @@
+import { labelsAll } from '../layout/detail.ts';
+import { chords, type Box, type Point, type Size } from '../layout/geometry.ts';
+import type { Scene } from '../scene/scene.ts';
+import type { Group } from '../svg.ts';
+import { placeLabels, withPlaces, type Label, type Line, type Placement, type Room } from './place.ts';
+
+/** A layer's labels for one frame, and how it draws them once they are placed. */
+export type Submission = {
+  readonly labels: readonly Label[];
+  /** What the layer has drawn that labels should keep off. */
+  readonly lines?: readonly Line[];
+  readonly draw: (placement: Placement) => void;
+};
+
+export type TextLabel = Label & { readonly text: string };
+
+/** Writes labels that are one line of plain text. */
+export function drawTexts(group: Group, className: string, labels: readonly TextLabel[], placement: Placement): void {
+  group
+    .selectAll('text')
+    .data(withPlaces(labels, placement))
+    .join('text')
+    .attr('class', className)
+    .attr('text-anchor', 'middle')
+    .attr('x', ({ box }) => box.x)
+    .attr('y', ({ box }) => box.y + 4)
+    .text(({ text }) => text);
+}
+
+export function linesThrough(id: string, points: readonly Point[], halfWidth: number): Line[] {
+  return points.slice(1).map((to, at) => ({ id, from: points[at] ?? to, to, halfWidth }));
+}
+
+/** In a large network, no place is clear of links, and among dots none is clear of nodes. */
+export function roomOf(scene: Scene, size: Size, taken: readonly Box[], lines: readonly Line[] = []): Room {
+  const links = labelsAll(scene.detail) ? scene.links : [];
+  return {
+    ...size,
+    taken,
+    bodies: scene.detail === 'dot' ? [] : scene.nodes,
+    lines: [...lines, ...links.flatMap(({ spec, curve }) => linesThrough(spec.id, chords(curve), 1))],
+  };
+}
+
+/** `version` changes when a node moves. */
+type Arranged = { readonly scene: Scene; readonly version: number; readonly size: Size };
+
+/** Keeps a stage's placement until a label or an obstacle changes. */
+export function labelPlacer() {
+  let seen: readonly unknown[] = [];
+  let placement: Placement = new Map();
+  return (
+    labels: readonly Label[],
+    { scene, version, size }: Arranged,
+    taken: readonly Box[],
+    lines: readonly Line[],
+  ) => {
+    const inputs: unknown[] = [scene, version, size, lines.length];
+    for (const { x, y, halfWidth, halfHeight } of taken) inputs.push(x, y, halfWidth, halfHeight);
+    for (const { id, priority, forms } of labels) {
+      for (const { halfWidth, halfHeight } of forms) inputs.push(id, priority, halfWidth, halfHeight);
+    }
+    if (inputs.length !== seen.length || inputs.some((input, at) => input !== seen[at])) {
+      placement = placeLabels(labels, roomOf(scene, size, taken, lines), placement);
+    }
+    seen = inputs;
+    return placement;
+  };
+}

@@ -1,0 +1,92 @@
+/** The labels of cuts, each with a button that restores its links. */
+import { select } from 'd3-selection';
+import { translate } from '../../base/i18n/text.ts';
+import { around, measureText } from '../labels/forms.ts';
+import type { Form, Label, Placed } from '../labels/place.ts';
+import { distance, type Extent, type Point } from '../layout/geometry.ts';
+import { pointsAlong, type SheetCrack } from '../scene/crack.ts';
+import type { CutGroup } from '../scene/cuts.ts';
+import { endsOf } from '../scene/link-appearance.ts';
+import type { LinkMark } from '../scene/scene.ts';
+import { ownPart, type Splits } from '../scene/split.ts';
+import { SCISSORS } from './overlay.ts';
+
+/** More labels would hide the cuts themselves. */
+const PILLS_MAX = 3;
+/** The width of a button without its word, and of the scissors without theirs (px). */
+const BUTTON = 22;
+const ICON = 33;
+
+/** `pointsAt`: the cut, unless the label lies on a crack of the sheet. */
+type Pill = Label & { readonly group: CutGroup; readonly link: LinkMark; readonly pointsAt: Point | null };
+type PlacedPill = Pill & Placed;
+
+function onCrack(crack: SheetCrack, size: Extent, near: Point): Form {
+  return {
+    ...size,
+    places: () => [near, ...pointsAlong(crack).toSorted((a, b) => distance(a, near) - distance(b, near))],
+  };
+}
+
+/**
+ * The labels of the newest cuts, and of the selected link's. The shortest form is the button alone.
+ * @param gaps where each link is cut
+ */
+export function pillLabels(
+  splits: Splits,
+  gaps: ReadonlyMap<LinkMark, Point>,
+  selected: string | null,
+  isSmall: boolean,
+): Pill[] {
+  const button = BUTTON + measureText(translate('stage.heal'), 12, true);
+  const whole = button + ICON + measureText(translate('stage.cut'), 12);
+  return splits.list.flatMap(({ group, crack, links }, rank): Pill[] => {
+    const chosen = links.find(({ spec }) => spec.id === selected);
+    const isPartition = crack !== null || (rank === 0 && links.length > 1);
+    if (!chosen && ((isSmall && !isPartition) || rank >= PILLS_MAX)) return [];
+    const link = chosen ?? links[Math.floor(links.length / 2)];
+    const gap = link && gaps.get(link);
+    if (!gap) return [];
+    const forms = (isSmall || group.time === null ? [button] : [whole, button]).map((width) => {
+      const size = { halfWidth: width / 2, halfHeight: 13 };
+      if (crack) return onCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
+      return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80]);
+    });
+    const id = `cut ${group.key} ${link.spec.id}`;
+    return [{ id, priority: 'cut', forms, on: group.key, group, link, pointsAt: crack ? null : gap }];
+  });
+}
+
+export function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], heal: (group: CutGroup) => void): void {
+  const joined = select(parent)
+    .selectAll<HTMLDivElement, PlacedPill>('div.cutpill')
+    .data(placed, ({ group }) => group.key)
+    .join((enter) => {
+      const pill = enter.append('div').attr('class', 'cutpill');
+      const icon = pill
+        .append('svg')
+        .attr('class', 'i')
+        .attr('width', 14)
+        .attr('height', 14)
+        .attr('viewBox', '0 0 16 16')
+        .attr('aria-hidden', 'true');
+      icon.append('path').attr('d', SCISSORS);
+      pill.append('span');
+      pill.append('button').attr('type', 'button');
+      return pill;
+    });
+  joined.style(
+    'transform',
+    ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
+  );
+  joined.select('span').text(({ forms, form }) => (form === forms.length - 1 ? '' : translate('stage.cut')));
+  joined
+    .select('button')
+    .text(translate('stage.heal'))
+    .attr('aria-label', ({ group, link }) =>
+      group.links.length === 1
+        ? translate('stage.heal.link', { ends: endsOf(link) })
+        : translate('stage.heal.links', { links: group.links.length }),
+    )
+    .on('click', (_, { group }) => heal(group));
+}
