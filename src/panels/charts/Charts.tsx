@@ -176,7 +176,7 @@ export function Drawing({ group, size, looked }: DrawingProps): ReactNode {
     case 'shares':
       return <SharesChart group={group} size={size} />;
     case 'readers':
-      return <ReadersChart group={group} size={size} />;
+      return <ReadersChart group={group} size={size} markedKey={looked} />;
     case undefined:
       return null;
   }

@@ -15,6 +15,7 @@ import { useShowsParts } from '../../stage/useIsSheet.ts';
 import { viewOfScenario } from './choose.ts';
 import { Contrast } from './Contrast.tsx';
 import { kinds } from './kinds.ts';
+import { useIsBlank } from './useIsBlank.ts';
 import { originalBranch } from './useOriginal.ts';
 import { DelayWaterfall } from '../follow/DelayWaterfall.tsx';
 import './stage-view.css';
@@ -57,14 +58,17 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const view = useView(session);
   const hasDrawer = useStore(session.store, ({ drawer }) => drawer !== 'closed' && !embedding);
   const isPhone = useMedia(PHONE);
-  const isPair = useRuns(session).length > 1;
+  const sessions = useRuns(session).map((run) => run.session);
+  const isPair = sessions.length > 1;
   // The cards of a system show its loads themselves, and leave room only for a view that the file names.
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged) && isPhone;
   const isLowFrame = useMedia(LOW) && Boolean(embedding);
   const showsTwo = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
+  // Zeros are a result beside the original run, and the author of a file needs to see a mistyped id.
+  const isBlank = useIsBlank(sessions, view) && !showsTwo && view !== scenario.view;
   const kind = kinds[view.kind];
-  if (!kind || hasCards || isEnlarged) return null;
+  if (!kind || hasCards || isEnlarged || isBlank) return null;
   const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;

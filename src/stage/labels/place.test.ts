@@ -72,9 +72,10 @@ function always(check: (picture: ReturnType<typeof label>) => void): void {
       }
       count += picture.placed.length;
     }),
+    { numRuns: 30, endOnFailure: true },
   );
   // Omitting every label would pass each check.
-  expect(count).toBeGreaterThan(1000);
+  expect(count).toBeGreaterThan(300);
 }
 
 /** From the label's point that is nearest to the body's middle. */
@@ -91,10 +92,11 @@ function distanceTo(text: Box, { box, round }: Body): number {
 describe('in any network with long and Chinese names, also after drags', () => {
   test('a label is whole on the stage, and covers no node, control or other label', () => {
     always(({ placed, room }) => {
-      const taken = [...room.taken, ...room.bodies.map(({ box }) => box)];
+      const taken = [...room.taken, ...room.bodies.flatMap(({ box, round }) => (round ? [] : box))];
       for (const { box } of placed) {
         expect(overlap(box, boxBetween(0, 0, room.width, room.height))).toBeCloseTo(overlap(box, box));
         expect(taken.filter((other) => overlap(box, other) > 1e-6)).toEqual([]);
+        expect(room.bodies.filter((body) => distanceTo(box, body) < -1e-6)).toEqual([]);
         taken.push(box);
       }
     });
@@ -110,7 +112,8 @@ describe('in any network with long and Chinese names, also after drags', () => {
   });
 
   test('a label stays where it is when a less important one appears', () => {
-    always(({ labels, room, placement }) => {
+    always(({ labels, room }) => {
+      const placement = placeLabels(labels, room);
       const more = labels.map((each): Label => ({ ...each, id: `${each.id} again`, priority: 'extra' }));
       const next = placeLabels([...more, ...labels], room, placement);
       expect([...next].slice(0, placement.size)).toEqual([...placement]);

@@ -13,6 +13,7 @@ export const stageViews: FamilyViews = {
     'application-own-writes': { kind: 'messages', id: 'shop' },
     'application-fast-clock': { kind: 'table', id: 'versions', nodes: ['east'] },
     'application-two-primaries': { kind: 'table', id: 'versions', nodes: ['east'] },
+    'application-file-sharing': { kind: 'chart', id: 'progress' },
     'application-layers': { kind: 'network' },
   },
 };

@@ -1,6 +1,7 @@
 import type { FamilyViews } from '../../core/model/presentation/stage-view.ts';
 
 const messages = { kind: 'messages' } as const;
+const partitions = { kind: 'chart', id: 'offsets' } as const;
 
 export const stageViews: FamilyViews = {
   defaults: { kafka: messages, rabbitmq: messages, mqtt: messages, zeromq: messages },
@@ -12,10 +13,14 @@ export const stageViews: FamilyViews = {
     'broker-slow-joiner': { ...messages, mark: 1 },
     'broker-last-will': { kind: 'sequence', mark: 'offline' },
     'broker-retained': { kind: 'sequence' },
-    'broker-lag': { kind: 'chart', id: 'lag' },
+    'broker-lag': partitions,
     'broker-rebalance': { kind: 'chart', id: 'assigned', mark: 'c1' },
     'broker-static-membership': { kind: 'chart', id: 'assigned', mark: 'c2' },
     'broker-consumer-protocol': { kind: 'chart', id: 'assigned', mark: 'c3' },
-    'broker-partitions': { kind: 'network' },
+    'broker-partitions': { ...partitions, mark: 'ada' },
+    'broker-unclean-election': partitions,
+    'broker-controllers': partitions,
+    'broker-kafka-rolling-restart': partitions,
+    'broker-replay': partitions,
   },
 };

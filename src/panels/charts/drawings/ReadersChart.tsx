@@ -1,8 +1,8 @@
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
-import { useText } from '../../../base/i18n/text.ts';
-import { hueOfRun, logName, ofKind, withRun, type ChartOf, type ChartGroup, type Letter } from '../groups.ts';
+import { useText, type Translate } from '../../../base/i18n/text.ts';
+import { hueOfRun, ofKind, withRun, type ChartOf, type ChartGroup, type RunChart } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 import { ChartFrame } from './ChartFrame.tsx';
 
@@ -11,66 +11,94 @@ const ROW_MAX = 46;
 const ROW_MIN = 16;
 const BAR = 10;
 const LINE = 14;
-/** The width factor of the rows' bold names, relative to other labels. */
-const BOLD = 1.12;
+const HEAD = 16;
+/** Columns give way where they would leave the logs less width than this (px). */
+const LOG_MIN = 64;
 
-type Row = {
-  readonly letter: Letter;
-  readonly run: string | null;
-  readonly chart: ChartOf<'readers'>;
-  readonly log: ChartOf<'readers'>['logs'][number];
-};
+type Row = RunChart<'readers'> & { readonly log: ChartOf<'readers'>['logs'][number] };
+type Word = readonly [text: string, className?: string];
 
-/** Draws each log as a bar, with the slowest reader's lag outlined and a mark at each reader's offset. */
-export function ReadersChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
+function wordsOf({ log, run, names }: Row, markedKey: string | null, text: Translate) {
+  const nobody: Word = [text('charts.nobody'), 'missing'];
+  const name: Word = [withRun(run, log.name), 'rowname'];
+  const consumers = log.consumers.map(({ node, position }): Word => [
+    position === null ? names.node(node) : text('charts.reads-at', { node, position }, names),
+  ]);
+  const isStuck = log.leader === null || consumers.length === 0;
+  return {
+    log: markedKey && log.keys.includes(markedKey) ? [name, [`← ${markedKey}`, 'rowname']] : [name],
+    leader: [log.leader === null ? nobody : [names.node(log.leader)]],
+    followers: log.followers.map(({ node, isBehind }): Word => [names.node(node), isBehind ? 'behind' : '']),
+    consumers: consumers.length > 0 ? consumers : [nobody],
+    lag: [[log.lag === null ? '?' : formatCount(log.lag), isStuck && log.lag ? 'missing' : 'rowname']],
+  } satisfies Record<string, Word[]>;
+}
+
+/** The columns that fit, and the left edge of the logs after them. */
+function layOutColumns(rows: readonly ReturnType<typeof wordsOf>[], width: number, text: Translate) {
+  let left = 4;
+  const columns = (['log', 'lag', 'consumers', 'leader', 'followers'] as const).flatMap((id) => {
+    const heading = text(`charts.column.${id}`);
+    const texts = [heading, ...rows.map((row) => row[id].map(([word]) => word).join(' '))];
+    const x = left;
+    const right = x + Math.max(...texts.map(labelWidth)) + width / 48;
+    if (id !== 'log' && right > width - LOG_MIN) return [];
+    left = right;
+    return { id, heading, x };
+  });
+  return { columns, left };
+}
+
+type Props = { readonly group: ChartGroup; readonly size: ChartSize; readonly markedKey: string | null };
+
+/** A row for each log: who holds and reads it, and a bar with the slowest reader's lag and each reader's offset. */
+export function ReadersChart({ group, size, markedKey }: Props): ReactNode {
   const text = useText();
   // Group the rows by log, so that a short chart shows both runs.
   const rows = ofKind(group, 'readers')
-    .flatMap(({ letter, run, chart }) => chart.logs.map((log): Row => ({ letter, run, chart, log })))
+    .flatMap((run) => run.chart.logs.map((log): Row => ({ ...run, log })))
     .toSorted((a, b) => a.chart.logs.indexOf(a.log) - b.chart.logs.indexOf(b.log));
   // Rows that do not fit appear only in the table.
-  const most = Math.floor(size.height / ROW_MIN);
+  const most = Math.floor((size.height - HEAD) / ROW_MIN);
   const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
   const hidden = rows.length - shown.length;
-  const pitch = Math.min(ROW_MAX, size.height / Math.max(1, shown.length + Math.sign(hidden)));
-  const nameOf = ({ run, log }: Row): string => withRun(run, logName(log, text));
+  const pitch = Math.min(ROW_MAX, (size.height - HEAD) / Math.max(1, shown.length + Math.sign(hidden)));
+  const words = shown.map((row) => wordsOf(row, markedKey, text));
+  const { columns, left } = layOutColumns(words, size.width, text);
   const first = Math.min(...shown.map(({ log }) => log.start));
   const last = Math.max(first + 1, ...shown.map(({ log }) => log.end));
-  const x = scaleLinear(
-    [first, last],
-    [
-      Math.max(0, ...shown.map((row) => BOLD * labelWidth(nameOf(row)))) + 18,
-      size.width - labelWidth(formatCount(last)) - 10,
-    ],
-  );
+  const x = scaleLinear([first, last], [left, size.width - labelWidth(formatCount(last)) - 10]);
+  // A short bar has no room for names below it.
+  const lines = size.width - left < 3 * LOG_MIN ? 0 : Math.floor((pitch - BAR - 8) / LINE);
   return (
     <ChartFrame size={size} className="chart readers" hiddenRows={hidden}>
+      {columns.map((column) => (
+        <text key={column.id} className="tick start" x={column.x} y={BAR + 1}>
+          {column.heading}
+        </text>
+      ))}
       {shown.map((row, at) => (
-        <g
-          key={`${row.letter ?? ''} ${row.log.name}`}
-          className={hueOfRun(row.letter)}
-          transform={`translate(0 ${at * pitch})`}
-        >
-          <text className={`rowname ${hueOfRun(row.letter)}`} x={4} y={BAR + 2}>
-            {nameOf(row)}
-          </text>
-          <Log row={row} x={x} lines={Math.floor((pitch - BAR - 8) / LINE)} />
+        <g key={at} className={hueOfRun(row.letter)} transform={`translate(0 ${HEAD + at * pitch})`}>
+          {columns.map((column) => (
+            <text key={column.id} className={hueOfRun(row.letter)} x={column.x} y={BAR + 2}>
+              {words[at]?.[column.id].map(([word, className]: Word, place) => (
+                <tspan key={word} className={className} dx={place && 4}>
+                  {word}
+                </tspan>
+              ))}
+            </text>
+          ))}
+          <Log row={row} x={x} lines={lines} />
         </g>
       ))}
     </ChartFrame>
   );
 }
 
-function Log({
-  row: { chart, log },
-  x,
-  lines,
-}: {
-  readonly row: Row;
-  readonly x: (offset: number) => number;
-  /** The number of lines of names that fit below the log. */
-  readonly lines: number;
-}): ReactNode {
+/** `lines`: the number of lines of names that fit below the log. */
+type LogProps = { readonly row: Row; readonly x: (offset: number) => number; readonly lines: number };
+
+function Log({ row: { chart, log }, x, lines }: LogProps): ReactNode {
   const text = useText();
   const { start, end, read } = log;
   const known = read

@@ -3,7 +3,7 @@ import { zoom, ZoomTransform, type D3ZoomEvent } from 'd3-zoom';
 import { useEffect, useState, type RefObject } from 'react';
 import { enclose, GRID, isNear, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { isWithin } from '../../../base/ui/keys.ts';
-import { useMeasured } from '../../../base/ui/useMeasured.ts';
+import { heightOf, useMeasured } from '../../../base/ui/useMeasured.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { identity, project, unproject, type Transform } from '../../layout/transform.ts';
 import { isMousePan } from '../../gestures/press.ts';
@@ -19,7 +19,6 @@ export const ZOOM_STEP = 1.4;
 const SCALE = { min: 0.1, fitted: 1.8, max: 4 };
 const MARGIN = 14;
 
-const heightOf = (box: HTMLElement): number => box.offsetHeight;
 /** The tools take the padding above and below. */
 const paddingOf = (box: HTMLElement): number => Number.parseFloat(getComputedStyle(box).paddingTop);
 

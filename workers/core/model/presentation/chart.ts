@@ -103,6 +103,15 @@ export type Chart =
         readonly start: number;
         readonly end: number;
         readonly read: readonly (number | null)[];
+        readonly leader: NodeId | null;
+        /** `isBehind`: down, or not in sync. */
+        readonly followers: readonly { readonly node: NodeId; readonly isBehind: boolean }[];
+        /** The running nodes that read the log, each with its position if it knows one. */
+        readonly consumers: readonly { readonly node: NodeId; readonly position: number | null }[];
+        /** Of all readers together; null while it is unknown. */
+        readonly lag: number | null;
+        /** The keys of the newest records. */
+        readonly keys: readonly string[];
       }[];
     };
 

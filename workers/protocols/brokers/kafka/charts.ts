@@ -11,10 +11,22 @@ import { lineChart, noCharts } from '../../shared/charts/readings.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { offsetKey } from './broker/offsets.ts';
 import { brokerAt, committedOffset, lagsIn, leaderAmong } from './checks.ts';
+import { read } from './log.ts';
 import { isRegistered } from './metadata.ts';
 import { kafka } from './protocol.ts';
 import { isInternal } from './topics.ts';
 import type { Partition } from './state.ts';
+
+/** The number of a log's newest records whose keys are listed. */
+const NEWEST = 32;
+
+function consumersOf(worldView: WorldView, name: string) {
+  return worldView.nodes.flatMap((node) => {
+    const state = stateOf(kafka, worldView, node);
+    const reading = state && 'consumes' in state && state.consumes?.reading.find((each) => each.partition === name);
+    return reading ? [{ node, position: reading.position < 0 ? null : reading.position }] : [];
+  });
+}
 
 /**
  * The log of each partition as its leader has it (without one, as another replica does), and the offsets that groups
@@ -24,25 +36,34 @@ function offsetsOf(worldView: WorldView): Chart {
   const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
   const readers = [...new Set(brokers.flatMap(({ groups }) => tableKeys(groups)))].toSorted();
   const names = new Set(brokers.flatMap(({ replicas }) => tableKeys(replicas)).filter((name) => !isInternal(name)));
-  const leading = [...names].map((name) => {
+  const lags = lagsIn(worldView);
+  const logs = [...names].map((name) => {
     const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const leader = leaderAmong(holders, name);
+    const leader = leaderAmong(holders.filter(isRegistered), name);
     const holder = leader ?? holders[0]!;
-    return { name, log: tableGet(holder.replicas, name)!.log, copy: !leader && { copyOn: holder.id } };
+    const { log } = tableGet(holder.replicas, name)!;
+    const { replicas = [], isr } = tableGet(holder.metadata.partitions, name) ?? {};
+    const followers = replicas.filter((node) => node !== leader?.id);
+    const newest = read(log, Math.max(log.start, log.end - NEWEST), log.end, Infinity);
+    return {
+      name,
+      ...(!leader && { copyOn: holder.id }),
+      start: log.start,
+      end: log.end,
+      read: readers.map((reader) => committedOffset(brokers, reader, name)),
+      leader: leader?.id ?? null,
+      followers: followers.map((node) => ({ node, isBehind: !isr?.includes(node) || !worldView.isUp(node) })),
+      consumers: consumersOf(worldView, name),
+      lag: lags && lags.reduce((sum, { partition, lag }) => sum + (partition === name ? lag : 0), 0),
+      keys: newest.flatMap(({ entries }) => entries.map(({ key }) => key)),
+    };
   });
-  const logs = leading.map(({ name, log: { start, end }, copy }) => ({
-    name,
-    ...copy,
-    start,
-    end,
-    read: readers.map((reader) => committedOffset(brokers, reader, name)),
-  }));
   return {
     kind: 'readers',
     id: 'offsets',
     title: { key: 'kafka.chart.offsets' },
     readers,
-    ...(!lagsIn(worldView) && { isIncomplete: true }),
+    ...(!lags && { isIncomplete: true }),
     logs: logs.toSorted((a, b) => a.name.length - b.name.length || (a.name < b.name ? -1 : 1)),
   };
 }

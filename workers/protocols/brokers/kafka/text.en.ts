@@ -216,7 +216,7 @@ export const texts = {
   'kafka.warning.leaderless_other': '{count} partitions have no running leader',
   'kafka.warning.under-replicated_one': '{count} partition is under-replicated',
   'kafka.warning.under-replicated_other': '{count} partitions are under-replicated',
-  'kafka.chart.offsets': 'Log end offset, and each group’s committed offset',
+  'kafka.chart.offsets': 'Partitions, and committed offsets (▲)',
   'kafka.chart.assigned': 'Partitions that each consumer reads',
   'kafka.chart.lag': 'Consumer lag of each partition',
   'metric.consumerLag': 'Consumer lag',

@@ -200,7 +200,7 @@ export const texts = {
   'kafka.warning.leaderless_other': '{count} 个分区没有在线的领导者',
   'kafka.warning.under-replicated_one': '{count} 个分区副本不足',
   'kafka.warning.under-replicated_other': '{count} 个分区副本不足',
-  'kafka.chart.offsets': '日志末端偏移量与各消费者组已提交的偏移量',
+  'kafka.chart.offsets': '各分区与已提交的偏移量（▲）',
   'kafka.chart.assigned': '各消费者正在读的分区数',
   'kafka.chart.lag': '各分区的消费者积压',
   'metric.consumerLag': '消费者积压',

@@ -49,6 +49,16 @@ test('a second’s count is drawn over that second, and the line ends with the l
   for (const { points, until } of lines) expect([points.at(-1)![0], until]).toEqual([7 * SECOND, 8 * SECOND]);
 });
 
+test('the row of a partition has no leader after a crash, and then another one', () => {
+  const [before, during, after] = [4, 10, 20].map(
+    (seconds) => readingOf(deadLeader, seconds).charts.find((chart) => chart.kind === 'readers')!.logs[0]!,
+  );
+  expect(before).toMatchObject({ leader: 'b1', consumers: [{ node: 'c1' }] });
+  expect(during).toMatchObject({ leader: null, lag: null });
+  expect(after).toMatchObject({ leader: 'b2', followers: [{ node: 'b1' }, { node: 'b3', isBehind: false }] });
+  expect(during!.followers.filter(({ isBehind }) => isBehind)).toMatchObject([{ node: 'b1' }]);
+});
+
 function readingOf(scenario: Scenario, seconds: number, set: JsonObject = {}) {
   const done = run(applySettings(scenario, { set }, registry), seconds * SECOND);
   return { ...done.kernel.folds.chartReading(done.kernel.world, done.kernel.worldView), violations: violations(done) };
