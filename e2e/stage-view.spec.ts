@@ -46,9 +46,9 @@ test('a suggested setting is shown beside the run without it, until it is undone
   await expect(page.locator('.stageview .sequence')).toHaveCount(1);
 });
 
-test('on a phone one of two runs has its network and its view together', async ({ page }) => {
+test('on a phone one of two runs shows its view at a key step', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openScenario(page, 'balance-losing-a-server');
-  await expect(page.locator('.sheetview')).toBeVisible();
+  await button(page, 'Next').click();
   await expect(page.locator('.viewring')).toBeVisible();
 });

@@ -54,10 +54,9 @@ export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
     <main ref={main} className={classes('embed', { compares: pair !== null })}>
       {embedding?.metrics ? <LiveMetrics session={session} /> : null}
       <div className="embedwork">
-        <section className={classes('stage', { two: pair !== null })}>
-          <RunStages session={session} pair={pair} stages={stages} deferredUi={deferredUi} />
+        <RunStages session={session} pair={pair} deferredUi={deferredUi}>
           {isLesson ? null : <SelectionActions session={session} />}
-        </section>
+        </RunStages>
         {writes ? <CodePane session={session} /> : null}
       </div>
       <Computing session={session} />

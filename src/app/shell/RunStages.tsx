@@ -2,7 +2,9 @@ import { useEffect, useRef, type ComponentProps, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useText } from '../../base/i18n/text.ts';
 import { RetryBoundary, lazyComponent } from '../../base/ui/lazy-component.tsx';
-import { heightOf, useMeasured } from '../../base/ui/useMeasured.ts';
+import { embedding } from '../../base/preferences/embedding.ts';
+import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { useHeight } from '../../base/ui/useMeasured.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
 import { isSourceEdit, branchWithAncestors } from '../../run/state/branches.ts';
@@ -13,24 +15,36 @@ import { Stage } from './Stage.tsx';
 
 // A run's heading, needed only by some protocols, and for the letters of two side-by-side runs.
 const RunHead = lazyComponent(() => import('../../panels/compare/RunHead.tsx'), 'RunHead');
+const RunSwitch = lazyComponent(() => import('../../panels/compare/RunSwitch.tsx'), 'RunSwitch');
 
 type Props = Pick<StageProps, 'pair' | 'deferredUi'> & {
   /** The focused run. */
   readonly session: OpenSession;
-  /** The runs that are drawn. */
-  readonly stages: readonly OpenSession[];
+  /** Drawn before the runs. */
+  readonly sheet?: ReactNode;
+  readonly children: ReactNode;
 };
 
-export function RunStages({ session, stages, pair, deferredUi }: Props): ReactNode {
+/** A phone shows one of two runs at a time. */
+export function RunStages({ session, pair, deferredUi, sheet, children }: Props): ReactNode {
   const { followFaults } = deferredUi;
   const [first, second] = pair?.runs ?? [session];
   useEffect(() => followFaults(first), [followFaults, first]);
   useEffect(() => second && followFaults(second), [followFaults, second]);
-  return stages.map((run) => (
-    <RetryBoundary key={run.number}>
-      <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
-    </RetryBoundary>
-  ));
+  const isInTurn = useMedia(PHONE) && !embedding;
+  const drawn = pair && !isInTurn ? pair.runs : [session];
+  return (
+    <section className={classes('stage', { two: drawn.length > 1 })}>
+      {pair && isInTurn ? <RunSwitch pair={pair} /> : null}
+      {sheet}
+      {drawn.map((run) => (
+        <RetryBoundary key={run.number}>
+          <StageOf run={run} pair={pair} focused={run === session} deferredUi={deferredUi} />
+        </RetryBoundary>
+      ))}
+      {children}
+    </section>
+  );
 }
 
 type StageProps = {
@@ -53,7 +67,7 @@ function StageOf({ run, pair, focused, deferredUi }: StageProps): ReactNode {
   const besidestep = useStore((pair?.other(run) ?? run).store, ({ litStep }) => Boolean(pair && litStep));
   const { StageView } = deferredUi;
   const box = useRef<HTMLDivElement>(null);
-  const height = useMeasured(box, heightOf, Infinity);
+  const height = useHeight(box, Infinity);
   const { hasPolicy = false } = run.store.getState().info;
   // The heading imports the deferred UI, which must not load before the first picture.
   const showsHead = (hasPolicy || pair !== null) && deferredUi !== placeholders;

@@ -31,11 +31,10 @@ import { hasCode, isWriting, useShowsParts } from '../../stage/useIsSheet.ts';
 import { isServed } from '../../run/code/addresses.ts';
 import { awaitedCode } from '../../run/code/awaited-code.ts';
 import { isEditingLesson } from '../../run/state/lesson.ts';
-import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
+import { useMedia } from '../../base/ui/useMedia.ts';
 import { RunAnswer } from './RunAnswer.tsx';
 
 const Said = lazyComponent(() => import('../../dialogs/share/SharedComment.tsx'), 'SharedComment');
-const RunSwitch = lazyComponent(() => import('../../panels/compare/RunSwitch.tsx'), 'RunSwitch');
 const Warnings = lazyComponent(() => import('./Warnings.tsx'), 'Warnings');
 
 const SystemSheet = lazyComponent(() => import('../../stage/editor/system/SystemSheet.tsx'), 'SystemSheet');
@@ -190,7 +189,6 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   const calm = useStore(session.store, (state) => state.calm ?? false);
   const deferredUi = useDeferredUi(session);
   const writesCode = writing && isCode;
-  const isPhone = useMedia(PHONE);
   const isWide = useMedia(WIDE) && !writesCode;
   const {
     Bar,
@@ -214,6 +212,7 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
   );
   useEffect(() => showDetailsOnDemand(session), [showDetailsOnDemand, session]);
   useEffect(() => (main.current ? keepFocus(main.current, hadFocus) : undefined), [keepFocus]);
+  const sheet = showsParts ? <SystemSheet session={session} /> : null;
   const answer = <RunAnswer session={session} Card={deferredUi.AnswerColumn} />;
   return (
     <OpenMenuContext value={open}>
@@ -226,13 +225,10 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
         {writesCode ? <CodePane session={session} /> : null}
         {isServed(id) && !pair ? <ServedFile session={session} id={id} /> : null}
         <main ref={main} className={classes('main', { enlarged })}>
-          <section className={classes('stage', { two: pair !== null && !isPhone })}>
-            {pair && isPhone ? <RunSwitch pair={pair} /> : null}
-            {showsParts ? <SystemSheet session={session} /> : null}
-            <RunStages session={session} pair={pair} stages={isPhone ? [session] : stages} deferredUi={deferredUi} />
+          <RunStages session={session} pair={pair} deferredUi={deferredUi} sheet={sheet}>
             {table ? <StageTable session={session} /> : null}
             <DrawerOpener session={session} />
-          </section>
+          </RunStages>
           {first.store.getState().info.recorded?.comment === undefined ? null : <Said session={first} />}
           {warnings?.length ? <Warnings warnings={warnings} predict={() => open('limit')} /> : null}
           {writing && !isCode ? <TextPane session={session} /> : null}

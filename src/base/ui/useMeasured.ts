@@ -1,8 +1,5 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
-export const widthOf = (box: HTMLElement): number => box.offsetWidth;
-export const heightOf = (box: HTMLElement): number => box.offsetHeight;
-
 /**
  * A length of an element in px, measured again whenever its size changes.
  * @param measure has to be the same function each time
@@ -23,4 +20,11 @@ export function useMeasured(
     return () => observer.disconnect();
   }, [element, measure]);
   return length;
+}
+
+const heightOf = (box: HTMLElement): number => box.clientHeight;
+
+/** The visible height of an element in px, excluding overflow. */
+export function useHeight(element: RefObject<HTMLElement | null>, initial = 0): number {
+  return useMeasured(element, heightOf, initial);
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { sweepChart, type ChartRequest, type Palette } from '../../../workers/analysis/sweep/report/chart.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { useMeasured } from '../../base/ui/useMeasured.ts';
+import { useHeight } from '../../base/ui/useMeasured.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Switch } from '../../base/ui/Switch.tsx';
 
@@ -19,8 +19,6 @@ const palette: Palette = {
   series: ['blue', 'orange', 'teal', 'violet', 'slate'].map((hue) => `var(--k-${hue}-text)`),
 };
 
-const heightOf = (box: HTMLElement): number => box.clientHeight;
-
 type Props = Pick<ChartProps, 'chart'> &
   Partial<ChartProps> & { readonly setLog: (log: boolean) => void; readonly children?: ReactNode };
 
@@ -28,7 +26,7 @@ type Props = Pick<ChartProps, 'chart'> &
 export function Curves({ chart, setLog, chosen, choose, children }: Props): ReactNode {
   const text = useText();
   const drawing = useRef<HTMLDivElement>(null);
-  const [width, height] = [useWidth(drawing), useMeasured(drawing, heightOf, 360)];
+  const [width, height] = [useWidth(drawing), useHeight(drawing, 360)];
   const { svg, marks, isLog, allowsLog } = sweepChart({ ...chart, width, height, palette });
   useLayoutEffect(() => {
     drawing.current?.replaceChildren(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement);

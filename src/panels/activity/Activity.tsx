@@ -10,7 +10,7 @@ import { TimeRows, type TimeRow } from '../charts/drawings/TimeRows.tsx';
 import type { Scale } from '../charts/scales.ts';
 import { roundLength, useTimeWindow } from '../charts/time-window.ts';
 import { TimeAxis } from '../charts/drawings/TimeAxis.tsx';
-import { useHeight } from '../charts/useHeight.ts';
+import { useHeight } from '../../base/ui/useMeasured.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useText } from '../../base/i18n/text.ts';

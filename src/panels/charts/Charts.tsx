@@ -22,7 +22,7 @@ import { PercentilesChart } from './drawings/PercentilesChart.tsx';
 import { ReadersChart } from './drawings/ReadersChart.tsx';
 import { SharesChart } from './drawings/SharesChart.tsx';
 import { countText, summaryOf, tableOf } from './text-alternatives.ts';
-import { useHeight } from './useHeight.ts';
+import { useHeight } from '../../base/ui/useMeasured.ts';
 import { useInView } from '../../base/util/useInView.ts';
 import { useHighlightedNode } from './useHighlightedNode.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';

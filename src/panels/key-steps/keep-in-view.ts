@@ -6,8 +6,8 @@ function scrollToStep(list: HTMLElement, at: number): void {
   const current = items[Math.max(0, at)];
   if (!current) return;
   // The answer brings its figures, as far as there is room.
-  const figures = current === items.at(-1) ? list.lastElementChild : null;
-  const { bottom } = (figures ?? current).getBoundingClientRect();
+  const wanted = current === items.at(-1) ? [...list.children] : [current];
+  const bottom = Math.max(...wanted.map((box) => box.getBoundingClientRect().bottom));
   const stuck = items.find((item) => getComputedStyle(item).position === 'sticky')?.offsetHeight ?? 0;
   const room = list.clientHeight - stuck - parseFloat(getComputedStyle(list).paddingBottom) + 1;
   const first = items.slice(0, at + 1).find((item) => bottom - item.getBoundingClientRect().top <= room);

@@ -4,7 +4,8 @@ import { NamesContext } from '../../base/i18n/names.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { embedding } from '../../base/preferences/embedding.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
-import { heightOf, useMeasured, widthOf } from '../../base/ui/useMeasured.ts';
+import { useHeight } from '../../base/ui/useMeasured.ts';
+import { useWidth } from '../../base/ui/useWidth.ts';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { useRuns } from '../../run/state/runs.ts';
@@ -62,13 +63,13 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   const isPair = sessions.length > 1;
   // The cards of a system show its loads themselves, and leave room only for a view that the file names.
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
-  const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged) && isPhone;
+  const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged && isPhone);
   const isLowFrame = useMedia(LOW) && Boolean(embedding);
   const showsTwo = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
   // Zeros are a result beside the original run, and the author of a file needs to see a mistyped id.
   const isBlank = useIsBlank(sessions, view) && !showsTwo && view !== scenario.view;
   const kind = kinds[view.kind];
-  if (!kind || hasCards || isEnlarged || isBlank) return null;
+  if (!kind || [hasCards, isEnlarged, isBlank].includes(true)) return null;
   const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;
@@ -88,12 +89,11 @@ function RunView({ session, stageHeight }: Props): ReactNode {
       </NamesContext>
     </figure>
   );
-  return isCramped ? (
+  if (!isCramped) return figure;
+  return (
     <InTurn session={session} isMain={isMain}>
       {figure}
     </InTurn>
-  ) : (
-    figure
   );
 }
 
@@ -128,6 +128,7 @@ function Room({ session: { store }, children }: RoomProps): ReactNode {
     return () => store.setState({ hasStageView: false });
   }, [store]);
   const box = useRef<HTMLDivElement>(null);
-  const [width, height] = [useMeasured(box, widthOf, 0), useMeasured(box, heightOf, 0)];
+  const width = useWidth(box);
+  const height = useHeight(box);
   return <div ref={box}>{width > 0 && height > 0 ? children(width, height) : null}</div>;
 }

@@ -1,7 +1,7 @@
 /** The words beside the nodes. Where they are shortened, the inspector and the accessible name keep the full text. */
 import { weakCache } from '../../base/util/weak-cache.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
-import { mean, type Box, type LabelOffset } from '../layout/geometry.ts';
+import { distance, mean, type Box, type LabelOffset, type Point } from '../layout/geometry.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
 import type { Appearance } from '../scene/appearance.ts';
 import type { BlockSize } from '../scene/block.ts';
@@ -32,16 +32,16 @@ function shorten({ inside }: NodeMark, { text, value, block }: NodeWords): NodeW
   return inside ? { text: '', value, block } : { text, value: '', block };
 }
 
-function listForms(node: NodeMark, words: NodeWords | null, detail: Detail, side: number): NodeForm[] {
+function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: number): NodeForm[] {
   if (!words) return [];
-  const { width, halfHeight, lower } = measureWords(words, detail);
-  const form = around(
-    node.box,
-    { halfWidth: width / 2 + HALO, halfHeight },
-    words.block ? GAPS.block : GAPS.line,
-    side,
-  );
-  return [{ ...form, words, lower }, ...listForms(node, shorten(node, words), detail, side)];
+  const { width, halfHeight, lower } = measureWords(words, scene.detail);
+  const size = { halfWidth: width / 2 + HALO, halfHeight };
+  const form = around(node.box, size, words.block ? GAPS.block : GAPS.line, side);
+  // A table is so large that its middle must be near its node too.
+  const isNear = (at: Point): boolean =>
+    scene.nodes.every(({ box }) => distance(box, at) >= 0.9 * distance(node.box, at));
+  const places = words.block?.table ? (earlier: Placement) => form.places(earlier).filter(isNear) : form.places;
+  return [{ ...size, places, words, lower }, ...listForms(node, shorten(node, words), scene, side)];
 }
 
 export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly NodeLabel[] {
@@ -52,7 +52,7 @@ export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail)
   return nodes.flatMap((node): NodeLabel[] => {
     // The inner side of a cluster's server is full of links and packets.
     const side = node.outline === 'disc' && !scene.lanes && node.box.x < middle ? -1 : 1;
-    const forms = listForms(node, names.of(node, detail), scene.detail, side);
+    const forms = listForms(node, names.of(node, detail), scene, side);
     const shortest = forms.at(-1);
     if (!shortest) return [];
     const label = { id: labelIdOf(node.spec.id), node, owners: [node], forms };

@@ -51,6 +51,8 @@ export type Placement = ReadonlyMap<string, Placed>;
 
 /** Costs, in px of covered line: of each later place, of leaving the last one, and of each px² taken from another label. */
 const COST = { later: 1, moving: 30, displacing: 0.3 };
+/** A label at the very edge would look cut off (px). */
+const EDGE = 3;
 
 /** The distance between a label and a body's outline; negative where they overlap. */
 function gapTo(label: Box, { box, round }: Body): number {
@@ -66,8 +68,10 @@ function clearsBodies(box: Box, { owners }: Label, { bodies }: Room): boolean {
 
 /** A label that reaches over the edge moves inwards. Null if its middle is out of view, or it is too large. */
 function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width, height }: Size): Box | null {
-  if (Math.min(x, y, width - x, height - y, width - 2 * halfWidth, height - 2 * halfHeight) < 0) return null;
-  const within = (middle: number, half: number, end: number): number => Math.max(half, Math.min(end - half, middle));
+  if (Math.min(x, y, width - x, height - y, width / 2 - halfWidth - EDGE, height / 2 - halfHeight - EDGE) < 0)
+    return null;
+  const within = (middle: number, half: number, end: number): number =>
+    Math.max(half + EDGE, Math.min(end - half - EDGE, middle));
   return { x: within(x, halfWidth, width), y: within(y, halfHeight, height), halfWidth, halfHeight };
 }
 

@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { rimPoint, textWidth, type Box, type Point } from '../layout/geometry.ts';
+import { rimPoint, boxBetween, textWidth, type Box, type Point } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 import { LETTER } from './queue-cells.ts';
 import { ticketLineIn, type Card, type TicketLine } from './tickets.ts';
@@ -24,12 +24,8 @@ function frameOf({ lanes, nodes, camera }: Scene): Box | null {
   if (!lanes?.band || heights.length === 0) return null;
   const { above, height } = lanes.band;
   const [left, right] = [lanes.band.left * camera.k + camera.x, lanes.band.right * camera.k + camera.x];
-  return {
-    x: (left + right) / 2,
-    y: Math.min(...heights) - above - height / 2,
-    halfWidth: (right - left) / 2,
-    halfHeight: height / 2,
-  };
+  const bottom = Math.min(...heights) - above;
+  return boxBetween(left, bottom - height, right, bottom);
 }
 
 /** The area that labels must avoid: the frame and its title. */

@@ -4,17 +4,16 @@ import { select } from 'd3-selection';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
-import type { Point } from '../layout/geometry.ts';
+import { around, measureLine } from '../labels/forms.ts';
+import type { Placement } from '../labels/place.ts';
+import { drawTexts, type TextLabel } from '../labels/placer.ts';
+import type { NodeMark } from '../scene/scene.ts';
+import { padded, type Point } from '../layout/geometry.ts';
 import type { DrawnLayer } from './lazy-layer.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 
 /** The gap between an outline and its discs (px). */
 const MARGIN = 18;
-/** Between the outline and its name (px). */
-const NAME_GAP = 6;
-/** Chips cover the stage down to here. A name in that area moves down this far, into its outline (px). */
-const CHIPS = 50;
-const INSIDE = 24;
 
 /** `name`: the label beside the outline. */
 type Group = { readonly members: readonly NodeId[]; readonly name: string };
@@ -33,13 +32,12 @@ function groupsIn(frame: Frame): readonly Group[] {
   return [...members].map(([name, nodes]) => ({ members: nodes, name }));
 }
 
-/** The position of a group's name: above its topmost node, the leftmost of several. */
-function nameAt(places: readonly Point[], distance: number): Point {
-  const top = places.reduce((best, place) =>
-    place.y < best.y || (place.y === best.y && place.x < best.x) ? place : best,
-  );
-  const above = top.y - distance - NAME_GAP;
-  return { x: top.x, y: above < CHIPS ? above + INSIDE : above };
+/** A group's name stands outside its outline, at the topmost node that has room. */
+function labelGroup(text: string, owners: readonly NodeMark[]): TextLabel {
+  const forms = owners
+    .toSorted((a, b) => a.box.y - b.box.y)
+    .map(({ box }) => around(padded(box, MARGIN), measureLine(text, 12), [4, -MARGIN]));
+  return { id: `group ${text} ${owners.map(({ spec }) => spec.id).join()}`, priority: 'area', forms, owners, text };
 }
 
 /** A closed outline at this distance around some points, with straight sides and round corners. */
@@ -51,28 +49,17 @@ export function outlineAround(places: readonly Point[], distance: number): strin
     const to = corners[(at + 1) % corners.length]!;
     const length = Math.hypot(to[0] - from[0], to[1] - from[1]) || 1;
     const [x, y] = [((to[1] - from[1]) / length) * distance, (-(to[0] - from[0]) / length) * distance];
-    return [from[0] + x, from[1] + y, to[0] + x, to[1] + y].map((value) => value.toFixed(1)) as [
-      string,
-      string,
-      string,
-      string,
-    ];
+    const shifted = (point: [number, number]): string => `${(point[0] + x).toFixed(1)} ${(point[1] + y).toFixed(1)}`;
+    return { from: shifted(from), to: shifted(to) };
   });
-  const round = `A${distance} ${distance} 0 0 1`;
-  return (
-    sides
-      .map(
-        ([fromX, fromY, toX, toY], at) =>
-          `${at === 0 ? `M${fromX} ${fromY}` : `${round} ${fromX} ${fromY}`}L${toX} ${toY}`,
-      )
-      .join('') + `${round} ${sides[0]![0]} ${sides[0]![1]}z`
-  );
+  const round = `A${distance} ${distance} 0 0 1 `;
+  return `M${sides.map(({ from, to }) => `${from}L${to}${round}`).join('')}${sides[0]?.from}z`;
 }
 
 /** Mounts the groups' layer below the links. */
 export function mountGroups(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).insert('g', 'g').attr('aria-hidden', 'true');
-  let written = '';
+  let drawn: Placement | undefined;
   return {
     draw(scene, frame) {
       const shapes = groupsIn(frame).flatMap(({ members, name }) => {
@@ -80,25 +67,20 @@ export function mountGroups(svg: SVGSVGElement): DrawnLayer {
         if (marks.length < 2) return [];
         const distance = Math.max(...marks.map(({ box }) => box.halfWidth)) + MARGIN;
         const places = marks.map(({ box }) => box);
-        return [{ path: outlineAround(places, distance), name, at: nameAt(places, distance) }];
+        return [{ path: outlineAround(places, distance), ...labelGroup(name, marks) }];
       });
-      const next = JSON.stringify(shapes);
-      if (next === written) return;
-      written = next;
-      group
-        .selectAll<SVGPathElement, (typeof shapes)[number]>('path')
-        .data(shapes, ({ name }) => name)
-        .join('path')
-        .attr('class', (_shape, at) => (at % 2 === 0 ? 'nodegroup' : 'nodegroup other'))
-        .attr('d', ({ path }) => path);
-      group
-        .selectAll<SVGTextElement, (typeof shapes)[number]>('text')
-        .data(shapes, ({ name }) => name)
-        .join('text')
-        .attr('class', 'nodegroupname')
-        .attr('x', ({ at }) => at.x)
-        .attr('y', ({ at }) => at.y)
-        .text(({ name }) => name);
+      const draw = (placement: Placement): void => {
+        if (placement === drawn) return;
+        drawn = placement;
+        group
+          .selectAll('path')
+          .data(shapes)
+          .join('path')
+          .attr('class', (_shape, at) => (at % 2 === 0 ? 'nodegroup' : 'nodegroup other'))
+          .attr('d', ({ path }) => path);
+        drawTexts(group, 'nodegroupname', shapes, placement);
+      };
+      return { labels: shapes, draw };
     },
   };
 }

@@ -27,7 +27,7 @@ export function isCramped({ width, height }: Size): boolean {
   return height < SHORT_HEIGHT && width < 4 * BLOCK_ROOM;
 }
 
-/** Whether a stage, such as each of two on a phone, is so low that large discs need its whole width. */
+/** Whether a stage, such as a phone's above a view, is so low that large discs need its whole width. */
 export function isLowForDiscs({ nodes }: Scene, { height }: Size): boolean {
   return height < PHONE_HEIGHT && nodes.some(({ kind }) => kind.outline === 'disc');
 }
@@ -43,7 +43,7 @@ export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
 
 /** The margins for nodes that have only a one-word label beside them. */
 function tightInsets({ width, height }: Size, hasDiscs: boolean): Insets {
-  // Each of two runs on a phone has a chip below its name, and no legend.
+  // A phone's network above a view has no legend.
   if (!hasDiscs && width <= PHONE_WIDTH && height < PHONE_HEIGHT) return { top: 80, right: 30, bottom: 34, left: 26 };
   // Half of a wide stage has a two-line legend.
   if (!hasDiscs) return { top: 68, right: 30, bottom: width < ROOMY_WIDTH ? 46 : 68, left: 26 };

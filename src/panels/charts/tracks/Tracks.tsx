@@ -17,7 +17,7 @@ import { useRuns, type RunOnPage } from '../../../run/state/runs.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { drawerWindow } from '../../timeline/drawer-window.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
-import { useHeight } from '../useHeight.ts';
+import { useHeight } from '../../../base/ui/useMeasured.ts';
 import { useInView } from '../../../base/util/useInView.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';

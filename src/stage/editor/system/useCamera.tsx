@@ -3,7 +3,7 @@ import { zoom, ZoomTransform, type D3ZoomEvent } from 'd3-zoom';
 import { useEffect, useState, type RefObject } from 'react';
 import { enclose, GRID, isNear, type Box, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
 import { isWithin } from '../../../base/ui/keys.ts';
-import { heightOf, useMeasured } from '../../../base/ui/useMeasured.ts';
+import { useHeight, useMeasured } from '../../../base/ui/useMeasured.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { identity, project, unproject, type Transform } from '../../layout/transform.ts';
 import { isMousePan } from '../../gestures/press.ts';
@@ -48,7 +48,7 @@ export function useCamera(
   cards: readonly Box[],
   subject: string,
 ): Camera {
-  const [width, height] = [useWidth(sheet), useMeasured(sheet, heightOf, 400)];
+  const [width, height] = [useWidth(sheet), useHeight(sheet, 400)];
   const padding = useMeasured(sheet, paddingOf, 0);
   const [chosen, choose] = useState<View | null>(null);
   const [drawn, setDrawn] = useState({ cards, bounds });

@@ -1,4 +1,4 @@
-/** Charts: the intact pieces of each peer over time, and the download times. */
+/** Charts: the intact pieces of each peer over time, the download times, and who has uploaded. */
 import type { Fold } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
@@ -64,4 +64,16 @@ const progressChart: ChartFold<Progress> = {
   },
 };
 
-export const bittorrentCharts: readonly ChartFold[] = [progressChart];
+const uploadChart: ChartFold<readonly Curve[]> = {
+  name: 'bittorrent.uploads',
+  on: ['bittorrent.give'],
+  initial: [],
+  step(curves, event) {
+    const node = String(event.node);
+    const before = curves.find(({ name }) => name === node)?.points.at(-1)?.[1] ?? 0;
+    return withPoint(curves, node, [event.time, before + notesOf(event, 'bittorrent.give').length]);
+  },
+  read: (lines) => lineChart({ id: 'uploads', title: { key: 'bittorrent.chart.uploads' }, unit: 'count', lines }),
+};
+
+export const bittorrentCharts: readonly ChartFold[] = [progressChart, uploadChart];

@@ -59,6 +59,7 @@ export const texts = {
   'bittorrent.column.gives': 'gives',
   'bittorrent.column.received': 'bytes lately',
   'bittorrent.column.asked': 'asked for',
+  'bittorrent.chart.uploads': 'Pieces that each node has sent',
   'bittorrent.chart.progress': 'Intact pieces that each peer has',
   'bittorrent.chart.complete': 'Complete and intact downloads: {complete}, the last at {time} ms',
   'bittorrent.chart.incomplete': 'No download is complete and intact',

@@ -56,6 +56,7 @@ export const texts = {
   'bittorrent.column.gives': '给出',
   'bittorrent.column.received': '最近收到（字节）',
   'bittorrent.column.asked': '已请求',
+  'bittorrent.chart.uploads': '各节点已上传的分片数',
   'bittorrent.chart.progress': '各节点完好的分片',
   'bittorrent.chart.complete': '{complete} 个节点已下载完成且文件完好，最后一个在 {time} ms',
   'bittorrent.chart.incomplete': '没有节点拥有下载完且完好的文件',
