@@ -23,17 +23,12 @@ function withLinesOf(chart: Chart, nodes: readonly string[] | undefined): Chart 
     : chart;
 }
 
-/** One chart of one run. The runs of a pair have the same axis. The mark names a line. A named chart may be of a hidden layer. */
+/** One chart of one run. The runs of a pair have the same axis. The mark names a line. */
 export function StageChart({ session, view, width, height }: StageViewProps): ReactNode {
   const text = useText();
   const sessions = useRuns(session).map((run) => run.session);
   const measures = useMeasuresOf(sessions, 'charts').map(
-    (all) =>
-      all && {
-        ...all,
-        ...(view.id && { chartLayers: [] }),
-        charts: all.charts.map((chart) => withLinesOf(chart, view.nodes)),
-      },
+    (all) => all && { ...all, charts: all.charts.map((chart) => withLinesOf(chart, view.nodes)) },
   );
   const groups = groupsOf([{ session, letter: null }], [measures[sessions.indexOf(session)] ?? null], []);
   const group = groups.find(({ id }) => id === (view.id ?? id));

@@ -61,7 +61,7 @@ export function labelPlacer() {
       for (const { halfWidth, halfHeight } of forms) inputs.push(id, priority, halfWidth, halfHeight);
     }
     if (inputs.length !== seen.length || inputs.some((input, at) => input !== seen[at])) {
-      placement = placeLabels(labels, roomOf(scene, size, taken, lines), placement);
+      placement = labels.length > 0 ? placeLabels(labels, roomOf(scene, size, taken, lines), placement) : new Map();
     }
     seen = inputs;
     return placement;

@@ -82,17 +82,14 @@ export function mountLines(svg: SVGSVGElement): LineLayer {
   };
 }
 
-/** The texts around the servers: each one's status and queue length, and the headings above the first. */
+/** Each server's status, queue and its length, and the headings above the first. */
 export function coveredByLines(servers: readonly { box: Box; slots: Slots; line: RequestQueue | null }[]): Box[] {
   const highest = Math.min(...servers.map(({ box }) => box.y));
   return servers.flatMap(({ box: { x, y, halfWidth, halfHeight }, slots, line }) => {
     const end = x + halfWidth + COUNT_ROOM;
     const head = y - halfHeight - HEAD_GAP;
-    return [
-      slots.words !== '' && boxBetween(slots.tail, y - 6, x + slots.wordsEnd, y + 6),
-      line !== null && boxBetween(x, y - 6, end, y + 6),
-      y === highest && 2 * halfWidth >= WIDE && boxBetween(x - halfWidth, head - 10, end, head + 2),
-    ].filter((box) => box !== false);
+    const row = boxBetween(slots.tail, y - 6, line ? end : x, y + 6);
+    return y === highest && 2 * halfWidth >= WIDE ? [row, boxBetween(x - halfWidth, head - 10, end, head + 2)] : row;
   });
 }
 

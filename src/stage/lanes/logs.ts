@@ -93,13 +93,10 @@ export function drawLogs(
     middle: isBelowLabel ? 35 - halfHeight : Math.min(0, 13 - halfHeight),
     height: Math.min(CHIP, 2 * halfHeight - 2),
   };
-  drawChips(
-    logs.filter(({ look }) => look !== 'solid'),
-    groupOf,
-    chips,
-    isRoomy ? halfHeight : chips.middle + CHIP,
-  );
-  const led = logs.filter(({ look }) => look === 'solid');
+  // A frame of one line has chips for all its logs.
+  const led = logs.filter(({ look, isStale }) => look === 'solid' && (isRoomy || isStale || halfHeight > CHIP + GAP));
+  const others = logs.filter((log) => !led.includes(log));
+  drawChips(others, groupOf, chips, isRoomy ? halfHeight : chips.middle + CHIP);
   const top = (isRoomy ? 2 : 23) - halfHeight;
   const [start, height] = [isRoomy ? chips.right + PAD : left, halfHeight - 2 - top];
   // Where rows would be too low for letters, the logs stand in two columns, with their short names.
@@ -161,7 +158,8 @@ function fullName({ name, title }: Queue): string {
 function drawChips(logs: readonly Queue[], groupOf: (log: Queue) => Group, first: Row, bottom: number): void {
   const worded = logs.map((log) => translate('stage.log.copy', { name: fullName(log), length: log.length }));
   const fits = placeChips(worded, first, bottom).at(-1)?.text === worded.at(-1);
-  const texts = fits ? worded : logs.map(({ name, length }) => `${name}: ${length}`);
+  const hasLeader = logs.some(({ look }) => look === 'solid');
+  const texts = fits && !hasLeader ? worded : logs.map(({ name, length }) => `${name}: ${length}`);
   placeChips(texts, first, bottom).forEach((chip, at) => {
     const log: Queue = chip.text === texts[at] ? logs[at]! : { ...logs[at]!, name: '', look: 'open' };
     drawLabel(groupOf(log).append('g').attr('class', 'tag'), chip.text, chip);

@@ -133,10 +133,13 @@ type Column = {
 
 /** The height that each frame needs to be stacked in one column, and the stage's margins (px). */
 const STACKED = { frame: 44, margins: 96 };
+/** The width that each frame needs beside the others, and that the other columns need (px). */
+const ABREAST = { frame: 90, others: 420 };
 
-function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { height }: Size): readonly Column[] {
+function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { width, height }: Size): readonly Column[] {
   const stackable = [...kinds.values()].filter(({ abreast }) => abreast === 'where-low').length;
-  const isLow = stackable <= ABREAST_MAX && height < STACKED.margins + stackable * STACKED.frame;
+  const fitting = Math.min(ABREAST_MAX, (width - ABREAST.others) / ABREAST.frame);
+  const isLow = stackable <= fitting && height < STACKED.margins + stackable * STACKED.frame;
   const columns = new Map<
     string,
     { readonly number: number; readonly shape: Shape; readonly abreast: boolean; readonly nodes: NodeId[] }

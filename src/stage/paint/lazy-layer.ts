@@ -31,7 +31,7 @@ export class LazyLayer {
     this.nodes = frame.nodes;
     const hasNews = (node: NodeAt, at: number): boolean =>
       node !== before[at] && node.processes.some(({ view }) => holds?.(view, node.spec));
-    if (!this.wanted && frame.nodes.some(hasNews)) this.want();
+    if (!this.wanted && holds && frame.nodes.some(hasNews)) this.want();
     return this.layer?.draw(scene, frame);
   }
 

@@ -10,6 +10,8 @@ import type { PacketPlace } from './packets.ts';
 
 const FONT_SIZE = 12;
 const HALF_HEIGHT = 9;
+/** Further messages of the same name are known by their glyph. */
+const REPEATS_MAX = 2;
 
 /** Packets move in every frame, so their names are placed last, in the room that all other labels have left. */
 export function mountPacketLabels(context: CanvasRenderingContext2D) {
@@ -44,7 +46,9 @@ export function mountPacketLabels(context: CanvasRenderingContext2D) {
     });
     placement = placeLabels(labels, { ...room, bodies, lines: [] }, placement);
     Object.assign(context, { font, textAlign: 'center', textBaseline: 'middle', lineWidth: 1 });
-    for (const { text, hue, box } of withPlaces(labels, placement)) {
+    const placed = withPlaces(labels, placement);
+    for (const [at, { text, hue, box }] of placed.entries()) {
+      if (placed.slice(0, at).filter((other) => other.text === text).length >= REPEATS_MAX) continue;
       const { halfWidth } = box;
       context.beginPath();
       context.roundRect(box.x - halfWidth, box.y - HALF_HEIGHT, 2 * halfWidth, 2 * HALF_HEIGHT, HALF_HEIGHT);

@@ -5,7 +5,6 @@ export const stageViews: FamilyViews = {
   named: {
     'algorithm-flooding': { kind: 'network' },
     'algorithm-echo': { kind: 'network' },
-    'algorithm-crdt-counter': { kind: 'table', mark: 'n1' },
     'algorithm-crdt-set': { kind: 'table', mark: 'tea' },
     'algorithm-chord': { kind: 'network' },
   },

@@ -18,7 +18,6 @@ export const stageViews: FamilyViews = {
     'broker-static-membership': { kind: 'chart', id: 'assigned', mark: 'c2' },
     'broker-consumer-protocol': { kind: 'chart', id: 'assigned', mark: 'c3' },
     'broker-partitions': { ...partitions, mark: 'ada' },
-    'broker-unclean-election': partitions,
     'broker-controllers': partitions,
     'broker-kafka-rolling-restart': partitions,
     'broker-replay': partitions,

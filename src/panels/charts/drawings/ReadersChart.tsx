@@ -2,7 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
-import { hueOfRun, ofKind, withRun, type ChartOf, type ChartGroup, type RunChart } from '../groups.ts';
+import { hueOfRun, logName, ofKind, withRun, type ChartOf, type ChartGroup, type RunChart } from '../groups.ts';
 import { labelWidth, type ChartSize } from '../dimensions.ts';
 import { ChartFrame } from './ChartFrame.tsx';
 
@@ -20,7 +20,7 @@ type Word = readonly [text: string, className?: string];
 
 function wordsOf({ log, run, names }: Row, markedKey: string | null, text: Translate) {
   const nobody: Word = [text('charts.nobody'), 'missing'];
-  const name: Word = [withRun(run, log.name), 'rowname'];
+  const name: Word = [withRun(run, logName(log, text)), 'rowname'];
   const consumers = log.consumers.map(({ node, position }): Word => [
     position === null ? names.node(node) : text('charts.reads-at', { node, position }, names),
   ]);
