@@ -13,7 +13,7 @@ export function RunSwitch({ pair }: { readonly pair: Pair }): ReactNode {
     return () => stops.forEach((stop) => stop());
   }, [pair]);
   return (
-    <div className="runswitch">
+    <div className={focused === pair.runs[0] ? 'runswitch first' : 'runswitch second'}>
       {pair.runs.map((run) => (
         <button key={run.number} type="button" aria-pressed={run === focused} onClick={() => pair.focus(run)}>
           <RunLabel session={run} />
