@@ -49,6 +49,14 @@ export type Room = Size & {
 export type Placed = { readonly box: Box; readonly form: number; readonly place: number };
 export type Placement = ReadonlyMap<string, Placed>;
 
+/** A layer's labels for one frame, and how it draws them once they are placed. */
+export type Submission = {
+  readonly labels: readonly Label[];
+  /** What the layer has drawn that labels should keep off. */
+  readonly lines?: readonly Line[];
+  readonly draw: (placement: Placement) => void;
+};
+
 /** Costs, in px of covered line: of each later place, of leaving the last one, and of each px² taken from another label. */
 const COST = { later: 1, moving: 30, displacing: 0.3 };
 /** A label at the very edge would look cut off (px). */
@@ -68,8 +76,8 @@ function clearsBodies(box: Box, { owners }: Label, { bodies }: Room): boolean {
 
 /** A label that reaches over the edge moves inwards. Null if its middle is out of view, or it is too large. */
 function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width, height }: Size): Box | null {
-  if (Math.min(x, y, width - x, height - y, width / 2 - halfWidth - EDGE, height / 2 - halfHeight - EDGE) < 0)
-    return null;
+  const fits = Math.min(width / 2 - halfWidth, height / 2 - halfHeight) >= EDGE;
+  if (!fits || Math.min(x, y, width - x, height - y) < 0) return null;
   const within = (middle: number, half: number, end: number): number =>
     Math.max(half + EDGE, Math.min(end - half - EDGE, middle));
   return { x: within(x, halfWidth, width), y: within(y, halfHeight, height), halfWidth, halfHeight };

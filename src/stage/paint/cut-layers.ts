@@ -2,8 +2,8 @@
 import { select } from 'd3-selection';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { withPlaces, type Line } from '../labels/place.ts';
-import { linesThrough, type Submission } from '../labels/placer.ts';
+import { withPlaces, type Line, type Submission } from '../labels/place.ts';
+import { linesThrough } from './placer.ts';
 import { pointAt, type Point } from '../layout/geometry.ts';
 import type { Appearance } from '../scene/appearance.ts';
 import type { CutGroup } from '../scene/cuts.ts';

@@ -6,7 +6,7 @@ import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { around, measureLine } from '../labels/forms.ts';
 import type { Placement } from '../labels/place.ts';
-import { drawTexts, type TextLabel } from '../labels/placer.ts';
+import { drawTexts, type TextLabel } from './placer.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { padded, type Point } from '../layout/geometry.ts';
 import type { DrawnLayer } from './lazy-layer.ts';

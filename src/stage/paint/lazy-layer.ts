@@ -2,7 +2,7 @@ import type { View } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
-import type { Submission } from '../labels/placer.ts';
+import type { Submission } from '../labels/place.ts';
 import type { Scene } from '../scene/scene.ts';
 
 export type DrawnLayer = { draw(scene: Scene, frame: Frame): Submission | void };

@@ -12,7 +12,7 @@ import {
   type Point,
 } from '../layout/geometry.ts';
 import { brackets } from './nodes.ts';
-import type { LinkLabel } from '../labels/link-labels.ts';
+import type { LinkLabel } from './link-labels.ts';
 import { MarkGroups } from './mark-groups.ts';
 import type { LinkMark, Scene } from '../scene/scene.ts';
 import type { LinkAppearance } from '../scene/link-appearance.ts';

@@ -3,7 +3,7 @@ import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
-import { measureWords } from '../labels/node-labels.ts';
+import { measureWords } from './node-labels.ts';
 import type { BlockSize } from '../scene/block.ts';
 import { textWidth, type Box, type LabelOffset } from '../layout/geometry.ts';
 import { MarkGroups } from './mark-groups.ts';

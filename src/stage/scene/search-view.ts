@@ -1,7 +1,7 @@
 import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Search } from '../../../workers/core/model/presentation/view.ts';
 import type { MarkSize, NodeMark, Scene } from './scene.ts';
-import type { Submission } from '../labels/placer.ts';
+import type { Submission } from '../labels/place.ts';
 import type { Size } from '../layout/geometry.ts';
 
 /** A search as it is drawn on one stage. */

@@ -3,7 +3,7 @@ import type { BranchInfo } from '../../../workers/service/contract.ts';
 import { raftAppearance } from '../../../workers/protocols/consensus/raft/view.ts';
 import { meshLayout } from '../layout/mesh.ts';
 import { placeLabels, withPlaces } from '../labels/place.ts';
-import { roomOf } from '../labels/placer.ts';
+import { roomOf } from '../paint/placer.ts';
 import { pillLabels } from '../paint/cut-pills.ts';
 import { islandLabels } from '../paint/island-notes.ts';
 import { boxBetween, overlap, type Box } from '../layout/geometry.ts';

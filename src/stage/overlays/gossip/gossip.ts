@@ -9,7 +9,7 @@ import { translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
 import { around, measureLine } from '../../labels/forms.ts';
 import type { Placement } from '../../labels/place.ts';
-import { drawTexts, type TextLabel } from '../../labels/placer.ts';
+import { drawTexts, type TextLabel } from '../../paint/placer.ts';
 import { rimPoint } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { Group } from '../../svg.ts';

@@ -1,8 +1,8 @@
 import { select } from 'd3-selection';
 import { measureLine } from '../../labels/forms.ts';
-import { labelIdOf } from '../../labels/node-labels.ts';
+import { labelIdOf } from '../../paint/node-labels.ts';
 import type { Placement } from '../../labels/place.ts';
-import { drawTexts, type TextLabel } from '../../labels/placer.ts';
+import { drawTexts, type TextLabel } from '../../paint/placer.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import { findAreas, placesOfName } from './areas.ts';
 import './regions.css';

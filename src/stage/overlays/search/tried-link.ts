@@ -1,8 +1,7 @@
 import type { Search, TriedLink } from '../../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { along, alongside, measureText } from '../../labels/forms.ts';
-import type { Form } from '../../labels/place.ts';
-import type { Submission } from '../../labels/placer.ts';
+import type { Form, Submission } from '../../labels/place.ts';
 import { angleAt, lengthInside, lengthOf, pathOf, piece, pointAt, type Box } from '../../layout/geometry.ts';
 import type { LinkMark, Scene } from '../../scene/scene.ts';
 import { addRect, addText, type Group } from '../../svg.ts';

@@ -1,8 +1,8 @@
 import { defaultDirection, type LinkDirection } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { pointAt } from '../layout/geometry.ts';
-import { along, alongside, measureLine } from './forms.ts';
-import type { Label } from './place.ts';
+import { along, alongside, measureLine } from '../labels/forms.ts';
+import type { Label } from '../labels/place.ts';
 import { costText } from '../scene/link-appearance.ts';
 import type { Appearance } from '../scene/appearance.ts';
 import { cutOf } from '../../run/frames/connection.ts';

@@ -6,8 +6,8 @@ import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
 import type { Appearance } from '../scene/appearance.ts';
 import type { BlockSize } from '../scene/block.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
-import { around, measureText } from './forms.ts';
-import { withPlaces, type Form, type Label, type Placement } from './place.ts';
+import { around, measureText } from '../labels/forms.ts';
+import { withPlaces, type Form, type Label, type Placement } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
 const GAPS = { line: [7, 1], block: [12, 1] };

@@ -5,10 +5,10 @@ import { identity } from '../layout/transform.ts';
 import { Appearance } from '../scene/appearance.ts';
 import { Scene } from '../scene/scene.ts';
 import { frameOf, link, linkAt, nodeKnowing } from '../testing/network.ts';
-import { around } from './forms.ts';
+import { around } from '../labels/forms.ts';
 import { linkLabels } from './link-labels.ts';
 import { nodeLabels } from './node-labels.ts';
-import { placeLabels, withPlaces, type Body, type Label, type Placement, type Room } from './place.ts';
+import { placeLabels, withPlaces, type Body, type Label, type Placement, type Room } from '../labels/place.ts';
 import { roomOf } from './placer.ts';
 
 const share = fc.integer({ min: 0, max: 100 }).map((percent) => percent / 100);

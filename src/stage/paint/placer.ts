@@ -2,15 +2,7 @@ import { labelsAll } from '../layout/detail.ts';
 import { chords, type Box, type Point, type Size } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Group } from '../svg.ts';
-import { placeLabels, withPlaces, type Label, type Line, type Placement, type Room } from './place.ts';
-
-/** A layer's labels for one frame, and how it draws them once they are placed. */
-export type Submission = {
-  readonly labels: readonly Label[];
-  /** What the layer has drawn that labels should keep off. */
-  readonly lines?: readonly Line[];
-  readonly draw: (placement: Placement) => void;
-};
+import { placeLabels, withPlaces, type Label, type Line, type Placement, type Room } from '../labels/place.ts';
 
 export type TextLabel = Label & { readonly text: string };
 
