@@ -28,11 +28,10 @@ const alone: Actions = [
   [4, back],
   [20, { kind: 'restart', node: 'b1' }],
 ];
-/** b3 falls behind, and the others die one after the other. */
+/** b3 falls behind, and the leader dies. */
 const behind: Actions = [
-  [3, { kind: 'crash', node: 'b3' }],
-  [16, { kind: 'restart', node: 'b3' }],
-  [16.05, { kind: 'crash', node: 'b1' }],
+  [3, { kind: 'cut', link: 'b1-b3' }],
+  [16, { kind: 'crash', node: 'b1' }],
 ];
 /** Answers are lost, so batches are sent again. */
 const repeated: Actions = [

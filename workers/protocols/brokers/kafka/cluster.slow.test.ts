@@ -39,7 +39,7 @@ describe('every message is accounted for', () => {
 
   test('records that the operating system has written back survive a power failure', () => {
     const single = { ...alone, messages: 20, 'default.replication.factor': 1 };
-    const done = play(50, single, [
+    const done = play(60, single, [
       [0, { kind: 'crash', node: 'c1' }],
       [40, { kind: 'crash', node: 'b1', disk: 'synced' }],
       [41, { kind: 'restart', node: 'b1' }],
@@ -99,6 +99,47 @@ test('the preferred leader returns at the next check (ReplicationControlManager.
     ['b2', 15],
   ]);
   expect(leaders({ 'auto.leader.rebalance.enable': false })).toEqual([['b3', 2]]);
+});
+
+test.each(['crash', 'stop'] as const)(
+  'after a %s, a broker is let in when its session has ended (ClusterControlManager)',
+  (kind) => {
+    const done = play(16, { ...alone, messages: 5 }, [
+      [2.5, { kind, node: 'b2' }],
+      [4, { kind: 'restart', node: 'b2' }],
+    ]);
+    expect(notes(done, 'kafka.back')[0]!.time).toBeGreaterThan(11 * SECOND);
+  },
+);
+
+test.each([
+  [true, [1, 2, 3]],
+  [false, [3, 2, 1]],
+])('with idempotence %s, batches that time out together arrive as %j (RecordAccumulator.reenqueue)', (isOn, order) => {
+  const config = { ...alone, messages: 3, publishFrom: SECOND, 'request.timeout.ms': 1000, 'enable.idempotence': isOn };
+  const done = play(6, config, [
+    [0.9, { kind: 'cut', link: 'shop-b1' }],
+    [2.5, { kind: 'restore', link: 'shop-b1' }],
+  ]);
+  expect(numbersHandled(done)).toEqual(order);
+});
+
+test('a connection carries one write for each round trip to the followers (SocketServer)', () => {
+  const done = play(2, { ...alone, messages: 20, publishFrom: SECOND, publishRate: 1000, 'batch.size': 0 });
+  const times = notes(done, 'kafka.append').map(({ time }) => time);
+  expect(times[19]! - times[0]!).toBeGreaterThan(19 * 10 * MILLISECOND);
+});
+
+test('records without keys avoid a broker whose batches queue up (KIP-794)', () => {
+  const done = play(4, { publishRate: 50, 'batch.size': 0 }, [[0.5, { kind: 'cut', link: 'shop-b3' }]]);
+  const published = notes(done, 'broker.publish');
+  expect(published.filter(({ args }) => args['to'] === 'orders-2').length).toBeLessThan(published.length / 4);
+});
+
+test('only its own fetch brings a follower back into the ISR (Partition.maybeExpandIsr)', () => {
+  const config = { ...alone, 'min.insync.replicas': 3, 'replica.lag.time.max.ms': 1000 };
+  const done = play(5, config, [[2, { kind: 'crash', node: 'b3' }]]);
+  expect([notes(done, 'kafka.slow').length > 0, notes(done, 'kafka.back')]).toEqual([true, []]);
 });
 
 describe('large records', () => {
@@ -203,8 +244,8 @@ describe('the scenarios show what their texts say', () => {
 
   test('pipeline: bills are lost unless the program flushes before it commits', () => {
     const crashed = played(pipeline);
-    expect(counts(crashed, 'Lost', 'HandledAgain')).toEqual([9, 1]);
-    expect(numbersHandled(crashed, 'books')).toHaveLength(60 - 8);
+    expect(counts(crashed, 'Lost', 'HandledAgain')).toEqual([10, 3]);
+    expect(numbersHandled(crashed, 'books')).toHaveLength(60 - 7);
     expect(numbersHandled(played(pipeline, { 'enable.auto.commit': false }), 'books')).toHaveLength(60);
   });
 
@@ -212,6 +253,6 @@ describe('the scenarios show what their texts say', () => {
     expect(longestWait(played(rollingRestart))).toBeGreaterThan(5);
     const controlled = played(rollingRestart, { 'controlled.shutdown.enable': true });
     expect(longestWait(controlled)).toBeLessThan(2);
-    expect(notes(controlled, 'kafka.preferred').at(-1)!.time).toBeGreaterThan(33 * SECOND);
+    expect(notes(controlled, 'kafka.preferred').at(-1)!.time).toBeGreaterThan(45 * SECOND);
   });
 });

@@ -11,7 +11,7 @@ const BELOW = 'tcp';
 export const CORRELATIONS = 1_000_000_000;
 const CONNECTION_ID_MAX = 1_000_000;
 
-export function connectionOf({ id }: Message): number {
+export function connectionOf({ id }: Pick<Message, 'id'>): number {
   return Math.floor(id / CORRELATIONS);
 }
 
@@ -40,6 +40,11 @@ export function nextRequest(
 
 function call(self: Process, what: SocketCall): void {
   self.tell(BELOW, what);
+}
+
+/** TCP will report `room` when the other machine has acknowledged this request. */
+export function watchOpening(self: Process, to: NodeId, id: number): void {
+  call(self, { kind: 'room', below: 1, peer: to, connection: connectionOf({ id }) });
 }
 
 /** Closes a connection that does not respond. */

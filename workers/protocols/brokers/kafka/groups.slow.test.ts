@@ -46,7 +46,8 @@ test('a consumer leaves a silent coordinator after a session, not after request.
   const config = { ...keys, 'session.timeout.ms': 10_000, 'request.timeout.ms': 60_000 };
   const done = play(30, config, [[2, { kind: 'crash', node: 'b1', disk: 'synced' }]]);
   const left = notes(done, 'kafka.timeout').filter(({ args }) => args['request'] === 'Heartbeat');
-  expect(left.map(({ time }) => time < 14 * SECOND)).toEqual([true, true]);
+  // Both are sent back to b1, which is not fenced yet, and wait for it once more.
+  expect(left.map(({ time }) => time < 14 * SECOND)).toEqual([true, true, false, false]);
 });
 
 test('the eager sticky assignor gives members what they had (StickyAssignor.subscriptionUserData)', () => {

@@ -59,7 +59,7 @@ describe('the leader dies', () => {
 
 describe('a machine is back before anybody has missed it', () => {
   test('the broker leads nothing until it has caught up: its log may have become shorter (KIP-966)', () => {
-    const done = play(12, { messages: 80 }, [
+    const done = play(22, { messages: 80 }, [
       [4, { kind: 'crash', node: 'b1', disk: 'synced' }],
       [4.2, { kind: 'restart', node: 'b1' }],
     ]);

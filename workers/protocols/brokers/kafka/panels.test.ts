@@ -28,17 +28,17 @@ test('the truncation of a topic is told before that of an internal partition', (
 
 test('a seek leaves the committed offset where it is, until the next commit', () => {
   const replay = builtinScenarios.find(({ id }) => id === 'broker-replay')!;
-  const [during, after] = [8.03, 8.15].map((seconds) => {
+  const [during, after] = [8.03, 8.35].map((seconds) => {
     const { kernel } = run(replay, seconds * SECOND);
     return (kernel.worldView.state('audit', 'kafka') as ClientState).consumes!.reading[0]!.committed;
   });
-  expect(during).toBe(70);
-  expect(after).toBe(80);
+  expect(during).toBe(72);
+  expect(after).toBe(82);
 });
 
 test('the lag is unknown until a restarted broker has given its offsets to a coordinator', () => {
   const restart = builtinScenarios.find(({ id }) => id === 'broker-kafka-rolling-restart')!;
-  const { kernel } = run(restart, 33.1 * SECOND);
+  const { kernel } = run(restart, 45.1 * SECOND);
   expect(lagsIn(kernel.worldView)).toBeNull();
 });
 

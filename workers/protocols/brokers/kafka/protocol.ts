@@ -16,17 +16,17 @@ import { reportNumber } from '../publish-results.ts';
 import type { Json } from '../../../core/util/json.ts';
 import type { Protocol } from '../../../core/model/protocol.ts';
 import type { BrokerCall } from '../../shared/layers/application.ts';
-import type { ConnectionEnded } from '../../shared/layers/socket.ts';
+import type { ConnectionEnded, SocketWritable } from '../../shared/layers/socket.ts';
 import { FRAME_CHECK, TCP_HEADERS } from '../../shared/packets/header-sizes.ts';
 import { expireAtBroker, receiveAtBroker, startBroker, toldAtBroker } from './broker/broker.ts';
 import { stopBroker } from './broker/stopping.ts';
 import {
   answeredBy,
   askForMetadata,
+  connected,
   disconnected,
   isAsking,
   isSilent,
-  keepRefreshing,
   learn,
   overdue,
   RECONNECT_TIMER,
@@ -126,8 +126,7 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
 
 /** An unresponsive broker may be dead, so the client must find the current leaders and coordinator again. */
 function lose(self: Process, rest: ClientState, lost: readonly Pending[]): ClientState {
-  if (rest.silent.length === 0) return rest;
-  let state = keepRefreshing(self, rest);
+  let state = refresh(self, rest);
   if (state.produces && isTransactional(self)) state = interrupted(self, state, lost);
   if (state.produces) {
     state = failUnansweredBatches(
@@ -147,7 +146,8 @@ function lose(self: Process, rest: ClientState, lost: readonly Pending[]): Clien
   return fetchMore(self, state);
 }
 
-function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded): ClientState {
+function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded | SocketWritable): ClientState {
+  if (news.kind === 'room') return connected(self, state, news.peer);
   const broker = lostBy(state.lines, news);
   return broker === null ? state : lose(self, ...disconnected(self, state, broker));
 }
@@ -195,10 +195,12 @@ function expireAtClient(self: Process, state: ClientState, timer: string): Clien
     case 'join':
     case 'transact':
       return state;
-    case 'patience':
-      return lose(self, ...overdue(self, state));
+    case 'patience': {
+      const [rest, lost] = overdue(self, state);
+      return lost.length > 0 ? lose(self, rest, lost) : rest;
+    }
     case 'refresh':
-      return keepRefreshing(self, state);
+      return refresh(self, state);
     default:
       return askForMetadata(self, state, timer.slice(RECONNECT_TIMER.length));
   }
@@ -214,7 +216,7 @@ function requestAtClient(self: Process, state: ClientState, request: Request): C
 /** A topic in partitions, kept by brokers, and the programs that write and read it. */
 export const kafka: Protocol<Config, State, Message, string, Request> = {
   name: 'kafka',
-  behaviour: 7,
+  behaviour: 8,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: settlingOf,
   size: sizeOf,

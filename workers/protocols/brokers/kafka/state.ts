@@ -8,7 +8,7 @@ import type { Table } from '../../../core/util/table.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { Entry, Log } from './log.ts';
-import type { RequestBody, ErrorName, LeaderOf, Message } from './messages.ts';
+import type { RequestBody, ResponseBody, ErrorName, LeaderOf, Message } from './messages.ts';
 import type { kafkaRequests, kafkaSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof kafkaSettings>;
@@ -96,11 +96,8 @@ export type WaitingProduce = {
     readonly end: number;
     readonly epoch: number;
   }[];
-  /** The kind of the response and its partitions, if it is not a `ProduceResponse`. */
-  readonly instead:
-    | { readonly kind: 'OffsetCommitResponse' | 'TxnOffsetCommitResponse'; readonly partitions: readonly string[] }
-    | { readonly kind: 'WriteTxnMarkersResponse'; readonly partitions: readonly string[]; readonly producer: number }
-    | null;
+  /** The response, if it is not a `ProduceResponse`. */
+  readonly instead: Extract<ResponseBody, { error: ErrorName }> | null;
 };
 
 export type WaitingFetch = {
@@ -174,6 +171,8 @@ export type BrokerState = {
   readonly controller: NodeId | null;
   readonly replicas: Table<Replica>;
   readonly produces: readonly WaitingProduce[];
+  /** Produce requests behind one that waits on the same connection. */
+  readonly unread: readonly { readonly from: NodeId; readonly request: Extract<Message, { kind: 'Produce' }> }[];
   readonly fetches: readonly WaitingFetch[];
   /** The pending fetch to each leader, with its correlation id and its deadline. */
   readonly fetchers: readonly { readonly leader: NodeId; readonly id: number; readonly until: Nanoseconds }[];

@@ -137,8 +137,10 @@ test('a message that two subscribers miss is one message, and two copies', () =>
 
 test('while a leader is down, the lag includes its last record, which its followers have', () => {
   const restart = builtinScenarios.find(({ id }) => id === 'broker-kafka-rolling-restart')!;
-  // The consumer has handled 6 + 6 + 16 messages since its last commit.
-  expect(metric(run(restart, 17.2 * SECOND), 'consumerLag')).toBe(28);
+  const done = run(restart, 23.2 * SECOND);
+  const uncommitted = notes(done, 'broker.confirm').length - notes(done, 'broker.settle').length;
+  expect(uncommitted).toBeGreaterThan(0);
+  expect(metric(done, 'consumerLag')).toBe(uncommitted);
 });
 
 test('a commit that only a cut-off coordinator has does not lower the lag', () => {

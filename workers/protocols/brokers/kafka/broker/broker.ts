@@ -14,7 +14,7 @@ import { applyRecord, firstMetadata, hasTopic, isRegistered, leads, partitionsIn
 import { coordinatorPartition, isInternal, isOf, OFFSETS, TRANSACTIONS } from '../topics.ts';
 import { consumerGroupHeartbeat } from './consumer-protocol.ts';
 import { commitOffsets, fetchOffsets, load } from './offsets.ts';
-import { produce, progressed, refuseEarly, settle } from './producing.ts';
+import { produce, progressed, refuseEarly, settle, waitOn } from './producing.ts';
 import { emptyReplica, lastStable } from './replica.ts';
 import {
   abortLate,
@@ -48,6 +48,7 @@ export function startBroker(self: Process, config: Config, disk: BrokerDisk | un
     controller: null,
     replicas,
     produces: [],
+    unread: [],
     fetches: [],
     fetchers: [],
     lines: [],
@@ -201,7 +202,7 @@ function fetchHere(
   if (replica === null) return giveRecords(self, state, from, id, request);
   const heard = heardOf(self, state, replica, partitions);
   const names = partitions.map(({ partition }) => partition);
-  const advanced = updateIsr(self, progressed(self, heard, names), false);
+  const advanced = updateIsr(self, progressed(self, heard, names), replica);
   return giveRecords(self, advanced, from, id, request);
 }
 
@@ -269,7 +270,7 @@ export function expireAtBroker(self: Process, state: BrokerState, timer: string)
       return follow(self, state);
     case 'lag':
       self.setTimer('lag', (self.config['replica.lag.time.max.ms'] * MILLISECOND) / 2, true);
-      return updateIsr(self, state, true);
+      return updateIsr(self, state, null);
     case 'patience':
       return waitOn(self, settle(self, state));
     case 'transactions':
@@ -294,13 +295,6 @@ function expireFor(self: Process, state: BrokerState, timer: string): BrokerStat
     default:
       return answerFetches(self, state);
   }
-}
-
-/** Sets the timeout of the oldest pending Produce request. */
-function waitOn(self: Process, state: BrokerState): BrokerState {
-  const [first] = state.produces;
-  if (first) self.setTimer('patience', Math.max(0, first.until - self.monotonic), true);
-  return state;
 }
 
 /** A leader that cannot be reached is asked again a little later (`replica.fetch.backoff.ms`). */
@@ -328,6 +322,7 @@ function heardOfRaft(self: Process, state: BrokerState, told: LogNotification): 
 function applied(self: Process, state: BrokerState, record: MetadataRecord): BrokerState {
   const metadata = applyRecord(state.metadata, record);
   if (isRegistered(state)) say(self, state, metadata, record.kind === 'partition' && record.unclean);
+  if (record.kind === 'register' && record.incarnation === state.incarnation) self.setTimer('beat', 0, true);
   const after = settled(self, { ...state, proposed: Math.max(0, state.proposed - 1) }, metadata);
   return decide(self, follow(self, after));
 }

@@ -12,6 +12,7 @@ export function brokerWith(state: BrokerState, changes: Changes): BrokerState {
     controller: state.controller,
     replicas: changes.replicas ?? state.replicas,
     produces: changes.produces ?? state.produces,
+    unread: state.unread,
     fetches: changes.fetches ?? state.fetches,
     fetchers: changes.fetchers ?? state.fetchers,
     lines: changes.lines ?? state.lines,

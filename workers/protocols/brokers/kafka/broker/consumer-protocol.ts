@@ -6,7 +6,7 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { assign } from '../clients/assigning.ts';
 import { partitionsIn } from '../metadata.ts';
-import { groupOf, joinRefusal, remember, watchSessions, withGroup, without } from './coordinator.ts';
+import { answerOnceStored, groupOf, joinRefusal, remember, watchSessions, withGroup, without } from './coordinator.ts';
 import { JOINS, LEAVES, LEAVES_FOR_NOW, type ErrorName, type RequestBody } from '../messages.ts';
 import type { BrokerState, Group, Joined, Process } from '../state.ts';
 
@@ -21,30 +21,22 @@ export function consumerGroupHeartbeat(
 ): BrokerState {
   const { group: name, member, generation: epoch } = asked;
   const interval = self.config['group.consumer.heartbeat.interval.ms'] * MILLISECOND;
-  const answer = (error: ErrorName, generation = epoch, partitions: readonly string[] = []): void =>
-    self.sendInBackground(from, {
-      kind: 'ConsumerGroupHeartbeatResponse',
-      id,
-      error,
-      generation,
-      interval,
-      partitions,
-    });
+  const answer = (after: BrokerState, error: ErrorName, generation = epoch, partitions: readonly string[] = []) => {
+    const response = { kind: 'ConsumerGroupHeartbeatResponse', error, generation, interval, partitions } as const;
+    return answerOnceStored(self, after, { from, id, group: name }, response);
+  };
   const before = groupOf(state, name);
   const error = joinRefusal(self, state, name, 'consumer', asked.topics) ?? memberRefusal(before, asked);
-  if (error !== 'NONE' || epoch === LEAVES) {
-    answer(error);
-    return error === 'NONE' ? without(self, state, name, [member], 'left') : state;
-  }
+  if (error !== 'NONE') return answer(state, error);
+  if (epoch === LEAVES) return answer(without(self, state, name, [member], 'left'), error);
   const group = withTarget(state, epoch === JOINS ? admitted(self, before, from, asked) : before);
   const was = group.members.find((each) => each.id === member)!;
   const is = epoch === LEAVES_FOR_NOW ? { ...was, epoch, revoking: [] } : reconciled(group, was, asked.owned);
-  answer('NONE', is.epoch, is.partitions);
   const alive = { ...is, until: self.monotonic + is.session };
   const next = { ...group, members: group.members.map((each) => (each === was ? alive : each)) };
   if (epoch === JOINS) watchSessions(self, name, next);
   const after = withGroup(state, name, { ...next, phase: next.members.every(isStable) ? 'Stable' : 'Reconciling' });
-  return group === before && is === was ? after : remember(self, after, name);
+  return answer(group === before && is === was ? after : remember(self, after, name), error, is.epoch, is.partitions);
 }
 
 function isStable({ partitions, target, revoking }: Joined): boolean {

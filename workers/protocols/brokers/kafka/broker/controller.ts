@@ -5,7 +5,7 @@
  */
 import type { Json } from '../../../../core/util/json.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { LogNotification } from '../../../shared/layers/replicated-log.ts';
 import { nextRequest } from '../connections.ts';
@@ -108,7 +108,9 @@ export function hear(self: Process, state: BrokerState, from: NodeId, asked: Req
     case 'BrokerRegistration': {
       const { incarnation } = asked;
       const isKnown = registrationOf(state.metadata, from)?.incarnation === incarnation;
-      return propose(self, heard(self, state, from), isKnown ? [] : [{ kind: 'register', node: from, incarnation }]);
+      // The id is taken until its session ends, also after a shutdown (`ClusterControlManager.registerBroker`).
+      if (isKnown || state.sessions.some(({ node, at }) => node === from && isInSession(self, at))) return state;
+      return propose(self, heard(self, state, from), [{ kind: 'register', node: from, incarnation }]);
     }
     case 'BrokerHeartbeat': {
       const known = registrationOf(state.metadata, from);
@@ -156,12 +158,15 @@ function heard(self: Process, state: BrokerState, from: NodeId): BrokerState {
   };
 }
 
+function isInSession({ config, monotonic }: Process, heardAt: Nanoseconds): boolean {
+  return monotonic - heardAt < config['broker.session.timeout.ms'] * MILLISECOND;
+}
+
 /** Brokers that were silent for a whole session are fenced. */
 function dropSilent(self: Process, state: BrokerState): BrokerState {
-  const limit = self.config['broker.session.timeout.ms'] * MILLISECOND;
   const silent = state.sessions.flatMap(({ node, at }): MetadataRecord[] => {
     const known = registrationOf(state.metadata, node);
-    if (!known || known.fenced || node === self.id || self.monotonic - at < limit) return [];
+    if (!known || known.fenced || node === self.id || isInSession(self, at)) return [];
     self.note('kafka.fence', { node, controller: self.id, silent: Math.round((self.monotonic - at) / MILLISECOND) });
     return [{ kind: 'fence', node, incarnation: known.incarnation }];
   });

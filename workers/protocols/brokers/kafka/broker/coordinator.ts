@@ -9,10 +9,11 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { hasTopic, leads, partitionsIn } from '../metadata.ts';
 import { coordinatorPartition } from '../topics.ts';
-import { appendTo, isUnderMinIsr, wrote } from './producing.ts';
+import { appendTo, isUnderMinIsr, withWaiting, wrote } from './producing.ts';
+import { emptyReplica } from './replica.ts';
 import { ownBatch } from '../records.ts';
 import type { ErrorName, GroupMember, RequestBody, ResponseBody } from '../messages.ts';
-import type { BrokerState, Group, Joined, Process } from '../state.ts';
+import type { BrokerState, Group, Joined, Process, WaitingProduce } from '../state.ts';
 
 export const noGroup: Group = {
   protocol: 'classic',
@@ -44,6 +45,27 @@ export function coordinates(self: Process, state: BrokerState, group: string): b
 /** Below `min.insync.replicas` the coordinator cannot commit its own records. */
 export function isWritable(self: Process, state: BrokerState, group: string): boolean {
   return !isUnderMinIsr(self, state, coordinatorPartition('group', group, self.config));
+}
+
+/** `offsets.commit.timeout.ms`. */
+const WRITE_TIMEOUT = 5000 * MILLISECOND;
+
+/** A coordinator answers once the in-sync replicas have all that it has written (`CoordinatorRuntime`). */
+export function answerOnceStored(
+  self: Process,
+  state: BrokerState,
+  { from, id, group }: { readonly from: NodeId; readonly id: number; readonly group: string },
+  instead: NonNullable<WaitingProduce['instead']>,
+): BrokerState {
+  const partition = coordinatorPartition('group', group, self.config);
+  const { log, highWatermark } = tableGet(state.replicas, partition) ?? emptyReplica;
+  if (instead.error !== 'NONE' || highWatermark === log.end) {
+    self.sendInBackground(from, { ...instead, id });
+    return state;
+  }
+  const { epoch } = tableGet(state.metadata.partitions, partition)!;
+  const results = [{ partition, error: 'NONE', offset: log.end, end: log.end, epoch }] as const;
+  return withWaiting(self, state, { from, id, until: self.monotonic + WRITE_TIMEOUT, results, instead });
 }
 
 /** This broker has lost a partition of `__consumer_offsets`, so waiting members must find the new coordinator. */
@@ -276,16 +298,14 @@ export function sync(self: Process, state: BrokerState, from: NodeId, id: number
   };
   if (group.phase !== 'Stable' && member !== group.leader) return withGroup(state, name, waiting);
   const shared = group.phase === 'Stable' ? waiting : assigned(waiting, assignments);
+  const members = shared.members.map((each) => ({ ...each, syncing: null }));
+  let after = withGroup(state, name, { ...shared, members });
+  if (group.phase !== 'Stable') after = remember(self, after, name);
   for (const { node, syncing, partitions } of shared.members) {
-    if (syncing !== null) {
-      self.sendInBackground(node, { kind: 'SyncGroupResponse', id: syncing, error: 'NONE', partitions });
-    }
+    const response = { kind: 'SyncGroupResponse', error, partitions } as const;
+    if (syncing !== null) after = answerOnceStored(self, after, { from: node, id: syncing, group: name }, response);
   }
-  const after = withGroup(state, name, {
-    ...shared,
-    members: shared.members.map((each) => ({ ...each, syncing: null })),
-  });
-  return group.phase === 'Stable' ? after : remember(self, after, name);
+  return after;
 }
 
 function assigned(group: Group, assignments: Of<'SyncGroup'>['assignments']): Group {
@@ -305,9 +325,10 @@ export function heartbeat(
 ): BrokerState {
   const group = groupOf(state, asked.group);
   const error = refusal(self, state, asked);
-  self.sendInBackground(from, { kind: 'HeartbeatResponse', id, error: orRebalancing(error, group) });
-  if (error !== 'NONE') return state;
-  return withGroup(state, asked.group, {
+  const response = { kind: 'HeartbeatResponse', error: orRebalancing(error, group) } as const;
+  const after = answerOnceStored(self, state, { from, id, group: asked.group }, response);
+  if (error !== 'NONE') return after;
+  return withGroup(after, asked.group, {
     ...group,
     members: group.members.map((each) =>
       each.id === asked.member ? { ...each, until: self.monotonic + each.session } : each,

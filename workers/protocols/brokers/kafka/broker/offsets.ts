@@ -1,10 +1,9 @@
 /** Committed offsets: the group coordinator writes them to `__consumer_offsets`, and its successor loads them. */
 import { tableForEach, tableGet, tableKeys, tableSet } from '../../../../core/util/table.ts';
-import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { allBatches, read, type Batch } from '../log.ts';
 import { coordinatorPartition, isOf, OFFSETS } from '../topics.ts';
-import { coordinates, groupOf, isWritable, noGroup, refusal, watchSessions } from './coordinator.ts';
+import { answerOnceStored, coordinates, groupOf, isWritable, noGroup, refusal, watchSessions } from './coordinator.ts';
 import { appendTo, wrote } from './producing.ts';
 import { isCommitted, ownBatch } from '../records.ts';
 import type { ErrorName, OffsetOf, RequestBody } from '../messages.ts';
@@ -51,10 +50,8 @@ export function commitOffsets(
   const about = offsets.map(({ partition }) => partition);
   const kind = asked.kind === 'OffsetCommit' ? 'OffsetCommitResponse' : 'TxnOffsetCommitResponse';
   const error = commitRefusal(self, state, asked);
-  if (error !== 'NONE') {
-    self.sendInBackground(from, { kind, id, error, partitions: about });
-    return state;
-  }
+  const response = { kind, error, partitions: about } as const;
+  if (error !== 'NONE') return answerOnceStored(self, state, { from, id, group }, response);
   const partition = coordinatorPartition('group', group, self.config);
   const by =
     asked.kind === 'OffsetCommit' ? {} : { producer: asked.producer, producerEpoch: asked.epoch, transactional: true };
@@ -62,19 +59,13 @@ export function commitOffsets(
     key: offsetKey(group, of),
     data: { offset, epoch },
   }));
-  const [after, result] = appendTo(self, state, partition, ownBatch(self, records, by), false);
-  const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
+  const [after] = appendTo(self, state, partition, ownBatch(self, records, by), false);
   const known =
     asked.kind === 'OffsetCommit'
       ? records.reduce((table, { key, data }) => tableSet(table, key, data), after.offsets)
       : after.offsets;
-  return wrote(self, { ...after, offsets: known }, [partition], {
-    from,
-    id,
-    until,
-    results: [result],
-    instead: { kind, partitions: about },
-  });
+  const written = wrote(self, { ...after, offsets: known }, [partition], null);
+  return answerOnceStored(self, written, { from, id, group }, response);
 }
 
 /** `ClassicGroup.validateOffsetCommit`. */
@@ -118,8 +109,7 @@ export function fetchOffsets(
     partition,
     ...(tableGet(state.offsets, keys[at]!) ?? { offset: -1 }),
   }));
-  self.sendInBackground(from, { kind: 'OffsetFetchResponse', id, error, offsets });
-  return state;
+  return answerOnceStored(self, state, { from, id, group }, { kind: 'OffsetFetchResponse', error, offsets });
 }
 
 /** A new owner of a partition waits for the transaction in which the old one has committed its offset (KIP-447). */

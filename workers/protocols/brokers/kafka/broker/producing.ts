@@ -8,7 +8,7 @@ import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { brokerWith } from './changes.ts';
 import { answerFetches } from './fetching.ts';
-import { turnAway } from '../connections.ts';
+import { connectionOf, turnAway } from '../connections.ts';
 import { leads } from '../metadata.ts';
 import { topicOf, topicSetting } from '../topics.ts';
 import { noteLost, readersOf } from '../readers.ts';
@@ -85,12 +85,18 @@ export function appendTo(
   }
 }
 
+/** A broker reads a connection's next request only when it has answered the last one (`SocketServer`). */
+function isBlocked({ produces }: BrokerState, from: NodeId, request: Message): boolean {
+  return produces.some((each) => !each.instead && each.from === from && connectionOf(each) === connectionOf(request));
+}
+
 export function produce(
   self: Process,
   state: BrokerState,
   from: NodeId,
   request: Extract<Message, { kind: 'Produce' }>,
 ): BrokerState {
+  if (isBlocked(state, from, request)) return { ...state, unread: [...state.unread, { from, request }] };
   const { id, acks, batches } = request;
   let after = state;
   const results = batches.map(({ partition, batch }) => {
@@ -108,12 +114,7 @@ export function produce(
     instead: null,
   };
   const partitions = batches.map(({ partition }) => partition);
-  if (acks === 'all') {
-    if (self.config['request.timeout.ms'] > 0) {
-      self.setTimer('patience', self.config['request.timeout.ms'] * MILLISECOND, true);
-    }
-    return wrote(self, after, partitions, waiting);
-  }
+  if (acks === 'all') return wrote(self, after, partitions, waiting);
   if (acks === '1') answer(self, waiting, results);
   // With `acks=0`, an error closes the connection, which makes the producer refresh its metadata.
   else if (results.some(({ error }) => error !== 'NONE')) turnAway(self, from, request);
@@ -165,7 +166,18 @@ export function wrote(
   waiting: WaitingProduce | null,
 ): BrokerState {
   self.persist({ incarnation: state.incarnation, replicas: state.replicas }, false);
-  return progressed(self, waiting ? brokerWith(state, { produces: [...state.produces, waiting] }) : state, partitions);
+  return progressed(self, waiting ? withWaiting(self, state, waiting) : state, partitions);
+}
+
+export function withWaiting(self: Process, state: BrokerState, waiting: WaitingProduce): BrokerState {
+  return waitOn(self, brokerWith(state, { produces: [...state.produces, waiting] }));
+}
+
+/** Sets the timer for the pending request that times out first. */
+export function waitOn(self: Process, state: BrokerState): BrokerState {
+  const first = Math.min(...state.produces.map(({ until }) => until));
+  if (first < Infinity) self.setTimer('patience', Math.max(0, first - self.monotonic), true);
+  return state;
 }
 
 /** After log ends have moved: advances the high watermarks, and answers the requests that waited for them. */
@@ -208,7 +220,14 @@ export function settle(self: Process, state: BrokerState): BrokerState {
     );
     return false;
   });
-  return left.length === state.produces.length ? state : brokerWith(state, { produces: left });
+  return left.length === state.produces.length ? state : readOn(self, brokerWith(state, { produces: left }));
+}
+
+function readOn(self: Process, state: BrokerState): BrokerState {
+  const next = state.unread.find(({ from, request }) => !isBlocked(state, from, request));
+  if (!next) return state;
+  const unread = state.unread.filter((each) => each !== next);
+  return readOn(self, produce(self, { ...state, unread }, next.from, next.request));
 }
 
 /** The final result of one partition; null while it is pending. */
@@ -226,11 +245,8 @@ function outcome(self: Process, state: BrokerState, { until }: WaitingProduce, r
 
 function answer(self: Process, { from, id, instead }: WaitingProduce, results: readonly Result[]): void {
   if (instead) {
-    self.sendInBackground(from, {
-      ...instead,
-      id,
-      error: results.find(({ error }) => error !== 'NONE')?.error ?? 'NONE',
-    });
+    const hasFailed = results.some(({ error }) => error !== 'NONE');
+    self.sendInBackground(from, { ...instead, id, error: hasFailed ? 'COORDINATOR_NOT_AVAILABLE' : instead.error });
   } else {
     self.send(from, {
       kind: 'ProduceResponse',

@@ -138,8 +138,12 @@ function endOfOwn({ log: { epochs, end } }: Replica, epoch: number): number {
   return epochs.find((entry) => entry.epoch > epoch)?.start ?? end;
 }
 
-/** Asks the controller to shrink or expand the in-sync replicas (ISR) of each partition led here (KIP-497). */
-export function updateIsr(self: Process, state: BrokerState, mayShrink: boolean): BrokerState {
+/**
+ * Asks the controller to shrink or expand the in-sync replicas (ISR) of each partition led here (KIP-497).
+ * @param fetching the follower whose fetch may bring it back; null for the periodic check for slow ones
+ */
+export function updateIsr(self: Process, state: BrokerState, fetching: NodeId | null): BrokerState {
+  const mayShrink = fetching === null;
   const limit = self.config['replica.lag.time.max.ms'] * MILLISECOND;
   let { replicas, lines } = state;
   tableForEach(state.metadata.partitions, ({ leader, isr, version }, partition) => {
@@ -159,7 +163,9 @@ export function updateIsr(self: Process, state: BrokerState, mayShrink: boolean)
           .map(({ node }) => node)
       : [];
     const back = replica.followers
-      .filter((follower) => !isr.includes(follower.node) && mayRejoin(state, replica, follower))
+      .filter(
+        (follower) => follower.node === fetching && !isr.includes(fetching) && mayRejoin(state, replica, follower),
+      )
       .map(({ node }) => node);
     if (out.length + back.length === 0 || state.controller === null) return;
     const next = [...isr.filter((node) => !out.includes(node)), ...back];

@@ -213,7 +213,7 @@ export function writeMarkers(
     id,
     until: self.monotonic + self.config['request.timeout.ms'] * MILLISECOND,
     results,
-    instead: { kind: 'WriteTxnMarkersResponse', partitions, producer },
+    instead: { kind: 'WriteTxnMarkersResponse', error: 'NONE', partitions, producer },
   });
 }
 

@@ -91,7 +91,7 @@ function partitionFor(
   topic: string,
   key: string,
 ): readonly [string, ProducerState['sticky']] {
-  const { sticky, sent } = state.produces!;
+  const { sticky, sent, queue } = state.produces!;
   if (key !== '') return [partitionName(topic, partitionOfKey(key, partitionCount(self, state, topic))), sticky];
   if (sticky && sticky.bytes < self.config['batch.size'] && isOf(topic, sticky.partition)) {
     return [sticky.partition, sticky];
@@ -100,6 +100,12 @@ function partitionFor(
   // Partitions without a leader are passed over (`BuiltInPartitioner.nextPartition`).
   const available = all.filter((partition) => leaderOf(state, partition)?.leader !== null);
   const choices = available.length > 0 ? available : all;
-  const partition = choices[self.draw(['partition', sent], choices.length)]!;
+  // The longer a partition's queue, the fewer lots it has (`partitioner.adaptive.partitioning.enable`).
+  const queued = choices.map(
+    (each) => queue.filter((batch) => batch.partition === each && batch.flying === null).length,
+  );
+  const longest = Math.max(...queued);
+  const lots = choices.flatMap((each, at) => Array<string>(longest + 1 - queued[at]!).fill(each));
+  const partition = lots[self.draw(['partition', sent], lots.length)]!;
   return [partition, { partition, bytes: 0 }];
 }

@@ -10,7 +10,7 @@ parts:
   billing: { is: service, consumes: bus/orders }
 events: [{ at: 3s, crash: bus }, { at: 9s, restart: bus }, { at: 25s, crash: bus }]
 `);
-const done = run(scenario, 31 * SECOND, scenario.interventions);
+const done = run(scenario, 31 * SECOND);
 
 /** The times (ms) between a client's attempts to connect, in the six seconds after a crash. */
 function waitsOf(client: string, crash: number): number[] {

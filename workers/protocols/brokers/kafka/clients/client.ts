@@ -3,7 +3,7 @@ import { extended } from '../../../../core/util/json.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { clientWith } from './changes.ts';
-import { hangUp, nextRequest } from '../connections.ts';
+import { hangUp, nextRequest, watchOpening } from '../connections.ts';
 import { isOf, subscriptionOf } from '../topics.ts';
 import type { GroupMember, RequestBody, LeaderOf } from '../messages.ts';
 import type { ClientState, Pending, Process } from '../state.ts';
@@ -11,6 +11,8 @@ import type { ClientState, Pending, Process } from '../state.ts';
 type RequestOptions = {
   /** How long the broker may hold the request, on top of `request.timeout.ms`. */
   readonly patience?: number;
+  /** The longest wait for the response, if that is shorter than the usual one. */
+  readonly limit?: Nanoseconds;
   readonly foreground?: boolean;
   /** The request gets no response. */
   readonly silent?: boolean;
@@ -22,15 +24,35 @@ export function ask(
   state: ClientState,
   to: NodeId,
   request: RequestBody,
-  { patience = 0, foreground = false, silent = false }: RequestOptions = {},
+  { patience = 0, limit = Infinity, foreground = false, silent = false }: RequestOptions = {},
 ): ClientState {
   const [lines, id] = nextRequest(self, state.lines, to);
   self.send(to, extended(request, { id }), undefined, !foreground);
   if (silent) return clientWith(state, { lines });
-  const wait = self.config['request.timeout.ms'] * MILLISECOND + patience;
+  if (isSilent(state, to) && request.kind === 'Metadata') watchOpening(self, to, id);
+  const wait = Math.min(limit, timeoutOf(self, state, to) + patience);
   const until = self.monotonic + wait;
   if (state.pending.every((pending) => pending.until > until)) self.setTimer('patience', wait, true);
   return clientWith(state, { lines, pending: [...state.pending, { id, to, at: self.monotonic, until, request }] });
+}
+
+/** `socket.connection.setup.timeout.ms` and its maximum. */
+const SETUP_FIRST = 10 * SECOND;
+const SETUP_MAX = 30 * SECOND;
+
+/** A request to a lost broker first waits for its connection (KIP-601). */
+function timeoutOf(self: Process, { silent }: ClientState, broker: NodeId): Nanoseconds {
+  const lost = silent.find(({ node }) => node === broker);
+  return lost ? backoff(self, SETUP_FIRST, SETUP_MAX, lost.failures) : self.config['request.timeout.ms'] * MILLISECOND;
+}
+
+/** The machine of a lost broker has accepted the connection, as it does for a frozen one too. */
+export function connected(self: Process, state: ClientState, broker: NodeId): ClientState {
+  const until = self.monotonic + self.config['request.timeout.ms'] * MILLISECOND;
+  const isFirst = ({ to, request }: Pending): boolean => to === broker && request.kind === 'Metadata';
+  const pending = state.pending.map((each) => (isFirst(each) ? { ...each, until } : each));
+  self.setTimer('patience', 0, true);
+  return clientWith(state, { pending });
 }
 
 /** The state without the answered request, and that request (undefined if it was abandoned). */
@@ -74,6 +96,8 @@ export function isSilent({ silent }: ClientState, broker: NodeId): boolean {
   return silent.some(({ node }) => node === broker);
 }
 
+export const hasLine = ({ lines }: ClientState, broker: NodeId): boolean => lines.some(({ to }) => to === broker);
+
 /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`. */
 const RECONNECT_FIRST = 50 * MILLISECOND;
 export const RECONNECT_MAX = SECOND;
@@ -81,10 +105,10 @@ export const RECONNECT_MAX = SECOND;
 export const RECONNECT_TIMER = 'reconnect:';
 
 /** The wait doubles with each failure in a row, and varies by 20% (KIP-144; `ClusterConnectionStates`). */
-function reconnectBackoff(self: Process, failures: number): Nanoseconds {
-  const wait = Math.min(RECONNECT_MAX, RECONNECT_FIRST * (1 << Math.min(failures - 1, 10)));
+function backoff(self: Process, first: Nanoseconds, most: Nanoseconds, failures: number): Nanoseconds {
+  const wait = Math.min(most, first * (1 << Math.min(failures - 1, 10)));
   const percent = 80 + self.random(41);
-  return Math.min(RECONNECT_MAX, (wait * percent) / 100);
+  return Math.min(most, (wait * percent) / 100);
 }
 
 /** Fails the requests that were pending on a lost connection, and plans the next attempt to connect. */
@@ -96,7 +120,7 @@ export function disconnected(
   const lost = state.pending.filter(({ to }) => to === from);
   const failures = (state.silent.find(({ node }) => node === from)?.failures ?? 0) + 1;
   const silent = [...state.silent.filter(({ node }) => node !== from), { node: from, failures }];
-  self.setTimer(RECONNECT_TIMER + from, reconnectBackoff(self, failures), true);
+  self.setTimer(RECONNECT_TIMER + from, backoff(self, RECONNECT_FIRST, RECONNECT_MAX, failures), true);
   return [
     clientWith(state, {
       silent,
@@ -107,13 +131,14 @@ export function disconnected(
   ];
 }
 
-/** The reachable broker with the fewest pending requests. Ties are broken at random. */
+/** The connected broker with the fewest pending requests, or else any reachable one (`leastLoadedNode`). */
 export function anyBroker(self: Process, state: ClientState): NodeId | undefined {
   const { brokers } = self.config;
   const first = brokers.length > 0 ? self.random(brokers.length) : 0;
   const order = brokers.map((_node, at) => brokers[(at + first) % brokers.length]!);
   const burden = (node: NodeId): number => state.pending.filter(({ to }) => to === node).length;
-  return order.filter((node) => !isSilent(state, node)).sort((a, b) => burden(a) - burden(b))[0];
+  const reachable = order.filter((node) => !isSilent(state, node));
+  return reachable.filter((node) => hasLine(state, node)).sort((a, b) => burden(a) - burden(b))[0] ?? reachable[0];
 }
 
 /** A placeholder for the node's id, as in a Kubernetes template. */
@@ -158,19 +183,9 @@ export function refresh(self: Process, state: ClientState): ClientState {
   return askForMetadata(self, state, node);
 }
 
-/** Also the first request to a lost broker: the new connection carries nothing else until the response. */
+/** Also the first request to a lost broker, which gets no records and no fetch until the response. */
 export function askForMetadata(self: Process, state: ClientState, broker: NodeId): ClientState {
   return ask(self, state, broker, { kind: 'Metadata', topics: topicsOf(self) });
-}
-
-export function refreshLater(self: Process): void {
-  self.setTimer('refresh', RECONNECT_MAX, true);
-}
-
-/** Refreshes the metadata for as long as a broker is lost, because its partitions may get other leaders. */
-export function keepRefreshing(self: Process, state: ClientState): ClientState {
-  if (state.silent.length > 0) refreshLater(self);
-  return refresh(self, state);
 }
 
 /** Adopts a partition's leader unless the cached epoch is newer (KIP-320). */
@@ -180,7 +195,7 @@ export function learn(self: Process, state: ClientState, leaders: readonly Leade
     return known && known.epoch > told.epoch ? known : told;
   });
   const lacksTopic = topicsOf(self).some((topic) => !next.some(({ partition }) => isOf(topic, partition)));
-  if (lacksTopic || next.some(({ leader }) => leader === null)) refreshLater(self);
+  if (lacksTopic || next.some(({ leader }) => leader === null)) self.setTimer('refresh', RECONNECT_MAX, true);
   return clientWith(state, { leaders: next });
 }
 
@@ -194,7 +209,7 @@ export function leaderOf({ leaders }: ClientState, partition: string): LeaderOf 
   return leaders?.find((known) => known.partition === partition);
 }
 
-/** For a partition without a reachable leader: requests metadata if there is none; else the refresh timer runs. */
+/** For a partition without a reachable leader: requests metadata if there is none; else each failed connection does. */
 export function seekLeader(self: Process, state: ClientState): ClientState {
   return state.leaders ? state : refresh(self, state);
 }

@@ -6,7 +6,7 @@
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { assign } from './assigning.ts';
-import { anyBroker, ask, instanceOf, isAsking, isSilent, memberOf } from './client.ts';
+import { anyBroker, ask, hasLine, instanceOf, isAsking, isSilent, memberOf } from './client.ts';
 import { commit } from './committing.ts';
 import { beginAt, letGo, newReading, withConsumer } from './consumer.ts';
 import { subscriptionOf } from '../topics.ts';
@@ -47,7 +47,10 @@ export function findCoordinator(self: Process, state: ClientState): ClientState 
 }
 
 export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
-  return node === null || isSilent(state, node) ? later(self, state) : withConsumer(state, { coordinator: node });
+  // The consumer waits for a connection that is being opened, although the group may move meanwhile.
+  if (node === null || (isSilent(state, node) && !hasLine(state, node))) return later(self, state);
+  if (state.consumes!.phase === 'stable') self.setTimer('heartbeat', 0, true);
+  return withConsumer(state, { coordinator: node });
 }
 
 // ── The steps of `poll` ──
@@ -108,6 +111,7 @@ function reconcile(self: Process, state: ClientState): ClientState {
   });
   const after = withConsumer(kept, {
     reconciles: false,
+    committedAt: self.monotonic,
     // A second rebalance hands out the partitions that this consumer has just revoked.
     rejoins: rejoins || (revokes && isCooperative(self)),
     reading: [...kept.consumes!.reading, ...added.map(newReading)],
@@ -263,8 +267,7 @@ function sendHeartbeat(self: Process, state: ClientState, generation: number, fo
       config['session.timeout.ms'] - config['heartbeat.interval.ms'],
       config['heartbeat.interval.ms'],
     );
-    const patience = Math.min(0, waits - config['request.timeout.ms']) * MILLISECOND;
-    return ask(self, state, coordinator, { kind: 'Heartbeat', ...member }, { patience });
+    return ask(self, state, coordinator, { kind: 'Heartbeat', ...member }, { limit: waits * MILLISECOND });
   }
   const wishes = { topics: subscriptionOf(config), assignor: config['group.remote.assignor'], owned: ownedBy(state) };
   return ask(self, state, coordinator, { kind: 'ConsumerGroupHeartbeat', ...member, ...wishes }, { foreground });

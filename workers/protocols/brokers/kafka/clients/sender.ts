@@ -40,6 +40,12 @@ export function sendReadyBatches(self: Process, before: ClientState): ClientStat
     if (state.produces!.queue.some(({ flying }) => flying !== null)) return state;
     state = renumbered(state);
   }
+  return drain(self, state);
+}
+
+function drain(self: Process, before: ClientState): ClientState {
+  const { config } = self;
+  let state = before;
   const byLeader = new Map<NodeId, Queued[]>();
   let wake = Infinity;
   const seen = new Set<string>();
@@ -51,17 +57,19 @@ export function sendReadyBatches(self: Process, before: ClientState): ClientStat
     // Later batches of this partition wait behind this one.
     seen.add(batch.partition);
     const due = dueAt(self, batch, state);
-    if (due > self.monotonic) {
-      wake = Math.min(wake, due);
-      continue;
-    }
+    if (due > self.monotonic) wake = Math.min(wake, due);
+    if (due > self.monotonic && batch.attempts > 0) continue;
     const leader = reachableLeader(state, batch.partition);
     if (leader === null) state = seekLeader(self, state);
     else if (mayFollow(state, batch, leader, config)) byLeader.set(leader, [...(byLeader.get(leader) ?? []), batch]);
   }
   if (wake < Infinity) self.setTimer('linger', Math.max(0, wake - self.monotonic));
-  for (const [leader, batches] of byLeader) state = sendTo(self, state, leader, batches);
-  return byLeader.size > 0 ? sendReadyBatches(self, state) : state;
+  // A batch that is due takes along those that still linger for the same broker (`RecordAccumulator.drain`).
+  const ready = [...byLeader].filter(([, batches]) =>
+    batches.some((each) => dueAt(self, each, state) <= self.monotonic),
+  );
+  for (const [leader, batches] of ready) state = sendTo(self, state, leader, batches);
+  return ready.length > 0 ? sendReadyBatches(self, state) : state;
 }
 
 /** When a batch expires, whether queued, leaderless or in flight (KIP-91; `Sender.getExpiredInflightBatches`). */
@@ -212,7 +220,8 @@ function completeBatches(
 ): ClientState {
   let { renumbers } = state.produces!;
   let hasFailed = false;
-  const queue = state.produces!.queue.flatMap((batch): readonly Queued[] => {
+  const overtaking: Queued[] = [];
+  const others = state.produces!.queue.flatMap((batch): readonly Queued[] => {
     const error = outcome(batch);
     if (error === undefined) return [batch];
     if (error === 'NONE') return [];
@@ -223,7 +232,13 @@ function completeBatches(
     const after = self.monotonic + backoffOf(self.config, batch.attempts);
     // A batch that is too large is split by `batch.size`, which makes the same batch again (`Sender.completeBatch`).
     const isRetriable = retriable.has(error) || (error === 'MESSAGE_TOO_LARGE' && batch.entries.length > 1);
-    if (isRetriable && mayRetry(self.config, batch, after)) return [{ ...batch, flying: null, after }];
+    if (isRetriable && mayRetry(self.config, batch, after)) {
+      const again = { ...batch, flying: null, after };
+      if (batch.sequence !== null) return [again];
+      // Without idempotence each goes to the front, which reverses their order (`RecordAccumulator.reenqueue`).
+      overtaking.unshift(again);
+      return [];
+    }
     self.note('kafka.give-up', {
       node: self.id,
       partition: batch.partition,
@@ -236,6 +251,7 @@ function completeBatches(
     renumbers ||= batch.sequence !== null;
     return [];
   });
+  const queue = [...overtaking, ...others];
   return hasFailed && isTransactional(self)
     ? startOver(self, withProducer(state, { queue }))
     : sendReadyBatches(self, withProducer(state, { queue, renumbers }));

@@ -23,8 +23,8 @@ export const consumerProtocol = kafkaScenario({
     at: 19.5 * SECOND,
     select: 'c3',
     answer: {
-      en: 'The consumer protocol: after {startMs} instead of {before.startMs}. The classic protocol assigns nothing until the slow c2 has finished its batch.',
-      zh: 'consumer 协议：只等 {startMs}，而不是 {before.startMs}。classic 协议要等较慢的 c2 处理完这一批，才分配分区。',
+      en: 'Here the consumer protocol: after {startMs} instead of {before.startMs}. Only c2’s own partitions wait for its slow batch; in the classic protocol all do.',
+      zh: '这里是 consumer 协议：只等 {startMs}，而不是 {before.startMs}。只有 c2 手里的分区要等它处理完这一批；classic 协议下所有分区都得等。',
     },
     figures: [
       { name: 'startMs', first: 'broker.handle', node: 'c3', label: { en: 'c3 waits', zh: 'c3 等待' } },

@@ -43,7 +43,7 @@ export const exactlyOnce = kafkaScenario({
   others: [['books', { topic: 'bills', output: '', 'group.id': 'books', 'isolation.level': 'read_committed' }]],
   parameters: ['transactional.id', 'auto.commit.interval.ms', 'max.poll.records', 'publishRate'],
   interventions: [
-    happens('crash', 5650 * MILLISECOND, { kind: 'crash', node: 'billing' }),
+    happens('crash', 5700 * MILLISECOND, { kind: 'crash', node: 'billing' }),
     happens('restart', 7 * SECOND, { kind: 'restart', node: 'billing' }),
   ],
   horizon: 25 * SECOND,

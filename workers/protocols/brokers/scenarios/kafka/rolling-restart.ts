@@ -39,10 +39,11 @@ export const rollingRestart = kafkaScenario({
     'group.initial.rebalance.delay.ms': 100,
   },
   parameters: ['controlled.shutdown.enable', 'min.insync.replicas', 'acks'],
+  // A broker is let back in only when its old session has ended. Stopping the next one sooner leaves too few in sync.
   interventions: ['b3', 'b2', 'b1'].flatMap((node, turn) => [
-    happens(`${node} stops`, (3 + 12 * turn) * SECOND, { kind: 'stop', node }),
-    happens(`${node} starts`, (9 + 12 * turn) * SECOND, { kind: 'restart', node }),
+    happens(`${node} stops`, (3 + 18 * turn) * SECOND, { kind: 'stop', node }),
+    happens(`${node} starts`, (9 + 18 * turn) * SECOND, { kind: 'restart', node }),
   ]),
-  horizon: 45 * SECOND,
+  horizon: 57 * SECOND,
   opening: { time: 2800 * MILLISECOND, speed: 0.5, beside: { 'controlled.shutdown.enable': true } },
 });
