@@ -43,7 +43,7 @@ For \`tcp\`, the cases that are not recorded were counted as differing only if t
 
 ## Known differences
 
-Where the last column names a warning, a run that may be affected gives it. The misses of [\`patroni\`](#a-databases-failover), [\`faults\`](#single-failures) and [\`prediction\`](#predictions-from-a-trace) are listed below.
+Where the last column names a warning, a run that may be affected gives it. The misses of [\`patroni\`](#a-databases-failover), [\`kafka\`](#kafka), [\`faults\`](#single-failures) and [\`prediction\`](#predictions-from-a-trace) are listed below.
 
 | Suite | Difference | Warning |
 | --- | --- | --- |
@@ -63,7 +63,7 @@ npm run conformance -- nginx --cases 100 --seed 1
 npm run conformance -- faults --seed 0          # the recorded failures again
 \`\`\`
 
-This needs Linux and root: it installs missing systems from Debian, or from conda-forge with \`micromamba\`, and starts and stops them on Unix sockets, on loopback or in network
+This needs Linux and root: it installs missing systems from Debian, from Maven Central, or from conda-forge with \`micromamba\`, and starts and stops them on Unix sockets, on loopback or in network
 namespaces of its own. The exit status is 1 if a case differs and its run gives none of the warnings above. Use an idle machine, because Linux's CUBIC and etcd's elections react to the delays that other load causes. On a busy one, run \`etcd\` and \`patroni\` with a raised priority (\`nice -n -10\`).
 
 ## etcd
@@ -216,6 +216,48 @@ Five of these six models warn of an inner endpoint, off by up to 35%: exactly ev
 
 ## Kafka
 
-No Kafka broker is run, because neither Debian nor conda-forge has one. The model takes its rules and defaults from the source and tests of Kafka 4.0 and from the KIPs.
-The tests in \`workers/protocols/brokers/kafka/\` name the classes, KIPs and documents that they follow. They show that the model does what those say, not that a real cluster gives the same times.
+\`npm run conformance -- kafka\` plays scenarios on Apache's own brokers, controllers and Java clients, each in a JVM and a network namespace. A fault is SIGKILL, SIGSTOP, Kafka's own shutdown, or a router that drops packets.
+All times were measured on two overloaded cores. There a transaction took about 0.5 s, and in Netsplit it takes some milliseconds.
+
+A case agrees if one of 12 runs of Netsplit matches all its figures. The runs differ in seed and in the phase of the timers. Where there are faults, they also strike up to 0.5 s late and add up to 24 ms to each link.
+Netsplit is given the time that each broker took to start, without its wait for the controller.
+
+- **Exactly:** whether any record is lost, given up, read twice or out of order; the exception that ends a consumer; its partitions at the end, or their number unless the assignor is \`range\`.
+- **Within a fifth or 1.5 s:** how many such records there are, the longest wait until a record is confirmed and until it is read, and the outage, in which records wait for over 2 s. Without faults also the median wait, within a fifth or 0.1 s.
+
+### Generated cases
+
+Three brokers and a controller serve the producer \`shop\` and the group \`billing\` of c1 and c2; \`audit\` reads what their transactions write. Sessions and requests time out after 5 to 12 s.
+A \`partition\` cuts a node from all others, and a \`cut\` leaves a broker its clients. The model is tuned to 69 other cases, which are neither recorded nor in the first table, and to none of these.
+
+${summaryOf(results, 'kafka')}
+
+### Experiments
+
+The model is tuned to these. An earlier run of the first fifteen, in JVMs that had not warmed up, is not counted.
+
+${summaryOf(results, 'kafka-experiments')}
+
+While its only broker is away, the real producer blocks in \`send\`, so few of its records count as waiting.
+
+On Kafka 4.4.0, ${summaryOf(results, 'kafka-newest')}
+
+Two rules of 4.4 show here. When the followers return, it elects one of them, where 4.0 and Netsplit wait for the last leader (KIP-966). And after a controlled shutdown it lets a broker back in at once.
+The longer real waits cannot be told from the machine's load.
+
+### The scenarios' answers
+
+${summaryOf(results, 'kafka-answers')}
+
+\`broker-consumer-protocol\` depends on who joins first. In both real runs of KIP-848 that was the slow c2, which then held all partitions during its batches. In the one that is not recorded, c3 got none.
+
+### What the model lacks
+
+- **A frozen consumer that wakes** may read its whole backlog before it learns that it is fenced. In Netsplit it reads one fetch, so there are fewer duplicates.
+- **Transactions** follow the protocol before KIP-890, with other requests, and their coordinator does not wait for its own log. They are shorter than real ones, so a fault leaves one open less often. An open one holds up its readers until \`transaction.timeout.ms\`.
+- **A killed broker's connections** close at once. Real ones took 0.2 s, in which a record with \`acks=0\` was lost.
+- **A client has one connection to a broker,** where a Java consumer has another for its coordinator. Only Produce requests wait behind each other, not heartbeats behind a commit.
+- **While \`__consumer_offsets\` is below its minimum ISR,** real members of KIP-848 may end with an exception. Netsplit's go on trying.
+- **Segments** under 1 MiB are allowed for a broker, where Kafka 4.0 allows them only for a topic.
+- **Not compared:** errors that a client retries by itself, retention, high load, and Kafka as a part of a system.
 `;

@@ -29,7 +29,7 @@ export function signalAll(namespace: string, signal: NodeJS.Signals): void {
   }
 }
 
-function close(lab: Lab): void {
+export function closeLab(lab: Lab): void {
   openLabs.delete(lab);
   for (const child of lab.children) child.kill('SIGKILL');
   for (const namespace of lab.detached) signalAll(namespace, 'SIGKILL');
@@ -39,7 +39,7 @@ function close(lab: Lab): void {
 }
 
 export function closeLabsAtExit(): void {
-  process.once('exit', () => openLabs.forEach(close));
+  process.once('exit', () => openLabs.forEach(closeLab));
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(130));
 }
 
@@ -85,8 +85,8 @@ export function start(lab: Lab, node: number, command: readonly string[], stdio:
   return child;
 }
 
-/** Runs a case in a lab with one namespace for each node. */
-export async function inLab<Result>(name: string, nodes: number, run: (lab: Lab) => Promise<Result>): Promise<Result> {
+/** Makes a lab with one namespace for each node. */
+export async function openLab(name: string, nodes: number): Promise<Lab> {
   const lab: Lab = {
     folder: mkdtempSync(join(tmpdir(), `netsplit-${name}-`)),
     namespaces: Array.from({ length: nodes }, (_item, node) => `netsplit-${process.pid}-${name}-${node}`),
@@ -95,11 +95,17 @@ export async function inLab<Result>(name: string, nodes: number, run: (lab: Lab)
     detached: [],
   };
   openLabs.add(lab);
+  await ip(lab.namespaces.map((namespace) => `netns add ${namespace}`));
+  return lab;
+}
+
+/** Runs a case in a lab of its own. */
+export async function inLab<Result>(name: string, nodes: number, run: (lab: Lab) => Promise<Result>): Promise<Result> {
+  const lab = await openLab(name, nodes);
   try {
-    await ip(lab.namespaces.map((namespace) => `netns add ${namespace}`));
     return await run(lab);
   } finally {
-    close(lab);
+    closeLab(lab);
   }
 }
 

@@ -8,6 +8,9 @@ import { shop } from './faults/shop.ts';
 import { faultsSuite } from './faults/suite.ts';
 import { flowControlSuite } from './http2/flow-control.ts';
 import { tlsErrorsSuite } from './http2/tls-errors.ts';
+import { answersSuite } from './kafka/answers.ts';
+import { captureSuite } from './kafka/capture.ts';
+import { experimentsSuite, kafkaSuite, newestSuite } from './kafka/suite.ts';
 import { mqttSuite } from './mqtt/suite.ts';
 import { patroniSuite } from './patroni/suite.ts';
 import { shopSuite } from './prediction/shop/suite.ts';
@@ -36,6 +39,11 @@ export const suites: readonly Suite[] = [
   mqttSuite,
   zeromqSuite,
   rabbitmqSuite,
+  kafkaSuite,
+  experimentsSuite,
+  answersSuite,
+  captureSuite,
+  newestSuite,
   zookeeperSuite,
   consulSuite,
   tsharkSuite,

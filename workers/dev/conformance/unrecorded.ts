@@ -48,6 +48,8 @@ export const unrecorded: { readonly [suite: string]: Unrecorded } = {
       '3 cases: HAProxy’s health checks came late. In two of them that was by about 50 ms after a check had timed out, and so on the other side of a fault',
     ],
   },
+  // Seed 8 once more, with the miss that the page lists.
+  'kafka-experiments': { cases: 1, differing: 1, differences: [] },
   // Seeds 70001 to 70100.
   rabbitmq: {
     cases: 100,

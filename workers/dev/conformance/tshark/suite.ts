@@ -24,16 +24,24 @@ type Case = {
 };
 
 /** `sent` are tshark's messages before the damage. `file` is the damaged capture, gzipped, in base64. */
-type Reading = { readonly messages: readonly string[]; readonly sent?: readonly string[]; readonly file?: string };
+export type Reading = {
+  readonly messages: readonly string[];
+  readonly sent?: readonly string[];
+  readonly file?: string;
+};
+
+type Protocol = Case['protocol'] | 'kafka';
 
 /** What tells messages apart: tshark's field, and its path in ours. */
-const fields: { readonly [protocol in Case['protocol']]: readonly (readonly [string, readonly string[]])[] } = {
+const fields: { readonly [protocol in Protocol]: readonly (readonly [string, readonly string[]])[] } = {
   http: [
     ['http.request.uri', ['uri']],
     ['http.response.code', ['code']],
   ],
   http2: [['http2.type', ['type']]],
   mqtt: [['mqtt.msgtype', ['hdrflags', 'msgtype']]],
+  // tshark 4.0 cannot tell the API of most responses of Kafka 4.
+  kafka: [['kafka.correlation_id', ['correlation_id']]],
 };
 
 async function freePort(): Promise<number> {
@@ -63,15 +71,19 @@ async function stop(child: ChildProcess): Promise<void> {
   if (child.kill()) await once(child, 'exit');
 }
 
+export function untilCapturing(dumpcap: ChildProcess): Promise<void> {
+  return new Promise((resolve, reject) => {
+    let said = '';
+    dumpcap.stderr?.on('data', (chunk) => (said += chunk).includes('File:') && resolve());
+    dumpcap.on('exit', () => reject(new Error(`dumpcap cannot capture: ${said}`)));
+  });
+}
+
 /** Captures only the port of this case, for as long as the talk takes. */
 async function record(file: string, port: number, talk: () => Promise<unknown>): Promise<void> {
   const dumpcap = spawn('dumpcap', ['-q', '-P', '-i', 'lo', '-f', `tcp port ${port}`, '-w', file]);
   try {
-    await new Promise<void>((resolve, reject) => {
-      let said = '';
-      dumpcap.stderr.on('data', (chunk) => (said += chunk).includes('File:') && resolve());
-      dumpcap.on('exit', () => reject(new Error(`dumpcap cannot capture: ${said}`)));
-    });
+    await untilCapturing(dumpcap);
     await talk();
     await setTimeout(FLUSH_MILLISECONDS);
   } finally {
@@ -80,7 +92,7 @@ async function record(file: string, port: number, talk: () => Promise<unknown>):
 }
 
 /** tshark is told the protocol of the port. Netsplit is not. */
-async function byTshark(file: string, port: number, protocol: Case['protocol']): Promise<readonly string[]> {
+export async function byTshark(file: string, port: number, protocol: Protocol): Promise<readonly string[]> {
   const columns = fields[protocol].flatMap(([name]) => ['-e', name]);
   const options = ['-n', '-r', file, '-d', `tcp.port==${port},${protocol}`, '-T', 'fields', ...columns];
   return (await run('tshark', options)).stdout.match(/[^\s,]+/g) ?? [];
@@ -104,7 +116,7 @@ async function runReal({ protocol, sizes, removed, snaplen }: Case): Promise<Rea
   }
 }
 
-function byNetsplit({ protocol }: Case, { file = '' }: Reading): readonly string[] {
+export function byNetsplit(protocol: Protocol, { file = '' }: Reading): readonly string[] {
   const scenario = readCapture('damaged.pcap.gz', Buffer.from(file, 'base64'))!;
   const { packets } = scenario.processes[0]!.config as Config;
   const messages = segmentsIn(packets).flatMap((segment) => segment.messages);
@@ -116,7 +128,7 @@ const countOf = (messages: readonly string[], message: string): number =>
   messages.filter((one) => one === message).length;
 
 /** Behind a gap, tshark may take any bytes for a message: only what was sent counts. */
-function differences(_given: Case, { messages, sent = [] }: Reading, ours: Reading): readonly string[] {
+export function differences(_given: unknown, { messages, sent = [] }: Reading, ours: Reading): readonly string[] {
   return [...new Set([...sent, ...ours.messages])].flatMap((message) => {
     const [found, most] = [countOf(ours.messages, message), countOf(sent, message)];
     const least = Math.min(most, countOf(messages, message));
@@ -150,6 +162,6 @@ export const tsharkSuite: Suite<Case, Reading> = {
     };
   },
   runReal,
-  simulate: (given, real) => ({ result: { messages: byNetsplit(given, real) }, warnings: [] }),
+  simulate: (given, real) => ({ result: { messages: byNetsplit(given.protocol, real) }, warnings: [] }),
   differences,
 };

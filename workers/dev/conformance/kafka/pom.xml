@@ -1,0 +1,19 @@
+<!-- Only lists what Maven copies for the lab. `kafka.version` comes from the command line. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>netsplit</groupId>
+  <artifactId>kafka-lab</artifactId>
+  <version>0</version>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>1.7.36</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,108 @@
+/** Plays a scenario in Netsplit, and words its notes as the lines of Client.java. */
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
+import { inOrder, type AddressedIntervention } from '../../../core/model/intervention.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import type { LinkDirection } from '../../../core/model/topology.ts';
+import { at } from '../../testing/run.ts';
+import { runBare } from '../run.ts';
+import type { Seen } from './figures.ts';
+import { configAt } from './properties.ts';
+import { startsLate, type Played } from './cluster.ts';
+
+/** A crash at 0 only keeps a client from starting, and stays. */
+const postponed = (action: AddressedIntervention, by: Nanoseconds): AddressedIntervention =>
+  action.at.time === 0 ? action : { ...action, at: { ...action.at, time: action.at.time + by } };
+
+/** As in the lab, the clients begin when the cluster has run for a while, and a server needs time to start. */
+function delayed(scenario: Scenario, starts: Played['starts'], lead: Nanoseconds): Scenario {
+  const { producers, consumers } = configAt(scenario);
+  const coming = [...producers, ...consumers]
+    .filter((node) => !startsLate(scenario, node))
+    .flatMap((node, order) => [at(0, { kind: 'crash', node }, order + 1), at(lead, { kind: 'restart', node }, order)]);
+  const later = scenario.interventions.map((each) => postponed(each, lead + (starts[each.id] ?? 0) * MILLISECOND));
+  return { ...scenario, interventions: inOrder([...coming, ...later]), horizon: scenario.horizon + lead };
+}
+
+const exceptions: { readonly [error: string]: string } = {
+  FENCED_INSTANCE_ID: 'FencedInstanceIdException',
+  UNRELEASED_INSTANCE_ID: 'UnreleasedInstanceIdException',
+};
+
+type Line = readonly [Seen['kind'], ...unknown[]];
+
+/** What a client must remember to word its notes: the partition of each record, and those that it reads. */
+type Memory = { readonly partitions: Map<unknown, string | undefined>; owned: readonly string[] };
+
+function lineOf(key: string, args: NoteArgs, memory: Memory): Line | null {
+  const { number } = args;
+  switch (key) {
+    case 'broker.publish':
+      memory.partitions.set(number, (args['to'] as string).split('-').at(-1));
+      return ['publish', number];
+    case 'broker.send':
+    case 'broker.confirm':
+      return ['confirm', number, memory.partitions.get(number), args['offset'] ?? -1];
+    case 'broker.lose':
+      return args['form'] === 'abandoned' && memory.partitions.delete(number) ? ['give-up', number] : null;
+    case 'broker.handle':
+      return ['handle', args['causeNumber'] ?? number];
+    case 'kafka.assigned':
+      memory.owned = args['partitions'] as string[];
+      return ['own', ...memory.owned];
+    case 'kafka.revoke':
+      memory.owned = memory.owned.filter((partition) => !(args['partitions'] as string[]).includes(partition));
+      return ['own', ...memory.owned];
+    case 'kafka.failed':
+      return ['error', exceptions[args['error'] as string]];
+    case 'kafka.shut-out':
+      return ['error', 'ProducerFencedException'];
+    default:
+      return null;
+  }
+}
+
+function seenBy(node: string, scenario: Scenario, events: readonly TapeEvent[]): Seen[] {
+  const memory: Memory = { partitions: new Map(), owned: [] };
+  const seen = scenario.interventions
+    .filter(({ do: action }) => action.kind === 'crash' && action.node === node)
+    .map((crash): Seen => ({ at: crash.at.time, node, kind: 'own', words: [] }));
+  for (const { time, effects } of events.filter((event) => event.node === node)) {
+    for (const effect of effects) {
+      const line = effect.kind === 'note' && lineOf(effect.key, effect.args, memory);
+      if (line) seen.push({ at: time, node, kind: line[0], words: line.slice(1).map(String) });
+    }
+  }
+  return seen;
+}
+
+/** What a busy machine adds: it strikes late, and each hop waits for the processor. */
+function underLoad(scenario: Scenario, seed: number): Scenario {
+  if (scenario.interventions.length === 0) return scenario;
+  const lateness = (((seed - 1) * 170) % 500) * MILLISECOND;
+  const hop = ((seed - 1) % 3) * 12 * MILLISECOND;
+  const slowed = (direction: LinkDirection): LinkDirection => ({ ...direction, latency: direction.latency + hop });
+  const links = scenario.topology.links.map((link) => {
+    const [there, back] = link.directions;
+    return { ...link, directions: [slowed(there), slowed(back)] as const };
+  });
+  const interventions = scenario.interventions.map((each) => postponed(each, lateness));
+  return { ...scenario, topology: { ...scenario.topology, links }, interventions };
+}
+
+/** Each `seed` also meets the brokers' periodic checks at another phase. */
+export function playOnModel(scenario: Scenario, starts: Played['starts'], seed: number): Seen[] {
+  const longestPeriod = configAt(scenario)['replica.lag.time.max.ms'] / 2;
+  const lead = (1000 + ((seed * 5730) % longestPeriod)) * MILLISECOND;
+  return seenIn({ ...delayed(underLoad(scenario, seed), starts, lead), seed }, lead);
+}
+
+/** @param lead the time that counts as 0 */
+export function seenIn(scenario: Scenario, lead = 0): Seen[] {
+  const { events } = runBare(scenario, scenario.horizon);
+  const { producers, consumers } = configAt(scenario);
+  return [...producers, ...consumers]
+    .flatMap((node) => seenBy(node, scenario, events))
+    .map((line) => ({ ...line, at: (line.at - lead) / MILLISECOND }))
+    .sort((a, b) => a.at - b.at);
+}

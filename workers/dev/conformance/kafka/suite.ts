@@ -1,0 +1,103 @@
+/** Kafka against a real cluster: generated cases, and the experiments on two versions. */
+import { closeLabsAtExit } from '../lab.ts';
+import { installDebianPackage } from '../programs.ts';
+import type { Compared, Suite } from '../suite.ts';
+import { closeIdleBenches } from './bench.ts';
+import { generate, scenarioOf, tour, type Case, type Written } from './cases.ts';
+import { differencesOf, nearestRun, seconds } from './compare.ts';
+import { experiments } from './experiments.ts';
+import { figuresOf, type Figures, type Waits } from './figures.ts';
+import { installKafka } from './java.ts';
+import type { Played } from './cluster.ts';
+import { playOnKafka } from './real.ts';
+
+/** The version that the model follows. */
+export const FOLLOWED = '4.0.2';
+const NEWEST = '4.4.0';
+
+export type Result = Figures & Pick<Played, 'starts'>;
+
+export async function prepareKafka(version: string): Promise<string> {
+  installDebianPackage('iproute2', '/bin/ip');
+  installDebianPackage('default-jdk-headless', '/usr/bin/javac');
+  installDebianPackage('maven', '/usr/bin/mvn');
+  closeLabsAtExit();
+  await installKafka(version, () => observe(tour, version).then(closeIdleBenches));
+  return `Kafka ${version}`;
+}
+
+export async function observe(given: Case, version: string): Promise<Result> {
+  const scenario = scenarioOf(given);
+  const { seen, starts } = await playOnKafka(scenario, version, (play) => play());
+  return { ...figuresOf(scenario, seen), starts };
+}
+
+type Cases = readonly Compared<Written, Result>[];
+
+const differences = (given: Written, real: Result, simulated: Result): string[] =>
+  differencesOf(scenarioOf(given), real, simulated);
+
+function missesIn(cases: Cases): string {
+  const misses = cases.flatMap(({ given, real, simulated }) => {
+    const found = differences(given, real, simulated);
+    return found.length > 0 ? [`- ${given.name}: ${found.join('; ')}.`] : [];
+  });
+  const count = `${cases.length - misses.length} of ${cases.length} agree.`;
+  return misses.length > 0 ? [`${count} These differ:`, '', ...misses].join('\n') : count;
+}
+
+const longest = (parts: { readonly [name: string]: Waits }): string =>
+  seconds(Math.max(...Object.values(parts).map(({ gap }) => gap)));
+
+function tableOf(cases: Cases): string {
+  const rows = cases.map(({ given, real, simulated }) => {
+    const cells = [real.producers, simulated.producers, real.groups, simulated.groups].map(longest);
+    return `| ${given.name} | ${cells.join(' | ')} |`;
+  });
+  return [
+    '| Longest wait of a record, in seconds | Until confirmed: real | Netsplit | Until read: real | Netsplit |',
+    '| --- | --- | --- | --- | --- |',
+    ...rows,
+  ].join('\n');
+}
+
+function suiteOn(version: string): Omit<Suite<Written, Result>, 'name' | 'compares' | 'generate'> {
+  return {
+    departures: {},
+    listsMisses: true,
+    parallel: 4,
+    prepare: () => prepareKafka(version),
+    runReal: (given) => observe(given, version),
+    simulate(given, real) {
+      const { starts } = real;
+      return { result: { ...nearestRun(scenarioOf(given), real, starts), starts }, warnings: [] };
+    },
+    differences,
+    summarize: missesIn,
+  };
+}
+
+export const kafkaSuite: Suite<Written, Result> = {
+  ...suiteOn(FOLLOWED),
+  name: 'kafka',
+  compares:
+    '`acks`, minimum ISR, idempotence, transactions, both group protocols and static members, while a broker, a consumer or both are killed, stopped, frozen or cut off: ' +
+    'records that are lost, read twice or out of order, fatal errors, assignments and waits. See [below](#kafka)',
+  generate,
+};
+
+export const experimentsSuite: Suite<Written, Result> = {
+  ...suiteOn(FOLLOWED),
+  name: 'kafka-experiments',
+  compares: 'The same figures, in one experiment for each mechanism, with Kafka’s default timeouts',
+  countCases: () => experiments.length,
+  generate: (_random, seed) => experiments[seed % experiments.length]!,
+  summarize: (cases) => `${tableOf(cases)}\n\n${missesIn(cases)}`,
+};
+
+export const newestSuite: Suite<Written, Result> = {
+  ...experimentsSuite,
+  ...suiteOn(NEWEST),
+  name: 'kafka-newest',
+  compares: 'The same experiments on a version that the model does not follow',
+};
