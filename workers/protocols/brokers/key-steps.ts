@@ -368,12 +368,7 @@ export const keySteps: FamilySteps = {
       steps: [
         step('action.partition'),
         inA('kafka.append', {}, 'b1 confirms an order that no follower has.', '跟随者还没有副本，b1 就确认了订单。'),
-        inB(
-          'kafka.append',
-          { since: 4.1 },
-          'b1 waits for its followers, and confirms nothing.',
-          'b1 要等跟随者，暂不确认。',
-        ),
+        inB('kafka.append', {}, 'b1 waits for its followers, and confirms nothing.', 'b1 要等跟随者，暂不确认。'),
         step('action.crash'),
         step('kafka.lead', { partition: 'orders-0' }),
         inB('kafka.send-again'),

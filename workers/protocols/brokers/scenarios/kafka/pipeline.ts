@@ -61,5 +61,5 @@ export const pipeline = kafkaScenario({
   ],
   horizon: 25 * SECOND,
   overdueAfter: 3 * SECOND,
-  opening: { time: 5900 * MILLISECOND, speed: 0.2, beside: { 'enable.auto.commit': false } },
+  opening: { time: 5500 * MILLISECOND, speed: 0.2, beside: { 'enable.auto.commit': false } },
 });
