@@ -4,6 +4,7 @@ export type Nanoseconds = number;
 export const MICROSECOND: Nanoseconds = 1_000;
 export const MILLISECOND: Nanoseconds = 1_000_000;
 export const SECOND: Nanoseconds = 1_000_000_000;
+export const HOUR: Nanoseconds = 3600 * SECOND;
 export const DAY: Nanoseconds = 86_400 * SECOND;
 
 /** The last instant that a run may reach. */

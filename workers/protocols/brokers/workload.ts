@@ -2,11 +2,9 @@
 import { poissonGap } from '../shared/requests/arrivals.ts';
 import type { DrawKey } from '../../core/model/protocol.ts';
 import type { ConfigOf, Settings } from '../../core/model/setting.ts';
-import { DAY, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { DAY, HOUR, MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { variate } from '../shared/variates.ts';
-
-const HOUR = 3600 * SECOND;
 
 const workload = { group: 'workload' } as const;
 

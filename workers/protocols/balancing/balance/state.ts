@@ -11,10 +11,12 @@ import type { LaneChoice } from '../../../core/model/presentation/view.ts';
 import type { JobQueue } from '../../shared/requests/queue.ts';
 import type { Members } from '../policies/members.ts';
 import type { Candidate, PolicyId } from '../policies/policy.ts';
+import type { Self } from '../../../core/model/protocol.ts';
 import type { balanceRequests, balancerSettings, balanceSettings } from './settings.ts';
 
 export type Config = ConfigOf<typeof balanceSettings>;
 export type BalancerConfig = ConfigOf<typeof balancerSettings>;
+export type Process = Self<BalancerConfig, Message, Timer>;
 
 /** The current and the previous set of servers under a hashing policy, from which the page draws which keys moved. */
 export type KeyAssignment = {

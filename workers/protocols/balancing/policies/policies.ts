@@ -44,17 +44,6 @@ export const policies: readonly Policy[] = [
   maglev,
 ];
 
-/** The policies that rotate through the servers: their choice does not depend on the request. */
-export const inTurn: readonly PolicyId[] = [
-  'round-robin',
-  'wrr',
-  'interleaved-wrr',
-  'smooth-wrr',
-  'edf',
-  'fast-wrr',
-  'static-rr',
-];
-
 /** The policy with this id. @throws Error if there is none */
 export function policyOf(id: PolicyId): Policy {
   const found = policies.find((policy) => policy.id === id);

@@ -6,6 +6,8 @@ import type { Json } from '../../../core/util/json.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 
+const weightedTurns = ['wrr', 'interleaved-wrr', 'smooth-wrr', 'edf', 'fast-wrr', 'static-rr'] as const;
+
 /**
  * The ids of all policies. Each is named after the real system's rule that it implements; the policy's module gives the
  * source.
@@ -14,12 +16,7 @@ export const policyIds = [
   'round-robin',
   'random',
   'weighted-random',
-  'wrr',
-  'interleaved-wrr',
-  'smooth-wrr',
-  'edf',
-  'fast-wrr',
-  'static-rr',
+  ...weightedTurns,
   'least-connections',
   'weighted-least-connections',
   'leastconn',
@@ -35,20 +32,14 @@ export const policyIds = [
 
 export type PolicyId = (typeof policyIds)[number];
 
+/** The policies that rotate through the servers: their choice does not depend on the request. */
+export const inTurn: readonly PolicyId[] = ['round-robin', ...weightedTurns];
+
 /** The policies that treat all weights above 0 alike. */
 export const unweighted: readonly PolicyId[] = ['round-robin', 'random', 'peak-ewma', 'shortest-queue', 'first'];
 
 /** The policies that are chosen for their weights: with equal ones, each acts like a simpler policy. */
-export const madeForWeights: readonly PolicyId[] = [
-  'wrr',
-  'interleaved-wrr',
-  'smooth-wrr',
-  'edf',
-  'fast-wrr',
-  'static-rr',
-  'weighted-random',
-  'weighted-least-connections',
-];
+export const madeForWeights: readonly PolicyId[] = [...weightedTurns, 'weighted-random', 'weighted-least-connections'];
 
 /**
  * The policies that ignore slow start, as they do in Envoy and HAProxy: a weight that changes continuously would need a

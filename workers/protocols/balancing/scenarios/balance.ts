@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { balanceScenario, requestsTo } from './build.ts';
 
 /** The basic scenario for stepping through the choices of any load-balancing policy. */
@@ -82,6 +82,5 @@ export const balance = balanceScenario({
     'queueWhenFull',
     'queueTimeout',
   ],
-  horizon: 60 * SECOND,
   opening: { time: 9 * MILLISECOND, speed: 'even' },
 });

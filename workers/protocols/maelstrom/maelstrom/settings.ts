@@ -7,7 +7,7 @@ import {
   type Requests,
   type Settings,
 } from '../../../core/model/setting.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { HOUR, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { SERVICES } from '../services.ts';
 import { TOPOLOGIES } from '../topologies.ts';
@@ -21,7 +21,6 @@ export const MAELSTROM = 'maelstrom';
 export const NEMESES = ['partition', 'one-way', 'loss', 'duplicate', 'pause', 'crash'] as const;
 
 export const TEST_NODES_MAX = 100;
-const HOUR = 3600 * SECOND;
 const fixed = true;
 
 export const maelstromSettings = {

@@ -1,12 +1,11 @@
 import type { Live } from '../../../core/model/presentation/control.ts';
 import type { Requests, Settings } from '../../../core/model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { DAY, HOUR, MILLISECOND } from '../../../core/model/time.ts';
 
 /** A setting whose choice appears in the run's name, and can be changed while the run plays. */
 const naming = (id: string, ...choices: readonly string[]) =>
   ({ at: 'senders', groups: [{ id, choices }] }) as const satisfies Live;
 
-const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
 
 /** How messages are sent, who receives them, and their guarantees. */

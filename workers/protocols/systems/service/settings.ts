@@ -1,11 +1,10 @@
 import { disciplines } from '../../shared/requests/queue.ts';
 import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
-import { DAY, MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { DAY, HOUR, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { ALPHA_MIN, distributions } from '../../shared/variates.ts';
 import { balancerSettings, balanceSettings } from '../../balancing/public.ts';
 import { cacheSettings } from './cache.ts';
 
-const HOUR = 3600 * SECOND;
 const MANY = 1_000_000;
 
 /** An index into the list `calls`. */

@@ -11,11 +11,8 @@ import {
   rescale,
   usualScaleUp,
 } from '../../../shared/requests/autoscaler.ts';
-import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND } from '../../../../core/model/time.ts';
-import type { BalancerState, BalancerConfig, Message, Scale, Timer } from '../state.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
+import type { BalancerState, Process, Scale } from '../state.ts';
 
 /** The initial replica count: `scaleMin` with autoscaling, otherwise all servers. */
 export function startScale(self: Process): Scale {

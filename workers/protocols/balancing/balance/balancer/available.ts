@@ -2,17 +2,14 @@
  * Which servers a balancer may choose now, by weight, health, ejection, draining, circuit breaker, slow start and panic
  * mode.
  */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { LaneChoice } from '../../../../core/model/presentation/view.ts';
 import { withoutSlowStart } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { isSameSequence } from '../../../../core/util/counts.ts';
 import { balancerWith } from '../copies.ts';
-import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
+import type { BalancerConfig, BalancerState, Known, Process } from '../state.ts';
 import { exp, ln } from '../../../shared/variates.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Envoy's default `overprovisioning_factor`, in percent. */
 const OVERPROVISIONING = 140;

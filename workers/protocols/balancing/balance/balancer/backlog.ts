@@ -2,15 +2,12 @@
  * HAProxy's queues for requests that wait while servers are at their connection limit: one queue per server, and a
  * shared queue for requests that any server may take.
  */
-import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { numberMapFirst, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import type { Backlog, BalancerConfig, BalancerState, Known, Message, PendingRetry, Timer } from '../state.ts';
+import type { Backlog, BalancerConfig, BalancerState, Known, PendingRetry, Process } from '../state.ts';
 import { serverHasRoom } from './available.ts';
 import { traced } from './traced.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 export const ANY_SERVER = -1;
 

@@ -10,7 +10,6 @@ import {
   numberMapValues,
 } from '../../../../core/util/number-map.ts';
 import { emptyTable } from '../../../../core/util/table.ts';
-import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { observeLatency } from '../../policies/peak-ewma.ts';
@@ -28,10 +27,16 @@ import { admitByTokenBucket, admitWaiting, armTimeout, replyToClient, sendReques
 import { checkAll, checkAnswered, checkFailed, checkOne, knowsNothing, planChecks } from './health.ts';
 import { recordServerResult, planSweep, sweepOutliers } from './outliers.ts';
 import { reconfigureKeyAssignment, startKeyAssignment } from './key-assignment.ts';
-import type { PendingRetry, BalancerState, BalancerConfig, Message, Timer, ForwardedRequest } from '../state.ts';
+import type {
+  BalancerConfig,
+  BalancerState,
+  ForwardedRequest,
+  Message,
+  PendingRetry,
+  Process,
+  Timer,
+} from '../state.ts';
 import { traced } from './traced.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 export function startBalancer(self: Process, config: BalancerConfig): BalancerState {
   const servers = config.servers.map((_server, index) => knowsNothing(config, index, self.now));

@@ -1,13 +1,10 @@
 /** Chooses a request's server: by its sticky session, or else by the policy. */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { findCandidate, type Choice, type PolicyId, type Pool } from '../../policies/policy.ts';
 import { policyOf } from '../../policies/policies.ts';
 import { hasLimits, serverHasRoom, serversAt } from './available.ts';
 import { isHashing } from './key-assignment.ts';
-import type { PendingRetry, BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
+import type { BalancerState, Known, PendingRetry, Process } from '../state.ts';
 
 /**
  * A chosen server. `how` is set if a rule bypassed the policy: a sticky session, a retry at the same server, or a

@@ -2,12 +2,10 @@
  * The TCP handshake with a server. When the balancer imitates a real program (`like`), each attempt begins with one, so
  * an unreachable server fails sooner than one that hangs.
  */
-import type { Handshake, Self } from '../../../../core/model/protocol.ts';
+import type { Handshake } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { BalancerConfig, ForwardedRequest, Message, Timer } from '../state.ts';
+import type { BalancerConfig, ForwardedRequest, Process } from '../state.ts';
 import { traced } from './traced.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 /** The times at which Linux retransmits a SYN (`tcp_syn_linear_timeouts`, `tcp_syn_retries`). */
 const SYN_TIMES = [1, 2, 3, 4, 5, 7, 11, 19, 35, 67].map((seconds) => seconds * SECOND);

@@ -3,14 +3,11 @@
  * `fail_timeout`. Then one request tries it, and a success forgets the failures. nginx compares whole seconds of its
  * clock, so a suspension lasts up to a second longer.
  */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { balancerWith, knownWith } from '../copies.ts';
-import type { BalancerConfig, BalancerState, Fails, Message, Timer } from '../state.ts';
+import type { BalancerConfig, BalancerState, Fails, Process } from '../state.ts';
 import { updateAvailableServers } from './available.ts';
 import type { Chosen } from './choosing.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 export const noFails: Fails = {
   count: 0,

@@ -3,7 +3,6 @@ import { watchTimeout } from '../../../shared/requests/calls.ts';
 import { dequeue, enqueue } from '../../../shared/requests/queue.ts';
 import { numberMapSet } from '../../../../core/util/number-map.ts';
 import { tableSet } from '../../../../core/util/table.ts';
-import type { Self } from '../../../../core/model/protocol.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { withDecayedLatency } from '../../policies/peak-ewma.ts';
 import { policyOf } from '../../policies/policies.ts';
@@ -18,18 +17,15 @@ import { balancerWith, copyBalancer, copyKnown, knownWith } from '../copies.ts';
 import { keyAssignmentAfter } from './key-assignment.ts';
 import { takeToken } from '../../../shared/requests/token-bucket.ts';
 import type {
-  BalancerState,
   BalancerConfig,
+  BalancerState,
   ForwardedRequest,
   Known,
-  Message,
   PendingRetry,
+  Process,
   Status,
-  Timer,
 } from '../state.ts';
 import { traced } from './traced.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 /** Rate limiting by a token bucket: a request without a token gets 429. */
 export function admitByTokenBucket(self: Process, state: BalancerState, asked: PendingRetry): BalancerState {

@@ -3,7 +3,6 @@
  * imitates a real program (`like`), each server has its own schedule, and the interval counts from the end of that
  * server's last check.
  */
-import type { Self } from '../../../../core/model/protocol.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import { emptyNumberMap } from '../../../../core/util/number-map.ts';
 import { balancerWith, knownWith } from '../copies.ts';
@@ -11,9 +10,7 @@ import { isEjected, updateAvailableServers, serverWeight } from './available.ts'
 import { handshakeWith } from './connecting.ts';
 import { noFails } from './fails.ts';
 import { readmitServer } from './outliers.ts';
-import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
+import type { BalancerConfig, BalancerState, Known, Process } from '../state.ts';
 
 /** A balancer's initial record of a server. */
 export function knowsNothing(config: BalancerConfig, index: number, now: Nanoseconds): Known {
@@ -63,7 +60,11 @@ function isChecked({ roster }: Process, { scale }: BalancerState, { index, serve
 }
 
 /** Sends a health check to every server. A check that is still unanswered at the next round has failed. */
-export function checkAll(self: Process, state: BalancerState): BalancerState {
+export function checkAll(self: Process, before: BalancerState): BalancerState {
+  // A TCP check needs no answer: the operating system accepts a connection for a frozen process too.
+  const state = (self.config.healthCheck === 'tcp' ? before.servers : [])
+    .filter(({ server, checked }) => checked > 0 && self.handshake?.(server) === 'accepted')
+    .reduce((heard, { index, checked, queue }) => checkAnswered(self, heard, index, checked, queue), before);
   const number = state.checks + 1;
   const servers = state.servers.map((known, index) =>
     isChecked(self, state, known)

@@ -1,11 +1,8 @@
 /** Tracks the current and the previous set of servers under a hashing policy, so that the page can draw moved keys. */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { areMembers, membersOf, nobody } from '../../policies/members.ts';
 import type { Candidate, PolicyId } from '../../policies/policy.ts';
 import { clientsOf } from '../client.ts';
-import type { BalancerConfig, Message, KeyAssignment, Timer } from '../state.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
+import type { KeyAssignment, Process } from '../state.ts';
 
 /** The maximum number of keys drawn on the hash ring or table. */
 const KEYS_MAX = 40;

@@ -2,12 +2,9 @@
  * Outlier ejection (Envoy, source/common/upstream/outlier_detection_impl.cc): a server whose requests keep failing gets
  * none for a while.
  */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { isEjected, updateAvailableServers } from './available.ts';
-import type { BalancerState, BalancerConfig, Known, Message, Timer } from '../state.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
+import type { BalancerConfig, BalancerState, Known, Process } from '../state.ts';
 
 /** The longest ejection, unless the base time is longer (`max_ejection_time`). */
 const EJECTION_TIME_MAX = 300 * SECOND;

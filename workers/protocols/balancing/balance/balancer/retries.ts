@@ -1,25 +1,14 @@
 /** Decides whether, where and when a request is retried after a failed attempt. */
-import type { Self } from '../../../../core/model/protocol.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { partitionPoint } from '../../../../core/util/binary-search.ts';
 import { judgeRetry } from '../../../shared/requests/calls.ts';
 import { balancerWith, knownWith } from '../copies.ts';
 import { connectionFailures, type Failure } from '../programs.ts';
-import type {
-  BalancerConfig,
-  BalancerState,
-  ForwardedRequest,
-  Message,
-  PendingRetry,
-  Status,
-  Timer,
-} from '../state.ts';
+import type { BalancerConfig, BalancerState, ForwardedRequest, PendingRetry, Process, Status } from '../state.ts';
 import { goesByKey } from './choosing.ts';
 import { countAttempt } from './fails.ts';
 import { dispatchRequest, replyToClient } from './forwarding.ts';
 import { traced } from './traced.ts';
-
-type Process = Self<BalancerConfig, Message, Timer>;
 
 /** How an attempt has failed, and the status that the client gets if there is no retry. */
 export type Failed = { readonly failure: Failure; readonly status: Status; readonly queue: number };
