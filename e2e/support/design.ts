@@ -13,11 +13,11 @@ export async function openDesign(page: Page, text: string): Promise<void> {
   await untilOpened(page);
 }
 
-/** Expands the row of a part, once all failures are ranked, and waits for its fixes. */
+/** Expands the first row of a part, once all failures are ranked, and waits for its fixes. */
 export async function expandRow(page: Page, part: string): Promise<void> {
   await expect(weakSpots(page).locator('.verdict')).not.toBeEmpty(WORK);
   const name = new RegExp(`^(link \\S+–|the load from )?${part}\\b`);
-  await weakSpots(page).getByRole('button', { name }).click();
+  await weakSpots(page).getByRole('button', { name }).first().click();
   await expect(weakSpots(page).getByRole('progressbar')).toBeHidden(WORK);
 }
 

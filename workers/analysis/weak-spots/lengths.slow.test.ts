@@ -79,6 +79,27 @@ test('a consumer’s slow callee is tried until a batch overruns max.poll.interv
   expect(remedies.flat().map(({ set }) => set)).toContainEqual({ 'bus.max.poll.records': 10 });
 });
 
+test('a stated poll interval of five minutes is outlasted by a slow callee, but not by a dead one', () => {
+  const file = `parts:
+  users: { is: clients, rate: 5/s, publishes: bus }
+  bus: { is: kafka, brokers: 1, partitions: 1, max.poll.interval.ms: 300000 }
+  job: { is: service, consumes: bus, work: 1ms, calls: db }
+  db: { is: database, work: 150ms, distribution: constant }`;
+  expect(search(file, 'slow', 'db')).toMatchObject({ forMs: 750_000, reason: expect.stringContaining('max.poll') });
+  expect(search(file, 'crash', 'db').forMs).toBeLessThan(60_000);
+});
+
+test('a hang outlasts a long timeout, whose retry then writes twice', () => {
+  const file = design('steps: [{ call: pay, write: true, timeout: 20s, retries: 1 }]', 'pay: service');
+  expect(search(file, 'pause', 'pay')).toMatchObject({ forMs: 30_000, cause: { kind: 'repeated' } });
+  expect(search(file, 'crash', 'pay').forMs).toBe(5000);
+});
+
+test('a hang lasts until waiting calls have taken all workers', () => {
+  const file = design('blocking: true, workers: 40, steps: [{ call: geo, share: 30% }]', 'geo: service');
+  expect(search(file, 'pause', 'geo').reason).toContain('holds up all workers of api');
+});
+
 test('a burst lasts until probes have given up on the busy instances', () => {
   const file = design(
     'count: 2, workers: 1, work: 100ms, probe: /, killAfter: 8s, restartBackOff: 10s, gracePeriod: 1s',
@@ -107,6 +128,11 @@ test('a trial that is too short says so, and does not blame the traffic', () => 
     tested: false,
     words: expect.stringMatching(/before the design has reacted/),
   });
+});
+
+test('a failure that saturates a part is not called harmless, although no request is late yet', () => {
+  const file = design('workers: 30, work: 1s, distribution: constant').replace('timeout: 1s', 'arrivals: constant');
+  expect(search(file, 'burst', 'users')).toMatchObject({ tested: false, saturated: 'api' });
 });
 
 test('a part that is rarely called is tried until enough calls have reached it', () => {

@@ -3,7 +3,7 @@ import type { Failure, WeakSpotMethod } from '../../core/contract/weak-spots.ts'
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { expansionOf } from '../../io/scenarios/short/source.ts';
-import { listReactions } from '../../protocols/systems/parts/reactions.ts';
+import { countSlots, isSilent, listReactions } from '../../protocols/systems/parts/reactions.ts';
 import { FEW_UNITS } from '../runs/effect/effect.ts';
 import type { Runnable } from '../runs/run.ts';
 import { countPacketsAt } from './failures.ts';
@@ -11,13 +11,15 @@ import { DURATION_MAX, runUntil } from './period.ts';
 import { isSameFailure } from './report/rows.ts';
 
 /** Few, because each needs a run without a failure. */
-const LENGTHS = [10, 15, 30, 45, 60, 90, 120, 180, 300].map((seconds) => seconds * SECOND);
+const LENGTHS = [10, 15, 30, 45, 60, 90, 120, 180, 300, 450, 750].map((seconds) => seconds * SECOND);
 /** A failure lasts this many times as long as the reaction, so that it shows what comes after. */
 const MARGIN = 1.25;
 /** A trial grows up to so many events to outlast a reaction, or to reach a part that is rarely called. */
 const EVENTS_MAX = { reaction: 1_000_000, traffic: 100_000 };
 /** A call takes two packets, and the number of calls varies. */
 const PACKETS_WANTED = 3 * FEW_UNITS;
+/** Waiting calls fill a caller's workers or pool within the first third of a trial. */
+const PACKETS_PER_SLOT = 2 * 3;
 
 export class TrialLengths {
   readonly #subject: Runnable;
@@ -55,21 +57,27 @@ export class TrialLengths {
     // The instances of a part share a length, so that two designs compare.
     const rateOfPart = (failure: Failure): number =>
       Math.max(...failures.filter((other) => isSameFailure(other, failure)).map((other) => this.#packetRate(other)));
+    const lengthsOf = (failure: Failure) =>
+      lengths.filter((other) => isSameFailure(other.failure, failure)).map(({ duration }) => duration);
     const rare = isByDesign ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
-    const longest = this.#fit(Infinity, EVENTS_MAX.traffic);
+    const longest = this.#fit(isFree ? DURATION_MAX : Math.max(0, ...rare.flatMap(lengthsOf)), EVENTS_MAX.traffic);
     if (rare.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
     return failures.map((failure) => {
       const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
       const reactions = isByDesign ? listReactions(parts, failed, failure.fault) : [];
-      // A timer that no trial outlasts is not waited for, but each step of a long deploy may do harm.
-      const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || failure.fault === 'deploy'));
+      // A longer timer is waited for only where harm builds up meanwhile.
+      const buildsUp = ['deploy', 'slow', 'burst'].includes(failure.fault);
+      const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || buildsUp));
+      const filling = isSilent(failure.fault)
+        ? (PACKETS_PER_SLOT * countSlots(parts, failed)) / rateOfPart(failure)
+        : 0;
       const rate = rare.includes(failure) ? rateOfPart(failure) : 0;
       const own = [
         reaction >= usual ? this.#fit(MARGIN * reaction, EVENTS_MAX.reaction) : 0,
+        filling > usual && filling < DURATION_MAX ? this.#fit(filling, EVENTS_MAX.traffic) : 0,
         rate * longest >= FEW_UNITS ? this.#fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
       ];
-      const given = lengths.filter((other) => isSameFailure(other.failure, failure)).map((other) => other.duration);
-      const duration = Math.max(usual, ...(isFree ? own : given));
+      const duration = Math.max(usual, ...(isFree ? own : lengthsOf(failure)));
       return {
         failure,
         duration,

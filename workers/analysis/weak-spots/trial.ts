@@ -28,7 +28,7 @@ import { countRepeatedWrites, DURATION_STEP, listMissed, runPeriod, runUntil, st
 import { costOf, failedShareOf, listTold } from './report/shares.ts';
 import { explainHarm } from './system/cause.ts';
 import { countPendingInstances, withSpareNodes } from './system/faults.ts';
-import { observe } from './system/observation.ts';
+import { findSaturated, observe } from './system/observation.ts';
 
 /** An outage is watched for this long after the repair, beyond the protocols' own timeouts, */
 const PATIENCE = 30 * SECOND;
@@ -42,29 +42,32 @@ type Usual = Pick<TrialTerms, 'work' | 'writesRepeated'> & {
   readonly outage: Nanoseconds;
 };
 
-/** The settled run of the latest trial. A thread gets the trials of one run after each other. */
-let settled: { readonly key: string; readonly kernel: Kernel; readonly longer: Map<number, Usual> } | null = null;
+type Settled = { readonly kernel: Kernel; readonly longer: Map<number, Usual> };
 
-function forkSettled(subject: Runnable, interventions: FailureTrial['interventions'], from: Nanoseconds): Kernel {
+/** The settled runs of the latest trials. The check of a fix goes back and forth between two designs and two seeds. */
+const settledRuns = new Map<string, Settled>();
+const SETTLED_MAX = 4;
+
+function settle(subject: Runnable, interventions: FailureTrial['interventions'], from: Nanoseconds): Settled {
   const key = JSON.stringify([subject.scenario, from]);
-  if (settled?.key !== key) {
-    // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
-    const kernel = startKernel(subject, interventions);
-    runUntil(kernel, from - 1);
-    settled = { key, kernel, longer: new Map() };
-  }
-  const { setup, world } = settled.kernel;
-  return new Kernel({ ...setup, interventions }, copyWorld(world));
+  // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
+  const settled = settledRuns.get(key) ?? { kernel: startKernel(subject, interventions), longer: new Map() };
+  if (!settledRuns.delete(key)) runUntil(settled.kernel, from - 1);
+  for (const old of [...settledRuns.set(key, settled).keys()].slice(0, -SETTLED_MAX)) settledRuns.delete(old);
+  return settled;
 }
 
+const fork = ({ kernel: { setup, world } }: Settled, interventions: FailureTrial['interventions']): Kernel =>
+  new Kernel({ ...setup, interventions }, copyWorld(world));
+
 /** The plan has the run without a failure for the usual length. A longer one is computed when a trial needs it. */
-function measureUsual(subject: Runnable, terms: TrialTerms, trial: FailureTrial, period: Period): Usual {
+function measureUsual(settled: Settled, terms: TrialTerms, trial: FailureTrial, period: Period): Usual {
   const { forMs, delayP99Ms } = terms.baseline;
   if (trial.duration === forMs * MILLISECOND) return { ...terms, delayP99Ms, outage: 0 };
-  const known = settled?.longer.get(trial.duration);
+  const known = settled.longer.get(trial.duration);
   if (known) return known;
   const atStart = trial.interventions.filter(({ at }) => at.time === 0);
-  const kernel = forkSettled(subject, atStart, period.from);
+  const kernel = fork(settled, atStart);
   const { recorder, ...found } = runPeriod(kernel, period, terms.deadline);
   const end = period.to + terms.deadline;
   const usual = {
@@ -72,7 +75,7 @@ function measureUsual(subject: Runnable, terms: TrialTerms, trial: FailureTrial,
     work: recorder.read(end),
     outage: sumOutages(runUntil(kernel, end).outages, period.from, end),
   };
-  settled?.longer.set(trial.duration, usual);
+  settled.longer.set(trial.duration, usual);
   return usual;
 }
 
@@ -178,14 +181,20 @@ function countAdded(repeated: number, usually: number): number {
   return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
 }
 
+/** Why a longer failure might do harm. */
+function listDoubts({ reactsAfterMs }: FailureTrial, saturated: string | undefined) {
+  return { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
+}
+
 /** @throws InputError where the run halts */
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial): Spot {
   const { unit, fromMs, forMs } = terms.baseline;
-  const { duration, reactsAfterMs } = trial;
+  const { duration } = trial;
   const period = { from: fromMs * MILLISECOND, to: fromMs * MILLISECOND + duration };
   const tried = trial.updated ? withSpareNodes(subject, trial.updated) : subject;
-  const kernel = forkSettled(tried, trial.interventions, period.from);
-  const usual = measureUsual(tried, terms, trial, period);
+  const settled = settle(tried, trial.interventions, period.from);
+  const kernel = fork(settled, trial.interventions);
+  const usual = measureUsual(settled, terms, trial, period);
   const whole = new WorkRecorder(kernel, { from: period.from, to: Infinity });
   const early = new WorkRecorder(kernel, { ...period, to: (fromMs + forMs) * MILLISECOND });
   const observations = [observe(kernel, period.from)];
@@ -206,22 +215,22 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
   if ((recovery ?? Infinity) > period.to - period.from) observations.push(observe(kernel, until));
   const costly = findings.filter((finding) => costOf(finding) > 0);
-  const cause = explainHarm(trial.failure, [...harms, ...costly], observations, kernel.worldView);
+  const repeatedUsually = Math.ceil((usual.writesRepeated * until) / (period.to + terms.deadline));
+  const writesRepeated = countAdded(countRepeatedWrites(kernel), repeatedUsually);
+  const failure = { ...trial.failure, writesRepeated };
+  const doubts = listDoubts(trial, findSaturated(observations, failure));
+  const cause = explainHarm(failure, [...harms, ...costly], observations, kernel.worldView);
   return {
-    ...trial.failure,
+    ...failure,
     cause,
     reason: cause?.text.en ?? null,
     seed: subject.scenario.seed,
     findings,
-    tested: harms.length > 0 || (isExercised && !reactsAfterMs),
+    tested: harms.length > 0 || (isExercised && Object.keys(doubts).length === 0),
     forMs: duration / MILLISECOND,
-    ...(reactsAfterMs && { reactsAfterMs }),
+    ...doubts,
     harmed: countHarmed(whole.read(until), listTold({ findings })[0]),
     mendsItself: outages.length > 0 && outages.every(({ to }) => to !== null && to < period.to - terms.deadline),
-    writesRepeated: countAdded(
-      countRepeatedWrites(kernel),
-      Math.ceil((usual.writesRepeated * until) / (period.to + terms.deadline)),
-    ),
     growingQueue: harms.length > 0 ? growingQueue : null,
     failedShare: unit === 'time' ? outageShare : failedShareOf(findings),
     earlyShare: harms.length > 0 ? failedShareOf(findEffect(terms.work, early.read(until)).findings) : 0,

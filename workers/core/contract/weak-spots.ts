@@ -91,6 +91,8 @@ export type Cause = {
   readonly text: InEachLanguage;
   /** Two or three words for the end of the path, such as `no timeout`. */
   readonly label: InEachLanguage;
+  /** The kind of weakness, such as `retries`. The results of 1.1.0 lack it. */
+  readonly kind?: string;
   /** The parts from those who suffer to where their requests wait or fail. */
   readonly path: readonly string[];
   /** The part at which requests queue, and how many times more it gets than it serves. */
@@ -133,6 +135,8 @@ export type Spot = Failure & {
   readonly findings: readonly Finding[];
   /** False if no harm was found, but too little work reached the target or a group, or the failure was too short. */
   readonly tested: boolean;
+  /** An instance that the failure leaves almost no spare capacity. */
+  readonly saturated?: string;
   /** How long the failure lasts. The results of 1.1.0 lack this and the next four. */
   readonly forMs?: number;
   readonly reactsAfterMs?: number;

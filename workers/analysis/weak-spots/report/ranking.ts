@@ -13,7 +13,7 @@ export function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot):
 }
 
 /** A long trial dilutes an outage that ends by itself, which must not rank it below the same outage in a short one. */
-const peakShareOf = ({ failedShare, earlyShare = 0 }: Spot): number => Math.max(failedShare, earlyShare);
+export const peakShareOf = ({ failedShare, earlyShare = 0 }: Spot): number => Math.max(failedShare, earlyShare);
 
 export function severityOf(spot: Spot): Severity {
   const { failedShare, addedDelayMs, recoversAfterMs, outageMs, violation, findings, growingQueue } = spot;

@@ -1,8 +1,8 @@
-/** The list of weak spots has one row for each part, with the links that lead to it. */
+/** The list of weak spots has a row for each kind of weakness, and one for each part with the links that lead to it. */
 import type { FollowQuery } from '../../../core/contract/follow.ts';
 import type { Failure, Spot, WeakSpotMethod, WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
 import { isSameSequence } from '../../../core/util/counts.ts';
-import { findWorst, sortOut } from './ranking.ts';
+import { findWorst, gravityOf, peakShareOf, severityOf, sortOut } from './ranking.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
 
 export type Row = { readonly id: string; readonly worst: Spot; readonly others: readonly Spot[] };
@@ -17,15 +17,55 @@ export function isSameFailure(a: Failure, b: Failure): boolean {
   return a.fault === b.fault && (a.parts.length > 0 ? isSameSequence(a.parts, b.parts) : rowOf(a) === rowOf(b));
 }
 
-/** The rows of the harmful spots that are not accepted, the worst first. */
+/** The kinds of weakness in which the design's own reaction does the harm. A reason with several is of the first. */
+export const OWN_DOING = [
+  'probes',
+  'poll',
+  'connections',
+  'cache',
+  'retries',
+  'repeated',
+  'optional',
+  'blocked',
+  'step-down',
+  'update',
+] as const;
+
+const kindOf = ({ cause, writesRepeated }: Spot) => cause?.kind ?? (writesRepeated ? 'repeated' : undefined);
+
+const isOwnDoing = (spot: Spot): boolean => OWN_DOING.some((kind) => kind === kindOf(spot));
+
+/** For each kind of weakness, the failure that harms most beyond the work that cannot do without its part. */
+function listExamples(harmful: readonly Spot[]): Spot[] {
+  const excessOf = (spot: Spot): number => {
+    // Anybody sees that clients need the part that they call.
+    if (kindOf(spot) === 'alone') return spot.cause?.path.length === 2 ? 0 : peakShareOf(spot);
+    const plain = harmful.find((other) => other.target === rowOf(spot) && other.fault === 'crash');
+    return peakShareOf(spot) - (plain ? peakShareOf(plain) : 0);
+  };
+  const serious = harmful.filter(
+    (spot) => isOwnDoing(spot) || (kindOf(spot) && isFixable(spot) && severityOf(spot) > 1),
+  );
+  serious.sort((a, b) => gravityOf(b) - gravityOf(a) || excessOf(b) - excessOf(a));
+  return [...new Set(serious.map(kindOf))]
+    .flatMap((kind) => findWorst(serious.filter((spot) => kindOf(spot) === kind)) ?? [])
+    .sort((a, b) => gravityOf(b) - gravityOf(a) || Number(isOwnDoing(b)) - Number(isOwnDoing(a)));
+}
+
+/** The harmful spots that are not accepted: an example of each kind of weakness, and the worst failure of each part. */
 export function listRows(ranked: readonly Spot[]): Row[] {
   const { harmful } = sortOut(ranked);
-  const rows = [...new Set(harmful.map(rowOf))].map((id) => {
-    const own = harmful.filter((spot) => rowOf(spot) === id);
-    const worst = findWorst(own)!;
-    return { id, worst, others: own.filter((spot) => spot !== worst) };
-  });
-  return rows.sort((a, b) => harmful.indexOf(a.worst) - harmful.indexOf(b.worst));
+  const atPartOf = (spot: Spot, some: readonly Spot[]) => some.filter((other) => rowOf(other) === rowOf(spot));
+  const ofParts = harmful.filter((spot) => spot === findWorst(atPartOf(spot, harmful)));
+  const examples = listExamples(harmful);
+  const urgent = examples.filter((spot) => gravityOf(spot) > 0 || isOwnDoing(spot));
+  const heads = [...new Set([...urgent, ...ofParts.filter(isOwnDoing), ...examples, ...ofParts])];
+  const rest = harmful.filter((spot) => !heads.includes(spot));
+  return heads.map((worst) =>
+    ofParts.includes(worst)
+      ? { id: rowOf(worst), worst, others: atPartOf(worst, rest) }
+      : { id: worst.id, worst, others: [] },
+  );
 }
 
 /** Fixes are judged by the work that is bad, so a failure that only adds delay has none. */

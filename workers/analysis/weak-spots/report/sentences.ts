@@ -84,7 +84,8 @@ export class Sentences {
     ].filter((effect) => effect !== false);
   }
 
-  #withoutHarm({ tested, findings, reactsAfterMs }: Spot): string {
+  #withoutHarm({ tested, findings, reactsAfterMs, saturated }: Spot): string {
+    if (saturated) return this.#text('spots.effect.saturated', { node: saturated });
     if (reactsAfterMs) return this.#text('spots.effect.short', { time: formatTime(reactsAfterMs) });
     const few = findings.find(({ kind }) => kind === 'not-tested');
     if (tested || !few) return this.#text(tested ? 'spots.effect.none' : 'spots.effect.unreached');

@@ -64,7 +64,9 @@ const LASTING_MS = 30_000;
 /** One figure to compare designs by. */
 export function harmOf(spot: Spot): number {
   const afterwards = Math.min(1, (spot.recoversAfterMs ?? Infinity) / LASTING_MS);
-  return spot.failedShare + GRAVE * (lostShareOf(spot) + repeatedShareOf(spot) + afterwards);
+  // A check reports lost data without a share.
+  const lost = lostShareOf(spot) || Number(spot.loss !== null);
+  return spot.failedShare + GRAVE * (lost + repeatedShareOf(spot) + afterwards);
 }
 
 /** Two shares of the work that differ by less count as equal. */

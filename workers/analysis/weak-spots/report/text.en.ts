@@ -43,6 +43,7 @@ export const texts = {
   'spots.effect.mends': 'recovers by itself',
   'spots.effect.waits': 'lasts until the repair',
   'spots.effect.short': 'the trial ends before the design has reacted, which takes {time}',
+  'spots.effect.saturated': '{node} is saturated, which may do harm later',
   'spots.effect.extent': '{count} harmed, in an outage of {time}',
   'spots.effect.scattered': '{count} harmed',
   'spots.effect.length': 'tried for {length}',

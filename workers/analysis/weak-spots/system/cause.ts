@@ -3,11 +3,15 @@ import type { Finding } from '../../../core/contract/effect.ts';
 import type { Cause, Failure } from '../../../core/contract/weak-spots.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { tableValues } from '../../../core/util/table.ts';
+import { configOf } from '../../../protocols/shared/folds/access.ts';
 import { chargesInPeriod, rankPlaces } from '../../../protocols/systems/service/load/cause.ts';
 import type { Charge } from '../../../protocols/systems/service/load/charges.ts';
 import { firstSnapshot } from '../../../protocols/systems/service/load/counters.ts';
 import { partName, type Place } from '../../../protocols/systems/service/load/locate.ts';
 import { listParts } from '../../../protocols/systems/service/load/parts.ts';
+import { service } from '../../../protocols/systems/service/protocol.ts';
+import { OWN_DOING } from '../report/rows.ts';
+import { isLoss } from '../report/shares.ts';
 import { rateOfCalls, rateOfJobs, type Observation } from './observation.ts';
 import { describeAftermath, describePlace, findOverload, isQueue, type Scene } from './reason.ts';
 import { inEachLanguage, joinClauses } from './words.ts';
@@ -77,6 +81,17 @@ function measureQueue(place: Place, scene: Scene): Cause['overload'] {
   return isQueue(place) || place.reason === 'connections' ? { part: place.part, factor: 1 } : null;
 }
 
+/** The kind of a weakness that no reaction of the design adds to. */
+function classify({ node, part }: Place, { failure: { fault, parts }, finding, worldView }: Scene): string {
+  const config = configOf(service, worldView, node);
+  if (fault === 'deploy' && config?.controlPlane) return 'update';
+  if (isLoss(finding)) return 'lost';
+  if (fault === 'slow' || fault === 'burst') return fault;
+  const isOnly = node === part || (fault === 'errors' && config?.databases.includes(node));
+  if (isOnly && parts.includes(part)) return 'alone';
+  return fault === 'deploy' || fault === 'errors' ? fault : 'takeover';
+}
+
 function explain(scene: Scene) {
   const place = findPlace(scene);
   return { place, clauses: place ? describePlace(place, scene) : [] };
@@ -87,7 +102,7 @@ function explain(scene: Scene) {
  * @param observations at the failure's start, at its repair, and at the end if the harm has long outlasted the repair
  */
 export function explainHarm(
-  failure: Failure,
+  failure: Failure & { readonly writesRepeated: number },
   harms: readonly Finding[],
   observations: readonly (Observation | null)[],
   worldView: WorldView,
@@ -105,12 +120,11 @@ export function explainHarm(
   const others = ofClients ? explain({ ...scene, finding: ofClients }).clauses : [];
   const after = end && { ...scene, stretch: { first: repair, last: end } };
   const later = after && findPlace(after);
+  const sentences = [clauses, others[0]?.key === main.key ? [] : others, later ? describeAftermath(later, after) : []];
+  if (failure.writesRepeated > 0) sentences.push([{ key: 'reason.repeated', kind: 'repeated' }]);
   return {
-    text: joinClauses([
-      clauses,
-      others[0]?.key === main.key ? [] : others,
-      later ? describeAftermath(later, after) : [],
-    ]),
+    text: joinClauses(sentences),
+    kind: OWN_DOING.find((kind) => sentences.flat().some((clause) => clause.kind === kind)) ?? classify(place, scene),
     label: inEachLanguage((text) => text(`label.${main.label ?? 'waits'}`)),
     path: pathTo(place, scene),
     overload: measureQueue(place, scene) ?? (later ? measureQueue(later, after) : null),

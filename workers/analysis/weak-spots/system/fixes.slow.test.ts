@@ -76,6 +76,15 @@ const SOFT = withApi(
   'steps: [flags, { call: pay, write: true }, hot]',
   'flags: service\n  pay: service\n  hot: { is: cache, calls: db }\n  db: database',
 );
+const HASTY = withApi(
+  'calls: pay, timeout: 100ms',
+  'pay: { is: service, workers: 50, work: 20ms, distribution: constant }',
+);
+const deployed = (api: string) => `overdueAfter: 4s
+parts:
+  users: { is: clients, rate: 8/s, arrivals: constant, calls: api }
+  api: { is: service, restartBackOff: 10s, workers: 50, distribution: constant, steps: [db, { work: 3s }], ${api} }
+  db: { is: database, connections: 10 }`;
 const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
 describe('the reason', () => {
@@ -92,6 +101,20 @@ describe('the reason', () => {
       'api-1 still passes the health check of lb',
       CHECKED.replace('healthInterval: 1s', 'like: haproxy, healthInterval: 1s'),
     ],
+    ['pause', 'api-1', 'still passes the health check', CHECKED.replace('healthInterval: 1s', 'healthCheck: tcp')],
+    [
+      'cut',
+      'db-1-db-monitor',
+      'steps down when it loses its monitor',
+      withApi('calls: db', 'db: { is: database, count: 2, failover: 4s }'),
+    ],
+    [
+      'errors',
+      'job',
+      'job retries a message up to 99 times',
+      withApi('publishes: bus', 'bus: mqtt\n  job: { is: service, consumes: bus, messageRetries: 99 }'),
+    ],
+    ['slow', 'pay', 'api gives up on a call after 100 ms', HASTY],
     ['pause', 'api-1', 'the health check of lb needs 3 s to notice', CHECKED],
     ['crash', 'api-1', 'The other instance of api gets 30 requests a second and serves 20.', NO_SPARE],
     ['burst', 'users', 'api gets 90 requests a second and serves 40.', NO_SPARE],
@@ -166,11 +189,24 @@ test('a part has one row, with the links that lead to it', () => {
   expect(rows.find(({ id }) => id === 'db')!.others.map(({ target }) => target)).toEqual(['api-1-db']);
 });
 
+test('what the design does to itself comes first, and single instances take one of the first rows', () => {
+  const file = withApi(
+    'count: 2, blocking: true, steps: [auth, db, { call: geo, share: 20% }]',
+    'auth: service\n  db: database\n  geo: service',
+  );
+  const [first, ...others] = listRows(search(file, 'crash', 'pause', 'errors').all()).map(({ worst }) => worst);
+  expect(first).toMatchObject({ fault: 'pause', target: 'geo' });
+  expect(others.slice(0, 2).map(({ cause }) => cause?.kind)).toEqual(['alone', 'errors']);
+});
+
 describe('a fix', () => {
   test.each<[SingleFault, string, string, string]>([
     ['crash', 'flags', 'api.steps.1.optional=true', SOFT],
     ['crash', 'hot', 'api.steps.3.otherwise=db', SOFT],
     ['slow', 'pay', 'api.steps.1.hold=false', HELD],
+    ['slow', 'pay', 'api.timeout=1s', HASTY],
+    ['deploy', 'api', 'api.pool=5', deployed('pool: 10')],
+    ['deploy', 'api', 'api.gracePeriod=30s', deployed('gracePeriod: 0s')],
     ['errors', 'api-1', 'lb.ejectAfter=5', CHECKED],
     [
       'pause',

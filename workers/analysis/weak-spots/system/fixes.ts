@@ -26,7 +26,7 @@ const HELPS = 0.7;
 /** A change that leaves at most this share needs no larger one. */
 const SUFFICES = 0.1;
 /** Checking a fix takes several times as long as trying it. A team gets a choice, and not one idea in several sizes. */
-const FIXES_MAX = { settings: 2, instances: 1, fact: 1 };
+const FIXES_MAX = { settings: 3, instances: 1, fact: 1 };
 
 /** One design with one seed. It remembers its trials, which the failures of a part share. */
 class Search {
@@ -82,20 +82,19 @@ const frequencyOf = (remedies: readonly Remedy[], { parts }: Spot): number =>
 
 /** A reaction that no trial outlasts leaves the design as open after a change as before it. */
 const isAsTested = (after: Spot | undefined, before: Spot): boolean =>
-  after !== undefined && (after.tested || (after.reactsAfterMs ?? Infinity) <= (before.reactsAfterMs ?? 0));
+  Boolean(after?.tested || after?.saturated) || (after?.reactsAfterMs ?? Infinity) <= (before.reactsAfterMs ?? 0);
 
 /** Whether a change sets all that a smaller one sets, to whatever values. */
 function includes(larger: readonly Remedy[], smaller: readonly Remedy[]): boolean {
   return listNames(smaller).every((name) => listNames(larger).includes(name));
 }
 
+const isLarger = (change: readonly Remedy[], other: readonly Remedy[]): boolean =>
+  includes(change, other) || (change.length > other.length + 1 && !changesFact(other));
+
 function withRemedies({ scenario, registry }: Runnable, remedies: readonly Remedy[], seed: number): Scenario {
   const settings = listSettings(remedies);
-  const declared = declaring(
-    scenario,
-    settings.map(([name]) => name),
-    registry,
-  );
+  const declared = declaring(scenario, listNames(remedies), registry);
   const set = Object.fromEntries(settings.map(([name, value]) => [name, readSetting(declared, name, value)]));
   // The trials leave out an instance that joins later, and a remedy may need its name.
   const interventions = scenario.interventions.filter(
@@ -206,7 +205,8 @@ export class FixFinder {
       again && changed && isAsTested(changed.try(spot), spot) && changed.harm(spot) <= HELPS * again.harm(spot);
     if (!holds || harmsHealthyRun(again, changed)) return joinClauses([[{ key: 'objection.seed' }]]);
     const others = before.plan.trials.map(({ failure }) => failure).filter((failure) => rowOf(failure) === rowOf(spot));
-    const harmed = others.find((failure) => isWorse(before.worstHarm(failure), after.worstHarm(failure)));
+    const isHarmed = (failure: Failure, harm: number) => isWorse(0, harm) && isWorse(before.worstHarm(failure), harm);
+    const harmed = others.find((failure) => isHarmed(failure, after.worstHarm(failure)));
     if (!harmed) return null;
     const say = (language: 'en' | 'zh'): string => {
       const failure = new Sentences(before.plan.terms.baseline, language).failure(harmed);
@@ -223,16 +223,11 @@ export class FixFinder {
       : null;
   }
 
-  /** Tries changes against the failure alone, but none that includes one that suffices. */
-  #tryEach(
-    design: Design,
-    candidates: readonly (readonly Remedy[])[],
-    spot: Spot,
-    suffices: (tried: Tried) => boolean,
-  ): Tried[] {
+  /** Tries changes against the failure alone, but none that is larger than one that suffices. */
+  #tryEach(design: Design, candidates: readonly Remedy[][], spot: Spot, suffices: (tried: Tried) => boolean): Tried[] {
     const tried: Tried[] = [];
     for (const remedies of candidates) {
-      if (tried.some((each) => includes(remedies, each.remedies) && suffices(each))) continue;
+      if (tried.some((each) => isLarger(remedies, each.remedies) && suffices(each))) continue;
       const plain = this.#try(remedies, spot);
       const repeatsMore = (plain?.after.writesRepeated ?? 0) > (spot.writesRepeated ?? 0);
       const safe = repeatsMore ? this.#try([...remedies, ...listIdempotent(design, spot, remedies)], spot) : null;

@@ -1,11 +1,14 @@
 /** What a system's counters and instances say at one moment of a trial, and the rates between two such moments. */
+import type { Failure } from '../../../core/contract/weak-spots.ts';
 import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
+import { BUSY, SATURATED } from '../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import { tableGet, tableValues } from '../../../core/util/table.ts';
+import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import { locateBacklog } from '../../../protocols/systems/service/load/cause.ts';
 import {
+  firstSnapshot,
   takeSnapshot,
   type CallCounts,
   type Counters,
@@ -13,7 +16,7 @@ import {
   type Snapshot,
 } from '../../../protocols/systems/service/load/counters.ts';
 import { Locator, type Place } from '../../../protocols/systems/service/load/locate.ts';
-import { listParts } from '../../../protocols/systems/service/load/parts.ts';
+import { listParts, shareOfPeriod } from '../../../protocols/systems/service/load/parts.ts';
 
 export type Observation = Snapshot & {
   /** For each consumer, where its messages wait. */
@@ -37,6 +40,15 @@ export function observe({ folds, world }: Kernel, time: Nanoseconds): Observatio
     down: worldView.nodes.filter((node) => !worldView.isUp(node)),
     standby: listParts(worldView).flatMap(({ nodes }) => nodes.filter((node) => locator.isOnStandby(node))),
   };
+}
+
+/** An instance that a failure leaves almost no spare capacity. Its queue may take minutes to make work late. */
+export function findSaturated([first, last]: readonly (Observation | null)[], failure: Failure): NodeId | undefined {
+  if (!first || !last) return undefined;
+  const frozen = failure.fault === 'pause' ? failure.target : null;
+  const usualOf = (node: NodeId) => shareOfPeriod({ first: firstSnapshot, last: first }, node, 'scarcest');
+  const isFull = (node: NodeId) => shareOfPeriod({ first, last }, node, 'scarcest') >= SATURATED;
+  return tableKeys(last.busy).find((node) => node !== frozen && isFull(node) && usualOf(node) < BUSY);
 }
 
 function perSecond({ first, last }: Stretch, count: (snapshot: Snapshot) => number): number {

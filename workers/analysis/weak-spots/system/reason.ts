@@ -75,8 +75,16 @@ function describeRetries({ via }: Place, { stretch, worldView }: Scene): Clause[
   });
   const [most] = shares.sort((a, b) => b.share - a.share);
   return most && most.share >= 1 / 3
-    ? [{ key: 'reason.retries', slots: { ...most, share: formatShare(most.share) } }]
+    ? [{ key: 'reason.retries', slots: { ...most, share: formatShare(most.share) }, kind: 'retries' }]
     : [];
+}
+
+/** A timeout that ends calls which would still have been answered. */
+function describeGivingUp(place: Place, scene: Scene): Clause | null {
+  const call = findCall(place, scene);
+  const fails = rateOfCalls(scene.stretch, 'failed', ({ to }) => to === place.node) > 0;
+  if (!call || !fails || call.timeout === Infinity) return null;
+  return { key: 'reason.gives-up', slots: { ...call.slots, time: formatTime(call.timeout / MILLISECOND) } };
 }
 
 function describeQueue(place: Place, scene: Scene): Clause[] {
@@ -88,21 +96,15 @@ function describeQueue(place: Place, scene: Scene): Clause[] {
     ({ name, config }) => name === failure.parts.at(-1) && name !== part && config.caches.length > 0,
   );
   const queueing = reason === 'slow' ? 'slow' : reason === 'refusing' ? 'refusing' : 'queue';
+  const isUncached = overload && cache && overload.gets > 2 * overload.usually;
+  const isCold = warmUp > 0 && (failure.fault === 'deploy' || (reason === 'slow' && failure.fault !== 'slow'));
   const clauses: (Clause | false | null | undefined)[] = [
     overload
       ? { key: `reason.overload.${overload.who}`, slots: overload.slots, label: 'overload' }
       : { key: `reason.${queueing}`, slots: { part, node }, label: queueing },
-    overload &&
-      cache &&
-      overload.gets > 2 * overload.usually && {
-        key: 'reason.cache',
-        slots: { cache: cache.name, usually: rounded(overload.usually) },
-      },
-    warmUp > 0 &&
-      (failure.fault === 'deploy' || (reason === 'slow' && failure.fault !== 'slow')) && {
-        key: 'reason.cold',
-        slots: { time: formatTime(warmUp / MILLISECOND) },
-      },
+    isUncached && { key: 'reason.cache', slots: { part: cache.name, rate: rounded(overload.usually) }, kind: 'cache' },
+    isCold && { key: 'reason.cold', slots: { time: formatTime(warmUp / MILLISECOND) } },
+    reason === 'slow' && describeGivingUp(place, scene),
     reason === 'refusing' && rateLimit > 0 && { key: 'reason.rate-limit', slots: { rate: rateLimit } },
     overload && configOf(service, worldView, controlPlane)?.autoscaling && { key: 'reason.autoscaler' },
   ];
@@ -140,8 +142,9 @@ function describeGap(
   const isCalled = (node: NodeId): boolean => rateOfCalls(scene.usual, 'calls', ({ to }) => to === node) > 0;
   const instances = isBalancer ? config.servers : callee.nodes;
   if (callee.config.databases.length > 0) {
-    const failover = describeFailover(place, scene);
-    return hasEnded ? failover : failover.filter(({ key }) => key !== 'reason.failover');
+    return describeFailover(place, scene).filter(
+      ({ key }) => hasEnded || timeout < Infinity || key !== 'reason.failover',
+    );
   }
   if (callee.config.caches.length > 0) return [{ key: 'reason.no-fallback', slots }];
   if (instances.filter((node) => isCalled(node) || !callee.config.standby.includes(node)).length === 1) {
@@ -161,8 +164,12 @@ function describeCall(place: Place, scene: Scene): Clause[] {
   if (place.reason === 'down' || place.reason === 'not-ready' || place.reason === 'erring') {
     return [{ key: `reason.${place.reason}`, slots, label: place.reason }, ...gap];
   }
-  if (timeout === Infinity) return [{ key: 'reason.no-timeout', slots, label: 'no-timeout' }, ...gap];
-  return [{ key: 'reason.timeout', slots: { ...slots, time: formatTime(timeout / MILLISECOND) } }, ...gap];
+  const dispensable = !call.isNeeded && ({ kind: 'optional' } as const);
+  if (timeout === Infinity) return [{ key: 'reason.no-timeout', slots, label: 'no-timeout', ...dispensable }, ...gap];
+  return [
+    { key: 'reason.timeout', slots: { ...slots, time: formatTime(timeout / MILLISECOND) }, ...dispensable },
+    ...gap,
+  ];
 }
 
 /** Messages that wait at a broker or a consumer, or are lost there. */
@@ -170,7 +177,8 @@ function describeMessages({ node, part, reason }: Place, { failure, finding, par
   const isLost = isLoss(finding);
   const isConsumer = parts.some(({ name }) => name === part);
   const slots = { node, part, link: failure.name };
-  if (reason === 'erring') return [{ key: 'reason.messages.errors', slots, label: 'erring' }];
+  const isErring = reason === 'erring' || (failure.fault === 'errors' && node === failure.target);
+  if (isErring) return [{ key: 'reason.messages.errors', slots, label: 'erring' }];
   if (failure.kind === 'link') return isLost ? [] : [{ key: 'reason.messages.link', slots }];
   if (reason !== 'down' && reason !== 'paused') {
     return isConsumer
@@ -187,7 +195,7 @@ function describeTakenOut(place: Place, { failure, stretch, parts }: Scene): Cla
   const isOut = (node: NodeId): boolean => !expected.includes(node) && rateOfJobs(stretch, 'takenOut', [node]) > 0;
   const mayFail = ({ name, config }: Part): boolean => config.probe !== '' || (isQueue(place) && name === place.part);
   const part = parts.find((each) => mayFail(each) && each.nodes.some(isOut));
-  return part ? [{ key: 'reason.probes', slots: { part: part.name } }] : [];
+  return part ? [{ key: 'reason.probes', slots: { part: part.name }, kind: 'probes' }] : [];
 }
 
 /** Why a balancer's health check has let requests through to the failed instance. */
@@ -208,8 +216,10 @@ function describeCheck(place: Place, { failure, stretch, worldView }: Scene): Cl
 
 function describeEnd(place: Place, scene: Scene): Clause[] {
   const { part, node, reason, via } = place;
-  if (reason === 'pool') return [{ key: 'reason.blocked.pool', slots: { part }, label: 'pool' }];
-  if (reason === 'connections') return [{ key: 'reason.connections', slots: { part }, label: 'refusing' }];
+  if (reason === 'pool') return [{ key: 'reason.blocked.pool', slots: { part }, label: 'pool', kind: 'blocked' }];
+  if (reason === 'connections') {
+    return [{ key: 'reason.connections', slots: { part }, label: 'refusing', kind: reason }];
+  }
   if (reason === 'none-ready') return [{ key: 'reason.none-ready', slots: { part }, label: 'not-ready' }];
   if (via.length === 0 && scene.finding.group.unit === 'messages') return describeMessages(place, scene);
   if (!configOf(service, scene.worldView, node)) {
@@ -223,14 +233,26 @@ function describeBlocked({ blocked, part: callee }: Place, { worldView }: Scene)
   if (!blocked) return [];
   const { calls = [] } = configOf(service, worldView, blocked.node) ?? {};
   const isHeld = blocked.what === 'pool' && calls.some(({ hold, part }) => hold && part !== callee);
-  return [
-    { key: `reason.blocked.${isHeld ? 'held' : blocked.what}`, slots: { part: partName(worldView, blocked.node) } },
-  ];
+  const slots = { part: partName(worldView, blocked.node) };
+  return [{ key: `reason.blocked.${isHeld ? 'held' : blocked.what}`, slots, kind: 'blocked' }];
 }
 
 function describeExpulsion({ via, node }: Place, { stretch, parts }: Scene): Clause[] {
-  const { name = '', nodes = [] } = parts.find((part) => part.nodes.includes(via[0] ?? node)) ?? {};
-  return rateOfJobs(stretch, 'expelled', nodes) > 0 ? [{ key: 'reason.expelled', slots: { part: name } }] : [];
+  const { name: part = '', nodes = [] } = parts.find((each) => each.nodes.includes(via[0] ?? node)) ?? {};
+  return rateOfJobs(stretch, 'expelled', nodes) > 0 ? [{ key: 'reason.expelled', slots: { part }, kind: 'poll' }] : [];
+}
+
+/** The search never fails a monitor, which stands for a cluster, but a primary may lose its link to it. */
+function describeStepDown({ part, node }: Place, { failure, worldView }: Scene): Clause[] {
+  const { monitor, stepDown } = objectIn(worldView.config(node, 'replication'));
+  const isCutOff = worldView.links.some(({ id, ends }) => id === failure.target && ends.some((end) => end === monitor));
+  return isCutOff && stepDown ? [{ key: 'reason.steps-down', slots: { part }, kind: 'step-down' }] : [];
+}
+
+/** A consumer that goes on retrying a message. */
+function describeStuck({ via, node }: Place, { failure: { fault }, worldView }: Scene): Clause[] {
+  const { part = '', messageRetries: retries } = configOf(service, worldView, via[0] ?? node) ?? {};
+  return retries && fault === 'errors' ? [{ key: 'reason.stuck', slots: { part, retries }, kind: 'retries' }] : [];
 }
 
 export function describePlace(place: Place, scene: Scene): Clause[] {
@@ -247,8 +269,8 @@ export function describePlace(place: Place, scene: Scene): Clause[] {
   const spread: Clause[] = isLost
     ? [{ key: givesUp ? 'reason.skips' : 'reason.expires', slots: origin }]
     : describeBlocked(place, scene);
-  const reactions = [describeTakenOut, describeCheck, describeExpulsion].flatMap((describe) => describe(place, scene));
-  return [...describeEnd(place, scene), ...spread, ...reactions];
+  const reactions = [describeTakenOut, describeCheck, describeExpulsion, describeStepDown, describeStuck];
+  return [...describeEnd(place, scene), ...spread, ...reactions.flatMap((describe) => describe(place, scene))];
 }
 
 /** What requests still meet after the repair. */

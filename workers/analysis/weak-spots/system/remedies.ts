@@ -18,6 +18,7 @@ import {
   type Part,
   type PartCall,
 } from '../../../protocols/systems/parts/part.ts';
+import { isSilent } from '../../../protocols/systems/parts/reactions.ts';
 import { formatTime } from '../../runs/effect/words.ts';
 import { lostShareOf } from '../report/shares.ts';
 import type { HealthyRun } from './healthy-run.ts';
@@ -58,6 +59,8 @@ const GROWTH = [2, 4, 10];
 const FAILURES_IN_A_ROW = 5;
 /** Retries that go on for over a second, which outlasts a quick failover. */
 const PATIENT = { retries: 6, backOff: '50ms' };
+/** Kubernetes' default grace period, and its time for three probes. */
+const PATIENCE_MIN = 30 * SECOND;
 const MESSAGE_RETRIES = 100;
 /** This also gives a part a control plane, which deploys it by a rolling update. */
 const READINESS = { deregisterAfter: '2s' };
@@ -144,6 +147,18 @@ function timeout(design: Design, callee: Part): Remedy | null {
   return remedyOf('fix.timeout', slots, settings, sites.every(({ isSpared }) => isSpared) ? 'note.without' : undefined);
 }
 
+/** Timeouts that outlast a slow answer, or a pause. */
+function longerTimeout(design: Design, callee: Part): Remedy | null {
+  const sites = listCallSites(design, callee).filter(({ optionOf }) => optionOf('timeout') > 0);
+  const time = roundUp(Math.max(...GROWTH) * Math.max(0, ...sites.map(({ optionOf }) => optionOf('timeout'))));
+  return atCalls(sites, callee, 'fix.patience', { timeout: writeDuration(time) });
+}
+
+function noRetries(design: Design, callee: Part): Remedy | null {
+  const sites = listCallSites(design, callee).filter(({ optionOf }) => optionOf('retries') > 0);
+  return atCalls(sites, callee, 'fix.no-retry', { retries: 0 });
+}
+
 /** What a balancer lacks to retry every failure at another server. */
 function retrySettings(balancer: Part): Values {
   const retryOn = [settingOf(balancer, 'retryOn')].flat().map(String);
@@ -177,10 +192,11 @@ function retry(design: Design, callee: Part): Remedy | null {
   return remedy && { ...remedy, retried: callee };
 }
 
-/** Sets the same values at each of some parts. */
+/** Sets the same values at each of some parts. `fix.set` names the first. */
 function atEach(parts: readonly Part[], key: Key, set: Values, note?: Key): Remedy | null {
   const settings = parts.flatMap(({ name }) => within(name, set));
-  return remedyOf(key, { part: names(parts), ...set }, settings, note);
+  const [setting = '', value = ''] = Object.entries(set)[0] ?? [];
+  return remedyOf(key, { part: names(parts), setting, value, ...set }, settings, note);
 }
 
 /** Like `atEach`, at those parts that have the first of the settings, and have it off. */
@@ -195,7 +211,7 @@ function lower(parts: readonly Part[], key: Key, set: Record<string, number>, no
   return atEach(parts.filter(isHigher), key, set, note);
 }
 
-function atCalls(sites: readonly Site[], callee: Part, key: Key, set: Values, note: Key): Remedy | null {
+function atCalls(sites: readonly Site[], callee: Part, key: Key, set: Values, note?: Key): Remedy | null {
   const settings = sites.flatMap(({ prefix }) => within(prefix, set));
   return remedyOf(key, { ...arrowOf(sites, callee), ...set }, settings, note);
 }
@@ -221,7 +237,7 @@ function bulkhead(design: Design, callee: Part): Remedy | null {
   const workers = Math.min(...sites.map(({ caller }) => numberOf(caller, 'workers')));
   const pool = Math.ceil(workers / 2 / instancesOf(callee).length);
   const settings = sites.flatMap(({ caller, prefix }) => within(prefix, { pool }).concat(within(caller.name, NO_WAIT)));
-  return remedyOf('fix.bulkhead', { ...arrowOf(sites, callee), pool }, settings, 'note.bulkhead');
+  return remedyOf('fix.bulkhead', { ...arrowOf(sites, callee), pool, ...NO_WAIT }, settings, 'note.bulkhead');
 }
 
 function release(design: Design, callee: Part): Remedy | null {
@@ -262,9 +278,9 @@ function boundedQueue({ parts, healthy }: Design, part: Part): Remedy | null {
 }
 
 function healthCheck({ parts }: Design, part: Part): Remedy | null {
-  if (isBroker(part)) return lower([part], 'fix.broker-session', BROKER_SESSION, 'note.session');
+  if (isBroker(part)) return lower([part], 'fix.set', BROKER_SESSION, 'note.session');
   if (callersOf(parts, part).length === 0) {
-    return lower(endsOf(parts, part, 'consumes'), 'fix.consumer-session', CONSUMER_SESSION, 'note.session');
+    return lower(endsOf(parts, part, 'consumes'), 'fix.set', CONSUMER_SESSION, 'note.session');
   }
   const balancers = callersOf(parts, part).filter(({ is }) => is === 'balancer');
   const isLax = (each: Part): boolean =>
@@ -314,10 +330,11 @@ function largerPool(part: Part, factor: number): Remedy | null {
   return pool > 0 ? atEach([part], 'fix.pool', { pool }) : null;
 }
 
-/** Pools that fit into a database's connections, also with all instances of an autoscaler. */
-function smallerPools({ parts }: Design, database: Part): Remedy | null {
+/** Pools that fit into a database's connections, also with all instances of an autoscaler or an update. */
+function smallerPools({ parts }: Design, database: Part, isUpdate: boolean): Remedy | null {
   const callers = callersOf(parts, database);
-  const pool = Math.floor(numberOf(database, 'connections') / callers.flatMap((each) => instancesOf(each)).length);
+  const countOf = (part: Part) => instancesOf(part).length + (isUpdate ? numberOf(part, 'maxSurge') || 0 : 0);
+  const pool = Math.floor(numberOf(database, 'connections') / callers.reduce((sum, each) => sum + countOf(each), 0));
   return pool > 0 ? lower(callers, 'fix.pool', { pool }) : null;
 }
 
@@ -329,7 +346,8 @@ function listForOverload(design: Design, part: Part, factor: number, path: reado
   const budget = switchOn(retrying, 'fix.budget', { retryBudget: '10%' });
   const factors = [factor / UTILISATION, ...GROWTH].sort((a, b) => a - b);
   const sizes = factors.map((each) => [enlarged(design, part, each)]);
-  return [[queue], ...sizes, [budget], [queue, budget]];
+  const breaker = switchOn(retrying, 'fix.breaker', { breaker: FAILURES_IN_A_ROW });
+  return [[queue], ...sizes, [breaker], [budget], [queue, budget]];
 }
 
 /** Puts every second instance of a part into another region than the lost one. */
@@ -344,10 +362,21 @@ function listForRegion(design: Design, part: Part, lost: string): Combination[] 
   ];
 }
 
-function gentlerUpdate(part: Part): Remedy | null {
-  if (controlPlaneOf(part) === null) return atEach([part], 'fix.rolling', READINESS);
-  const takesOut = numberOf(part, 'maxUnavailable') > 0 || numberOf(part, 'maxSurge') === 0;
-  return takesOut ? atEach([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 }) : null;
+function listForUpdate({ parts }: Design, part: Part): Combination[] {
+  if (controlPlaneOf(part) === null) return [[atEach([part], 'fix.rolling', READINESS)]];
+  const isGentle = numberOf(part, 'maxUnavailable') === 0 && numberOf(part, 'maxSurge') === 1;
+  const ramp = { slowStart: writeDuration(numberOf(part, 'warmUp')), policy: 'weighted-least-connections' };
+  return [
+    [isGentle ? null : atEach([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 })],
+    [prolonged(part, 'gracePeriod')],
+    [switchOn(settingOf(part, 'warmUp') ? callersOf(parts, part) : [], 'fix.set', ramp)],
+  ];
+}
+
+/** A stated time, several times as long. */
+function prolonged(part: Part, setting: string): Remedy | null {
+  const time = roundUp(Math.max(PATIENCE_MIN, TIMEOUT_MARGIN * numberOf(part, setting) || 0));
+  return setting in part.settings ? atEach([part], 'fix.set', { [setting]: writeDuration(time) }) : null;
 }
 
 /** Idempotency keys at the callees that a change retries, or else on the way to the failure. */
@@ -364,27 +393,31 @@ function messageRetries(path: readonly Part[]): Remedy | null {
   return atEach(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, 'note.waits');
 }
 
+const when = (applies: boolean, parts: readonly Part[]): readonly Part[] => (applies ? parts : []);
+
 /** Each entry is one change to try, the smallest first. */
 export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const { cause, fault, kind, target } = spot;
   const named = (...some: readonly (string | undefined)[]) => design.parts.filter(({ name }) => some.includes(name));
   const having = (setting: string) => design.parts.filter((part) => settingOf(part, setting));
   const { part: queueing, factor = 1 } = cause?.overload ?? {};
-  const isSilent = ['pause', 'cut', 'slow'].includes(fault) || queueing !== undefined;
+  const isWaiting = isSilent(fault) || queueing !== undefined;
   const path = named(...(cause?.path ?? spot.parts));
   const failing = named(spot.parts.at(-1), cause?.path.at(-1));
   const callees = path.flatMap((part) => endsOf(design.parts, part, 'calls'));
   // Against calls that fail at once a timeout does nothing.
-  const waits = (part: Part) => (isSilent ? timeout(design, part) : null);
+  const waits = (part: Part) => (isWaiting ? timeout(design, part) : null);
+  const isRetried = cause?.kind === 'retries' || Boolean(spot.writesRepeated);
+  const dispensable = path.filter((part) => fallback(design, part));
   const isLosing = lostShareOf(spot) > 0;
   // By cause: the parts at which it lies, and what is tried at each of them.
-  const table: Record<string, readonly [at: readonly Part[] | false, remedies: (part: Part) => Combination[]]> = {
-    'no free connection': [callees, (part) => [[smallerPools(design, part)]]],
-    'a connection is held during a call': [callees, (part) => [[release(design, part)]]],
-    'one callee blocks all workers': [isSilent && path, (part) => [[bulkhead(design, part)]]],
-    'a call has no fallback': [path, (part) => [[waits(part), fallback(design, part)]]],
+  const table: Record<string, readonly [at: readonly Part[], remedies: (part: Part) => Combination[]]> = {
+    'no free connection': [callees, (part) => [[smallerPools(design, part, fault === 'deploy')]]],
+    'a connection is held during a call': [when(isWaiting, callees), (part) => [[release(design, part)]]],
+    'one callee blocks all workers': [when(isWaiting, path), (part) => [[bulkhead(design, part)]]],
+    'a call has no fallback': [dispensable, (part) => [[waits(part), fallback(design, part)]]],
     'a bad instance passes its checks': [
-      ['slow', 'errors', 'cut'].includes(fault) && named(spot.parts[0]).filter(hasSeveral),
+      when(['slow', 'errors', 'cut'].includes(fault), named(spot.parts[0]).filter(hasSeveral)),
       (part) => listForBadInstance(design, part, fault),
     ],
     'reads wait for a failover': [
@@ -392,36 +425,61 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
       (part) => [[waits(part), atEach([part], 'fix.read', { readFrom: 'any' }, 'note.stale')]],
     ],
     'a batch outlasts the poll interval': [
-      isSilent && path.flatMap((part) => endsOf(design.parts, part, 'consumes')),
-      (part) => [[lower([part], 'fix.poll', { 'max.poll.records': 10 })]],
+      when(
+        cause?.kind === 'poll',
+        path.flatMap((part) => endsOf(design.parts, part, 'consumes')),
+      ),
+      (part) => [[lower([part], 'fix.set', { 'max.poll.records': 10 })]],
     ],
-    'an update takes instances out': [fault === 'deploy' && named(...spot.parts), (part) => [[gentlerUpdate(part)]]],
+    'an update takes instances out': [
+      when(fault === 'deploy', named(...spot.parts)),
+      (part) => listForUpdate(design, part),
+    ],
     'calls fail or wait': [failing, (part) => listAt(design, part, waits(part))],
     'another instance could answer': [path.filter(hasSeveral), (part) => [[waits(part), retry(design, part)]]],
     'a queue grows': [named(queueing), (part) => listForOverload(design, part, factor, path)],
     'misses pile up behind a cache': [
-      queueing !== undefined && design.parts,
+      when(queueing !== undefined, design.parts),
       (part) => [[switchOn([part], 'fix.coalescing', { coalescing: 'true' })]],
     ],
-    'a pool runs out': [path, (part) => GROWTH.map((growth) => [largerPool(part, growth)])],
+    'retries add load, or write twice': [when(isRetried, path), (part) => [[noRetries(design, part)]]],
+    'a timeout is too short': [when(isRetried || fault === 'slow', failing), (part) => [[longerTimeout(design, part)]]],
+    'a failover loses writes': [
+      when(spot.loss !== null, failing.filter(isReplicated)),
+      (part) => [[atEach([part], 'fix.set', { replication: 'synchronous' })]],
+    ],
+    'callers keep to one instance': [
+      path.filter((part) => settingOf(part, 'perConnection')),
+      (part) => [[atEach([part], 'fix.set', { perConnection: 'false' })]],
+    ],
+    'a pool runs out': [when(isWaiting, path), (part) => GROWTH.map((growth) => [largerPool(part, growth)])],
     'a consumer gives up': [
-      isLosing && !path.some(isBroker) && failing,
+      when(isLosing && !path.some(isBroker), failing),
       (part) => [[messageRetries(path)], [messageRetries(path), instances(design, part)]],
     ],
     'messages die with their consumer': [
-      isLosing && having('no-ack'),
+      when(isLosing, having('no-ack')),
       (part) => [[atEach([part], 'fix.acknowledge', { 'no-ack': 'false' })]],
     ],
     'a slow callee holds workers': [
-      fault === 'slow' && path.filter((part) => part.consumes?.length || settingOf(part, 'blocking')),
+      when(
+        fault === 'slow',
+        path.filter((part) => part.consumes?.length || settingOf(part, 'blocking')),
+      ),
       (part) => GROWTH.map((growth) => [instances(design, part, growth)]),
     ],
-    'a region is lost': [kind === 'region' && named(cause?.path.at(-1)), (part) => listForRegion(design, part, target)],
-    'writes are made twice': [Boolean(spot.writesRepeated) && failing, () => [listIdempotent(design, spot, [])]],
-    'probes fail': [failing, () => [[atEach(having('probe'), 'fix.probe', { probe: '' })]]],
+    'a region is lost': [
+      when(kind === 'region', named(cause?.path.at(-1))),
+      (part) => listForRegion(design, part, target),
+    ],
+    'writes are made twice': [when(Boolean(spot.writesRepeated), failing), () => [listIdempotent(design, spot, [])]],
+    'probes fail': [
+      when(cause?.kind === 'probes', having('probe')),
+      (part) => [[atEach([part], 'fix.probe', { probe: '' })], [prolonged(part, 'killAfter')]],
+    ],
   };
   const combinations = Object.values(table)
-    .flatMap(([parts, list]) => (parts || []).flatMap(list))
+    .flatMap(([parts, list]) => parts.flatMap(list))
     .map((each) => each.filter((remedy) => remedy !== null));
   const distinct = new Map(combinations.map((each) => [JSON.stringify(each.map(({ set }) => set)), each]));
   // A slow instance keeps its share of the calls, so more instances alone only dilute it, unless it has a queue.

@@ -1,4 +1,5 @@
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
+import type { OWN_DOING } from '../report/rows.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -10,6 +11,7 @@ export type Clause = {
   readonly key: Key;
   readonly slots?: { readonly [name: string]: string | number };
   readonly label?: Label;
+  readonly kind?: (typeof OWN_DOING)[number];
 };
 
 export function inEachLanguage(write: (text: ReturnType<typeof translator<Key>>) => string): InEachLanguage {

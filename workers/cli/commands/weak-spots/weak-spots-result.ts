@@ -8,7 +8,6 @@ import type { Fix, Spot, WeakSpots } from '../../../core/contract/weak-spots.ts'
 import { allSingleFaults } from '../../../core/model/fault.ts';
 import { headlineUnits } from '../../../core/model/headline.ts';
 import { outageStates } from '../../../core/model/work/state.ts';
-import type { WrittenWarning } from '../../../io/scenarios/warnings.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
 import { amount, list, name, object, probability, validated, whole } from '../../../io/text/validate.ts';
@@ -16,24 +15,6 @@ import { readFile } from '../../system/input.ts';
 import type { Layout } from '../../system/layout.ts';
 import type { Terminal } from '../../system/terminal.ts';
 import { checkFields, mergedShards, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
-
-export type WeakSpotsResult = WeakSpots & {
-  /** The version of this document. */
-  readonly weakSpots: 1;
-  readonly versions: readonly string[];
-  readonly scenario: string;
-  /** SHA-256 of the scenario with its settings, the faults and their duration. */
-  readonly of: string;
-  readonly seeds: { readonly first: number; readonly last: number };
-  readonly shardCount: number;
-  readonly shards: readonly number[];
-  /** The runs that were made, of `total`. */
-  readonly tried: number;
-  readonly expect?: readonly string[];
-  readonly gaps?: readonly string[];
-  readonly interrupted?: true;
-  readonly warnings: readonly WrittenWarning[];
-};
 
 const texts = list(v.string(), 100_000);
 
@@ -59,6 +40,7 @@ const words = object({ en: v.string(), zh: v.string() });
 const cause = object({
   text: words,
   label: words,
+  kind: v.exactOptional(v.string()),
   path: texts,
   overload: v.nullable(object({ part: name, factor: amount })),
   failedAt: v.exactOptional(amount),
@@ -92,6 +74,7 @@ const spotSchema = object({
   tested: v.optional(v.boolean(), true),
   forMs: v.exactOptional(amount),
   reactsAfterMs: v.exactOptional(amount),
+  saturated: v.exactOptional(v.string()),
   harmed: v.exactOptional(whole),
   mendsItself: v.exactOptional(v.boolean()),
   writesRepeated: v.exactOptional(whole),
@@ -119,6 +102,7 @@ const schema = object({
   versions: versionsSchema,
   ...checkFields,
   scenario: name,
+  /** SHA-256 of the scenario with its settings, the faults and their duration. */
   of: name,
   seeds: object({ first: whole, last: whole }),
   shardCount: whole,
@@ -141,6 +125,9 @@ const schema = object({
   }),
   spots: list(spotSchema, 100_000),
 });
+
+type Document = Readonly<Omit<v.InferOutput<typeof schema>, keyof WeakSpots | keyof typeof checkFields>>;
+export type WeakSpotsResult = WeakSpots & Document & { readonly [field in 'expect' | 'gaps']?: readonly string[] };
 
 /** @throws CommandError where a file is no result, or the results are not shards of one search */
 export function mergeWeakSpots(files: readonly string[], terminal: Terminal): WeakSpotsResult {

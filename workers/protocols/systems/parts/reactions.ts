@@ -39,34 +39,57 @@ function timeToFailOver(parts: readonly Part[], part: Part): Nanoseconds {
 }
 
 /** What a slow part sets off. A consumer gathers a large batch before it overruns its poll interval with it. */
-function timeToGiveWay(parts: readonly Part[], part: Part): Nanoseconds {
-  // No trial outlasts Kafka's default of five minutes.
+function timesToGiveWay(parts: readonly Part[], part: Part): Nanoseconds[] {
+  // Kafka's default of five minutes would make every trial of a consumer long.
   const polls = endsOf(parts, part, 'consumes').map(({ settings }) => Number(settings['max.poll.interval.ms'] ?? 0));
-  return Math.max(settingOf(part, 'probe') ? timeToReplace(part) : 0, 2 * MILLISECOND * Math.max(0, ...polls));
+  return [settingOf(part, 'probe') ? timeToReplace(part) : 0, ...polls.map((poll) => 2 * MILLISECOND * poll)];
+}
+
+/** The stated timeouts after which more happens than that a late request fails. */
+function listTimeouts(part: Part): Nanoseconds[] {
+  const reacts =
+    part.consumes?.length || ['retries', 'breaker', 'blocking', 'pool'].some((name) => valueOf(part, name));
+  return listCalls(part)
+    .filter(({ options, otherwise }) => reacts || otherwise || options['retries'] || options['optional'])
+    .map(({ options }) => Number(options['timeout'] ?? part.settings['timeout'] ?? 0));
 }
 
 /** What a part does when something that it depends on fails. A cache hides that until its entries expire. */
-function timesToNotice(parts: readonly Part[], part: Part): Nanoseconds[] {
-  const timeouts = listCalls(part).map(({ options }) => Number(options['timeout'] ?? valueOf(part, 'timeout')));
+function timesToNotice(parts: readonly Part[], part: Part, fault: SingleFault): Nanoseconds[] {
   const lookAside = listCalls(part).flatMap(({ to, otherwise }) => (otherwise ? endOf(to).part : []));
-  return [
-    valueOf(part, 'healthInterval') * valueOf(part, 'unhealthyAfter'),
-    settingOf(part, 'blocking') ? Math.max(0, ...timeouts) : 0,
-    ...[part, ...parts.filter(({ name }) => lookAside.includes(name))].map((each) => valueOf(each, 'ttl')),
-  ];
+  // A slow part still refills the cache.
+  const caches = fault === 'slow' ? [] : [part, ...parts.filter(({ name }) => lookAside.includes(name))];
+  const check = valueOf(part, 'healthInterval') * valueOf(part, 'unhealthyAfter');
+  return [check, ...caches.map((cache) => valueOf(cache, 'ttl'))];
+}
+
+/** Whether calls wait, instead of failing at once. */
+export const isSilent = (fault: SingleFault): boolean => fault === 'pause' || fault === 'cut' || fault === 'slow';
+
+function listAbove(parts: readonly Part[], failed: readonly Part[]): Part[] {
+  const above = new Set(failed.flatMap((part) => callersOf(parts, part)));
+  for (const part of above) callersOf(parts, part).forEach((caller) => above.add(caller));
+  return [...above];
+}
+
+/** How many calls to some parts can wait before a caller runs out of workers or connections. */
+export function countSlots(parts: readonly Part[], failed: readonly Part[]): number {
+  const slotsOf = (part: Part) => valueOf(part, settingOf(part, 'blocking') ? 'workers' : 'pool');
+  return Math.max(0, ...listAbove(parts, failed).map((part) => slotsOf(part) * valueOf(part, 'count')));
 }
 
 /** The times of the reactions that a fault of some parts sets off, at them and at all that depend on them. */
 export function listReactions(parts: readonly Part[], failed: readonly Part[], fault: SingleFault): Nanoseconds[] {
   // One decision of an autoscaler at most doubles its instances, so a tripled load takes two.
-  const timesInBurst = (part: Part) => [timeToScale(part), 2 * timeToScale(part), timeToGiveWay(parts, part)];
+  const timesInBurst = (part: Part) => [timeToScale(part), 2 * timeToScale(part), ...timesToGiveWay(parts, part)];
   if (fault === 'burst') return parts.flatMap(timesInBurst);
   if (fault === 'deploy') return failed.filter(controlPlaneOf).map(timeToUpdate);
-  const above = new Set(failed.flatMap((part) => callersOf(parts, part)));
-  for (const part of above) callersOf(parts, part).forEach((caller) => above.add(caller));
+  const above = listAbove(parts, failed);
   return [
-    ...failed.flatMap((part) => [timeToReplace(part), timeToScale(part), timeToFailOver(parts, part)]),
-    ...[...failed, ...above].map((part) => timeToGiveWay(parts, part)),
-    ...[...above].flatMap((part) => timesToNotice(parts, part)),
+    ...(fault === 'errors' ? [] : failed).flatMap((part) => [timeToReplace(part), timeToFailOver(parts, part)]),
+    ...failed.map(timeToScale),
+    ...[...failed, ...above].flatMap((part) => timesToGiveWay(parts, part)),
+    ...above.flatMap((part) => timesToNotice(parts, part, fault)),
+    ...(isSilent(fault) ? above.flatMap(listTimeouts) : []),
   ];
 }

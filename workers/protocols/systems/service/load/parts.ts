@@ -110,7 +110,7 @@ function backlogOf(part: Part, instances: readonly InstanceState[], query: Syste
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
 
-export function shareOfPeriod({ first, last }: Period, node: NodeId, of: keyof BusyTimes): number {
+export function shareOfPeriod({ first, last }: Omit<Period, 'query'>, node: NodeId, of: keyof BusyTimes): number {
   const before = tableGet(first.busy, node)?.[of] ?? 0;
   const now = tableGet(last.busy, node)?.[of] ?? 0;
   // An instance that has restarted counts from 0 again.
