@@ -4,7 +4,7 @@ import { MILLISECOND } from '../../core/model/time.ts';
 type Convergence = { readonly disturbed: number; readonly changed: number | null };
 const undisturbed: Convergence = { disturbed: 0, changed: null };
 
-/** The time from the last intervention (or else the start) to the last change of a forwarding table. */
+/** The time from the last change of the network (or else the start) to the last change of a forwarding table. */
 export function convergenceTime(protocol: string): Metric<Convergence> {
   return {
     name: 'convergenceTimeMs',
@@ -12,7 +12,9 @@ export function convergenceTime(protocol: string): Metric<Convergence> {
     initial: undisturbed,
     step(value, event) {
       if (event.input.kind === 'intervention') {
-        return event.input.applied ? { disturbed: event.time, changed: null } : value;
+        const isPing =
+          event.input.intervention.do.kind === 'request' && event.input.intervention.do.process !== protocol;
+        return event.input.applied && !isPing ? { disturbed: event.time, changed: null } : value;
       }
       if (event.process !== protocol) return value;
       const changed = event.effects.some((effect) => effect.kind === 'routes' && effect.changed > 0);

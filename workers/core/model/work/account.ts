@@ -387,7 +387,7 @@ export class AccountDraft {
     const known = tableGet(groups, group);
     const tally = known ?? emptyTally(this.#rules.terms(group), this.#now);
     if (!known) this.#account.groups = tableSet(groups, group, tally);
-    const draft = new TallyDraft(tally, this.#now, this.#rules.window);
+    const draft = new TallyDraft(tally, this.#now, this.#rules.window, this.#account.faults);
     this.#drafts.push({ group, draft });
     return draft;
   }

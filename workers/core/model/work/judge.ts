@@ -1,13 +1,15 @@
 /**
- * Judges one group's health by its units of work alone, without knowing of faults. A unit is bad if it fails or misses
+ * Judges one group's health by its units of work; faults only tell its outages apart. A unit is bad if it fails or misses
  * its deadline. Units wait in a queue (`line`) until they have ended or are overdue, and are then scored and forgotten,
  * so memory is bounded by the units offered within one deadline.
  */
 import { emptyTable, tableFirst, tableGet, tableRemove, tableSet, tableValues, type Table } from '../../util/table.ts';
 import { SECOND, type Nanoseconds } from '../time.ts';
+import type { Fault } from './outages.ts';
 import { isGrowing } from './queue.ts';
 import {
   closed,
+  isOver,
   noScore,
   outagesOf,
   recounted,
@@ -52,6 +54,7 @@ type Ended = Units & { readonly how: Ending; readonly end: Nanoseconds; readonly
 /** The record of a group's units. The `record…` functions mutate it. */
 export type History = {
   terms: Terms;
+  faults: readonly Fault[];
   /** The units that are not scored yet, in the order in which they were offered. */
   line: Table<Units | Ended>;
   score: Score;
@@ -70,6 +73,7 @@ export type History = {
 export function emptyHistory(terms: Terms, now: Nanoseconds): History {
   return {
     terms,
+    faults: [],
     line: emptyTable(),
     score: noScore,
     strictScore: null,
@@ -87,6 +91,7 @@ export function emptyHistory(terms: Terms, now: Nanoseconds): History {
 export function copyHistory(history: Readonly<History>): History {
   return {
     terms: history.terms,
+    faults: history.faults,
     line: history.line,
     score: history.score,
     strictScore: history.strictScore,
@@ -130,19 +135,26 @@ function stopped({ score, lastDoneAt, lastEndAt }: History): Score {
   return closed(withSilence(score, lastDoneAt, lastEndAt), lastEndAt);
 }
 
+/** An outage that was over does not go on with the harm of a later fault. */
+function beforeHarm({ faults }: History, score: Score, from: Nanoseconds): Score {
+  const end = score.outage?.to ?? Infinity;
+  return isOver(score) && faults.some(({ time }) => end <= time && time <= from) ? closed(score, end) : score;
+}
+
 /** The score after adding units that have ended or are late. Pending units count as late. */
 function scored(history: History, score: Score, units: Units | Ended, isLate: boolean, now: Nanoseconds): Score {
   const { since: at, count } = units;
   const due = Math.min(at + history.terms.unloaded, at + deadlineOf(history.terms));
   if (!hasEnded(units)) {
     const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
-    return withBad(score, { at, from: due, count, how: 'late', hasHung });
+    return withBad(beforeHarm(history, score, due), { at, from: due, count, how: 'late', hasHung });
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
   if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
   const from = how === 'lost' ? end : Math.min(due, end);
-  const next = withBad(score, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });
+  const before = beforeHarm(history, score, from);
+  const next = withBad(before, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
 
@@ -167,6 +179,8 @@ function placeOf(time: Nanoseconds, number: number): string {
 
 /** @returns the units' key in `History.line` */
 export function recordOffer(history: History, since: Nanoseconds, count: number): string {
+  // An outage that has ended with the work stays ended.
+  if (history.score.outage && isQuiet(history, since)) changeScores(history, () => stopped(history));
   const place = placeOf(Math.max(0, since), history.offers);
   history.line = tableSet(history.line, place, { place, since, count });
   history.offers += count;

@@ -1,5 +1,6 @@
 // What an account says after a few steps, each small enough to count by hand.
 import { expect, test } from 'vitest';
+import type { TapeEvent } from '../event.ts';
 import { MILLISECOND, SECOND } from '../time.ts';
 import { AccountDraft, copyAccount, emptyAccount, type AccountRules } from './account.ts';
 import { measureWork } from './measure.ts';
@@ -88,4 +89,32 @@ test('each request stands once in the window in which it was offered', () => {
     { offered: 1, overdue: 1 },
     { offered: 1, pending: 1 },
   ]);
+});
+
+test('the p99 of the last second is not above the slowest request of that second', () => {
+  const slow = (atMs: number, tookMs: number): Step[] => [
+    request(atMs)[0]!,
+    [atMs + tookMs, (work) => work.deliver(String(atMs))],
+  ];
+  const { recent } = readAfter([...slow(0, 900), ...slow(2200, 324)], 3000);
+  expect(measureWork([recent], { from: 2 * SECOND, to: 3 * SECOND }).delayP99Ms).toBe(324);
+});
+
+test('a second fault begins an outage of its own, once the first is over', () => {
+  const ten = (fromMs: number, ending: 'deliver' | 'fail') =>
+    Array.from({ length: 10 }, (_, at) => request(fromMs + 10 * at, ending)).flat();
+  const input = { kind: 'intervention', applied: true, intervention: { id: 'second', do: { kind: 'crash' } } };
+  const fault: Step = [199, (work) => work.noteIntervention({ input } as TapeEvent)];
+  const startsMs = (...faults: Step[]) =>
+    readAfter([...ten(0, 'fail'), ...ten(100, 'deliver'), ...faults, ...ten(200, 'fail')], 300).outages.map(
+      ({ from }) => from / MILLISECOND,
+    );
+  expect(startsMs(fault)).toEqual([5, 205]);
+  expect(startsMs()).toEqual([5]);
+});
+
+test('a request after a long silence does not reopen the outage that ended with the work', () => {
+  const failures = Array.from({ length: 10 }, (_, at) => request(10 * at, 'fail')).flat();
+  const { outages } = readAfter([...failures, ...request(9000)], 9010);
+  expect(outages).toMatchObject([{ to: 95 * MILLISECOND }]);
 });

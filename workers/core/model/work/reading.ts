@@ -55,6 +55,12 @@ function totalsBeforeWindow(tally: Tally, time: Nanoseconds, window: Nanoseconds
   return time < window ? noTotals : (tally.slots.find(({ slot }) => (slot * window) / SLOTS >= start) ?? tally);
 }
 
+/** Caps a recent percentile, whose bucket may end above every delay of its period. */
+function longestSince({ slots, delays }: Tally, { from, to }: Span, window: Nanoseconds): Nanoseconds {
+  const first = slots.find(({ slot }) => ((slot + 1) * window) / SLOTS >= from);
+  return first && to - from <= window ? first.delayMax : delays.max;
+}
+
 /** @param start of the recent period, with the account just before it; by default that of the sliding window */
 export function readAccount(
   account: Account,
@@ -71,7 +77,8 @@ export function readAccount(
     recent,
     groups: groups.map(({ group, draft: { tally } }) => {
       const before = start ? tableGet(start.account.groups, group) : totalsBeforeWindow(tally, time, rules.window);
-      return readGroup(group, tally, open.get(group)!, { ...recent, faults: account.faults, before });
+      const max = longestSince(tally, { from: start?.from ?? recent.from + 1, to: time }, rules.window);
+      return readGroup(group, tally, open.get(group)!, { ...recent, faults: account.faults, before, max });
     }),
     agreement: account.agreement,
     unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
@@ -81,7 +88,11 @@ export function readAccount(
   };
 }
 
-type RecentPeriod = Span & { readonly faults: readonly Fault[]; readonly before: Totals | undefined };
+type RecentPeriod = Span & {
+  readonly faults: readonly Fault[];
+  readonly before: Totals | undefined;
+  readonly max: Nanoseconds;
+};
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
 function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
@@ -105,7 +116,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
   const whole = withOverdueSince(0);
-  const inPeriod = outcomesSince(before, withOverdueSince(period.from));
+  const inPeriod = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
   const isStalled = outages.at(-1)?.to === null && inPeriod.done === 0;
   const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
   const periods = outages.flatMap((outage) => periodsOf(outage, time));

@@ -109,13 +109,17 @@ export function recounted(score: Score, at: Nanoseconds, failed: number, late: n
 }
 
 /**
- * All outages so far. Until the score is down to 0, the last one is over only if too many good units have followed for
- * chance: at the outage's failure rate, they would have included ALARM bad ones.
+ * Until the score is down to 0, its outage is over only if too many good units have followed for chance: at the
+ * outage's failure rate, they would have included ALARM bad ones.
  */
+export function isOver({ points, outage }: Score): boolean {
+  return outage !== null && (FULL - points) * outage.bad >= ALARM * outage.all;
+}
+
 export function outagesOf(score: Score, lastDoneAt: Nanoseconds | null, now: Nanoseconds): readonly GroupOutage[] {
-  const { points, outage, past } = score;
+  const { outage, past } = score;
   if (!outage) return past;
-  if ((FULL - points) * outage.bad >= ALARM * outage.all) return closed(score, now).past;
+  if (isOver(score)) return closed(score, now).past;
   const lasting = { ...outage, to: null };
   return [...past, { ...lasting, silence: withSilence({ ...score, outage: lasting }, lastDoneAt, now).silence }];
 }

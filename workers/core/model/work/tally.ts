@@ -30,12 +30,15 @@ export type Totals = {
 
 export const noTotals: Totals = { offered: 0, done: 0, late: 0, failed: 0, delays: noDelays };
 
+/** `delayMax` is the longest delay since the slot began. */
+type Slot = Totals & { readonly slot: number; readonly delayMax: Nanoseconds };
+
 export type Tally = Totals & {
   readonly history: Readonly<History>;
   /** The longest time between two units that were done. */
   readonly pauseMax: Nanoseconds;
   /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
-  readonly slots: readonly (Totals & { readonly slot: number })[];
+  readonly slots: readonly Slot[];
   /** The number of requests or messages submitted in each time window. `failedIn` counts how many of them failed. */
   readonly offeredIn: Counts;
   readonly failedIn: Counts;
@@ -83,8 +86,9 @@ export class TallyDraft {
   readonly #window: Nanoseconds;
 
   /** Updates the statistics to the current time. */
-  constructor(tally: Tally, now: Nanoseconds, window: Nanoseconds) {
+  constructor(tally: Tally, now: Nanoseconds, window: Nanoseconds, faults: History['faults']) {
     this.tally = tally;
+    this.tally.history.faults = faults;
     this.#now = now;
     this.#window = window;
     this.#beginSlot();
@@ -132,7 +136,7 @@ export class TallyDraft {
     const { tally } = this;
     const { since } = units;
     this.#countFailed(since, count);
-    if (how === 'timeout' || this.isOverdue(units)) tally.delays = withDelay(tally.delays, this.#now - since, count);
+    if (how === 'timeout' || this.isOverdue(units)) this.#countDelay(this.#now - since, count);
     recordEnd(tally.history, units, count, how === 'loss' ? 'lost' : 'failed', this.#now);
   }
 
@@ -171,7 +175,7 @@ export class TallyDraft {
     if (slots.at(-1)?.slot === slot) return;
     this.tally.slots = [
       ...slots.filter((each) => each.slot >= slot - SLOTS),
-      { slot, offered, done, late, failed, delays },
+      { slot, offered, done, late, failed, delays, delayMax: 0 },
     ];
   }
 
@@ -188,7 +192,14 @@ export class TallyDraft {
   #countDone(since: Nanoseconds, isLate: boolean): void {
     this.tally.done++;
     if (isLate) this.tally.late++;
-    this.tally.delays = withDelay(this.tally.delays, this.#now - since);
+    this.#countDelay(this.#now - since, 1);
+  }
+
+  #countDelay(delay: Nanoseconds, count: number): void {
+    const { tally } = this;
+    tally.delays = withDelay(tally.delays, delay, count);
+    if (delay <= tally.slots.at(-1)!.delayMax) return;
+    tally.slots = tally.slots.map((slot) => (slot.delayMax < delay ? { ...slot, delayMax: delay } : slot));
   }
 
   #added(counts: Counts, since: Nanoseconds, count: number): Counts {

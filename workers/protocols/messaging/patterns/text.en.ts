@@ -198,10 +198,10 @@ export const texts = {
   'metric.messagesOnTheWay': 'Deliveries in flight, excl. duplicates',
   'patterns.warning.again': '{count} delivered again',
   'metric.messagesAgain': 'Delivered again',
-  'metric.messageDelayMeanMs': 'Mean delay (ms)',
-  'metric.messageDelayMaxMs': 'Largest delay (ms)',
+  'metric.messageDelayMeanMs': 'Mean time in transit (ms)',
+  'metric.messageDelayMaxMs': 'Longest time in transit (ms)',
   'metric.messageThroughputKbps': 'Throughput (kbit/s)',
-  'metric.messageReliability': 'Reliability (delivered ÷ sent)',
+  'metric.messageReliability': 'Arrived ÷ sent',
   'rule.duplicates-handled': 'A message that has been handled is not handled again',
   'rule.order-ignored': 'A message that comes too early waits for those before it',
 } as const satisfies Captions<'patterns'>;

@@ -187,10 +187,10 @@ export const texts = {
   'metric.messagesOnTheWay': '还在路上的份数，不含重复',
   'patterns.warning.again': '重复送达 {count} 次',
   'metric.messagesAgain': '重复送达',
-  'metric.messageDelayMeanMs': '平均时延（ms）',
-  'metric.messageDelayMaxMs': '最大时延（ms）',
+  'metric.messageDelayMeanMs': '平均在途时间（ms）',
+  'metric.messageDelayMaxMs': '最长在途时间（ms）',
   'metric.messageThroughputKbps': '吞吐量（kbit/s）',
-  'metric.messageReliability': '可靠性（送达 ÷ 发出）',
+  'metric.messageReliability': '到达数 ÷ 发出数',
   'rule.duplicates-handled': '处理过的消息不再处理',
   'rule.order-ignored': '来得太早的消息要等前面的消息',
 } as const satisfies Translation<typeof english>;
