@@ -5,15 +5,15 @@
 
 /**
  * Job priorities, most urgent first: the frame that the page is waiting for, other requests, prefetching and slow
- * analyses, following a fault, key steps, simulating ahead of the playhead, and answers that nobody has asked for yet.
+ * analyses, key steps, following a fault, simulating ahead of the playhead, and answers that nobody has asked for yet.
  * The last three may take as long as a whole run.
  */
 export const Urgency = {
   picture: 0,
   answer: 1,
   ahead: 2,
-  consequence: 3,
-  keySteps: 4,
+  keySteps: 3,
+  consequence: 4,
   background: 5,
   idle: 6,
 } as const;

@@ -2,12 +2,13 @@ import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { keptBy, type BranchAnswer } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { listLastAction } from '../../run/state/act-together.ts';
 import { findBranch } from '../../run/state/branches.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
 import { FollowButton } from '../follow/FollowButton.tsx';
 
@@ -27,6 +28,13 @@ function repairOf(action: Intervention): Repair | null {
   return action.kind === 'crash' || action.kind === 'stop' ? { kind: 'restart', node: action.node } : null;
 }
 
+/** An event of the scenario may have made the repair already. */
+function isMade(repair: Repair, { index, followed }: SessionState): boolean {
+  const past = index?.marks.flatMap((mark) => (followed && mark.time <= followed.fault.time && mark.do) || []) ?? [];
+  const last = past.findLast((action) => isSameJson(repairOf(action) ?? action, repair));
+  return last?.kind === repair.kind;
+}
+
 /** Offered while the user's fault is the last one before the playhead. */
 export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
@@ -39,7 +47,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
     edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time
       ? listLastAction(state)
       : [followed.action];
-  const repairs = faults.flatMap((each) => repairOf(each) ?? []);
+  const repairs = faults.flatMap((each) => repairOf(each) ?? []).filter((each) => !isMade(each, state));
   const [repair] = repairs;
   if (!repair) return null;
   return (

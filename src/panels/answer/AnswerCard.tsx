@@ -100,7 +100,7 @@ function Story({ focused, followed, ...props }: StoryProps): ReactNode {
       <KeyStepList
         session={focused}
         actedAt={followed?.unit.since ?? 0}
-        shownAt={[]}
+        answers={[]}
         followed={followed}
         footer={followed && <FollowFooter session={focused} followed={followed} />}
       >
@@ -111,12 +111,11 @@ function Story({ focused, followed, ...props }: StoryProps): ReactNode {
   }
   const { session, answer } = asked;
   const value = valueOf(asked);
-  const shownAt = runs.map((run) => (run.session === session ? value?.shownAt : undefined));
   return (
     <KeyStepList
       session={session}
       actedAt={timeOfAction(value)}
-      shownAt={shownAt}
+      answers={runs.map((run) => (run.session === session ? value : undefined))}
       followed={null}
       footer={<Footer {...props} />}
     >
@@ -153,13 +152,12 @@ type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: read
 function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
   const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
-  const shownAt = answers.map((answer) => (answer?.ok ? answer.value?.shownAt : undefined));
   return (
     <KeyStepList
       session={actedIn[0]!}
       isAlone={actedIn.length === 1}
       actedAt={actedAt}
-      shownAt={shownAt}
+      answers={answers.map((answer) => (answer?.ok ? answer.value : undefined))}
       followed={null}
     >
       {runs.map(({ session, letter }, at) =>
@@ -207,12 +205,14 @@ function Sentence({ answer }: SentenceProps): ReactNode {
   const names = use(NamesContext);
   if (!answer) return text('answer.working');
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
-  const cause = answer.value?.cause?.map((sentence) => keyStepText(sentence, names) + (language === 'en' ? ' ' : ''));
+  const tell = (reasons: BranchAnswer['cause'] = []) =>
+    keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
   return (
     answer.value && (
       <>
-        {keepUnits(cause?.join('') ?? '')}
+        {tell(answer.value.cause)}
         <AnswerText answer={answer.value} />
+        {tell(answer.value.afterword)}
       </>
     )
   );

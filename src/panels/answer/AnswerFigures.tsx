@@ -24,7 +24,7 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   // A run that has not come to rest may still change after the comparison, as when a long timer expires.
-  const goesOn = stoppedAt !== null || shownAt?.at(-1)?.time === until;
+  const goesOn = stoppedAt !== null || (!written && shownAt?.at(-1)?.time === until);
   const period = goesOn ? text('answer.until', { time: formatDuration(stoppedAt ?? until) }) : null;
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   const span = text('answer.period', { from: formatDuration(from), until: formatDuration(until) });

@@ -25,7 +25,8 @@ function exampleOf({ store }: Session) {
 
 export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNode {
   const text = useText();
-  const request = sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request);
+  const request =
+    sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request, longNames(session).node);
   const question = translateOr(`follow.question.${exampleOf(session)?.example}`, text('follow.question'));
   const stop = (): void =>
     session.store.setState(({ branches }) => ({ following: { unit: null, since: branches.length } }));

@@ -1,13 +1,15 @@
-import type { ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import type { FollowQuery } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { startFollowing } from '../../run/actions/requests.ts';
+import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Session } from '../../run/state/types.ts';
 
 type Props = { readonly session: Session; readonly query: FollowQuery };
 
 export function FollowButton({ session, query }: Props): ReactNode {
   const text = useText();
+  const { pair } = use(CompareContext);
   return (
     <button
       type="button"
@@ -15,6 +17,7 @@ export function FollowButton({ session, query }: Props): ReactNode {
       onClick={() => {
         // The button goes, with the answer or the drawer that it is in.
         document.querySelector<HTMLElement>('.answercard')?.focus();
+        pair?.focus(session);
         void startFollowing(session, query);
       }}
     >

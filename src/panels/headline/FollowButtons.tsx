@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { HeadlineReading } from '../../../workers/core/model/headline.ts';
 import type { FollowQuery } from '../../../workers/service/contract.ts';
 import { FollowButton } from '../follow/FollowButton.tsx';
+import { RunLabel } from '../settings/RunLabel.tsx';
 import type { Session, SessionState } from '../../run/state/types.ts';
 
 type Query = Extract<FollowQuery, { example: string }>;
@@ -37,6 +38,7 @@ export function FollowButtons({ session, figure, reading }: Props): ReactNode {
   if (examples.length === 0) return null;
   return (
     <div className="followbuttons">
+      <RunLabel session={session} />
       {examples.map((query) => (
         <FollowButton key={query.example} session={session} query={query} />
       ))}

@@ -35,11 +35,9 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
       <div className="headlinecharts">
         {charted.map((figure) => (
           <FigureChart key={figure.id} figure={figure} runs={runs} end={end} isAsked={figure.id === asked?.id}>
-            <FollowButtons
-              session={session}
-              figure={figure.id}
-              reading={runs.find((run) => run.session === session)?.now}
-            />
+            {runs.map((run) => (
+              <FollowButtons key={run.letter} session={run.session} figure={figure.id} reading={run.now} />
+            ))}
           </FigureChart>
         ))}
       </div>

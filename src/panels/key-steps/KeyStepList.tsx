@@ -20,7 +20,7 @@ type Props = {
   readonly isAlone?: boolean;
   /** The time of the action that the answer is about; null without an answer. */
   readonly actedAt: Nanoseconds | null;
-  readonly shownAt: readonly BranchAnswer['shownAt'][];
+  readonly answers: readonly (BranchAnswer | null | undefined)[];
   /** Null unless a unit is followed. */
   readonly followed: KeySteps | null | undefined;
   /** The answer, which ends the list. It is there without steps too. */
@@ -29,9 +29,9 @@ type Props = {
   readonly footer?: ReactNode;
 };
 
-export function KeyStepList({ session, isAlone, actedAt, shownAt, followed, children, footer }: Props): ReactNode {
+export function KeyStepList({ session, isAlone, actedAt, answers, followed, children, footer }: Props): ReactNode {
   const text = useText();
-  const { steps = [], controls } = useKeySteps(actedAt, shownAt, followed, isAlone ? session : undefined) ?? {};
+  const { steps = [], controls } = useKeySteps(actedAt, answers, followed, isAlone ? session : undefined) ?? {};
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);

@@ -21,7 +21,7 @@ const branchOf = ({ branch }: SessionState) => branch;
  */
 export function useKeySteps(
   actedAt: Nanoseconds | null,
-  [inA, inB]: readonly BranchAnswer['shownAt'][],
+  [inA, inB]: readonly (BranchAnswer | null | undefined)[],
   followed: KeySteps | null | undefined,
   only: Session | undefined,
 ): SessionState['keySteps'] {
@@ -46,6 +46,7 @@ export function useKeySteps(
   );
   useEffect(() => player.attach(), [player]);
   useEffect(() => {
+    player.awaitsSteps = found === undefined || followed === undefined;
     if (followed) player.load(followed, actedAt);
     else if (found && followed === null) player.load(endAtAnswer(found, [inA, inB]), actedAt);
   }, [player, found, followed, actedAt, inA, inB]);

@@ -53,7 +53,7 @@ function kindOf<Done extends Action>(action: Done): Done['kind'] | Variant {
 }
 
 /** The values for the placeholders in an action's label and caption. */
-function actionArgs(action: Action): NoteArgs {
+function actionArgs(action: Action, names?: DisplayNames): NoteArgs {
   const members = memberChangesIn(action);
   if (members.length > 0) {
     return {
@@ -114,7 +114,8 @@ function actionArgs(action: Action): NoteArgs {
       return {
         node: action.node,
         process: protocolName(action.process),
-        request: appearanceOf(action.process)?.requestText?.(action.request) ?? JSON.stringify(action.request),
+        request:
+          appearanceOf(action.process)?.requestText?.(action.request, names?.node) ?? JSON.stringify(action.request),
       };
     case 'configure':
       return {
@@ -128,10 +129,10 @@ function actionArgs(action: Action): NoteArgs {
 }
 
 /** A short label for an action, such as `Cut Denver–Kansas City`. Used to name branches and undo steps. */
-export function actionLabel(action: Action): Sentence {
+export function actionLabel(action: Action, names?: DisplayNames): Sentence {
   const key: TextKey =
     action.kind === 'configure' ? runtimeKey(`action.${settingKind(action)}`) : `action.${kindOf(action)}`;
-  return { key, args: actionArgs(action) };
+  return { key, args: actionArgs(action, names) };
 }
 
 /** The label of a timeline marker for changed routes or a new leader; null for other kinds of marker. */
@@ -141,8 +142,17 @@ export function changeText({ kind, id }: Mark, names: DisplayNames): string | nu
 
 export function actionText(action: Action, names: DisplayNames, together: readonly Action[] = [action]): string {
   if (action.kind === 'settings') return rerunText(action, names.scenario?.());
-  const { key, args } = actionLabel(action);
+  const { key, args } = actionLabel(action, names);
+  const node = findCommonEnd(args['links'], names.scenario?.());
+  if (node) return translate(runtimeKey(`${key}.at`), { ...args, node }, names);
   return translate(key, { ...args, ...listTargets(action, together) }, names);
+}
+
+/** The node at which several links all end. */
+function findCommonEnd(ids: NoteArgs[string] | undefined, scenario: Scenario | undefined): string | undefined {
+  if (!Array.isArray(ids) || ids.length < 2) return undefined;
+  const ends = ids.map((id) => scenario?.topology.links.find((link) => link.id === id)?.ends);
+  return ends[0]?.find((node) => ends.every((pair) => pair?.includes(node)));
 }
 
 /** The nodes that are crashed or restarted together. A long list keeps its ends. */

@@ -61,6 +61,8 @@ export const texts = {
   'action.restore': 'Restore {link}',
   'action.partition_one': 'Cut {count} link',
   'action.partition_other': 'Cut {count} links',
+  'action.partition.at': 'Cut {count} links of {node}',
+  'action.heal.at': 'Restore {count} links of {node}',
   'action.heal_one': 'Restore {count} link',
   'action.heal_other': 'Restore {count} links',
   'action.set-link': '{set} on {link}',

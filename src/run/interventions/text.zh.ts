@@ -54,6 +54,8 @@ export const texts = {
   'action.cut-one-way': '切断 {link} 从 {from} 发出的方向',
   'action.restore': '恢复 {link}',
   'action.partition_other': '切断 {count} 条链路',
+  'action.partition.at': '切断 {node} 的 {count} 条链路',
+  'action.heal.at': '恢复 {node} 的 {count} 条链路',
   'action.heal_other': '恢复 {count} 条链路',
   'action.set-link': '{link} 设为 {set}',
   'action.set-link-one-way': '{link} 从 {from} 发出的方向设为 {set}',

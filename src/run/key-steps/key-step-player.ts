@@ -12,14 +12,14 @@ import { findDeparture, findStart, hasMoreToShow, isReached, listStops, standsAt
 const LONGEST_WAIT = { pressed: 500, answered: 1500, opened: 6000 };
 /** "Auto" stands at each step for this long, so that the step can be read (ms). */
 const READING = 1800;
-/** After an action, "Auto" waits at most this long for the steps to be found (ms). */
-const PATIENCE = 3000;
 /** A longer frame counts as this long, so that a hidden tab resumes where it was left (ms). */
 const LONGEST_FRAME = 250;
 
 type Move = { readonly to: number; readonly passage: Passage; elapsed: number; hasArrived: boolean };
 
 export class KeyStepPlayer implements Driver, KeyStepControls {
+  /** "Auto" stands still while the steps are sought, or it might play past the first. */
+  awaitsSteps = false;
   readonly #playback: Playback;
   readonly #runs: readonly Screen[];
   #stops: readonly KeyStop[] = [];
@@ -55,7 +55,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   }
 
   load(found: KeySteps, actedAt: Nanoseconds | null): void {
-    if (this.#stops.length === 0) this.#hold = 0;
+    this.awaitsSteps = false;
     this.#actedAt = actedAt;
     this.#stops = listStops(this.#runs, found, actedAt !== null);
     if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
@@ -92,7 +92,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     this.#move = null;
     this.#lastFrame = null;
     this.#rests = false;
-    if (this.#stops.length > 0) this.#hold = 0;
+    this.#hold = 0;
     this.#publish();
   }
 
@@ -124,6 +124,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
 
   /** @returns false after the last stop, from where the run plays as usual */
   #playOn(elapsed: number): boolean {
+    if (this.awaitsSteps && !this.#state.problem) return true;
     const current = this.#current;
     // An action is its own first step, and has to be shown too.
     const isUnread = current === 0 && this.#visited < 0 && standsAt(this.#stops[0]!);
@@ -191,7 +192,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #leaveBranch(now: SessionState, before: SessionState): void {
     const playsOn = this.#rests && now.branch > before.branch;
     this.#clear();
-    this.#hold = PATIENCE;
+    this.awaitsSteps = true;
     if (playsOn) this.#playback.play();
   }
 

@@ -95,7 +95,7 @@ async function stepToResult(session: OpenSession, stepper: KeyStepPlayer): Promi
   const answered = await session.simulator.answer(info.run, branch, { kind: 'without' });
   if (!answered.ok) throw new Error(answered.problem.key);
   const { shownAt, sentences } = answered.value!;
-  const found = endAtAnswer((await session.simulator.keySteps(info.run, branch))!, [shownAt]);
+  const found = endAtAnswer((await session.simulator.keySteps(info.run, branch))!, [answered.value]);
   expect(Math.min(...found.steps.map(({ first }) => first.event))).toBe(forkEvent);
   stepper.load(found, forkTime);
   for (let presses = 0; presses <= found.steps.length; presses++) {
@@ -146,4 +146,17 @@ test.each([
   let statements = 0;
   for (let seed = 1; seed <= 3; seed++) statements += await play(scenario, seed);
   expect(statements).toBeGreaterThan(3);
+});
+
+test('"Auto" stands still after an action for as long as its steps are sought', async () => {
+  const session = await open(builtinScenarios.find(({ id }) => id === 'raft-election')!);
+  const stepper = new KeyStepPlayer(session.player.playback, [session.player.screen]);
+  stepper.attach();
+  await session.act({ kind: 'crash', node: 'S1' });
+  await settle(session);
+  session.store.setState({ playing: true, isAuto: true });
+  const holds = Array.from({ length: 100 }, (_, frame) => stepper.advance(200 * frame, false));
+  expect(holds).not.toContain(false);
+  stepper.load({ steps: [], answerAt: null }, 0);
+  expect(stepper.advance(20_000, false)).toBe(false);
 });

@@ -9,7 +9,7 @@ import { isSameJson } from '../../core/util/canonical.ts';
 import { outagesSince } from '../runs/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
-import { listResultPlaces, readResult, type ResultReading } from './result-places.ts';
+import { findEnd, listResultPlaces, readResult, type ResultReading } from './result-places.ts';
 import { tellResults } from './result.ts';
 import { outlastDeadline, outlastDetection, outlastFailover, runBoth, type TwoRuns } from './two-runs.ts';
 import { judgeWritten, wantedBy, type JudgedResult } from './written.ts';
@@ -44,7 +44,8 @@ export function* answerChange(
   });
   const { results, written, figures, measured, tracks } = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
-  if (written) return { ...period, results, written, sentences: [], figures, measured, tracks };
+  const shownAt = [findEnd(kernels[1], runs.until, suggestion.compares ? kernels[0] : undefined)];
+  if (written) return { ...period, shownAt, results, written, sentences: [], figures, measured, tracks };
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,

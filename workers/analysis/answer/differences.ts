@@ -1,23 +1,24 @@
 /** The answer to any change: the checks, the protocol's result, and what became of the work. */
-import type { Effect, RunRecord } from '../../core/contract/effect.ts';
+import type { Effect } from '../../core/contract/effect.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { formatFigure, type AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { MILLISECOND } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
-import { findEffect, isNotable } from '../runs/effect/effect.ts';
+import { findEffect, isClear, isNotable } from '../runs/effect/effect.ts';
+import { nameWork } from '../runs/effect/words.ts';
+import { listFailedChecks } from '../runs/recorder.ts';
 import { tellResults } from './result.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
 const nothing: Told = { sentences: [], figures: [] };
 
-function tellChecks(
-  { broken: [broken], mended: [mended] }: Effect,
-  { failedChecks: [failed] }: RunRecord,
-): AnswerSentence | null {
+function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence | null {
   if (broken !== undefined) return { key: 'answer.check.fails', args: { violation: broken } };
   if (mended !== undefined) return { key: 'answer.check.mended', args: { violation: mended } };
+  // A check that failed before the change belongs to an earlier action.
+  const [failed] = listFailedChecks(runs.with.kernel, runs.from);
   return failed === undefined ? null : { key: 'answer.check.same', args: { violation: failed } };
 }
 
@@ -33,7 +34,11 @@ function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   }
   const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
   const args = { now: formatFigure('Ms', figure.with), before: formatFigure('Ms', figure.without) };
-  return { sentences: [{ key: 'answer.lastArrivalMs', args }], figures: [figure] };
+  return {
+    sentences: [{ key: 'answer.lastArrivalMs', args }],
+    figures: [figure],
+    harm: after > before ? 'waits' : undefined,
+  };
 }
 
 function tellCost(runs: TwoRuns, { findings }: Effect): Told {
@@ -60,9 +65,10 @@ export function tellDifferences(runs: TwoRuns): Told {
   if (ignored && isSameJson(without, changed)) return { sentences: [ignored], figures: [] };
   const effect = findEffect(without, changed);
   const cost = tellCost(runs, effect);
-  const sentences = [tellChecks(effect, changed), ...tellResults(runs), ...cost.sentences].filter(
-    (each) => each !== null,
-  );
+  const results = tellResults(runs, effect.findings.some(isClear));
+  const sentences = [tellChecks(effect, runs), ...results, ...cost.sentences].filter((each) => each !== null);
   if (sentences.length > 0) return { ...cost, sentences };
-  return { sentences: [{ key: 'answer.nothing', args: {} }], figures: [] };
+  const [group] = changed.groups;
+  if (!group) return { ...nothing, sentences: [{ key: 'answer.nothing', args: {} }] };
+  return { ...nothing, sentences: [{ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } }] };
 }

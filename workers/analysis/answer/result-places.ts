@@ -1,5 +1,7 @@
 /** Finds the places in a changed run whose picture shows what the answer says. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { EventPlace } from '../../core/model/presentation/answer.ts';
+import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findRecovery } from '../runs/recovery.ts';
 import { listResults } from './result.ts';
@@ -7,10 +9,15 @@ import type { TwoRuns } from './two-runs.ts';
 
 export type ResultReading = ReturnType<typeof readResult>;
 
+/** The place at `until`, or where a run and the one `beside` it have come to rest. */
+export function findEnd(kernel: Kernel, until: Nanoseconds, beside = kernel): EventPlace {
+  const times = [kernel, beside].map(({ world, nextTime }) => (nextTime === null ? world.time : until));
+  return { event: kernel.world.event - 1, time: Math.max(...times) };
+}
+
 export function readResult({ without, with: changed, until }: TwoRuns) {
-  const { world, nextTime } = changed.kernel;
   return {
-    place: { event: world.event - 1, time: nextTime === null ? world.time : until },
+    place: findEnd(changed.kernel, until),
     results: listResults(changed.kernel, without.kernel, until),
     hasTraffic: changed.report(until).headline.recent.offered > 0,
   };

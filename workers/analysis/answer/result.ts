@@ -64,11 +64,17 @@ export function listResults(changed: Kernel, unchanged: Kernel, until: Nanosecon
   });
 }
 
-/** The results that have changed, or else that of the highest protocol, which has held. */
-export function tellResults(runs: TwoRuns): AnswerSentence[] {
+/**
+ * The results that have changed, or else that of the highest protocol, which has held.
+ * @param isWorkChanged a result that has held would then be taken for the cause
+ */
+export function tellResults(runs: TwoRuns, isWorkChanged = false): AnswerSentence[] {
   const results = listResults(runs.with.kernel, runs.without.kernel, runs.until);
   const news = results.flatMap(({ sentence, hasHeld }) => (sentence && !hasHeld ? sentence : []));
   const member = tellNewMember(runs);
   if (member) news.unshift(member);
-  return news.length > 0 ? news.slice(0, RESULTS_SHOWN) : [results[0]?.sentence ?? tellRoutes(runs)].flat();
+  if (news.length > 0) return news.slice(0, RESULTS_SHOWN);
+  const held = results[0]?.sentence;
+  if (!held) return tellRoutes(runs);
+  return isWorkChanged ? [] : [held];
 }

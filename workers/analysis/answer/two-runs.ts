@@ -9,7 +9,7 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { CALM, findRecovery, outagesSince } from '../runs/recovery.ts';
+import { CALM, outagesSince } from '../runs/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
@@ -134,7 +134,7 @@ export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
-    findRecovery(report, runs.from).at > Math.max(runs.from, report.headline.time - CALM);
+    outagesSince(report, Math.max(runs.from, report.headline.time - CALM)).length > 0;
   const longer = yield* extend(
     runs,
     (report, elapsed) => isDown(report) && elapsed < Math.min(RECOVERY_MAX, 2 * (kernel.settling + FAILOVER_MAX)),

@@ -16,7 +16,7 @@ import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/word
 import { tellRecovery } from './recovery.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
 
-export type Told = Pick<RunDifference, 'sentences' | 'figures' | 'isHarmful'>;
+export type Told = Pick<RunDifference, 'sentences' | 'figures' | 'harm'>;
 
 const formatCount = (count: number): string => formatFigure('', count);
 
@@ -59,6 +59,7 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const differInFailures =
     Math.abs(changed.failed - without.failed) >= FEW_UNITS && isNotable(without.failed, changed.failed);
   if (kind === 'none' && !isStalled && !isNew && !differInFailures) return { key: 'answer.work.none', args };
+  if (countBad(without) + countBad(changed) === 0) return { key: 'answer.work.unharmed', args };
   if (!isClear(finding) || without.judged === 0) return { key: 'answer.work.counts', args };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
 }
@@ -80,8 +81,10 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
 /** The group whose count of bad units has changed most, or else the largest. */
 function chooseUnclear(findings: readonly Finding[]): Finding | undefined {
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
-  const size = (finding: Finding): number => finding.with.offered + finding.without.offered;
-  const [most] = findings.filter(size).sort((a, b) => change(b) - change(a) || size(b) - size(a));
+  const size = (finding: Finding): number => finding.with.judged + finding.without.judged;
+  // Messages without a reader wait in both runs, and are never judged.
+  const active = findings.filter((each) => size(each) > 0 || each.with.offered !== each.without.offered);
+  const [most] = active.sort((a, b) => change(b) - change(a) || size(b) - size(a));
   // Work that is late in the place of failing is as bad as before, but its failures are the news.
   return most && Math.abs(most.with.failed - most.without.failed) > 2 * change(most) ? { ...most, kind: 'lost' } : most;
 }
@@ -168,6 +171,15 @@ function tellWaiting(runs: TwoRuns, finding: Finding, isStalled: boolean): Answe
   };
 }
 
+function findHarm({ kind, size, without, with: changed }: Finding, { key }: AnswerSentence): Told['harm'] {
+  if (key === 'answer.work.longest' || (kind === 'slower' && size > 0)) return 'waits';
+  const failures = changed.failed - without.failed;
+  const waits = kind === 'lost' ? 0 : changed.late - without.late;
+  if (key !== 'answer.work.none' && failures + waits > 0) return failures >= waits ? 'fails' : 'waits';
+  if (size < 0 && kind !== 'missing') return 'improves';
+  return countBad(changed) > 0 ? 'remains' : undefined;
+}
+
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   const first = findings.find(isClear);
   const told = first ? chooseClear(first, findings) : chooseUnclear(findings);
@@ -181,10 +193,9 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   };
   const mayBeChance = sentence.key === 'answer.work.none' && hasUnclearDelay(told);
   const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
-  const isWorse = countBad(told.with) > countBad(told.without) || (told.kind === 'slower' && told.size > 0);
   return {
     sentences: [sentence, ...doubt, ...recovery],
     figures: [...listFigures(told, findings), ...listOthers(told, findings).map((other) => figureOf(other, findings))],
-    isHarmful: longest !== undefined || (isWorse && sentence.key !== 'answer.work.none'),
+    harm: findHarm(told, sentence),
   };
 }

@@ -29,5 +29,5 @@ export function* answerTapes(
   if (isSuggested) return { ...(yield* answerChange(kernels, from, asked.suggestion)), isSuggested };
   const fates = [new Fates(kernels[0]), new Fates(kernels[1])] as const;
   const answered = yield* answerChange(kernels, from);
-  return { ...answered, ...(yield* findCause(changed, fates, answered, wording)), isSuggested };
+  return { ...answered, ...(yield* findCause([unchanged, changed], fates, answered, wording)), isSuggested };
 }

@@ -207,7 +207,7 @@ test('a message that only some receivers handle says how many', async () => {
 test('a ping that a stale route loses is followed until the router gives the route up', async () => {
   const { send, act } = await open('routing-two-ways');
   await act(12_000, { kind: 'crash', node: 'C' });
-  expect(answerOf(await send(12_001, 'A'))).toMatch(/table of A is out of date.* waits for the SPF delay.$/);
+  expect(answerOf(await send(12_001, 'A'))).toMatch(/table of A was out of date.* waits for the SPF delay.$/);
 });
 
 test('a write in a partition names the cut, and a lost one is offered as an example', async () => {

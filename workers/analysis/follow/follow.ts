@@ -65,7 +65,8 @@ function* readTrail(run: Run, fate: Fate) {
   const trail = startTrail(run, fate);
   let faults: Reason[] = [];
   yield* replayUntil(kernel, fate.time, (event) => {
-    if (trail.visits.length === 0 && event.time === fate.since) faults = listFaults(kernel);
+    // For a unit that is on time, a fault that it has not met explains nothing.
+    if (fate.isLate && trail.visits.length === 0 && event.time === fate.since) faults = listFaults(kernel);
     const isEnd = event.event === fate.event;
     if (isEnd || !isRefused) trail.see(event, kernel);
     return isEnd;
@@ -172,11 +173,12 @@ function findLastAction({ tape: { setup } }: Run) {
   return setup.interventions.findLast(({ id }) => !setup.scenario.interventions.some((own) => own.id === id));
 }
 
-/** A unit stays followed for as long as further actions can change its story. */
+/** A unit's story is told if it goes on after the last action. If it only waits, that action has its own answer. */
 function* outlastsAction(run: Run, followed: Followed | null): Pausable<boolean> {
   const last = findLastAction(run);
   const actedAt = last && (yield* run.tape.eventOf(last.id, run.until));
-  return followed?.outcome === 'waiting' || (followed?.answerAt?.event ?? -1) >= (actedAt ?? 0);
+  const end = followed?.outcome === 'waiting' ? followed.steps.at(-1)?.last : followed?.answerAt;
+  return (end?.event ?? -1) >= (actedAt ?? 0);
 }
 
 function* followSent(run: Run, ids: readonly string[]): Pausable<Followed | null> {

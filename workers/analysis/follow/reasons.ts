@@ -30,7 +30,8 @@ export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ 
 /** The largest share of the delay, after what has held the unit up, or else with the faults at its start. */
 function explainDelay({ spans, trail, path, faults }: Story): Reason[] {
   const sums = new Map<string, DelaySpan>();
-  for (const span of spans) {
+  // The longest span of a sum comes last, and gives it its place.
+  for (const span of spans.toSorted((a, b) => a.duration - b.duration)) {
     const id = span.kind === 'transmission' || span.kind === 'propagation' ? span.kind : span.kind + span.where;
     sums.set(id, { ...span, duration: span.duration + (sums.get(id)?.duration ?? 0) });
   }
@@ -59,10 +60,13 @@ export function explainRetries(trail: Trail): Reason[] {
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
-export function listFaults({ world, worldView }: Kernel): Reason[] {
-  const down = worldView.nodes.filter((node) => !worldView.isUp(node));
-  const paused = worldView.nodes.filter((node) => worldView.isPaused(node));
-  const cut = world.links.filter((link) => !link.removed && link.cut.some((place) => place !== null));
+/** @param reached if given, only the faults at these nodes, their links and their neighbours */
+export function listFaults({ world, worldView }: Kernel, reached: readonly unknown[] = worldView.nodes): Reason[] {
+  const links = world.links.filter(({ spec, removed }) => !removed && spec.ends.some((end) => reached.includes(end)));
+  const near = new Set([...reached, ...links.flatMap(({ spec }) => spec.ends)]);
+  const down = worldView.nodes.filter((node) => near.has(node) && !worldView.isUp(node));
+  const paused = worldView.nodes.filter((node) => near.has(node) && worldView.isPaused(node));
+  const cut = links.filter((link) => link.cut.some((place) => place !== null));
   return [
     ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
     ...(paused.length > 0 ? [{ says: facts.paused, args: { node: paused } }] : []),
@@ -72,7 +76,7 @@ export function listFaults({ world, worldView }: Kernel): Reason[] {
 
 /**
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
- * good is no obstacle. Unless the unit has met a fault itself, the faults of that time are listed.
+ * good is no obstacle. Unless the unit has met a fault itself, the nearest faults are listed.
  */
 export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): Reason[] {
   const { visits } = trail;
@@ -103,7 +107,9 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
   if (obstacle && obstacle.source !== 'action' && trail.roles[obstacle.key] !== 'obstacle') return own;
-  const faults = listFaults(kernel);
+  const reached = visits.map(({ node }) => node);
+  const nearby = listFaults(kernel, reached);
+  const faults = nearby.length > 0 ? nearby : listFaults(kernel);
   // Beside a fault, its last step would read as a reason too.
   const isTelling = ({ key }: Happening): boolean =>
     faults.length > 0 ? trail.roles[key] === 'hold' : !PROGRESS.includes(trail.roles[key]);

@@ -35,7 +35,8 @@ export function* tellTimers(
     }
   });
   const long = [...waits].filter(([, time]) => time > SHARE_MIN * (to - from));
-  if (long.length === 0) return null;
+  // What mostly goes on after the last timer, such as a backlog, has another cause.
+  if (long.length === 0 || since - from < to - since) return null;
   return {
     en: `The recovery waits for ${long.map(([{ en }]) => en).join(', and for ')}.`,
     zh: `恢复之前要等待${long.map(([{ zh }]) => zh).join('、')}。`,

@@ -9,7 +9,6 @@ import { REFUSED, type UnitsFate } from '../../core/model/work/account.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { tableValues } from '../../core/util/table.ts';
-import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 
 /** A run, read up to a time. */
@@ -39,6 +38,19 @@ export function listOpen({ folds, world }: Kernel, time: Nanoseconds): Fate[] {
       event: null,
     })),
   );
+}
+
+/** The open units, late where their account finds them overdue. */
+function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
+  const overdue = new Set<string>();
+  for (const [index, { account, kept }] of kernel.folds.accounts(kernel.world).entries()) {
+    const { groups, details } = account.read(kept, time);
+    for (const { key, open } of [...groups, ...details]) {
+      for (const { since, overdueAt } of open) if (overdueAt < time) overdue.add(`${index} ${since} ${key}`);
+    }
+  }
+  const isOverdue = ({ account, since, group }: Fate): boolean => overdue.has(`${account} ${since} ${group}`);
+  return listOpen(kernel, time).map((fate) => ({ ...fate, isLate: isOverdue(fate) }));
 }
 
 /** The last fate of each unit that ends in a replay. */
@@ -72,7 +84,7 @@ export class Fates {
   list(until: Nanoseconds): Fate[] {
     const isWork = countsAsWork(this.kernel);
     this.take(null, isWork);
-    return [...this.ended.values(), ...listOpen(this.kernel, until).filter(isWork)].filter(
+    return [...this.ended.values(), ...judgeOpen(this.kernel, until).filter(isWork)].filter(
       ({ since }) => since < until,
     );
   }
@@ -110,9 +122,8 @@ export function* findExample(
   yield* replayUntil(kernel, to, (event) => void fates.take(event, isWork));
   const all = [...fates.ended.values()];
   const ended = all.filter(isCounted);
-  const open = listOpen(kernel, to);
-  const overdue = kernel.folds.outcomes(kernel.world, to).overdue > 0 ? open.filter(isCounted) : [];
-  const stuck = open.filter((fate) => isWork(fate) && delayOf(fate) > DEADLINE_MIN);
+  const stuck = judgeOpen(kernel, to).filter((fate) => fate.isLate && isWork(fate));
+  const overdue = stuck.filter(isCounted);
   const byDelay = (some: Fate[]): Fate[] => some.sort((a, b) => delayOf(a) - delayOf(b));
   const medianOf = (some: Fate[]) => byDelay(some)[(some.length - 1) >> 1];
   const lost = [...kernel.world.losses, ...kernel.world.violations].map(({ invariant, args }) =>

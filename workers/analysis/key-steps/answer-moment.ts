@@ -1,12 +1,8 @@
 /** Finds the moment at which the picture shows what a scenario's answer says. */
-import type { KeyStep } from '../../core/contract/key-steps.ts';
 import { splitAnswer } from '../../core/model/presentation/answer.ts';
 import type { AnswerMoment } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
-import type { Pausable, Tape } from '../../core/tape/tape.ts';
-import { deadlineAfter } from '../runs/run.ts';
 
 /** A count is reached only at the end of the run. A duration, an outcome or the value of one note is no count. */
 export function defaultMoment({ answer = '', figures = [] }: Suggestion, isPair: boolean): AnswerMoment {
@@ -17,13 +13,4 @@ export function defaultMoment({ answer = '', figures = [] }: Suggestion, isPair:
     return !name.endsWith('Ms') && metric !== 'outcome' && (first ?? last ?? route) === undefined;
   };
   return shown.some((slot) => isCount(slot.split('.').at(-1)!)) ? 'end' : 'last-step';
-}
-
-/** The place in the first run at which the answer's figures are taken, or at which all runs have come to rest. */
-export function* findEnd(tapes: readonly Tape[], actedAt: Nanoseconds, latest = Infinity): Pausable<KeyStep['last']> {
-  const deadline = Math.min(latest, deadlineAfter(actedAt, tapes[0]!.setup.scenario));
-  const events: number[] = [];
-  for (const tape of tapes) events.push(yield* tape.locate(deadline));
-  const rest = Math.max(...tapes.map(({ nextTime, time }) => (nextTime === null ? time : Infinity)));
-  return { event: events[0]!, time: Math.min(deadline, rest) };
 }

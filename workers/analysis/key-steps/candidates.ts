@@ -151,6 +151,13 @@ function rankAmongLike(happening: Happening, action: Happening | undefined, news
 const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
   note ? note.isTransport : source === 'stuck';
 
+/** Elsewhere in the network, a retransmission may be news by chance. */
+function nearTo(action: Happening | undefined, { scenario }: Setup): (happening: Happening) => boolean {
+  const targets: unknown[] = [action?.args['node'] ?? action?.args['link'] ?? []].flat();
+  const nodes = targets.flatMap((id) => scenario.topology.links.find((link) => link.id === id)?.ends ?? id);
+  return ({ args }) => nodes.length === 0 || Object.values(args).some((value) => nodes.includes(value));
+}
+
 /** One happening of each kind: the first that leads to the result, or else that is news, or else that follows the action. */
 export function listCandidates(
   run: Reading,
@@ -163,11 +170,12 @@ export function listCandidates(
   const usualTimeOf = shiftAgainst(run, others[0], sentences);
   const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
+  const isNearAction = nearTo(action, setup);
   const best = new Map<string, Candidate & { readonly rank: number }>();
   for (const happening of run.happenings) {
     const note = notes.get(happening.key);
     const weight = weigh(happening, note, sentences);
-    if (weight <= 0) continue;
+    if (weight <= 0 || (note?.isTransport && !isNearAction(happening))) continue;
     const { source, event } = happening;
     const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
     const news =

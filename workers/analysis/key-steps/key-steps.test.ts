@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { endAtAnswer } from '../../core/contract/key-steps.ts';
 import { say, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
@@ -6,6 +7,7 @@ import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { builtinScenarios, catalog, families, registry } from '../../protocols/registry.ts';
 import { createSimulator } from '../../service/simulator.ts';
+import { answerSuggestion } from '../answer/suggestion.ts';
 import { findKeySteps } from './key-steps.ts';
 import { stepText } from './plain-text.ts';
 import { loadStepsRequest } from './request.ts';
@@ -152,29 +154,41 @@ describe('named steps', () => {
   });
 
   test('end where the picture shows the answer, also beyond a broken rule', async () => {
-    const { en, steps, answerAt } = await tell('raft-small');
+    const { en, steps, answerAt } = await tellToAnswer('raft-small');
     expect(en.at(-1)).toBe('S3 has a majority too: term 1 has two leaders.');
     expect(answerAt).toMatchObject(steps.at(-1)!.last);
   });
 });
 
+async function tellToAnswer(id: string, change?: Suggestion) {
+  const scenario = (await catalog.scenario(id))!;
+  const answer = finish(
+    answerSuggestion({ scenario: { ...scenario, ...(change && { suggestion: change }) }, registry }),
+  );
+  const found = await tell(id, change);
+  return { ...found, ...endAtAnswer(found, [answer]) };
+}
+
 describe('the answer', () => {
   test('is at the end of the run if it quotes a count', async () => {
-    expect((await tell('balance-round-robin')).answerAt?.time).toBe(10 * SECOND);
+    expect((await tellToAnswer('balance-round-robin')).answerAt?.time).toBe(10 * SECOND);
   });
 
   test.each(['broker-last-will', 'routing-abilene', 'system-checkout'])('of %s is at the last step', async (id) => {
-    const { steps, answerAt } = await tell(id);
+    const { steps, answerAt } = await tellToAnswer(id);
     expect(answerAt).toMatchObject(steps.at(-1)!.last);
   });
 
   test('to a fault of the user in ongoing traffic is at the end of the run', async () => {
-    const { answerAt } = await tell('balance-round-robin', { at: 2 * SECOND, do: [{ kind: 'crash', node: 'S2' }] });
+    const { answerAt } = await tellToAnswer('balance-round-robin', {
+      at: 2 * SECOND,
+      do: [{ kind: 'crash', node: 'S2' }],
+    });
     expect(answerAt!.time).toBe(10 * SECOND);
   });
 
   test('to a fault of the user is where the run comes to rest', async () => {
-    const { en, steps, answerAt } = await tell('algorithm-echo', {
+    const { en, steps, answerAt } = await tellToAnswer('algorithm-echo', {
       at: 10 * MILLISECOND,
       do: [{ kind: 'cut', link: 'n1-n2' }],
     });

@@ -13,7 +13,7 @@ import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.
 import { countsFromAction } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
-import { defaultMoment, findEnd } from './answer-moment.ts';
+import { defaultMoment } from './answer-moment.ts';
 import type { ChangedMembers } from './changed-members.ts';
 import { findByRule, type Action } from './rule.ts';
 import { findNamed } from './named.ts';
@@ -86,15 +86,10 @@ function findAction(request: StepsRequest): Action[] | undefined {
   );
 }
 
-/** @param end the end of the run, if the answer is about it */
-function inTime(unordered: readonly KeyStep[], end: KeyStep['last'] | null): KeySteps {
+function inTime(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySteps {
   const steps = unordered.toSorted((a, b) => a.last.time - b.last.time);
   const step = steps.at(-1);
-  if (!step) return { steps, answerAt: null };
-  return {
-    steps,
-    answerAt: end && end.time >= step.last.time ? { ...end, run: null } : { ...step.last, run: step.run },
-  };
+  return { steps, answerAt: step ? { ...step.last, run: step.run } : null, leadsToEnd };
 }
 
 function isAnsweredAtEnd(request: StepsRequest): boolean {
@@ -120,13 +115,11 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = findAnswerLimit(request, actedAt);
   function* byRule(): Pausable<KeySteps> {
-    const { steps, rests, until } = yield* members && !request.before?.[0]
+    const { steps, rests } = yield* members && !request.before?.[0]
       ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
       : findByRule(tapes, { from, to }, action, wording, members);
-    // The answer to a user's own action is about the end of the run.
-    const isOwn = (members ?? actedAt) !== undefined && !areSuggested(request, request.original.suggestion ?? {});
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
-    return inTime(steps, rests || isOwn || isNamedEnd ? yield* findEnd(tapes, actedAt ?? 0, until) : null);
+    return inTime(steps, rests || isNamedEnd);
   }
   const named = yield* namedFor(request, actedAt);
   if (!named) return yield* byRule();
@@ -137,5 +130,5 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
     if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }
-  return inTime(found, isAnsweredAtEnd(request) ? yield* findEnd(tapes, actedAt ?? 0, to) : null);
+  return inTime(found, isAnsweredAtEnd(request));
 }

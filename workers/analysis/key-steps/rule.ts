@@ -148,7 +148,7 @@ export function* findByRule(
   action: readonly Action[] | undefined,
   { sentences = {}, labels = {} }: FamilySteps,
   members?: ChangedMembers,
-): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean; readonly until: Nanoseconds }> {
+): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean }> {
   const readings: Readings[] = [];
   const isActed = action !== undefined;
   for (const [at, tape] of tapes.entries()) {
@@ -185,6 +185,5 @@ export function* findByRule(
     const joined = joinRuns(lists, isActed);
     return joined.length > KEY_STEPS_MAX ? tell(most - 1) : joined;
   };
-  const steps = tell(KEY_STEPS_MAX);
-  return { steps, until: Math.min(...readings.map(([run]) => run.until)), rests: readings.every(([run]) => run.rests) };
+  return { steps: tell(KEY_STEPS_MAX), rests: readings.every(([run]) => run.rests) };
 }

@@ -23,9 +23,10 @@ function startCounting({ from, to }: Period) {
 }
 
 /** The checks that have failed, or that a lasting fault keeps from holding. */
-export function listFailedChecks({ world, settled, undecided }: Kernel): string[] {
+export function listFailedChecks({ world, settled, undecided }: Kernel, since: Nanoseconds = 0): string[] {
+  const failed = [...world.violations, ...world.losses].filter(({ time }) => time >= since);
   const blocked = settled ? undecided.filter(({ why }) => why === 'unrepaired') : [];
-  return [...new Set([...world.violations, ...world.losses, ...blocked].map(({ invariant }) => invariant))];
+  return [...new Set([...failed, ...blocked].map(({ invariant }) => invariant))];
 }
 
 export class WorkRecorder {

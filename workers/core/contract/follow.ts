@@ -49,8 +49,13 @@ export type Followed = KeySteps & {
   readonly view: StageView | undefined;
 };
 
-/** Why a change does harm, in sentences that come before its answer's own, and one of the units that it harms. */
-export type HarmCause = { readonly cause?: readonly StepText[]; readonly example?: UnitName | undefined };
+export type HarmCause = {
+  /** Why a change does harm. These sentences come before its answer's own. */
+  readonly cause?: readonly StepText[];
+  /** Why work is bad all the same, or would be without the change. These come last. */
+  readonly afterword?: readonly StepText[];
+  readonly example?: UnitName | undefined;
+};
 
 export type OfferedRequest = Omit<MainRequest, 'request'> & {
   readonly action: Omit<Extract<Intervention, { kind: 'request' }>, 'request'> & Pick<MainRequest, 'request'>;

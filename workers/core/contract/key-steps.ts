@@ -36,16 +36,20 @@ export type KeySteps = {
   readonly steps: readonly KeyStep[];
   /** Where the picture shows what the answer says: not before the last step. Null without steps. */
   readonly answerAt: (EventPlace & Pick<KeyStep, 'run'>) | null;
+  /** A written answer is about the end of the run, which only that answer computes. */
+  readonly leadsToEnd?: boolean;
 };
 
 /**
  * The steps are found before the answer, which may read the runs for a longer or a shorter time.
- * @param shownAt of the answers about A and B
+ * @param answers about A and B
  */
-export function endAtAnswer(found: KeySteps, shownAt: readonly RunDifference['shownAt'][]): KeySteps {
+export function endAtAnswer(found: KeySteps, answers: readonly (RunDifference | null | undefined)[]): KeySteps {
+  const shownAt = answers.map((answer) => (answer?.written && !found.leadsToEnd ? undefined : answer?.shownAt));
   const steps = found.steps.filter(({ last }) => shownAt.some((places) => places && last.time <= places.at(-1)!.time));
   const step = steps.at(-1);
-  if (!step) return found;
+  // An author's steps all stay.
+  if (!step || (step !== found.steps.at(-1) && answers.some((answer) => answer?.written))) return found;
   const ends = shownAt.map((places) => places?.find(({ time }) => time >= step.last.time));
   const time = Math.max(...ends.flatMap((end) => end?.time ?? []));
   const run = ends.findIndex((end) => end?.time === time);

@@ -36,6 +36,7 @@ const pageParts = new Map([
   ['loading', ['loading']],
   ['playing', ['playing']],
   ['click', ['click']],
+  ['steps', ['steps']],
   ['system', ['system']],
   ['page', ['page', 'large', 'spacetime']],
   ['monkey', ['monkey']],

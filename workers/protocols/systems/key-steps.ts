@@ -59,8 +59,8 @@ export const keySteps: FamilySteps = {
     'service.fail_error': say('A request of {node} fails with an error.', '{node} 的一个请求出错失败。'),
     'service.return_timeout': say('{node} gives up waiting for {part}.', '{node} 等不到 {part} 的应答，调用超时。'),
     'service.return_connection': say(
-      'A call of {node} to {part} fails on a refused or reset connection.',
-      '连接被拒绝或重置，{node} 调用 {part} 失败。',
+      'A call of {node} to {part} fails: a connection on the way is refused or reset.',
+      '调用链上有连接被拒绝或重置，{node} 调用 {part} 失败。',
     ),
     'service.register': say(
       'By now {instance+} {instance+:is|are} ready for calls.',

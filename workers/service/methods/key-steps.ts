@@ -29,9 +29,7 @@ export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () =>
       );
       const isEdit = !beside && edit?.kind === 'draw' && isExperiment(branch.info, branch.tape.setup.scenario);
       const unedited = isEdit ? run.lastFinished(run.before(branch)!).tape : undefined;
-      // A scenario's own faults have consequences too, but nobody waits for those.
-      const urgency = number === 0 ? Urgency.ahead : Urgency.keySteps;
-      return jobs.newest(`${id}/key-steps`, urgency, findKeySteps({ ...request, before, members, unedited }));
+      return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, before, members, unedited }));
     },
   };
 }

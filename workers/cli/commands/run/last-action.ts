@@ -35,7 +35,7 @@ export async function answerLastAction(
     const answered: Answered = { results: [], measured: [], ...answer };
     const sent = actions.filter((action) => action.do.kind === 'request').map(({ id }) => id);
     const followed = await simulator.follow(run, branch, { sent });
-    const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer.shownAt]);
+    const { steps } = followed ?? endAtAnswer((await simulator.keySteps(run, branch))!, [answer]);
     return { answered, steps, followed, isSuggested: answer.isSuggested };
   } finally {
     await simulator.close(run);

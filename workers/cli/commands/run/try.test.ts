@@ -100,7 +100,7 @@ test('`try --with` refuses a misspelt target', async () => {
 async function answerTo(scenario: string, actions: readonly string[], ...options: string[]): Promise<string> {
   const listed = actions.map((action) => {
     const [at, kind, id] = action.split(' ');
-    return { at, do: kind === 'cut' ? { kind, link: id } : { kind, node: id } };
+    return { at, do: kind === 'cut' || kind === 'restore' ? { kind, link: id } : { kind, node: id } };
   });
   const file = temporaryFile('actions.json', JSON.stringify(listed));
   return JSON.parse((await say(['try', scenario, '--with', file, '--json', ...options])).out).answer;
@@ -135,4 +135,49 @@ test('the cause of messages that cannot reach their broker is the cut link, not 
 
 test('where a request fails, the example is that request, and none of the many that take a little longer', async () => {
   expect(await answerTo('balance-closed-loop', ['3500ms crash C8'])).toContain('C8 is down');
+});
+
+test('an action that changes nothing in an outage says why requests still fail', async () => {
+  const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
+  expect(answer).toMatch(/still go wrong: Request for LB is lost at the cut link C1–LB\.$/);
+});
+
+test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
+  const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s restore C1-LB']);
+  expect(answer).toMatch(/^Now fewer requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
+});
+
+test('a balancer without health checks is said to have none', async () => {
+  expect(await answerTo('balance-round-robin', ['8s crash S1'])).toContain('LB sends no health checks, and keeps S1');
+});
+
+test.each([
+  ['broker-poison', '5s crash shop'],
+  ['broker-topic-exchange', '9s pause w1'],
+])('in %s, an action after the last message says that none is under way', async (id, action) => {
+  expect(await answerTo(id, [action])).toBe('No messages are under way from then on, so none are affected.');
+});
+
+test('a check that failed before an action is no part of its answer', async () => {
+  expect(await answerTo('application-lost-write', ['7s pause shop'])).not.toContain('The check');
+});
+
+test('a ping does not begin the convergence time anew', async () => {
+  const ping = { kind: 'request', node: 'LOSA', process: 'probe', request: { kind: 'ping', to: 'NYCM' } };
+  const timeWith = async (...later: object[]) => {
+    const actions = [{ at: '10.3s', do: { kind: 'cut', link: 'HSTN-LOSA' } }, ...later];
+    const file = temporaryFile('ping.json', JSON.stringify(actions));
+    const { out } = await say(['run', 'routing-abilene', '--with', file, '--until', '11s', '--json']);
+    return JSON.parse(out).metrics.convergenceTimeMs;
+  };
+  expect(await timeWith({ at: '10.8s', do: ping })).toBeCloseTo(await timeWith());
+});
+
+test('proposers that reach a majority and agree on nothing are said to outbid each other', async () => {
+  const answer = await answerTo('paxos-round', ['20ms crash S5', '100ms crash S4', '825ms restart S5']);
+  expect(answer).toContain('S1, S2 keep outbidding');
+});
+
+test('a timer that ends early in a long backlog is not its cause', async () => {
+  expect(await answerTo('broker-work-queue', ['1900ms cut broker-w2'])).toMatch(/^One of the affected messages/);
 });

@@ -52,9 +52,10 @@ function sentenceText(sentence: AnswerSentence, { topology }: Scenario): string 
   return plainText(sentence.key, { ...args, violation }, texts, nameOf);
 }
 
-function answerText({ written, sentences, cause = [] }: Answered, run: Runnable): string {
-  const why = cause.map((sentence) => describeSentence({ run: null, sentence }, run));
-  if (!written) return [...why, ...sentences.map((sentence) => sentenceText(sentence, run.scenario))].join(' ');
+function answerText({ written, sentences, cause = [], afterword = [] }: Answered, run: Runnable): string {
+  const tell = (reasons: typeof cause) => reasons.map((sentence) => describeSentence({ run: null, sentence }, run));
+  const own = sentences.map((sentence) => sentenceText(sentence, run.scenario));
+  if (!written) return [...tell(cause), ...own, ...tell(afterword)].join(' ');
   const pieces = splitAnswer(textInLanguage('en', written.text));
   return pieces.map((piece, at) => (at % 2 === 0 ? piece : written.slots[piece])).join('');
 }

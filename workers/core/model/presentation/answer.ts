@@ -86,15 +86,15 @@ export type RunDifference = {
   /** The differences, in generic sentences. Empty if there is a written answer. */
   readonly sentences: readonly AnswerSentence[];
   readonly figures: readonly ComparedFigure[];
-  /** The sentences tell of work that fails or takes longer. */
-  readonly isHarmful?: boolean;
+  /** What the sentences tell of the work: more of it `fails` or `waits`, it `improves`, or bad work `remains`. */
+  readonly harm?: 'fails' | 'waits' | 'improves' | 'remains' | undefined;
   /** For a written answer: one for each of the `figures`. */
   readonly tracks?: readonly FigureTrack[];
   /** The time of the action, or 0 for a change that begins the run again. */
   readonly from: Nanoseconds;
   /** The time up to which the runs are compared. */
   readonly until: Nanoseconds;
-  /** For `sentences`: places in the changed run whose state they tell. The last is the end of the comparison. */
+  /** Places in the changed run whose state the answer tells. The last is the end of the comparison. */
   readonly shownAt?: readonly EventPlace[];
   /** The time at which the comparison of two long runs was broken off; null if it covers them to their end. */
   readonly stoppedAt: Nanoseconds | null;

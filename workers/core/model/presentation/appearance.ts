@@ -183,7 +183,7 @@ export interface ProtocolAppearance<Message, Request = Json> {
   readonly asks?: readonly Ask[];
   readonly challenges?: readonly Challenge[];
   /** A short text for a request, the same in all languages. */
-  readonly requestText?: (request: Request) => string;
+  readonly requestText?: (request: Request, nameOf?: (node: string) => string) => string;
   /**
    * The data that a client request writes; null if the request is not a write. The page shows this data as a label on
    * the server, because a scripted request has no client node on which to draw it.

@@ -15,10 +15,11 @@ export const balanceResult: ResultTeller<State> = ({ running, worldView }, witho
   const { out, panic } = balancer.state;
   if (panic) return { key: 'answer.balancer.panic', args: { node } };
   const reached = reachableNodes(worldView)(node);
-  const { servers } = worldView.config(node, 'balance') as Config;
+  const { servers, healthInterval } = worldView.config(node, 'balance') as Config;
   const used = servers.filter((server) => !out.some((each) => each.node === server));
   const dead = used.filter((server) => !answers(server) || !reached.has(server));
-  if (dead.length > 0) return { key: 'answer.balancer.unaware', args: { node, nodes: dead } };
+  const why = healthInterval === 0 ? 'unchecked' : 'unaware';
+  if (dead.length > 0) return { key: `answer.balancer.${why}`, args: { node, nodes: dead } };
   const all = servers.filter((server) => worldView.nodes.includes(server)).length;
   return { key: 'answer.balancer.servers', args: { node, count: used.length, all } };
 };

@@ -8,6 +8,12 @@ function listUninformed({ running }: RunEnd<State>) {
   return running.filter(({ state }) => state.role !== 'client' && !state.chosen).map(({ node }) => node);
 }
 
+/** The proposers that reach a majority, and still have to try again. */
+function listRivals({ running, worldView }: RunEnd<State>) {
+  const trying = running.filter(({ state }) => state.role === 'server' && state.wish && state.attempts > 1);
+  return trying.map(({ node }) => node).filter((node) => !findMissingAcceptors(worldView, node));
+}
+
 /** @param proposer default: any */
 export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
   const peers = worldView.nodes.filter((node) => worldView.config(node, 'paxos') !== undefined);
@@ -21,6 +27,8 @@ export const paxosResult: ResultTeller<State> = (changed, without) => {
   const [outcome = null, before = null] = [changed, without].map(({ agreement }) => agreement?.value);
   const missing = outcome === null && findMissingAcceptors(changed.worldView);
   if (missing) return { key: `answer.outcome.${missing.why}`, args: missing };
+  const rivals = listRivals(changed);
+  if (outcome === null && rivals.length > 1) return { key: 'answer.outcome.duel', args: { nodes: rivals } };
   if (outcome === null) return { key: before === null ? 'answer.outcome.never' : 'answer.outcome.none', args: {} };
   const nodes = listUninformed(changed);
   if (nodes.length > listUninformed(without).length) return { key: 'answer.outcome.unknown', args: { outcome, nodes } };

@@ -48,8 +48,8 @@ export const probeTracer: Tracer<Config> = {
   roles: { 'route.stale': 'end' },
   sentences: {
     'route.stale': {
-      en: 'The table of {node} is out of date: its route to {to} still leads that way.',
-      zh: '{node} 的转发表还没更新，去 {to} 仍走这条路。',
+      en: 'The table of {node} was out of date: its route to {to} still led that way.',
+      zh: '{node} 的转发表当时还没更新，去 {to} 仍走这条路。',
     },
     'route.dropped': { en: 'Only now does {node} give up that route.', zh: '直到这时，{node} 才放弃这条路由。' },
   },

@@ -20,6 +20,6 @@ export const probeAppearance: ProtocolAppearance<Message> = {
       request: ({ target = '' }) => ({ kind: 'ping', to: target }),
     },
   ],
-  requestText: (request) => `ping ${(request as Request).to}`,
+  requestText: (request, nameOf = String) => `ping ${nameOf((request as Request).to)}`,
   notes,
 };
