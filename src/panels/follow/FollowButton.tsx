@@ -17,7 +17,7 @@ export function FollowButton({ session, query }: Props): ReactNode {
       onClick={() => {
         // The button goes, with the answer or the drawer that it is in.
         document.querySelector<HTMLElement>('.answercard')?.focus();
-        pair?.focus(session);
+        pair?.focus(pair.runs[session === pair.runs[0] ? 0 : 1]);
         void startFollowing(session, query);
       }}
     >

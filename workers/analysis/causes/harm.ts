@@ -8,7 +8,7 @@ import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
-import { outagesSince } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../runs/recovery.ts';
 import { tellTimers } from '../follow/timers.ts';
 import { introduceExample } from '../runs/effect/words.ts';
 
@@ -54,11 +54,10 @@ const IS_CAUSE = /^answer\.(check\.fails|(?!work)\w+\.(none|down|paused|apart|du
 
 /** The first outage that the change has caused, if the run recovers. */
 function findOutage(usual: Kernel, changed: Kernel, { from, until }: RunDifference) {
-  const listIn = (kernel: Kernel) => outagesSince(kernel.folds.report(kernel.world, kernel.readingTime())!, from);
-  const known = listIn(usual).map(({ to }) => to);
-  const outages = listIn(changed);
-  const outage = outages.find(({ to }) => !known.includes(to));
-  const recovers = outages.every(({ to }) => to !== null);
+  const reportOf = (kernel: Kernel) => kernel.folds.report(kernel.world, kernel.readingTime())!;
+  const known = outagesSince(reportOf(usual), from).map(({ to }) => to);
+  const outage = outagesSince(reportOf(changed), from).find(({ to }) => !known.includes(to));
+  const recovers = findRecovery(reportOf(changed), from).at < Infinity;
   return recovers && outage?.to && outage.to <= until ? { from: Math.max(from, outage.from), to: outage.to } : null;
 }
 

@@ -63,21 +63,18 @@ function* readTrail(run: Run, fate: Fate) {
   const isRefused = fate.key === REFUSED;
   const kernel = yield* kernelBefore(run.tape, fate.since, { folds: 'invariants' });
   const trail = startTrail(run, fate);
-  let faults: Reason[] = [];
   yield* replayUntil(kernel, fate.time, (event) => {
-    // For a unit that is on time, a fault that it has not met explains nothing.
-    if (fate.isLate && trail.visits.length === 0 && event.time === fate.since) faults = listFaults(kernel);
     const isEnd = event.event === fate.event;
     if (isEnd || !isRefused) trail.see(event, kernel);
     return isEnd;
   });
   const isOver = (): boolean => !trail.trace.outlastsFate?.();
-  if (isOver()) return { trail, kernel, faults };
+  if (isOver()) return { trail, kernel };
   yield* replayUntil(kernel, run.until, (event) => {
     trail.see(event, kernel);
     return isOver();
   });
-  return { trail, kernel, faults };
+  return { trail, kernel };
 }
 
 /** The timers that a unit has waited for, or else those that the recovery from its loss has. */
@@ -113,7 +110,7 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
   if (!counted || !tracerOf(run, counted.account)) return null;
   const { account, key, since, how } = counted;
   const { setup } = run.tape;
-  const { trail, kernel, faults } = yield* readTrail(run, counted);
+  const { trail, kernel } = yield* readTrail(run, counted);
   const { end } = trail.trace;
   const fate = end && how === 'done' ? { ...counted, time: end.time, event: end.event } : counted;
   const topology = wholeTopology(setup.scenario, setup.interventions);
@@ -123,7 +120,8 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
   const steps = listSteps(trail, path, setup, run.wording);
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
   const stated = trail.trace.explain?.(kernel.worldView, how === 'done');
-  const story = { trail, path, spans, faults };
+  const start = yield* run.tape.kernelAt(trail.visits[0]?.event.event ?? 0);
+  const story = { trail, path, spans, faults: listFaults(start ?? kernel, trail) };
   const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
   const textOf = (reason: Reason) => {
     if ('says' in reason) return fillIn(reason.says, [reason], topology);

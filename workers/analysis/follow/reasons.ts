@@ -60,8 +60,9 @@ export function explainRetries(trail: Trail): Reason[] {
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
-/** @param reached if given, only the faults at these nodes, their links and their neighbours */
-export function listFaults({ world, worldView }: Kernel, reached: readonly unknown[] = worldView.nodes): Reason[] {
+/** @param trail if given, only the faults at its nodes, their links and their neighbours */
+export function listFaults({ world, worldView }: Kernel, trail?: Trail): Reason[] {
+  const reached = trail?.visits.map(({ node }) => node) ?? worldView.nodes;
   const links = world.links.filter(({ spec, removed }) => !removed && spec.ends.some((end) => reached.includes(end)));
   const near = new Set([...reached, ...links.flatMap(({ spec }) => spec.ends)]);
   const down = worldView.nodes.filter((node) => near.has(node) && !worldView.isUp(node));
@@ -107,8 +108,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
   if (obstacle && obstacle.source !== 'action' && trail.roles[obstacle.key] !== 'obstacle') return own;
-  const reached = visits.map(({ node }) => node);
-  const nearby = listFaults(kernel, reached);
+  const nearby = listFaults(kernel, trail);
   const faults = nearby.length > 0 ? nearby : listFaults(kernel);
   // Beside a fault, its last step would read as a reason too.
   const isTelling = ({ key }: Happening): boolean =>

@@ -178,6 +178,6 @@ test('proposers that reach a majority and agree on nothing are said to outbid ea
   expect(answer).toContain('S1, S2 keep outbidding');
 });
 
-test('a timer that ends early in a long backlog is not its cause', async () => {
+test('a backlog that ends only with the work has waited for no timer', async () => {
   expect(await answerTo('broker-work-queue', ['1900ms cut broker-w2'])).toMatch(/^One of the affected messages/);
 });
