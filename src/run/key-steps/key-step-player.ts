@@ -55,11 +55,15 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   }
 
   load(found: KeySteps, actedAt: Nanoseconds | null): void {
+    const wasAtAnswer = this.#stops[this.#shown]?.step === null;
     this.awaitsSteps = false;
     this.#actedAt = actedAt;
     this.#stops = listStops(this.#runs, found, actedAt !== null);
     if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
     for (const { store } of this.#runs) store.setState({ keySteps: { steps: found.steps, controls: this } });
+    // The answer may come after the user has gone to it, and then has another place.
+    const end = this.#stops.at(-1);
+    if (wasAtAnswer && end?.step === null && !standsAt(end) && !this.#state.playing) this.goTo(found.steps.length);
     this.#publish();
   }
 
@@ -124,7 +128,9 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
 
   /** @returns false after the last stop, from where the run plays as usual */
   #playOn(elapsed: number): boolean {
-    if (this.awaitsSteps && !this.#state.problem) return true;
+    // A search that has failed brings no steps.
+    if (this.#runs.some(({ store }) => store.getState().problem)) this.awaitsSteps = false;
+    if (this.awaitsSteps) return true;
     const current = this.#current;
     // An action is its own first step, and has to be shown too.
     const isUnread = current === 0 && this.#visited < 0 && standsAt(this.#stops[0]!);

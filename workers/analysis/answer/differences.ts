@@ -65,10 +65,11 @@ export function tellDifferences(runs: TwoRuns): Told {
   if (ignored && isSameJson(without, changed)) return { sentences: [ignored], figures: [] };
   const effect = findEffect(without, changed);
   const cost = tellCost(runs, effect);
-  const results = tellResults(runs, effect.findings.some(isClear));
+  const results = tellResults(runs, cost.sentences.length > 0 && effect.findings.some(isClear));
   const sentences = [tellChecks(effect, runs), ...results, ...cost.sentences].filter((each) => each !== null);
   if (sentences.length > 0) return { ...cost, sentences };
   const [group] = changed.groups;
-  if (!group) return { ...nothing, sentences: [{ key: 'answer.nothing', args: {} }] };
+  const { offered, done, failed } = runs.with.workSince(runs.until);
+  if (!group || offered + done + failed > 0) return { ...nothing, sentences: [{ key: 'answer.nothing', args: {} }] };
   return { ...nothing, sentences: [{ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } }] };
 }

@@ -60,6 +60,7 @@ export function listRows(ranked: readonly Spot[]): Row[] {
   const examples = listExamples(harmful);
   const urgent = examples.filter((spot) => gravityOf(spot) > 0 || isOwnDoing(spot));
   const heads = [...new Set([...urgent, ...ofParts.filter(isOwnDoing), ...examples, ...ofParts])];
+  heads.sort((a, b) => gravityOf(b) - gravityOf(a));
   const rest = harmful.filter((spot) => !heads.includes(spot));
   return heads.map((worst) =>
     ofParts.includes(worst)

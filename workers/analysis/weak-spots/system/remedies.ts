@@ -369,7 +369,7 @@ function listForUpdate({ parts }: Design, part: Part): Combination[] {
   return [
     [isGentle ? null : atEach([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 })],
     [prolonged(part, 'gracePeriod')],
-    [switchOn(settingOf(part, 'warmUp') ? callersOf(parts, part) : [], 'fix.set', ramp)],
+    [switchOn(settingOf(part, 'warmUp') ? callersOf(parts, part) : [], 'fix.slow-start', ramp)],
   ];
 }
 
@@ -407,7 +407,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const callees = path.flatMap((part) => endsOf(design.parts, part, 'calls'));
   // Against calls that fail at once a timeout does nothing.
   const waits = (part: Part) => (isWaiting ? timeout(design, part) : null);
-  const isRetried = cause?.kind === 'retries' || Boolean(spot.writesRepeated);
+  const isRetried = cause?.kind === 'retries' || queueing !== undefined || Boolean(spot.writesRepeated);
   const dispensable = path.filter((part) => fallback(design, part));
   const isLosing = lostShareOf(spot) > 0;
   // By cause: the parts at which it lies, and what is tried at each of them.
@@ -426,7 +426,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ],
     'a batch outlasts the poll interval': [
       when(
-        cause?.kind === 'poll',
+        isWaiting || cause?.kind === 'poll',
         path.flatMap((part) => endsOf(design.parts, part, 'consumes')),
       ),
       (part) => [[lower([part], 'fix.set', { 'max.poll.records': 10 })]],
@@ -474,7 +474,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     ],
     'writes are made twice': [when(Boolean(spot.writesRepeated), failing), () => [listIdempotent(design, spot, [])]],
     'probes fail': [
-      when(cause?.kind === 'probes', having('probe')),
+      having('probe'),
       (part) => [[atEach([part], 'fix.probe', { probe: '' })], [prolonged(part, 'killAfter')]],
     ],
   };

@@ -100,6 +100,7 @@ export const texts = {
   'fix.bulkhead': 'bulkhead of {pool} calls on {caller} → {part}',
   'fix.release': 'no connection of {part} held between calls in {caller}',
   'fix.read': 'reads from any server of {part}',
+  'fix.slow-start': 'slow start of {slowStart} in {part}, with {policy}',
   'fix.set': 'set {setting} to {value} in {part}',
   'fix.message-retries': '{messageRetries} retries of a message in {part}',
   'note.without': '{caller} then answers without {part}',

@@ -99,6 +99,7 @@ export const texts = {
   'fix.bulkhead': '给 {caller} → {part} 加舱壁隔离，最多 {pool} 个并发',
   'fix.release': '让 {caller} 每次调用完就归还 {part} 的连接',
   'fix.read': '允许从 {part} 的任一节点读取',
+  'fix.slow-start': '{part} 改用 {policy}，并设 {slowStart} 的慢启动',
   'fix.set': '把 {part} 的 {setting} 设为 {value}',
   'fix.message-retries': '让 {part} 对失败的消息重试 {messageRetries} 次',
   'note.without': '此时 {caller} 不等 {part} 就直接响应',

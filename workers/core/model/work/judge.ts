@@ -177,10 +177,15 @@ function placeOf(time: Nanoseconds, number: number): string {
   return String.fromCharCode(time / THREE_WORDS, time / TWO_WORDS, time / WORD, time, number / WORD, number);
 }
 
+/** Work after a silence continues an outage only if that ended in a failure, and nothing has changed since. */
+function beginsAfresh(history: History, now: Nanoseconds): boolean {
+  const { lastDoneAt, lastEndAt, faults } = history;
+  return isQuiet(history, now) && (lastDoneAt === lastEndAt || faults.some(({ time }) => time > lastEndAt));
+}
+
 /** @returns the units' key in `History.line` */
 export function recordOffer(history: History, since: Nanoseconds, count: number): string {
-  // An outage that has ended with the work stays ended.
-  if (history.score.outage && isQuiet(history, since)) changeScores(history, () => stopped(history));
+  if (history.score.outage && beginsAfresh(history, since)) changeScores(history, () => stopped(history));
   const place = placeOf(Math.max(0, since), history.offers);
   history.line = tableSet(history.line, place, { place, since, count });
   history.offers += count;

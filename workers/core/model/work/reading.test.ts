@@ -113,8 +113,12 @@ test('a second fault begins an outage of its own, once the first is over', () =>
   expect(startsMs()).toEqual([5]);
 });
 
-test('a request after a long silence does not reopen the outage that ended with the work', () => {
+test('a request after a long silence does not reopen an outage whose backlog was worked off', () => {
+  const late: Step[] = [request(0)[0]!, [3000, (work) => work.deliver('0')]];
+  expect(readAfter([...late, ...request(9000)], 9010).outages).toMatchObject([{ to: 3 * SECOND }]);
+});
+
+test('a client that backs off and fails again is in the same outage', () => {
   const failures = Array.from({ length: 10 }, (_, at) => request(10 * at, 'fail')).flat();
-  const { outages } = readAfter([...failures, ...request(9000)], 9010);
-  expect(outages).toMatchObject([{ to: 95 * MILLISECOND }]);
+  expect(readAfter([...failures, ...request(9000, 'fail')], 9010).outages).toMatchObject([{ to: null }]);
 });
