@@ -122,7 +122,7 @@ test('P stops the clock of the selected router and lets it run again; its inspec
   await settle(page);
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await inspector.getByRole('textbox', { name: /^Offset/ }).click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('-200 ms');
   await page.keyboard.press('Enter');
   await expect(caption(page)).toContainText('You set the clock of CHIN: offset = -200 ms');
@@ -285,7 +285,7 @@ test('a link gets another cost in its inspector, and the routers answer', async 
   await inspector.getByText('Cost, latency and loss').click();
   const cost = inspector.getByRole('textbox', { name: /^Cost/ }).first();
   await cost.click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('7');
   await page.keyboard.press('Enter');
   await expect(caption(page)).toContainText('You set cost = 7');

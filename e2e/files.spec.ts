@@ -128,7 +128,7 @@ test('a graph is pasted as text, and a word opens nothing', async ({ page, conte
   await visit(page, '#/');
   const paste = async (text: string): Promise<void> => {
     await page.evaluate(async (words) => navigator.clipboard.writeText(words), text);
-    await page.keyboard.press('Control+V');
+    await page.keyboard.press('ControlOrMeta+V');
   };
   await paste('a word');
   await paste('{"nodes": ["a", "b"], "edges": [["a", "b", 5]]}');
@@ -145,7 +145,7 @@ test('a pasted list is read as directed, and the table of Dijkstra’s steps fol
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await visit(page, '#/');
   await page.evaluate(async () => navigator.clipboard.writeText('P Q 5\nQ R 1\nR P 1'));
-  await page.keyboard.press('Control+V');
+  await page.keyboard.press('ControlOrMeta+V');
   const dialog = page.getByRole('dialog', { name: 'Pasted text' });
   await dialog.getByLabel('Direction of the edges').selectOption('true', WORK);
   await expect(dialog.getByRole('list', { name: 'The first links' })).toContainText(/R.? → .?P.?: 1/);
@@ -165,7 +165,7 @@ test('the table of a pasted exercise follows the playhead, and is copied', async
   await visit(page, '#/');
   const exercise = 'nodes: [P, Q]\nrun: { lamport-clocks: { diagram: { P: [a, b -> c], Q: [c] } } }';
   await page.evaluate(async (text) => navigator.clipboard.writeText(text), exercise);
-  await page.keyboard.press('Control+V');
+  await page.keyboard.press('ControlOrMeta+V');
   await page.getByRole('dialog', { name: 'Pasted text' }).getByRole('button', { name: 'Open', exact: true }).click();
   await openedFromFile(page);
   await page.keyboard.press('End');

@@ -1,4 +1,5 @@
-# Publishes the page on GitHub Pages. The repository's settings must name "GitHub Actions" as the source of Pages.
+# Publishes the page on GitHub Pages. The repository's settings must name "GitHub Actions" as the source of Pages,
+# and the environment github-pages needs a rule that allows the tags `v*`.
 name: Publish the page
 
 on:
@@ -26,7 +27,7 @@ jobs:
           node-version: 20
           cache: npm
       - run: npm run build
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -41,4 +42,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -37,7 +37,7 @@ jobs:
       - run: ${{ matrix.command }}
       - name: Keep the screenshots of failed end-to-end tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: e2e-${{ matrix.name }}
           path: build/test*/e2e
@@ -64,7 +64,7 @@ jobs:
       - run: npm run test:browsers -- --project ${{ matrix.name }}
       - name: Keep the screenshots of failed tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: e2e-${{ matrix.name }}
           path: build/browsers

@@ -1,5 +1,6 @@
 /** Wireshark itself, compiled to WebAssembly. */
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import load, { type TreeItem } from '@goodtools/wiregasm/dist/wiregasm.js';
 
 const silent = (): void => undefined;
@@ -22,7 +23,7 @@ function* within(tree: ReturnType<TreeItem['tree']['get']>['tree']): Iterable<Tr
 
 /** @returns a function that opens a capture and passes it to a callback */
 export async function wireshark(): Promise<<Result>(file: Uint8Array, look: (opened: Opened) => Result) => Result> {
-  const folder = path.dirname(new URL(import.meta.resolve('@goodtools/wiregasm/dist/wiregasm.js')).pathname);
+  const folder = path.dirname(fileURLToPath(import.meta.resolve('@goodtools/wiregasm/dist/wiregasm.js')));
   const program = await load({ locateFile: (name) => path.join(folder, name), print: silent, printErr: silent });
   program.init();
   for (const protocol of ['ip', 'tcp', 'udp']) program.setPref(protocol, 'check_checksum', 'TRUE');
