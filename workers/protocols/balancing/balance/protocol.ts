@@ -34,7 +34,7 @@ import type { Config, Disk, Message, Request, State, Timer } from './state.ts';
  */
 export const balance: Protocol<Config, State, Message, Timer, Request> = {
   name: 'balance',
-  behaviour: 6,
+  behaviour: 7,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: balanceMessageSize,

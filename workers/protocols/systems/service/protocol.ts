@@ -42,7 +42,7 @@ function toldAtBalancer(self: Process, state: BalancerState, layer: string, data
 
 export const service: Protocol<Config, State, Message, Timer, Request> = {
   name: 'service',
-  behaviour: 7,
+  behaviour: 8,
   header: TCP_HEADERS - FRAME_CHECK,
   settling: () => 0,
   size: sizeOf,
