@@ -8,7 +8,7 @@ export function RunSwitch({ pair }: { readonly pair: Pair }): ReactNode {
   const focused = useStore(pair.store, (state) => state.focused);
   useEffect(() => {
     const stops = pair.runs.map((run) =>
-      run.store.subscribe(({ litStep }, before) => litStep && litStep !== before.litStep && pair.focus(run)),
+      run.store.subscribe(({ litStep }, before) => litStep?.run && litStep !== before.litStep && pair.focus(run)),
     );
     return () => stops.forEach((stop) => stop());
   }, [pair]);

@@ -22,7 +22,7 @@ export type Line = { readonly id: string; readonly from: Point; readonly to: Poi
 /** One way to write a label: its size, and the places for its middle, the best first. */
 export type Form = Extent & {
   readonly places: (earlier: Placement) => readonly Point[];
-  /** For a name that the user has asked for, where the nodes leave no room. */
+  /** For what the user has asked for, where the nodes leave no room. */
   readonly mayCoverBodies?: true;
 };
 

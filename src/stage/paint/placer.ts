@@ -47,7 +47,8 @@ export function labelPlacer() {
     taken: readonly Box[],
     lines: readonly Line[],
   ) => {
-    const inputs: unknown[] = [scene, version, size, lines.length];
+    const inputs: unknown[] = [scene, version, size];
+    for (const { from, to } of lines) inputs.push(from.x, from.y, to.x, to.y);
     for (const { x, y, halfWidth, halfHeight } of taken) inputs.push(x, y, halfWidth, halfHeight);
     for (const { id, priority, forms } of labels) {
       for (const { halfWidth, halfHeight } of forms) inputs.push(id, priority, halfWidth, halfHeight);
