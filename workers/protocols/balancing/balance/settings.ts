@@ -1,6 +1,6 @@
 import { disciplines } from '../../shared/requests/queue.ts';
 import type { Live } from '../../../core/model/presentation/control.ts';
-import type { Requests, Settings } from '../../../core/model/setting.ts';
+import { pickSettings, type Requests, type Settings } from '../../../core/model/setting.ts';
 import { DAY, HOUR, MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { distributions } from '../../shared/variates.ts';
 import { inTurn, madeForWeights, policyIds } from '../policies/policy.ts';
@@ -22,10 +22,16 @@ const balancersByOne = { ...balancers, step: 'one' } as const satisfies Live;
 const added = { live: balancers, isAdded: true } as const;
 const withPolicy = (is: string) => ({ at: 'balancers', when: { setting: 'policy', is } }) as const satisfies Live;
 
-const choiceSettings = {
+/**
+ * The settings of clients, servers and balancers, the most used first. Defaults follow real systems: Kubernetes for
+ * autoscaling, and Envoy for the rest unless a comment names another system. Their order is part of digests.
+ */
+export const balanceSettings = {
   /** The balancers' nodes. Every node that is neither balancer nor server is a client. */
   balancers: { type: 'node', list: true, default: [], fixed: true },
   servers: { type: 'node', list: true, default: [], fixed: true },
+  /** Servers that answer every request with an error (500), at once. */
+  failing: { type: 'node', list: true, default: [], live: { at: 'servers', members: true } },
   /** Servers that finish their current requests and get no new ones. */
   draining: { type: 'node', list: true, default: [], live: { at: 'servers', to: 'balancers', members: true } },
 
@@ -108,9 +114,6 @@ const choiceSettings = {
     group: 'first',
     live: { at: 'balancers', each: 'servers', step: 'one', proportional: { to: 'speeds', under: madeForWeights } },
   },
-} as const satisfies Settings;
-
-const workSettings = {
   /** The requests per second of all clients together (0: none). With bursty arrivals, `burst` requests come at once. */
   rate: {
     type: 'number',
@@ -132,6 +135,16 @@ const workSettings = {
     maximum: 1000,
     group: 'first',
     live: { at: 'servers', each: 'servers', step: 'double' },
+  },
+  /** The real program that the balancer imitates in its defaults, status codes, connections and health checks. */
+  like: {
+    type: 'text',
+    choices: programs,
+    default: 'generic',
+    presets: programDefaults,
+    fixed: true,
+    isAdded: true,
+    group: 'first',
   },
 
   /** Requests that a server works on at once. */
@@ -199,19 +212,7 @@ const workSettings = {
   },
   sizes: { type: 'text', choices: distributions, default: 'constant', group: 'clients', live: clients },
   sizesShape: { type: 'number', default: 2, minimum: 0.01, maximum: 20, group: 'clients', live: clients },
-} as const satisfies Settings;
 
-const forwardingSettings = {
-  /** The real program that the balancer imitates in its defaults, status codes, connections and health checks. */
-  like: {
-    type: 'text',
-    choices: programs,
-    default: 'generic',
-    presets: programDefaults,
-    fixed: true,
-    isAdded: true,
-    group: 'first',
-  },
   /** The maximum number of attempts per request. `attemptTimeout` limits each attempt; 0: no timeout. */
   attempts: { type: 'integer', default: 1, minimum: 1, maximum: 100, group: 'retries', live: balancersByOne },
   attemptTimeout: { type: 'duration', default: 0, maximum: HOUR, group: 'retries', live: balancers },
@@ -282,6 +283,8 @@ const forwardingSettings = {
   },
   /** Whether all backups share the requests, or the first one that is up gets them. */
   allBackups: { type: 'boolean', default: true, group: 'health', ...added },
+  /** Whether health checks wait in the server's queue like requests. */
+  checksWait: { type: 'boolean', default: false, group: 'health', live: servers },
   /**
    * Whether requests in flight fail at once when their server is marked down (Envoy,
    * close_connections_on_host_health_failure).
@@ -369,22 +372,66 @@ const forwardingSettings = {
   bootTime: { type: 'duration', default: 10 * SECOND, maximum: HOUR, group: 'scaling', live: balancers },
 } as const satisfies Settings;
 
-/** The settings that a balancer reads. The `service` protocol reuses them for its own balancers. */
-export const balancerSettings = { ...choiceSettings, ...forwardingSettings };
-
-/**
- * The settings of clients, servers and balancers, the most used first. Defaults follow real systems: Kubernetes for
- * autoscaling, and Envoy for the rest unless a comment names another system.
- */
-export const balanceSettings = {
-  /** Servers that answer every request with an error (500), at once. */
-  failing: { type: 'node', list: true, default: [], live: { at: 'servers', members: true } },
-  ...choiceSettings,
-  ...workSettings,
-  ...forwardingSettings,
-  /** Whether health checks wait in the server's queue like requests. */
-  checksWait: { type: 'boolean', default: false, group: 'health', live: servers },
-} as const satisfies Settings;
+/** The subset of the settings that a balancer reads. The `service` protocol reuses it for its own balancers. */
+export const balancerSettings = pickSettings(balanceSettings, [
+  'balancers',
+  'servers',
+  'draining',
+  'policy',
+  'choices',
+  'virtualNodes',
+  'loadBound',
+  'tableSize',
+  'decay',
+  'weights',
+  'attempts',
+  'attemptTimeout',
+  'backOff',
+  'retryBudget',
+  'healthInterval',
+  'unhealthyAfter',
+  'healthyAfter',
+  'closeOnDown',
+  'reports',
+  'ejectAfter',
+  'ejectMost',
+  'ejectTime',
+  'sweepInterval',
+  'panicThreshold',
+  'slowStart',
+  'aggression',
+  'requestsMax',
+  'connectionsMax',
+  'pendingMax',
+  'rateLimit',
+  'rateBurst',
+  'keys',
+  'sticky',
+  'scaleTarget',
+  'scaleInterval',
+  'scaleTolerance',
+  'scaleDownWindow',
+  'scaleMin',
+  'scaleMax',
+  'bootTime',
+  'backups',
+  'like',
+  'retriesMax',
+  'retryOn',
+  'retryAt',
+  'redispatch',
+  'retryWrites',
+  'retryTime',
+  'connectTimeout',
+  'healthCheck',
+  'healthTimeout',
+  'maxFails',
+  'failTimeout',
+  'allBackups',
+  'serverLimits',
+  'queueWhenFull',
+  'queueTimeout',
+]);
 
 /** The request that a user can make of a client: send one request now. */
 export const balanceRequests = { ask: {} } as const satisfies Requests;
