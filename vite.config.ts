@@ -227,7 +227,7 @@ export default defineConfig({
             },
             // Small modules that load together compress better as one.
             ...Object.entries({
-              grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|consensus-services|protobuf|http2-windows)\.ts/,
+              grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|raft-service|protobuf|http2-windows)\.ts/,
               brokers:
                 /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|\w+[\\/](settings|field-table))\.ts/,
               consensus:

@@ -5,10 +5,10 @@ import {
   consulService,
   multiPaxosService,
   paxosService,
-  raftService,
   storeService,
   viewstampedService,
 } from './codecs/services/consensus-services.ts';
+import { raftService } from './codecs/services/raft-service.ts';
 import { methods } from './codecs/services/services.ts';
 import { protoText } from './testing/proto-text.ts';
 

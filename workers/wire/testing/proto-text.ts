@@ -37,7 +37,7 @@ export function protoText(services: readonly (readonly [name: string, shape: Sha
     ].join('\n'),
   );
   return [
-    '// What simulated servers and clients say to each other over gRPC. Written from workers/wire/codecs/services/consensus-services.ts.\nsyntax = "proto3";\npackage netsplit;',
+    '// What simulated servers and clients say to each other over gRPC. Written from workers/wire/codecs/services/.\nsyntax = "proto3";\npackage netsplit;',
     ...parts,
     '',
   ]

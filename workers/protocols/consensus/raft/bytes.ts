@@ -1,4 +1,4 @@
-import { raftService } from '../../../wire/codecs/services/consensus-services.ts';
+import { raftService } from '../../../wire/codecs/services/raft-service.ts';
 import { grpcBytes } from '../../shared/packets/grpc.ts';
 import type { Message } from './state.ts';
 

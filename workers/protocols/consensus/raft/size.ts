@@ -1,5 +1,5 @@
 /** Sizes on the wire (bytes). */
-import { raftService } from '../../../wire/codecs/services/consensus-services.ts';
+import { raftService } from '../../../wire/codecs/services/raft-service.ts';
 import { grpcLengthOfNumbers, grpcLengths } from '../../../wire/codecs/services/grpc-messages.ts';
 import type { Message } from './state.ts';
 

@@ -5,10 +5,10 @@ import {
   consulService,
   multiPaxosService,
   paxosService,
-  raftService,
   storeService,
   viewstampedService,
 } from './consensus-services.ts';
+import { raftService } from './raft-service.ts';
 import { messageOf, type Shape } from './grpc-messages.ts';
 import type { Message } from '../encodings/protobuf.ts';
 
