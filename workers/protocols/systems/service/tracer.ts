@@ -56,7 +56,6 @@ export const serviceTracer: Tracer = {
     'request.retries': { en: '{node} retries its call to {to+}.', zh: '{node} 重试对 {to+} 的调用。' },
     'service.request': null,
     'service.return': null,
-    'service.return_connection': null,
     'service.pool': null,
   },
 };
