@@ -46,7 +46,7 @@ export function useKeySteps(
   );
   useEffect(() => player.attach(), [player]);
   useEffect(() => {
-    player.awaitsSteps = found === undefined || followed === undefined;
+    player.awaitSteps(found === undefined || followed === undefined);
     if (followed) player.load(followed, actedAt);
     else if (found && followed === null) player.load(endAtAnswer(found, [inA, inB]), actedAt);
   }, [player, found, followed, actedAt, inA, inB]);

@@ -18,8 +18,6 @@ const LONGEST_FRAME = 250;
 type Move = { readonly to: number; readonly passage: Passage; elapsed: number; hasArrived: boolean };
 
 export class KeyStepPlayer implements Driver, KeyStepControls {
-  /** "Auto" stands still while the steps are sought, or it might play past the first. */
-  awaitsSteps = false;
   readonly #playback: Playback;
   readonly #runs: readonly Screen[];
   #stops: readonly KeyStop[] = [];
@@ -34,6 +32,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   /** The run has paused by itself at the last stop. */
   #rests = false;
   #wasPressed = false;
+  #awaitsSteps = false;
 
   constructor(playback: Playback, runs: readonly Screen[]) {
     this.#playback = playback;
@@ -54,9 +53,14 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     };
   }
 
+  /** "Auto" stands still while the steps are sought, or it might play past the first. */
+  awaitSteps(areSought: boolean): void {
+    this.#awaitsSteps = areSought;
+  }
+
   load(found: KeySteps, actedAt: Nanoseconds | null): void {
     const wasAtAnswer = this.#stops[this.#shown]?.step === null;
-    this.awaitsSteps = false;
+    this.#awaitsSteps = false;
     this.#actedAt = actedAt;
     this.#stops = listStops(this.#runs, found, actedAt !== null);
     if (this.#move && !this.#stops[this.#move.to]) this.#move = null;
@@ -129,8 +133,8 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   /** @returns false after the last stop, from where the run plays as usual */
   #playOn(elapsed: number): boolean {
     // A search that has failed brings no steps.
-    if (this.#runs.some(({ store }) => store.getState().problem)) this.awaitsSteps = false;
-    if (this.awaitsSteps) return true;
+    if (this.#runs.some(({ store }) => store.getState().problem)) this.#awaitsSteps = false;
+    if (this.#awaitsSteps) return true;
     const current = this.#current;
     // An action is its own first step, and has to be shown too.
     const isUnread = current === 0 && this.#visited < 0 && standsAt(this.#stops[0]!);
@@ -198,7 +202,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #leaveBranch(now: SessionState, before: SessionState): void {
     const playsOn = this.#rests && now.branch > before.branch;
     this.#clear();
-    this.awaitsSteps = true;
+    this.#awaitsSteps = true;
     if (playsOn) this.#playback.play();
   }
 
