@@ -2,7 +2,7 @@
  * Request traces: one time per line, or a CSV table with the column `time`, and optionally `key` and `work`. A number
  * without a unit is seconds. Empty lines, and lines that begin with #, are skipped.
  */
-import { SECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
+import { HOUR, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import { tracedTime, type Traced } from '../../core/model/trace.ts';
 import { fileError } from '../text/file-error.ts';
 import { InputError, shown } from '../text/input-error.ts';
@@ -72,8 +72,6 @@ function numbersIn(rows: readonly Row[], columns: readonly Named[]): (text: stri
     return withPoint(cell, decimalComma);
   };
 }
-
-const HOUR: Nanoseconds = 3600 * SECOND;
 
 /** Converts the times written in a trace to simulated time. */
 class Clock {
