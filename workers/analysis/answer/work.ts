@@ -95,7 +95,7 @@ function hasUnclearDelay({ size, without: { delayMeanMs: before }, with: { delay
 }
 
 /** The delay of the few units that get through an outage says nothing, so no mean stands beside bad work. */
-function listFigures(finding: Finding, findings: readonly Finding[]): ComparedFigure[] {
+function listFigures(finding: Finding, findings: readonly Finding[], showsDelay: boolean): ComparedFigure[] {
   const { kind, without, with: now } = finding;
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   // Only a sentence about late work names the deadline.
@@ -106,7 +106,6 @@ function listFigures(finding: Finding, findings: readonly Finding[]): ComparedFi
     kind === 'missing' ? figureOf(finding, findings) : { name, without: countInTime(without), with: countInTime(now) },
   ];
   const changed = counts.filter((figure) => figure.without !== figure.with);
-  const showsDelay = kind === 'slower' || hasUnclearDelay(finding);
   return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 
@@ -193,9 +192,7 @@ export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   };
   const mayBeChance = sentence.key === 'answer.work.none' && hasUnclearDelay(told);
   const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
-  return {
-    sentences: [sentence, ...doubt, ...recovery],
-    figures: [...listFigures(told, findings), ...listOthers(told, findings).map((other) => figureOf(other, findings))],
-    harm: findHarm(told, sentence),
-  };
+  const own = listFigures(told, findings, told.kind === 'slower' || (!longest && hasUnclearDelay(told)));
+  const others = listOthers(told, findings).map((other) => figureOf(other, findings));
+  return { sentences: [sentence, ...doubt, ...recovery], figures: [...own, ...others], harm: findHarm(told, sentence) };
 }

@@ -111,12 +111,13 @@ function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark,
   const small = layOutSum(parts, 'small');
   const way = (fraction: number) => pointAt(link.curve, fraction);
   const gaps = [12, link.ends[0].box.halfHeight + 4];
-  const formsOf = ({ size }: SumLayout) => [along(way, size), ...gaps.map((gap) => alongside(way, size, gap))];
-  const large = formsOf(usual).map((form) => clearOfOthers(form, link, scene));
-  const anywhere: Form = { ...along(way, small.size), mayCoverBodies: true };
+  const formsOf = ({ size }: SumLayout) =>
+    [along(way, size), ...gaps.map((gap) => alongside(way, size, gap))].map((form) => clearOfOthers(form, link, scene));
+  const large = formsOf(usual);
+  const lastResorts: Form[] = [alongside(way, small.size, 12), { ...along(way, small.size), mayCoverBodies: true }];
   const id = `sum ${tried.link}`;
   return {
-    labels: [{ id, priority: 'step', on: tried.link, forms: [...large, ...formsOf(small), anywhere] }],
+    labels: [{ id, priority: 'step', on: tried.link, forms: [...large, ...formsOf(small), ...lastResorts] }],
     draw(placement) {
       const placed = placement.get(id);
       if (placed) drawSum(layer, parts, placed.form < large.length ? usual : small, placed.box);
