@@ -235,7 +235,7 @@ test.each([
 
 test.each([
   ['coordination-lock-delay', 'Consul’s lock waits for gossip and the lock-delay', 8, 18],
-  ['coordination-old-leader', 'one client cannot connect while the other is served', 4, 13],
+  ['coordination-old-leader', 'one client cannot connect while the other is served', 6, 13],
   ['application-sensor-fleet', 'one gateway is cut off, until its next batch is in time', 10, 24.6],
   ['broker-restart', 'the crash destroys messages that are older than it', 1.75, 5],
 ])('%s has an outage while %s', (id, _reason, from, to) => {
