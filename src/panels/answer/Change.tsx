@@ -37,7 +37,11 @@ export function describeChange(
   answer?: Props['answer'],
   before?: Scenario,
 ): string {
-  const { branches, info } = session.store.getState();
+  const { branches, info, suggestedBranch } = session.store.getState();
+  const { suggestion = {} } = info.scenario;
+  if (branch === suggestedBranch && branch !== untouchedBranch(session.store.getState()) && changesRun(suggestion)) {
+    return suggestionLabel(suggestion, info.scenario, longNames(session), false);
+  }
   const { scenario } = factsOfBranch(branches, branch) ?? info;
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
   if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {

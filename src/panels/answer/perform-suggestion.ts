@@ -35,7 +35,7 @@ export async function performSuggestion(runs: readonly Session[], suggestion: Su
     // The run between two edits is only an intermediate state, so do not show the effect of a removal in it.
     if (edit.kind === 'remove' && edit !== edits.at(-1)) player.seekTime(time);
   }
-  for (const run of runs) run.store.setState({ isAsked: true });
+  for (const run of runs) run.store.setState(({ branch }) => ({ suggestedBranch: branch }));
   // After an intervention the playhead is already at its event.
   if (edits.at(-1)?.kind !== 'add') player.seekTime(time);
   const { select, open } = suggestion;

@@ -31,7 +31,7 @@ export function useScenarioBefore(): Scenario | undefined {
 function isWaiting(first: SessionState, second: SessionState): boolean {
   const { suggestion, opening } = first.info.scenario;
   if (!suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
-  return !suggestion.compares || changesRun(suggestion) || !first.isAsked;
+  return !suggestion.compares || changesRun(suggestion) || first.suggestedBranch === undefined;
 }
 
 function useActedIn(): readonly Session[] {
@@ -76,7 +76,7 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
     useStore(first.store, ({ info }) => info.run),
     useStore(first.store, (now) => now.branch),
   ];
-  useStore(first.store, (now) => now.isAsked);
+  useStore(first.store, (now) => now.suggestedBranch);
   const acted = useActedIn();
   const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
   const waits = isOwnAction || (first !== second && isWaiting(first.store.getState(), second.store.getState()));

@@ -29,7 +29,7 @@ export const texts = {
   'follow.question.lost': 'How is this write lost?',
   'follow.stop': 'Stop following',
   'follow.of.typical': 'A typical request, {from}–{to} s.',
-  'follow.of.slowest': 'The slowest request, {from}–{to} s.',
+  'follow.of.slowest': 'The slowest request that ended at {from}–{to} s.',
   'follow.of.failed': 'A request that failed at {from}–{to} s.',
   'follow.time': 'Where its {delay} went',
   'follow.link.queue': 'queueing',

@@ -28,7 +28,7 @@ export const texts = {
   'follow.question.lost': '这次写入是怎么丢的？',
   'follow.stop': '停止跟踪',
   'follow.of.typical': '第 {from}–{to} 秒的典型请求：',
-  'follow.of.slowest': '第 {from}–{to} 秒最慢的请求：',
+  'follow.of.slowest': '第 {from}–{to} 秒结束的最慢请求：',
   'follow.of.failed': '第 {from}–{to} 秒失败的请求：',
   'follow.time': '这 {delay} 花在了哪里',
   'follow.link.queue': '排队时延',

@@ -166,7 +166,7 @@ export function figuresOf(
   const period = [...new Set(readings.map(({ recent }) => periodName(recent.period, window, text)))].join(' / ');
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
-      ? [delay, throughput, reliability].map((figure) => figure(subject, period, text))
+      ? [delay, throughput, reliability].map((figure) => ({ ...figure(subject, period, text), detail: period }))
       : idleMetrics.map((metric) => metricFigure(metric, metric, text));
   if (keyMetric === null) return main;
   const key = metricFigure('key', keyMetric, text);

@@ -11,6 +11,7 @@ import {
 import { formatFigure } from '../../../workers/core/model/presentation/answer.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.ts';
 import { isCutShort } from '../../../workers/core/model/work/measure.ts';
+import { findRecovery } from '../../../workers/core/model/work/recovery.ts';
 import { covers, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
 import { formatCount, formatDuration, shortInstant } from '../../base/i18n/format.ts';
 import { type Translate } from '../../base/i18n/text.ts';
@@ -65,12 +66,12 @@ function describeWork(
   if (failed + late > 0) {
     // Reliability counts late work as done, so the first count is of the units that it misses.
     const [first, second] = (['failed', 'overdue', 'late'] as const).filter((fate) => work[fate] > 0);
-    const share = text(`headline.${work.reliability === null ? 'fate' : 'bad'}.${wordFor(first!, now)}`, {
+    const share = text(`headline.${work.reliability === null ? 'new' : 'bad'}.${wordFor(first!, now)}`, {
       count: formatCount(work[first!]),
       all: formatCount(all),
     });
     const more =
-      failed > 0 && second ? [text(`headline.fate.${wordFor(second, now)}`, { count: formatCount(work[second]) })] : [];
+      failed > 0 && second ? [text(`headline.new.${wordFor(second, now)}`, { count: formatCount(work[second]) })] : [];
     const counts = [share, ...more].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
     return { ...named(failed >= late ? 'failing' : 'falling-behind'), counts };
@@ -97,7 +98,9 @@ function describeOutage(report: WorkReport, text: Translate): StateWords {
   }
   const { name: group = '', recent } = { ...report.headline, ...(report.groups.length > 1 && affected[0]) };
   const counts =
-    recent.pending > 0 ? text('headline.waiting', { count: formatCount(recent.pending) }) : text('headline.outage');
+    recent.pending > 0
+      ? text('headline.waiting', { count: formatCount(recent.pending) })
+      : text('headline.fate.done', { count: formatCount(recent.done) });
   return { look: 'falling-behind', word: group ? text('headline.in-groups', { groups: group, counts }) : counts };
 }
 
@@ -112,13 +115,9 @@ function countOverdue(now: HeadlineReading, text: Translate): string {
   return text(`headline.all.${overdueWord(now)}`, { count: formatCount(now.overdue) });
 }
 
-/** An outage also ends with the traffic, and its last late work comes after its end. Neither looks like an end. */
-function servesSince(time: Nanoseconds, { recent, lastDoneAt, agreement }: HeadlineReading): boolean {
-  return recent.late + recent.overdue === 0 && ((lastDoneAt ?? 0) > time || Boolean(agreement?.value));
-}
-
 /** The most important fact beyond the period's counts, if any. */
-function describeFact({ headline, outages, lacking }: WorkReport, text: Translate): string {
+function describeFact(report: WorkReport, text: Translate): string {
+  const { headline, outages, lacking } = report;
   const { overdue, failed, recent } = headline;
   const last = outages.at(-1);
   if (lacking) {
@@ -126,7 +125,10 @@ function describeFact({ headline, outages, lacking }: WorkReport, text: Translat
   }
   if (last?.to === null) return text('headline.lasting', { time: shortInstant(last.from) });
   if (overdue > recent.overdue) return countOverdue(headline, text);
-  if (last && servesSince(last.to, headline)) return text('headline.ended', { time: shortInstant(last.to) });
+  // An outage's last late work comes after its end, and would seem to deny that end.
+  if (last && recent.late + recent.overdue === 0 && findRecovery(report, 0).at < Infinity) {
+    return text('headline.ended', { time: shortInstant(last.to) });
+  }
   return failed > recent.failed ? text('headline.earlier.failed', { count: formatCount(failed - recent.failed) }) : '';
 }
 

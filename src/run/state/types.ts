@@ -197,8 +197,8 @@ type QuestionState = {
   readonly skipsOpening?: boolean;
   /** Nothing has been selected or stepped yet, so only the question is shown, without inspector and pseudocode. */
   readonly asksOnly?: boolean;
-  /** The user has pressed the button below the scenario's question. */
-  readonly isAsked?: boolean;
+  /** The branch to which the scenario's button has led, once it is pressed. */
+  readonly suggestedBranch?: BranchId;
   readonly requestOffers?: RequestOffers;
   /** The user's last choice of a unit to follow. A request that is sent from the branch `since` on replaces it. */
   readonly following?:

@@ -6,7 +6,7 @@ import type { ComparedFigure, RunDifference } from '../../core/model/presentatio
 import { answerLimit, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { outagesSince } from '../runs/recovery.ts';
+import { outagesSince } from '../../core/model/work/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
 import { findEnd, listResultPlaces, readResult, type ResultReading } from './result-places.ts';

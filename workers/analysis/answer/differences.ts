@@ -74,7 +74,7 @@ export function tellDifferences(runs: TwoRuns): Told {
   const isIdle = group && cost.sentences.length + offered + done + failed === 0;
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
   const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
-  const isWorkChanged = cost.sentences.length > 0 && effect.findings.some(isClear);
+  const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
   const results = sender ? [sender] : tellResults(runs, isUntried || isWorkChanged);
   const found = [tellChecks(effect, runs), ...results, ...cost.sentences].filter((each) => each !== null);
   if (isIdle && (found.length === 0 || isUntried)) {

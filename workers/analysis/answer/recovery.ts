@@ -4,7 +4,7 @@ import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { countBad, isUnserved } from '../runs/effect/effect.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { findRecovery, outagesSince } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 /** Where the run without the change has bad work too, only a clear harm or a stall makes an outage the change's doing. */
@@ -17,8 +17,8 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   const isNew = usual.length === 0 && !mayBeChance;
   if (!isNew && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
-  if (at === from || at === Infinity) return [];
   const outages = outagesSince(report, from);
+  if (at === from || at === Infinity || outages.some(({ overdue }) => overdue > 0)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = outagesSince(without.report(until), outages[0]!.from).some((outage) => outage.from < from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];

@@ -3,7 +3,7 @@ import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { EventPlace } from '../../core/model/presentation/answer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { findRecovery } from '../runs/recovery.ts';
+import { findRecovery } from '../../core/model/work/recovery.ts';
 import { listResults } from './result.ts';
 import type { TwoRuns } from './two-runs.ts';
 

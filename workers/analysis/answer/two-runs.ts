@@ -9,7 +9,7 @@ import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
-import { CALM, outagesSince } from '../runs/recovery.ts';
+import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 

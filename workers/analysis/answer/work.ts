@@ -144,7 +144,7 @@ function figureOf(finding: Finding, findings: readonly Finding[]): ComparedFigur
   }
   if (kind === 'missing') {
     return {
-      ...named('offered', `Number of ${work.en}`, `${work.zh}数量`),
+      ...named('offered', `New ${work.en}`, `${work.zh}（新增）`),
       without: without.offered,
       with: now.offered,
     };

@@ -10,7 +10,7 @@ import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
-import { findRecovery, outagesSince } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import { tellTimers } from '../follow/timers.ts';
 import { isNotable } from '../runs/effect/effect.ts';
 import { introduceExample } from '../runs/effect/words.ts';
@@ -128,7 +128,8 @@ export function* findCause(
   }
   const example = source === tape && followed?.steps.length ? followed.unit : undefined;
   if (tellsCause(sentences)) return { example };
-  const outage = findOutage(fates[0].kernel, fates[1].kernel, answer);
+  const tellsOutage = sentences.some(({ key }) => key.startsWith('answer.outage'));
+  const outage = tellsOutage && findOutage(fates[0].kernel, fates[1].kernel, answer);
   const timers = outage && (yield* tellTimers(tape, outage, wording));
   if (timers) return { example, cause: [timers] };
   if (!followed?.reasons.length) return {};

@@ -7,7 +7,7 @@ import type { NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/outages.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
-import { findRecovery, outagesSince } from '../runs/recovery.ts';
+import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import { News } from './news.ts';
 import { RouteFollower } from './rerouting.ts';
 

@@ -483,3 +483,15 @@ test('a ping finds the routing loop of a count to infinity', async () => {
   const { send } = await open('routing-count-to-infinity');
   expect(answerOf(await send(92_000, 'A'))).toMatch(/^Failed .* The tables of A and B form a routing loop.$/);
 });
+
+test('the retransmissions that one cut loses are one step', async () => {
+  const { send } = await open('broker-sensors');
+  const steps = stepsOf(await send(5000, 's2'));
+  expect(steps.filter((step) => step.includes('lost at the cut'))).toHaveLength(1);
+});
+
+test('an answer tells of no recovery while requests of its outage still wait', async () => {
+  const { act, answer } = await open('balance-unequal', { policy: 'p2c' });
+  await act(3910, { kind: 'pause', node: 'C3' });
+  expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
+});

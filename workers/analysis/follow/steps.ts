@@ -60,7 +60,9 @@ function groupLike(happenings: readonly Happening[], wording: FamilySteps): Grou
     if (!words) continue;
     if (happening.source === 'action') open.clear();
     const { same, listed } = slotsOf(words);
-    const id = nameOf(happening) + valuesIn(happening, same);
+    // Each retransmission is a message of another name.
+    const telling = same.filter((slot) => slot !== 'message');
+    const id = nameOf(happening) + valuesIn(happening, telling);
     const group = listed.length > 0 || happening.source === 'lost' ? open.get(id) : undefined;
     // A loss after its sender has tried again is news.
     const [previous] = groups.at(-1) ?? [];

@@ -18,7 +18,7 @@ import type { Visit } from '../run-to-end.ts';
 import { CapacityRun } from '../sweep/capacity-run.ts';
 import { FEW_UNITS } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
-import { outagesSince } from '../runs/recovery.ts';
+import { outagesSince } from '../../core/model/work/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { listFailures } from './failures.ts';

@@ -23,7 +23,7 @@ import {
   isUnserved,
 } from '../runs/effect/effect.ts';
 import { WorkRecorder, type Period } from '../runs/recorder.ts';
-import { CALM, findRecovery, outagesSince } from '../runs/recovery.ts';
+import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import type { Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, listTold } from './report/shares.ts';

@@ -55,6 +55,10 @@ export const keySteps: FamilySteps = {
       '{node} 得知多数派已接受，{value} 被选定。',
     ),
     'paxos.learn': say('{node+} {node+:learns|learn} that {value} is chosen.', '{node+} 得知 {value} 已被选定。'),
+    'paxos.tell': say(
+      '{node+} {node+:tells|tell} {from} that {value} is already chosen.',
+      '{node+} 告知 {from}：{value} 早已选定。',
+    ),
     'multi-paxos.campaign': say(
       '{node} wants to lead, and asks for promises for ballot {ballot}.',
       '{node} 想成为领导者，为第 {ballot} 轮请求承诺。',

@@ -93,7 +93,7 @@ function warningOf(key: string, concerns: (partition: Partition, worldView: Worl
 
 /** A restarted broker leads nothing until it is registered, whatever the metadata says. */
 export const leaderless = warningOf('kafka.warning.leaderless', ({ leader }, worldView) => {
-  const broker = leader !== null && brokerAt(worldView, leader);
+  const broker = leader !== null && !worldView.isPaused(leader) && brokerAt(worldView, leader);
   return !broker || !isRegistered(broker);
 });
 export const underReplicated = warningOf(

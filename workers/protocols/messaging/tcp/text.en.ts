@@ -14,7 +14,7 @@ export const texts = {
   'tcp.connect-again.why': '<v>waited</v>= <b>{waited}</b> ms; next try in <b>{next}</b> ms',
   'tcp.accept.sentence': '<n>{node}</n> accepts the connection, and answers with SYN-ACK.',
   'tcp.accept.why': '<v>receive window</v>of {peer} = <b>{room}</b> bytes',
-  'tcp.open.sentence': '<n>{node}</n> and <n>{peer}</n> are connected.',
+  'tcp.open.sentence': '<n>{node}</n> and <n>{peer}</n> have a TCP connection.',
   'tcp.open.why':
     '<v>round trip</v>= <b>{roundTrip}</b> ms; initial window <b>{window}</b> {window:segment|segments}; receive window of {peer} {room} bytes',
   'tcp.open.why_unmeasured':
@@ -109,7 +109,7 @@ export const texts = {
   'tcp.mended.sentence':
     '<n>{node}</n> leaves loss recovery: everything sent before the loss was noticed is acknowledged.',
   'tcp.mended.why': '<v>window</v>= <b>{window}</b> {window:segment|segments}; slow start threshold <b>{threshold}</b>',
-  'tcp.undo.sentence': 'The segment was not lost after all: <n>{node}</n> restores its congestion window.',
+  'tcp.undo.sentence': '<n>{node}</n> takes its retransmission for needless, and restores its congestion window.',
   'tcp.undo.why':
     '<v>window</v>= <b>{window}</b> {window:segment|segments}; the ACK echoes a timestamp from before the retransmission',
   'tcp.timeout.sentence':

@@ -88,7 +88,7 @@ export const texts = {
   'tcp.again.why': '<v>在途</v>= <b>{flying}</b> ≤ 窗口 <b>{window}</b>',
   'tcp.mended.sentence': '发现丢包之前发出的数据都已确认，<n>{node}</n> 退出丢包恢复。',
   'tcp.mended.why': '<v>窗口</v>= <b>{window}</b> 段；慢启动阈值 <b>{threshold}</b>',
-  'tcp.undo.sentence': '报文段其实没有丢失：<n>{node}</n> 恢复原来的拥塞窗口。',
+  'tcp.undo.sentence': '<n>{node}</n> 判断这次重传是多余的，恢复原来的拥塞窗口。',
   'tcp.undo.why': '<v>窗口</v>= <b>{window}</b> 段；确认回显的时间戳早于重传',
   'tcp.timeout.sentence': '<n>{node}</n> 的重传定时器到期：从第 {seq} 字节起重传，拥塞窗口降为一段。',
   'tcp.timeout.why':

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { Kernel } from '../../../../core/kernel/kernel.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { systemWith } from '../../../../dev/testing/failing-parts.ts';
-import { registry } from '../../../registry.ts';
+import { catalog, registry } from '../../../registry.ts';
 import { Locator } from './locate.ts';
 
 test('a hung database is found by listing a few calls an event, however many calls wait', () => {
@@ -17,4 +17,18 @@ test('a hung database is found by listing a few calls an event, however many cal
   expect(listed / world.event).toBeLessThan(10);
   const { bottleneck } = folds.system(world, 'whole', folds.report(world)!)!;
   expect(bottleneck).toMatchObject({ name: 'target', reason: 'paused' });
+});
+
+test('answers that wait at a frozen client are not blamed on its link', async () => {
+  const scenario = (await catalog.scenario('system-connection-pool'))!;
+  const pause = {
+    id: 'pause',
+    at: { time: 5 * SECOND, done: 0, order: 0 },
+    do: { kind: 'pause', node: 'users' },
+  } as const;
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [pause], folds: 'metrics' });
+  while (kernel.step(15 * SECOND));
+  const { folds, world } = kernel;
+  const { bottleneck } = folds.system(world, 'whole', folds.report(world, 15 * SECOND)!)!;
+  expect(bottleneck).toMatchObject({ name: 'users', reason: 'paused' });
 });

@@ -170,7 +170,8 @@ export class Locator {
     const begun = this.contents(to).bySpan.get(spanOf(client, request));
     if (begun) return this.#ofBegun(to, begun);
     if (this.#mayBeQueued(from, to, at)) return this.behindQueue(to, 'waiting', request);
-    return this.place(to, this.#judge(from, this.time - at), from);
+    // The answer may have arrived, and lie unread at a frozen caller.
+    return this.stopped(from) ?? this.place(to, this.#judge(from, this.time - at), from);
   }
 
   /** Avoids searching a long queue at each sample: it holds no request that was sent long before its head arrived. */

@@ -1,6 +1,6 @@
 /** The one rule for whether a run has recovered from a fault. */
-import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
-import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { RunOutage, WorkReport } from '../headline.ts';
+import { SECOND, type Nanoseconds } from '../time.ts';
 
 /** A repair can cause an outage of its own, such as an election, so a fault is over only after so long without one. */
 export const CALM = 2 * SECOND;
@@ -12,8 +12,8 @@ export function outagesSince({ outages }: WorkReport, from: Nanoseconds, repair 
 }
 
 /**
- * An outage also ends when the work does, which is no recovery: new work must follow it, or the nodes must agree again
- * and not fail all the work that comes then.
+ * An outage also ends when the work does, which is no recovery: new work must be done after it, or the nodes must
+ * agree again and not fail all the work that comes then.
  * @returns `at`: the end of the last outage, or `from` if there is none; Infinity if the run shows no recovery.
  * `isLasting`: it shows the opposite, which nodes that agree and get no more work do not
  */
@@ -24,7 +24,7 @@ export function findRecovery(report: WorkReport, from: Nanoseconds, repair = Inf
   const isReady = agreedAt !== null && lastOfferedAt <= agreedAt;
   const hasServed = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
   // Groups that stop together offer their last units a little apart, so new work counts from the next second.
-  const hasNewWork = lastOfferedAt >= Math.ceil(end / SECOND) * SECOND;
+  const hasNewWork = lastOfferedAt >= Math.ceil(end / SECOND) * SECOND && (lastDoneAt ?? 0) >= end;
   const hasRecovered = end === from || hasNewWork || isReady || hasServed;
   return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !isReady };
 }
