@@ -222,7 +222,7 @@ test('a Raft store grows from three to five, and serves after two of them are cr
     await page.locator('.partsheet').getByRole('button', { name }).click();
   }
   await expect(part(page, 'db')).toContainText('2 crashed', WORK);
-  await expect(answerCard(page)).toContainText('with a majority: 3 of 5 servers', WORK);
+  await expect(answerCard(page)).toContainText('reaches a majority: 3 of 5 servers', WORK);
 });
 
 test('one instance is added and removed in the card’s menu and in the inspector', async ({ page }) => {

@@ -74,7 +74,7 @@ test('two duplicated Raft servers become voters, and two selected ones crash or 
   await selectNodes(page, node(page, 'S1'), node(page, 'S2'));
   await button(page, 'Crash').click();
   await expect(crashedNodes(page)).toHaveCount(2, WORK);
-  await expect(answerCard(page)).toContainText('with a majority: 3 of 5 servers', WORK);
+  await expect(answerCard(page)).toContainText('reaches a majority: 3 of 5 servers', WORK);
   await command(page, 'z');
   await expect(crashedNodes(page)).toHaveCount(0);
   await clickAt(page, await placeOfNode(node(page, 'S2')), { button: 'right' });

@@ -42,7 +42,7 @@ test('Raft grows from three to five, commits after two crashes, and opens so fro
   await goTo(page, '1s');
   await pressFor(page, 'S1', 'Crash');
   await pressFor(page, 'S2', 'Crash');
-  await expect(answerCard(page)).toContainText('with a majority: 3 of 5 servers');
+  await expect(answerCard(page)).toContainText('reaches a majority: 3 of 5 servers');
   await page.keyboard.press('Escape');
   await expect(keySteps(page)).toContainText(/commits entry \d+: it knows that 3 of 5 servers have it/);
 
@@ -51,7 +51,7 @@ test('Raft grows from three to five, commits after two crashes, and opens so fro
   await expect(address).toHaveValue(/\?r=/, WORK);
   const other = await (await browser.newContext({ serviceWorkers: 'block' })).newPage();
   await visit(other, await address.inputValue());
-  await expect(answerCard(other)).toContainText('with a majority: 3 of 5 servers');
+  await expect(answerCard(other)).toContainText('reaches a majority: 3 of 5 servers');
   await other.context().close();
 });
 

@@ -83,7 +83,7 @@ export function summaryOf(scenario: Scenario, kernel: Kernel, digest: string | n
     unknown: kernel.undecided,
     sometimes: folds.checks.reached(world),
     headline: publishedSummary(headline),
-    outages: outages.map(({ cause, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
+    outages: outages.map(({ cause, hasStopped: _hasStopped, ...outage }) => ({ ...outage, after: cause?.id ?? null })),
     groups: Object.fromEntries(groups.map((group) => [group.name, publishedSummary(group)])),
     metrics: folds.metricValues(world, time),
     drops: world.drops,

@@ -9,10 +9,10 @@ export const texts = {
     '<b>No leader</b> has a majority: {count} of {all} servers {count:is|are} up and running, and {needed} {needed:is|are} needed.',
   'answer.majority.apart':
     '<b>No leader</b> has a majority: at most {count} of {all} servers are connected, and {needed} are needed.',
-  'answer.majority.first': '<n>{node}</n> leads, with a majority: {count} of {all} servers.',
-  'answer.majority.same': '<n>{node}</n> leads in the end, with a majority: {count} of {all} servers.',
+  'answer.majority.first': '<n>{node}</n> leads, and reaches a majority: {count} of {all} servers.',
+  'answer.majority.same': '<n>{node}</n> leads in the end, and reaches a majority: {count} of {all} servers.',
   'answer.majority.new':
-    '<n>{node}</n> leads in the end, with a majority: {count} of {all} servers. Without the change, <n>{before}</n> does.',
+    '<n>{node}</n> leads in the end, and reaches a majority: {count} of {all} servers. Without the change, <n>{before}</n> does.',
   'answer.majority.voters': '<n>{node}</n> leads, and the voters end as <n>{nodes}</n> instead of <n>{before}</n>.',
   'answer.majority.two': 'There are two leaders: <n>{node}</n> has a majority and can commit, <n>{before}</n> cannot.',
   'answer.leader.none': 'There is <b>no leader</b>.',
@@ -132,7 +132,7 @@ export const texts = {
   'answer.outage.ends': 'The system recovers after {count:an outage of|several outages totalling} <b>{time}</b>.',
   'answer.outage.ends-at': 'The system recovers at <b>{time}</b>.',
   'answer.outage.lasts': 'At {time} the system has not recovered.',
-  'answer.lastArrivalMs': 'The work is done at <b>{now}</b> instead of {before}.',
+  'answer.lastArrivalMs': 'The last of the work is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',
   'answer.nothing': 'No check and no result differs.',
 } as const;

@@ -126,7 +126,7 @@ export const texts = {
   'answer.outage.ends': '经过 {count} 次中断（共 <b>{time}</b>），服务恢复正常。',
   'answer.outage.ends-at': '到 <b>{time}</b> 时恢复正常。',
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
-  'answer.lastArrivalMs': '完成的时刻从 {before} 变为 <b>{now}</b>。',
+  'answer.lastArrivalMs': '全部完成的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',
   'answer.nothing': '各项检查和结果都没有变化。',
 } as const;

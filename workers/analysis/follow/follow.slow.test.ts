@@ -491,7 +491,13 @@ test('the retransmissions that one cut loses are one step', async () => {
 });
 
 test('an answer tells of no recovery while requests of its outage still wait', async () => {
-  const { act, answer } = await open('balance-unequal', { policy: 'p2c' });
+  const { act, answer } = await open('balance-unequal', { policy: 'power-of-two' });
   await act(3910, { kind: 'pause', node: 'C3' });
   expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
+});
+
+test('clients that fail to the last have not recovered because other clients go on', async () => {
+  const { act, answer } = await open('system-chain-or-queue');
+  await act(4024, { kind: 'crash', node: 'mail-a' });
+  expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.instances.none', 'answer.work.worse']);
 });

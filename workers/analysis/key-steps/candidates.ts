@@ -2,6 +2,7 @@
 import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
+import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
@@ -122,8 +123,11 @@ function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = 
   const topAt = (node: NodeId) =>
     entries[scenario.processes.findLastIndex(({ nodes }) => nodes === 'all' || nodes.includes(node))];
   const subjects = [scenario.family, entries.at(-1)?.family, ...followed.map((node) => topAt(node)?.family)];
+  // The leader of a log below a broker would be taken for the leader of a partition.
+  const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
+  const told = entries.filter(({ protocol }) => !hasLeadersAbove(scenario, protocol.name, appearanceOf));
   return new Map(
-    entries.flatMap(({ family, view, protocol }) => {
+    told.flatMap(({ family, view, protocol }) => {
       const isBelow = !subjects.includes(family);
       return Object.entries(view.notes).map(([key, { weight }]) => {
         // Without TCP, the kernel's own connections carry the messages.

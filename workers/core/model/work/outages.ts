@@ -23,6 +23,8 @@ export type RunOutage = {
   readonly cause: Fault | null;
   /** The affected groups. */
   readonly groups: readonly string[];
+  /** It has ended only because a group's work has, and that group has done nothing since. */
+  readonly hasStopped?: true;
 };
 
 /** An outage before merging. Those of one `layer` count different units; another layer may count the same ones again. */
@@ -61,6 +63,7 @@ export function joinOutages(parts: readonly (RunOutage & { readonly layer?: stri
     overdue: most('overdue'),
     cause: parts[0]!.cause,
     groups: [...new Set(parts.flatMap(({ groups }) => groups))],
+    ...(parts.some(({ hasStopped }) => hasStopped) && { hasStopped: true }),
   };
 }
 

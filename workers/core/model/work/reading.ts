@@ -124,7 +124,9 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const reach = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const told = outages.map((outage) => {
     const cause = causeOf(faults, outage.firstAt - reach, outage.from);
-    return { from: outage.from, to: outage.to, ...splitLateUnits(outage, open, time), cause, groups: [] };
+    const { from, to, hasStopped } = outage;
+    const stop = hasStopped && (history.lastDoneAt ?? 0) <= (to ?? time) && { hasStopped };
+    return { from, to, ...splitLateUnits(outage, open, time), cause, groups: [], ...stop };
   });
   const hasBacklog = whole.waits.some((wait) => wait <= deadlineOf(history.terms));
   return { name, whole, recent, hasBacklog, otherwise, periods, outages: told, tally, open };

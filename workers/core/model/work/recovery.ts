@@ -19,12 +19,13 @@ export function outagesSince({ outages }: WorkReport, from: Nanoseconds, repair 
  */
 export function findRecovery(report: WorkReport, from: Nanoseconds, repair = Infinity) {
   const { agreement, lastOfferedAt, lastDoneAt } = report.headline;
-  const end = Math.max(from, ...outagesSince(report, from, repair).map(({ to }) => to ?? Infinity));
+  const outages = outagesSince(report, from, repair);
+  const end = Math.max(from, ...outages.map(({ to }) => to ?? Infinity));
   const agreedAt = agreement?.value ? Math.max(from, agreement.since) : null;
   const isReady = agreedAt !== null && lastOfferedAt <= agreedAt;
   const hasServed = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
   // Groups that stop together offer their last units a little apart, so new work counts from the next second.
-  const hasNewWork = lastOfferedAt >= Math.ceil(end / SECOND) * SECOND && (lastDoneAt ?? 0) >= end;
+  const hasNewWork = lastOfferedAt >= Math.ceil(end / SECOND) * SECOND && !outages.at(-1)?.hasStopped;
   const hasRecovered = end === from || hasNewWork || isReady || hasServed;
   return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !isReady };
 }
