@@ -85,8 +85,8 @@ function State({ run }: { readonly run: RunHeadline }): ReactNode {
     <>
       <span className="figurevalues" data-run={letter} data-state={look} title={detail}>
         <RunLabel session={session} />
-        <Icon name={stateIcons[look]} /> <b className={word && counts && 'summary'}>{word ?? counts}</b>{' '}
-        {word && counts ? <b className="counts">{counts} </b> : null}
+        <Icon name={stateIcons[look]} /> {word ? <b className={counts && 'summary'}>{word}</b> : null}{' '}
+        {counts ? <b className="counts">{counts} </b> : null}
         {letter && look === 'idle' ? <small>{detail}</small> : null}
       </span>
       {letter ? null : <small className="statedetail">{detail}</small>}

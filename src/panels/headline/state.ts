@@ -74,7 +74,9 @@ function describeWork(
       failed > 0 && second ? [text(`headline.new.${wordFor(second, now)}`, { count: formatCount(work[second]) })] : [];
     const counts = [share, ...more].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
-    return { ...named(failed >= late ? 'failing' : 'falling-behind'), counts };
+    const look = failed >= late ? 'failing' : 'falling-behind';
+    // Two counts leave no room for their summary.
+    return more.length > 0 ? { look, counts } : { ...named(look), counts };
   }
   return done === 0
     ? {

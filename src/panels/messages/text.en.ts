@@ -17,6 +17,7 @@ export const texts = {
   'messages.share': '{name} has handled {count}',
   'messages.from': 'from {name}',
   'messages.lost': 'lost',
+  'messages.some-lost': 'some lost',
   'messages.lost-because': 'lost: {reason}',
   'messages.duplicate': 'duplicate',
   'messages.dropped': 'already seen: dropped',

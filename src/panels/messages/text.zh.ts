@@ -17,6 +17,7 @@ export const texts = {
   'messages.share': '{name} 已处理 {count} 条',
   'messages.from': '来自 {name}',
   'messages.lost': '丢失',
+  'messages.some-lost': '部分丢失',
   'messages.lost-because': '丢失：{reason}',
   'messages.duplicate': '重复',
   'messages.dropped': '已收过，丢弃',

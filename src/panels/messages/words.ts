@@ -18,7 +18,7 @@ export function wordOf({ cell, counts }: Slot, neighbours: readonly (Slot | null
     const isShared = neighbours.every((other) => other?.cell.state !== 'lost' || other.cell.reason === cell.reason);
     return bad(reason && isShared ? translate('messages.lost-because', { reason }) : translate('messages.lost'));
   }
-  if (counts.lost) return bad(translate('messages.count.lost', { count: counts.lost }));
+  if (counts.lost) return bad(translate('messages.some-lost'));
   if (counts.again) return bad(translate('messages.duplicate'));
   if (counts.dropped) return { text: translate('messages.dropped'), isBad: false };
   if (cell.state === 'removed') return { text: reason, isBad: cell.reason !== 'superseded' };

@@ -44,7 +44,8 @@ export function latestPosition(
 ): Position | null {
   for (let at = events.findLastIndex(({ event }) => event <= until); at >= 0; at -= 1) {
     const position = positionIn(events[at]!, pseudocode, settings);
-    if (position) return position;
+    // A line that ran before an action would pass for its effect.
+    if (position || events[at]!.input.kind === 'intervention') return position;
   }
   return null;
 }

@@ -110,10 +110,10 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   );
 }
 
-/** Nodes may reach the same state at different times. */
+/** The messages or states of one row may come at different times. */
 function timeOf(row: readonly Item[]): string {
   const [first, last] = [formatDuration(row[0]!.time), formatDuration(row.at(-1)!.time)];
-  return row[0]!.packet || first === last ? first : `≥ ${first}`;
+  return first === last ? first : `≥ ${first}`;
 }
 
 type Scale = (node: NodeId) => number;

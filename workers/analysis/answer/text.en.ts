@@ -60,9 +60,10 @@ export const texts = {
   'answer.partition.none': '<b>No running broker</b> leads {partitions}.',
   'answer.partition.new': '<n>{node}</n> ends as the leader of the partition {partition}.',
   'answer.partition.same': 'The partitions end with the same leaders.',
+  'answer.partition.in-sync': 'The partitions end with <b>{now}</b> in-sync replicas in all instead of {before}.',
   'answer.reader.waiting':
     '<n>{node}</n> is not running, but keeps {partitions} until its <b>session timeout</b> of {seconds} s ends.',
-  'answer.reader.new': '<n>{node}</n> ends with more partitions: {partitions}.',
+  'answer.reader.new': '<n>{node}</n> ends as the reader of {partitions}.',
   'answer.balancer.none': '<b>No balancer</b> is running.',
   'answer.balancer.unaware': '<n>{node}</n> has not taken <n>{nodes}</n> out of rotation.',
   'answer.balancer.unchecked': '<n>{node}</n> sends no health checks, and keeps <n>{nodes}</n> in rotation.',
@@ -97,7 +98,7 @@ export const texts = {
   'answer.distance.path':
     '<n>{to}</n> is now <b>{now}</b> away from <n>{from}</n> instead of {before}. Its path is <n>{path}</n>.',
   'answer.distance.farthest':
-    'No node is farther from <n>{from}</n> than <n>{to}</n>: <b>{now}</b>, along <n>{path}</n>.',
+    'No reachable node is farther from <n>{from}</n> than <n>{to}</n>: <b>{now}</b>, along <n>{path}</n>.',
   'answer.distance.same': 'All distances from <n>{from}</n> stay the same.',
   'answer.joined.routes': '<n>{node}</n> ends with routes to <b>{count}</b> {count:node|nodes}.',
   'answer.joined': '<n>{node}</n> has joined.',

@@ -57,9 +57,10 @@ export const texts = {
   'answer.partition.none': '分区 {partitions} <b>没有在运行的领导者</b>。',
   'answer.partition.new': '分区 {partition} 最后的领导者是 <n>{node}</n>。',
   'answer.partition.same': '最终各分区的领导者与原来相同。',
+  'answer.partition.in-sync': '各分区同步副本的总数从 {before} 个变为 <b>{now}</b> 个。',
   'answer.reader.waiting':
     '<n>{node}</n> 已不在运行，但要等 {seconds} s 的<b>会话超时</b>结束，才会让出 {partitions}。',
-  'answer.reader.new': '<n>{node}</n> 最终分到了更多分区：{partitions}。',
+  'answer.reader.new': '<n>{node}</n> 最终负责读取 {partitions}。',
   'answer.balancer.none': '<b>没有负载均衡器</b>在运行。',
   'answer.balancer.unaware': '<n>{node}</n> 没有摘除无法应答的 <n>{nodes}</n>。',
   'answer.balancer.unchecked': '<n>{node}</n> 不做主动健康检查，仍向 <n>{nodes}</n> 分发请求。',

@@ -501,3 +501,10 @@ test('clients that fail to the last have not recovered because other clients go 
   await act(4024, { kind: 'crash', node: 'mail-a' });
   expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.instances.none', 'answer.work.worse']);
 });
+
+test('a restarted Kafka broker brings its replicas back in sync', async () => {
+  const { act, answer } = await open('broker-partitions');
+  await act(500, { kind: 'crash', node: 'b3' });
+  await act(14_000, { kind: 'restart', node: 'b3' });
+  expect((await answer()).sentences[0]).toEqual({ key: 'answer.partition.in-sync', args: { now: 9, before: 6 } });
+});

@@ -51,6 +51,12 @@ function listHappenings({ visits, actions }: Trail, path: readonly Visit[]): Hap
   return all.sort((a, b) => a.event.event - b.event.event);
 }
 
+/** Each retransmission has a number of its own: `Segment 45`, `Segment 46`. */
+function withoutMessageNumber(happening: Happening): Happening {
+  const [message = null] = String(happening.args['message']).split(' ');
+  return happening.source === 'lost' ? { ...happening, args: { ...happening.args, message } } : happening;
+}
+
 /** Joins what one sentence can list, and drops what it would only repeat. An action begins a new part of the story. */
 function groupLike(happenings: readonly Happening[], wording: FamilySteps): Group[] {
   const groups: Group[] = [];
@@ -60,9 +66,7 @@ function groupLike(happenings: readonly Happening[], wording: FamilySteps): Grou
     if (!words) continue;
     if (happening.source === 'action') open.clear();
     const { same, listed } = slotsOf(words);
-    // Each retransmission is a message of another name.
-    const telling = same.filter((slot) => slot !== 'message');
-    const id = nameOf(happening) + valuesIn(happening, telling);
+    const id = nameOf(happening) + valuesIn(withoutMessageNumber(happening), same);
     const group = listed.length > 0 || happening.source === 'lost' ? open.get(id) : undefined;
     // A loss after its sender has tried again is news.
     const [previous] = groups.at(-1) ?? [];

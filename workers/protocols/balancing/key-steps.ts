@@ -62,7 +62,12 @@ export const keySteps: FamilySteps = {
       'A request has to wait at {node}, in a queue of {waiting}.',
       '请求在 {node} 排队，队列长度为 {waiting}。',
     ),
-    'balance.ready': say('{target+} {target+:is|are} ready for requests.', '{target+} 启动完毕，可以接收请求。'),
+    'balance.ready': say(
+      '{target+} {target+:is|are} ready for requests.',
+      '{target+} 启动完毕，可以接收请求。',
+      'When you add a server, the policy starts afresh, as after a reload of nginx.',
+      '手动添加服务器后，分配策略从头开始，和 nginx 重载配置时一样。',
+    ),
     lost_balance: say(
       'A balancer uses a server until checks or failed requests take it out. A lost request waits for its timeout, if it has one.',
       '在健康检查或失败的请求把服务器摘除之前，均衡器会照常用它。丢失的请求只能等到超时，没设超时就一直等。',

@@ -63,7 +63,7 @@ test('`try --with` does not compare the distances from two different nodes', asy
   const action = { at: '0ms', do: { kind: 'configure', process: 'dijkstra', set: { source: 'v' } } };
   const file = temporaryFile('source.json', JSON.stringify([action]));
   const { answer } = JSON.parse((await say(['try', 'routing-textbook', '--with', file, '--json'])).out);
-  expect(answer).toBe('No node is farther from v than z: 5, along v, x, y, z.');
+  expect(answer).toBe('No reachable node is farther from v than z: 5, along v, x, y, z.');
 });
 
 test('`try --with` refuses a file without an action', async () => {
@@ -139,7 +139,7 @@ test('where a request fails, the example is that request, and none of the many t
 
 test('an action that changes nothing in an outage says why requests still fail', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
-  expect(answer).toMatch(/still go wrong, sent at .*: Request for LB is lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/still go wrong, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
 test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {

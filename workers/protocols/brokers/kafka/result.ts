@@ -4,15 +4,29 @@ import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
 import { metricResult } from '../../shared/results.ts';
 import type { State } from './state.ts';
 
-/** The running leader of each of the users' partitions, by the newest metadata that a broker has. */
-function listLeaders({ running }: RunEnd<State>): ReadonlyMap<string, string | null> {
+/** The users' partitions, by the newest metadata that a broker has. */
+function listPartitions({ running }: RunEnd<State>) {
   const known = running
     .flatMap(({ state }) => (state.role === 'broker' ? [state.metadata.partitions] : []))
     .flatMap((partitions) => tableKeys(partitions).map((name) => ({ name, ...tableGet(partitions, name)! })))
     .filter(({ name }) => !name.startsWith('__'))
-    .sort((a, b) => a.epoch - b.epoch);
-  return new Map(known.map(({ name, leader }) => [name, running.some(({ node }) => node === leader) ? leader : null]));
+    .sort((a, b) => a.version - b.version);
+  return [...new Map(known.map((partition) => [partition.name, partition])).values()];
 }
+
+function listLeaders(end: RunEnd<State>): ReadonlyMap<string, string | null> {
+  const isRunning = (leader: string | null): boolean => end.running.some(({ node }) => node === leader);
+  return new Map(listPartitions(end).map(({ name, leader }) => [name, isRunning(leader) ? leader : null]));
+}
+
+const countInSync = (end: RunEnd<State>): number => listPartitions(end).flatMap(({ isr }) => isr).length;
+
+const tellReplicas: ResultTeller<State> = (changed, without) => {
+  const args = { now: countInSync(changed), before: countInSync(without) };
+  return args.now === args.before
+    ? { key: 'answer.partition.same', args: {} }
+    : { key: 'answer.partition.in-sync', args };
+};
 
 /** The partitions that each running consumer reads. */
 function listReaders({ running }: RunEnd<State>) {
@@ -51,5 +65,5 @@ export const kafkaResult: ResultTeller<State> = (changed, without) => {
   if (leaderless.length > 0) return { key: 'answer.partition.none', args: { partitions: leaderless } };
   const moved = [...now].find(([partition, node]) => node && before.has(partition) && node !== before.get(partition));
   if (moved) return { key: 'answer.partition.new', args: { partition: moved[0], node: moved[1] } };
-  return tellReaders(changed, without) ?? { key: 'answer.partition.same', args: {} };
+  return tellReaders(changed, without) ?? tellReplicas(changed, without);
 };
