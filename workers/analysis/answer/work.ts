@@ -185,7 +185,7 @@ function tellWaiting(runs: TwoRuns, finding: Finding, isStalled: boolean): Answe
   const [before = noUnits, now = noUnits] = readWork(runs).map((record) => findGroup(record, finding.group)?.units);
   const wasStuck = before.overdue > 0;
   const isStuck = now.overdue > 0 || (isStalled && now.waiting.count > before.waiting.count);
-  const countsTell = isClear(finding) || countBad(changed) > countBad(without) || now.failed > before.failed;
+  const countsTell = isClear(finding) || countBad(changed) > countBad(without) || now.failed !== before.failed;
   const allWait = kind !== 'missing' && changed.offered > 0 && changed.judged === 0;
   if (!allWait && (countsTell || wasStuck === isStuck)) return null;
   return {
