@@ -212,6 +212,18 @@ test.describe('after own actions', () => {
   });
 });
 
+test('on a phone the inspector opens below the current step', async ({ page }) => {
+  await page.setViewportSize(sizes[2]);
+  await open(page, 'routing-abilene');
+  await button(page, 'Next').click();
+  await settle(page);
+  await node(page, 'ATLA').press('Enter');
+  await expect(page.locator('.inspectorpage')).toBeInViewport();
+  await untilRedrawn(page);
+  const step = (await keySteps(page).locator('[aria-current]').boundingBox())!;
+  expect((await page.locator('.drawer').boundingBox())!.y).toBeGreaterThanOrEqual(step.y + step.height - 1);
+});
+
 test('five servers above a view on a phone leave room for a message between them', async ({ page }) => {
   await page.setViewportSize(sizes[2]);
   await open(page, 'paxos-multi');

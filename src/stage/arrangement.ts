@@ -7,8 +7,17 @@ import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
 import type { Camera, Insets } from './paint/camera.ts';
-import { anyOverlap, type Point, type Size } from './layout/geometry.ts';
-import { hasRegions, insetsOf, isCramped, isCrowdedMesh, isLowForDiscs } from './paint/insets.ts';
+import { anyOverlap, padded, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
+import {
+  AROUND,
+  hasRegions,
+  insetsOf,
+  isCramped,
+  isCrowdedMesh,
+  isLowForDiscs,
+  measureBars,
+  type Bars,
+} from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';
 import type * as LanesModule from './lanes/mount-lanes.ts';
 import type { Layers } from './paint/layers.ts';
@@ -36,6 +45,8 @@ const BESIDE = 60;
 const CLOSEST = { given: 5, drawn: 3 };
 /** Marks up to this far beyond the edge count as visible (px). */
 const EDGE = 20;
+/** The offsets that lanes try (px). If none helps, they return to the first. */
+const LANE_TOPS = [0, 8, 16, 28, 44, 0];
 
 /** Nodes in lanes need no forces, so these are loaded on use. */
 let layOut: typeof LayoutModule.layOut | undefined;
@@ -72,6 +83,9 @@ export class Arrangement {
   lanes: LaneView | null = null;
   /** The shortest-path search being drawn, if any. */
   search: SearchView | null = null;
+  /** The areas of the run's name, the chips, the tools and the legend. */
+  controls: readonly Box[] = [];
+  private bars: Bars = { top: 0, bottom: 0 };
   /** The camera's transform when the marks were last placed. */
   private placed: Transform = identity;
   private drawSearch: ((search: Search | null) => SearchView | null) | null = null;
@@ -241,7 +255,7 @@ export class Arrangement {
   }
 
   /** Lays out the nodes that have lanes to fit the stage. @returns false if no node has a lane */
-  private layLanes(links: readonly LinkSpec[]): boolean {
+  private layLanes(links: readonly LinkSpec[], top = 0): boolean {
     const { sheet } = this.parts;
     this.rows = this.lanesModule?.rowsIn(this.parts.frame(), this.parts.chunk(), this.rows) ?? this.rows;
     const plan =
@@ -249,13 +263,13 @@ export class Arrangement {
         this.parts.scenario(),
         this.known,
         links,
-        this.size,
+        { ...this.size, height: this.size.height - top },
         this.rows,
         this.parts.frame(),
       ) ?? null;
     sheet.lanes = plan;
     this.tellWords();
-    for (const [id, point] of plan?.positions ?? []) sheet.positions.set(id, point);
+    for (const [id, { x, y }] of plan?.positions ?? []) sheet.positions.set(id, { x, y: top + y });
     return plan !== null;
   }
 
@@ -353,11 +367,7 @@ export class Arrangement {
     this.parts.layers.all.style.transform = '';
     // A small network keeps its level of detail at any zoom; in a large one, the visible nodes decide.
     const seen = nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter((node) => this.isInView(node, EDGE)).length;
-    this.scene.detail =
-      this.scene.lanes?.scaled(transform.k) ?? detailFor(Math.max(seen, 1), this.size.width, this.size.height);
-    this.search?.resize(nodes, transform.k, this.size);
-    this.scene.faces = this.search;
-    this.scene.place(transform);
+    this.placeMarks(transform, seen);
     if (this.scene.detail === 'full' && !this.scene.lanes && this.lacksRoom()) {
       this.scene.detail = 'compact';
       this.scene.place(transform);
@@ -365,10 +375,53 @@ export class Arrangement {
     this.parts.layers.land.setAttribute('transform', `${svgTransform(transform)} scale(1 ${this.parts.sheet.stretch})`);
   }
 
-  /** Whether labels must be dropped: a node leaves the stage, or nodes overlap that no user has moved. */
+  private placeMarks(transform: Transform, seen: number): void {
+    const { scene, size } = this;
+    const detail = detailFor(Math.max(seen, 1), size.width, size.height);
+    const isTight = detail === 'full' && isCramped(size) && scene.nodes.some(({ kind }) => kind.outline === 'disc');
+    scene.detail = scene.lanes?.scaled(transform.k) ?? (isTight ? 'compact' : detail);
+    this.search?.resize(scene.nodes, transform.k, size);
+    scene.faces = this.search;
+    scene.place(transform);
+  }
+
+  /** The nodes are measured at the closest zoom, where they are largest. */
+  private measureInsets(): Insets {
+    this.placeMarks({ ...identity, k: CLOSEST.given }, this.scene.nodes.length);
+    return insetsOf(this.scene, this.size, this.bars);
+  }
+
+  /** Chips come and go, so the network moves only when one of them would cover a node. */
+  setControls(controls: readonly Box[]): void {
+    this.controls = controls;
+    this.bars = measureBars(controls, this.size);
+    if (this.isCovered && this.parts.camera().fitted && !this.parts.sheet.moved) this.fit();
+  }
+
+  private get isCovered(): boolean {
+    return this.scene.nodes.some(({ box }) => totalOverlap(padded(box, AROUND.node - 1), this.controls) > 0);
+  }
+
+  /** Moves the lanes down until no control covers a node. @returns false if they have no room */
+  private fitLanes(): boolean {
+    const {
+      scene,
+      parts: { sheet },
+    } = this;
+    const links = scene.links.map(({ spec }) => spec);
+    for (const top of LANE_TOPS) {
+      if (!this.layLanes(links, top)) continue;
+      scene.lanes = sheet.lanes!.lanes;
+      for (const node of scene.nodes) node.home = sheet.positions.get(node.spec.id) ?? node.home;
+      this.placeMarks(identity, scene.nodes.length);
+      if (!this.isCovered) break;
+    }
+    return sheet.lanes !== null;
+  }
+
+  /** Whether labels must be dropped: nodes overlap that no user has moved. */
   private lacksRoom(): boolean {
     const { nodes } = this.scene;
-    if (isCramped(this.size) && nodes.some(({ outline }) => outline === 'disc')) return true;
     if (this.parts.sheet.moved && !this.parts.camera().fitted) return false;
     return anyOverlap(
       nodes.map(({ box, round, disc }) => (round ? { ...box, halfWidth: disc, halfHeight: disc } : box)),
@@ -395,13 +448,11 @@ export class Arrangement {
   fit(): void {
     const { nodes } = this.scene;
     const { sheet } = this.parts;
-    if (this.scene.lanes && !sheet.moved && this.layLanes(this.scene.links.map(({ spec }) => spec)) && sheet.lanes) {
-      this.scene.lanes = sheet.lanes.lanes;
-      for (const node of nodes) node.home = sheet.positions.get(node.spec.id) ?? node.home;
+    if (this.scene.lanes && !sheet.moved && this.fitLanes()) {
       this.parts.camera().rest();
       return;
     }
-    const insets = insetsOf(this.scene, this.size, this.search);
+    const insets = this.measureInsets();
     const isSmall = this.sharesStage || isLowForDiscs(this.scene, this.size);
     const needsRoom = hasRegions(this.scene) || isCrowdedMesh(this.scene) || isSmall || sheet.fillsStage;
     if (!sheet.moved && !sheet.places && needsRoom) this.fillStage(insets);
@@ -435,7 +486,7 @@ export class Arrangement {
   fitTo(nodes: readonly NodeMark[]): void {
     this.parts.camera().fit(
       nodes.map((node) => node.home),
-      insetsOf(this.scene, this.size, this.search),
+      insetsOf(this.scene, this.size, this.bars),
       4,
     );
   }

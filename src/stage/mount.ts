@@ -32,7 +32,7 @@ export type MountedStage = {
   redraw(): void;
   /** Previews the links that an action would cut. */
   preview(links: readonly LinkId[]): void;
-  /** Reports the areas of the run's name, the chips, the tools and the legend, for labels to avoid. */
+  /** Reports the areas of the run's name, the chips, the tools and the legend, for the drawing to avoid. */
   setControls(boxes: readonly Box[]): void;
   readonly scene: Scene;
   /** Builds the context for gestures and keys. The caller passes the factory, which is loaded lazily. */
@@ -121,7 +121,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       redraw();
     },
     setControls(boxes) {
-      picture.controls = boxes;
+      arrangement.setControls(boxes);
       redraw();
     },
     get scene() {

@@ -22,7 +22,7 @@ import type { Box, Point } from './layout/geometry.ts';
 import type { Layers } from './paint/layers.ts';
 import { LazyLayer, type DrawnLayer, type Holds } from './paint/lazy-layer.ts';
 import { linkLabels } from './paint/link-labels.ts';
-import { nodeLabels, placedWords } from './paint/node-labels.ts';
+import { nodeLabels, placedWords, ringsOfSelection } from './paint/node-labels.ts';
 import { withPlaces, type Submission } from './labels/place.ts';
 import { labelPlacer } from './paint/placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
@@ -40,7 +40,7 @@ import type { Splits } from './scene/split.ts';
 /** Time budget of one batch of redraws after a camera move (ms). */
 const CATCHING_UP = 8;
 
-const unsplit: Splits = { list: [], inSheet: new Map() };
+const unsplit: Splits = { list: [], marks: [], inSheet: new Map() };
 
 export type PictureParts = {
   readonly root: HTMLElement;
@@ -67,8 +67,6 @@ export class StagePicture {
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
   splits = unsplit;
-  /** The areas of the run's name, the chips, the tools and the legend. */
-  controls: readonly Box[] = [];
   private readonly parts: PictureParts;
   private readonly groups;
   private readonly dragLayers;
@@ -276,9 +274,10 @@ export class StagePicture {
   }
 
   /** Draws what lies over and between the marks, except for its labels. */
-  private drawOverlays(frame: Frame, state: SessionState, { scene, version, size, search }: Arrangement): Submission[] {
+  private drawOverlays(frame: Frame, state: SessionState, arrangement: Arrangement): Submission[] {
+    const { scene, search } = arrangement;
     const { appearance, opening } = this;
-    this.splits = this.cuts?.find(frame, state, scene, version, appearance, size) ?? unsplit;
+    this.splits = this.cuts?.find(frame, state, arrangement, appearance) ?? unsplit;
     // The first frame without cuts must still run, to erase the previous cuts.
     const cuts = appearance.apart || this.wasApart ? this.cuts : null;
     this.wasApart = appearance.apart;
@@ -291,16 +290,20 @@ export class StagePicture {
 
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
     const { scene, size, lanes } = arrangement;
-    const taken = [...this.controls, ...(lanes?.draw(size.width) ?? [])];
+    const taken = [...arrangement.controls, ...(lanes?.draw(size.width) ?? [])];
     const overlays = this.drawOverlays(frame, state, arrangement);
     const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
     const ofNodes = nodeLabels(scene, this.appearance, detail);
     const ofLinks = linkLabels(scene, this.appearance, detail);
     const labels = [...ofNodes, ...ofLinks, ...overlays.flatMap((overlay) => overlay.labels)];
     const lines = overlays.flatMap((overlay) => overlay.lines ?? []);
-    const obstacles = [...taken, ...overlays.flatMap((overlay) => overlay.taken ?? [])];
+    const obstacles = [
+      ...taken,
+      ...ringsOfSelection(scene, this.appearance),
+      ...overlays.flatMap((overlay) => overlay.taken ?? []),
+    ];
     const placement = this.placeLabels(labels, arrangement, obstacles, lines);
-    for (const overlay of overlays) overlay.draw(placement);
+    for (const overlay of overlays) overlay.draw?.(placement);
     this.drawNetwork(frame, arrangement, placedWords(ofNodes, placement));
     this.links.drawTexts(withPlaces(ofLinks, placement));
     const boxes = [...placement.values()].map(({ box }) => box);

@@ -89,6 +89,9 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   arrangement.size = size;
   arrangement.follow(frame);
   await Promise.all([completed, vi.dynamicImportSettled()]);
+  const chips = { x: size.width / 5, y: 24, halfWidth: size.width / 5, halfHeight: 20 };
+  const tools = { x: size.width - 96, y: 30, halfWidth: 88, halfHeight: 22 };
+  arrangement.setControls([chips, tools]);
   arrangement.fit();
   arrangement.place();
   const { scene, lanes, search } = arrangement;
@@ -96,15 +99,13 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
   appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
-  const chips = { x: size.width / 5, y: 24, halfWidth: size.width / 5, halfHeight: 20 };
-  const tools = { x: size.width - 96, y: 30, halfWidth: 88, halfHeight: 22 };
   const room = roomOf(scene, size, [chips, tools, ...(lanes?.draw(size.width) ?? [])]);
   const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
   const ofNodes = nodeLabels(scene, appearance, detail);
   const ofLinks = linkLabels(scene, appearance, detail);
   const placement = placeLabels([...ofNodes, ...ofLinks], room);
   const labels = { places: placedWords(ofNodes, placement), costs: withPlaces(ofLinks, placement) };
-  return { scene, named: appearance.named, labels };
+  return { scene, size, controls: [chips, tools], named: appearance.named, labels };
 }
 
 /** A box without the air around its letters, and a disc as the square within it. */
@@ -153,6 +154,17 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
     expect(pictures.flatMap((picture) => findOverlaps(picture).map((found) => `${picture.stage}: ${found}`))).toEqual(
       [],
     );
+  });
+
+  test('each node is whole on the stage with its ring, and under no control', () => {
+    const hidden = pictures.flatMap(({ scene, size, controls, stage }) => {
+      const isOutside = ({ x, y, halfWidth, halfHeight }: Box): boolean =>
+        Math.min(x, size.width - x) < halfWidth || Math.min(y, size.height - y) < halfHeight;
+      return scene.nodes
+        .filter(({ box }) => isOutside(inner(box, -2)) || controls.some((control) => overlap(box, control) > 0))
+        .map(({ spec }) => `${stage}: ${spec.id}`);
+    });
+    expect(hidden).toEqual([]);
   });
 
   test('each node that the step names has its label on the stage', () => {

@@ -124,7 +124,11 @@ function useIsRaised({ store }: Props['session']): boolean {
       store.subscribe((now, before) => {
         if (now.selection !== before.selection) setRaised(now.selection !== null && !now.lesson);
         else if (now.branch !== before.branch || (now.playing && !before.playing)) setRaised(false);
-        else if (!now.playing && now.isPassing && !before.isPassing) setRaised(false);
+        else if (
+          !now.playing &&
+          ((now.isPassing && !before.isPassing) || (now.litStep && now.litStep !== before.litStep))
+        )
+          setRaised(false);
       }),
     [store],
   );

@@ -24,6 +24,8 @@ export type Line = {
   readonly to: Point;
   readonly halfWidth: number;
   readonly divides?: boolean;
+  /** A label is omitted rather than placed across this line. */
+  readonly isSolid?: boolean;
 };
 
 /** One way to write a label: its size, and the places for its middle, the best first. */
@@ -64,7 +66,7 @@ export type Submission = {
   readonly lines?: readonly Line[];
   /** What it has drawn that no label may cover. */
   readonly taken?: readonly Box[];
-  readonly draw: (placement: Placement) => void;
+  readonly draw?: (placement: Placement) => void;
 };
 
 /** Costs, in px of covered line: of each later place, of leaving the last one, and of each px² taken from another label. */
@@ -73,7 +75,7 @@ const COST = { later: 1, moving: 30, displacing: 0.3 };
 const EDGE = 3;
 
 /** The distance between a label and a body's outline; negative where they overlap. */
-function gapTo(label: Box, { box, round }: Body): number {
+export function gapTo(label: Box, { box, round }: Body): number {
   const dx = Math.abs(label.x - box.x) - label.halfWidth - (round ? 0 : box.halfWidth);
   const dy = Math.abs(label.y - box.y) - label.halfHeight - (round ? 0 : box.halfHeight);
   return (dx > 0 && dy > 0 ? Math.hypot(dx, dy) : Math.max(dx, dy)) - (round ? box.halfWidth : 0);
@@ -103,8 +105,10 @@ function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width,
 
 function coveredLength(box: Box, { on }: Label, { lines }: Room): number {
   let length = 0;
-  for (const { id, from, to, halfWidth } of lines) {
-    if (id !== on) length += lengthInside(padded(box, halfWidth), from, to) * halfWidth;
+  for (const { id, from, to, halfWidth, isSolid } of lines) {
+    const inside = id === on ? 0 : lengthInside(padded(box, halfWidth), from, to);
+    if (isSolid && inside > 0) return Infinity;
+    length += inside * halfWidth;
   }
   return length;
 }

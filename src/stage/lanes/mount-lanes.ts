@@ -144,7 +144,7 @@ function waitingAt(mark: NodeMark, at: NodeAt, label: string, before: Waiting | 
   return { line, label, box, lane, slots: slotsOf(mark, line?.waiting.length ?? 0, line?.length ?? 0, label) };
 }
 
-/** Where a lane ends at the tail of a queue. A cut lane is drawn in full. */
+/** Where a lane ends at the tail of a queue. On a cut lane, packets keep their true places. */
 function lineOn(
   { curve, ends: [, server] }: LinkMark,
   own: Slots | undefined,

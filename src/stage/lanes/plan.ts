@@ -79,7 +79,7 @@ function groundOf({ width, height }: Size, boxes: number, hasFrames: boolean): G
       bottom: height < 200 && boxes > CROWD ? 16 : 28,
     };
   }
-  const clearsTools = height >= LOW || (!hasFrames && height >= BELOW_TOOLS.margins + boxes * BELOW_TOOLS.box);
+  const clearsTools = !hasFrames && height >= Math.min(LOW, BELOW_TOOLS.margins + boxes * BELOW_TOOLS.box);
   return {
     narrow: false,
     first: 84,

@@ -46,3 +46,8 @@ export function glyphRadius(detail: Detail): number {
   if (detail === 'full') return 8.5;
   return detail === 'dot' ? 4.5 : 6;
 }
+
+/** A crack is as large as the marks beside it. */
+export function crackScale(detail: Detail): number {
+  return detail === 'full' ? 1 : detail === 'dot' ? 0.4 : 0.7;
+}

@@ -150,6 +150,13 @@ describe('beside one node', () => {
     expect(placeLabels([{ ...words, forms: [long, form(9)] }], { ...room, lines: [east] }).get('words')?.form).toBe(1);
   });
 
+  test('only its own name lies on a step’s arrow', () => {
+    const only = { ...words, forms: [{ ...form(20), places: () => [{ x: 150, y: 100 }] }] };
+    const withArrow = { ...room, lines: [{ ...east, isSolid: true }] };
+    expect(placeLabels([only], withArrow).size).toBe(0);
+    expect(placeLabels([{ ...only, on: east.id }], withArrow).size).toBe(1);
+  });
+
   test('a text that is too long takes its shorter form', () => {
     expect(placeLabels([{ ...words, forms: [form(120), form(20)] }], room).get('words')?.form).toBe(1);
   });

@@ -28,7 +28,9 @@ export function linkLabels(scene: Scene, appearance: Appearance, detail: Detail)
     const { spec, curve } = price.link;
     const way = (fraction: number) => pointAt(curve, fraction);
     const extent = measureLine(price.text, size);
-    const forms = [along(way, extent), alongside(way, extent, 6)];
+    // A search is about the costs, so it keeps them all.
+    const mustClearLines = !appearance.search;
+    const forms = [along(way, extent), alongside(way, extent, 6)].map((form) => ({ ...form, mustClearLines }));
     return { ...price, id: `link ${spec.id}`, priority: 'cost', on: spec.id, forms, size };
   });
 }

@@ -12,6 +12,7 @@ import {
   type Curve,
   type Point,
 } from '../layout/geometry.ts';
+import { crackScale } from '../layout/detail.ts';
 import { brackets } from './nodes.ts';
 import type { LinkLabel } from './link-labels.ts';
 import { MarkGroups } from './mark-groups.ts';
@@ -34,7 +35,7 @@ type Written = {
 export type LinkLayer = {
   join(scene: Scene, count: number): void;
   /**
-   * @param inSheet the links cut by a crack of the whole sheet, which is drawn elsewhere, and where it crosses them
+   * @param inSheet the links whose cut is drawn elsewhere, and its place on them
    * @param touched the only marks that may have changed; null: all
    * @param deadline the end of the time budget for redrawing marks that the camera has moved
    */
@@ -70,12 +71,12 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
       marks.join(scene.links.slice(0, count), scene);
     },
     draw(scene, appearanceOf, sheet, touched, deadline) {
-      const scale = crackScale(scene);
+      const scale = crackScale(scene.detail);
       marks.draw(scene, touched, deadline, (element, link) => {
         const appearance = appearanceOf(link);
         const before = written.get(element);
         const inSheet = sheet.get(link.spec.id) ?? null;
-        const until = link.line?.until ?? 1;
+        const until = link.line?.tail ?? 1;
         if (
           before?.appearance === appearance &&
           before.curve === link.curve &&
@@ -123,11 +124,6 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
   };
 }
 
-/** A crack is as large as the marks beside it. */
-export function crackScale(scene: Scene): number {
-  return scene.detail === 'full' ? 1 : scene.detail === 'dot' ? 0.4 : 0.7;
-}
-
 /**
  * @param until the fraction at which the queue at the link's end begins
  * @param crack how the link's own crack is drawn; null if it has none
@@ -152,19 +148,19 @@ function drawBody(
   addPath(group, 'hit', whole);
   const cut = appearance.cut === null ? null : { at: appearance.cut, gap: gapOf(curve, appearance.cut, 19 * scale) };
   const gap = appearance.oneWay === null ? (cut?.gap ?? null) : null;
-  const left = gap ? pathOf(piece(curve, 0, gap.start)) + pathOf(piece(curve, gap.end, 1)) : seen;
+  const left = gap
+    ? pathOf(piece(curve, 0, gap.start)) + pathOf(piece(curve, gap.end, Math.max(gap.end, until)))
+    : seen;
   if (appearance.selected) {
     addPath(group, 'selring', left);
     addPath(group, 'selgap', left);
   }
   addPath(group, 'net', gap ? left + looseEnd(curve, gap.start) + looseEnd(curve, gap.end) : seen);
-  if (cut) {
+  if (cut && crack) {
     const angle = upright(angleAt(curve, cut.at));
     const place = pointAt(curve, cut.at);
-    if (appearance.oneWay === null && crack) drawCrack(element, place, angle, scale, crack === 'opening');
-    else if (appearance.oneWay !== null) {
-      drawOneWay(element, place, angleAt(curve, cut.at) + (appearance.oneWay === 1 ? Math.PI : 0), scale);
-    }
+    if (appearance.oneWay === null) drawCrack(element, place, angle, scale, crack === 'opening');
+    else drawOneWay(element, place, angleAt(curve, cut.at) + (appearance.oneWay === 1 ? Math.PI : 0), scale);
   }
   if (appearance.focused) {
     const middle = pointAt(curve, 0.5);

@@ -1,16 +1,17 @@
 /** The words beside the nodes. Where they are shortened, the inspector and the accessible name keep the full text. */
 import { weakCache } from '../../base/util/weak-cache.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
-import { distance, mean, type Box, type LabelOffset, type Point } from '../layout/geometry.ts';
+import { distance, mean, padded, type Box, type LabelOffset, type Point } from '../layout/geometry.ts';
 import { AccessibleNames, type NodeWords } from '../scene/accessible-names.ts';
 import type { Appearance } from '../scene/appearance.ts';
 import type { BlockSize } from '../scene/block.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
+import { AROUND } from './insets.ts';
 import { around, measureText } from '../labels/forms.ts';
 import { withPlaces, type Form, type Label, type Placement } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
-const GAPS = { line: [7, 1], block: [12, 1] };
+const GAPS = { line: [7, 1, 13], block: [13, 1] };
 const HALO = 2;
 
 type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };
@@ -42,7 +43,16 @@ function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: 
   const isNear = (at: Point): boolean =>
     scene.nodes.every(({ box }) => distance(box, at) >= 0.9 * distance(node.box, at));
   const places = words.block?.table ? (earlier: Placement) => form.places(earlier).filter(isNear) : form.places;
-  return [{ ...size, places, words, lower }, ...listForms(node, shorten(node, words), scene, side)];
+  const shorter = shorten(node, words);
+  // A name is shortened rather than written across a link.
+  const mustClearLines = !words.block && shorter?.value === words.value;
+  return [{ ...size, places, words, lower, mustClearLines }, ...listForms(node, shorter, scene, side)];
+}
+
+/** The area of the selected node's ring. A large disc has that room in its own box. */
+export function ringsOfSelection(scene: Scene, { attention: { selection } }: Appearance): Box[] {
+  const node = selection?.kind === 'node' && scene.node(selection.id);
+  return node && !(node.round && node.disc < node.box.halfWidth) ? [padded(node.box, AROUND.node)] : [];
 }
 
 export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly NodeLabel[] {

@@ -3,6 +3,7 @@ import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
+import { measureText } from '../labels/forms.ts';
 import { measureWords } from './node-labels.ts';
 import type { BlockSize } from '../scene/block.ts';
 import { textWidth, type Box, type LabelOffset } from '../layout/geometry.ts';
@@ -209,9 +210,12 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
     // Where the next frame would cover a name's end, only the instance's number stays.
     const label =
       textWidth(spec.label, 13, true) > 2 * box.halfWidth ? spec.label.replace(/.*-(?=\d+$)/, '#') : spec.label;
-    const x = Math.min(12 - box.halfWidth, Math.max(2 - box.halfWidth, -textWidth(label, 13, true) / 2));
-    const y = Math.min(4.5, 19 - box.halfHeight);
-    addText(group, 'code2', x, y, badge === '' ? label : `${label} · ${badge}`);
+    const title = badge === '' ? label : `${label} · ${badge}`;
+    const width = measureText(title, 13, true);
+    const room = 2 * box.halfWidth - 8;
+    const x = Math.min(12 - box.halfWidth, -Math.min(width, room) / 2);
+    const text = addText(group, 'code2', x, Math.min(4.5, 19 - box.halfHeight), title);
+    if (width > room) text.attr('textLength', room).attr('lengthAdjust', 'spacingAndGlyphs');
     return;
   }
   if (outline === 'box') {

@@ -64,6 +64,9 @@ const HIDDEN_BY = 0.88;
 const DIMMED_BY = 0.72;
 const EVERYWHERE: Box = { x: 0, y: 0, halfWidth: 1e5, halfHeight: 1e5 };
 
+/** The radius of the ring around a held packet, in radii of its glyph. */
+const HELD_RING = 1.6;
+
 /** A packet longer than this on its link is drawn as a bar (px). */
 const BAR_MIN = 2;
 
@@ -127,7 +130,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       const tags = labelsAll(scene.detail) ? scene.nodes.flatMap(({ box, round }) => (round ? [] : box)) : [];
       for (const box of [...options.taken, ...tags]) pale(context, box, HIDDEN_BY);
       label(frame, scene, colours, options);
-      if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * 1.6, colours.cut);
+      if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * HELD_RING, colours.cut);
       const chosen = options.selected === null ? undefined : places.find((place) => place.packet === options.selected);
       if (chosen) drawRing(context, chosen, scene.glyphRadius * 1.9, colours.ink);
     },
@@ -183,7 +186,7 @@ export function nearestPlace(places: readonly PacketPlace[], point: Point, reach
  */
 function onCurve(link: LinkMark, from: NodeId, fraction: number, radius: number): number {
   const { curve, line } = link;
-  const inset = Math.min(0.2, radius / (Math.abs(curve.to.x - curve.from.x) + Math.abs(curve.to.y - curve.from.y) + 1));
+  const inset = Math.min(0.4, (HELD_RING * radius) / (distance(curve.from, curve.to) + 1));
   const along = inset + (1 - 2 * inset) * fraction;
   if (link.spec.ends[0] !== from) return 1 - along;
   return line && line.at !== from ? Math.min(along * line.until, line.tail - inset) : along;
@@ -272,8 +275,13 @@ function drawGlyphs(
     places.push(drawnAt(flight.packet, { x, y }, tail, length));
     if (isHeld(flight.flight, time)) heldAt.push({ x, y });
   }
+  for (const place of heldAt) {
+    // Where many links meet, a ring would cross the next packet.
+    const isNear = (other: Point): boolean =>
+      distance(place, other) > 0 && distance(place, other) < 2 * HELD_RING * radius;
+    if (!heldAt.some(isNear)) drawHeld(context, place, radius * HELD_RING, colours.cut);
+  }
   for (const batch of batches.values()) drawBatch(context, batch, colours, radius);
-  for (const place of heldAt) drawHeld(context, place, radius * 1.6, colours.cut);
   return places;
 }
 

@@ -19,8 +19,13 @@ export function drawTexts(group: Group, className: string, labels: readonly Text
     .text(({ text }) => text);
 }
 
-export function linesThrough(id: string, points: readonly Point[], halfWidth: number, divides = false): Line[] {
-  return points.slice(1).map((to, at) => ({ id, from: points[at] ?? to, to, halfWidth, divides }));
+export function linesThrough(
+  id: string,
+  points: readonly Point[],
+  halfWidth: number,
+  rules?: Pick<Line, 'divides' | 'isSolid'>,
+): Line[] {
+  return points.slice(1).map((to, at) => ({ id, from: points[at] ?? to, to, halfWidth, ...rules }));
 }
 
 /** In a large network, no place is clear of links, and among dots none is clear of nodes. */

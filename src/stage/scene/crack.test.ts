@@ -17,6 +17,11 @@ describe('a crack in the sheet', () => {
     expect(crack?.line.at(-1)?.y).toBeGreaterThan(500);
   });
 
+  test('ends before the legend', () => {
+    const controls = [{ x: 400, y: 485, halfWidth: 300, halfHeight: 10 }];
+    expect(sheetCrack(column, true, { ...room, controls })?.line.at(-1)?.y).toBeLessThan(475);
+  });
+
   test('is the same every time', () => {
     expect(sheetCrack(column, true, room)).toEqual(sheetCrack(column.toReversed(), true, room));
   });

@@ -21,7 +21,12 @@ export type SheetCrack = {
   readonly through: boolean;
 };
 
-export type CrackRoom = { readonly width: number; readonly height: number; readonly nodes: readonly Box[] };
+export type CrackRoom = {
+  readonly width: number;
+  readonly height: number;
+  readonly nodes: readonly Box[];
+  readonly controls?: readonly Box[];
+};
 
 /** Half the width of the gap (px). */
 const HALF_WIDTH = 7.25;
@@ -58,7 +63,8 @@ export function sheetCrack(cuts: readonly Point[], through: boolean, room: Crack
   if (!start || !end) return null;
   const line = jagged([start, ...inner, end]);
   if (touches(line, room.nodes, CLEAR)) return null;
-  return { line, through, ...drawn(line, axis, through) };
+  const isOutside = ({ x, y }: Point): boolean => Math.min(x, y, room.width - x, room.height - y) < 0;
+  return { line, through, ...drawn(line, axis, through && [start, end].every(isOutside)) };
 }
 
 /** The narrowest that a crack is drawn (px). */
@@ -86,11 +92,12 @@ function axisOf(points: readonly Point[]): Point {
   return forward ? axis : { x: -axis.x, y: -axis.y };
 }
 
-/** The point where a crack leaves the stage when extended from `from`: straight on, or deflected by a node. */
+/** Where a crack ends when extended from `from`, straight on or deflected by a node: off the stage, or before a control. */
 function wayOut(from: Point, direction: Point, room: CrackRoom): Point | null {
   for (const turn of [0, 10, -10, 20, -20, 32, -32, 45, -45, 60, -60]) {
     const angle = (turn * Math.PI) / 180;
-    const to = leaves(from, rotate(direction, angle), room);
+    let to = leaves(from, rotate(direction, angle), room);
+    while (distance(from, to) > CLEAR && touches([from, to], room.controls ?? [], CLEAR)) to = between(from, to, 0.95);
     // Leave room for the zigzag.
     if (!touches([from, to], room.nodes, CLEAR + TOOTH_DEPTH)) return to;
   }
@@ -136,7 +143,7 @@ function jagged(points: readonly Point[], depthMax = TOOTH_DEPTH): readonly Poin
   return line;
 }
 
-function touches(line: readonly Point[], nodes: readonly Box[], clear: number): boolean {
+export function touches(line: readonly Point[], nodes: readonly Box[], clear: number): boolean {
   return line.slice(1).some((point, at) => {
     const before = line[at] ?? point;
     return nodes.some((box) => lengthInside(padded(box, clear), before, point) > 0);

@@ -63,7 +63,7 @@ export type LineOnLink = {
   /** The node at which the requests wait. */
   readonly at: NodeId;
   readonly until: number;
-  /** The fraction of the link at which packets stop. A cut link is drawn further. */
+  /** The fraction of the link at which its line and its packets stop. */
   readonly tail: number;
   /** How far above the link departing packets pass (px). */
   readonly above: number;

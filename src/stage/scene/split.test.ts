@@ -64,7 +64,12 @@ function drawn(ids: readonly string[], labels: readonly Box[] = [], place?: numb
       { id: 'i1', at: { time: 5, done: 0, order: 0 }, do: { kind: 'partition', cuts: ids.map((link) => ({ link })) } },
     ],
   };
-  const splits = splitter()(frame, { branches: [branch], branch: 0 }, scene, 0, appearance, size);
+  const splits = splitter()(
+    frame,
+    { branches: [branch], branch: 0 },
+    { scene, version: 0, size, controls: [] },
+    appearance,
+  );
   const pills = pillLabels(splits, new Map(scene.links.map((link) => [link, link.curve.from])), null, false);
   const notes = islandLabels(appearance.islands, frame, scene);
   const placement = placeLabels([...pills, ...notes], roomOf(scene, size, labels));

@@ -1,8 +1,9 @@
 import type { Frame, SessionState } from '../../run/state/types.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
-import { crackOn, sheetCrack, type SheetCrack } from './crack.ts';
+import { crackOn, sheetCrack, touches, type SheetCrack } from './crack.ts';
+import { placeCutMarks, type CutMark } from './cut-marks.ts';
 import { cutGroups, type CutGroup } from './cuts.ts';
-import { crossing, distance, pointAt, type Point, type Size } from '../layout/geometry.ts';
+import { crossing, distance, pointAt, type Box, type Point, type Size } from '../layout/geometry.ts';
 import { islandsOf, votersKnownTo, intactLinks, type Island, type Islands } from './islands.ts';
 import type { Appearance } from './appearance.ts';
 import { betweenRows } from './row-crack.ts';
@@ -19,48 +20,48 @@ export type Split = {
 /** All current cuts. */
 export type Splits = {
   readonly list: readonly Split[];
-  /**
-   * The links that a crack of the sheet cuts, with the fraction at which it crosses each. They have no crack of their
-   * own.
-   */
+  /** The cuts that no crack of the sheet goes through. */
+  readonly marks: readonly CutMark[];
+  /** The links without a crack of their own, with the fraction at which a crack of the sheet or a badge cuts each. */
   readonly inSheet: ReadonlyMap<LinkId, number>;
 };
 
-const none: Splits = { list: [], inSheet: new Map() };
+const none: Splits = { list: [], marks: [], inSheet: new Map() };
+
+type Arranged = {
+  readonly scene: Scene;
+  readonly version: number;
+  readonly size: Size;
+  readonly controls: readonly Box[];
+};
 
 /** Computes the cracks again when something has been cut, healed or moved. */
 export function splitter(): (
   frame: Frame,
   state: Pick<SessionState, 'branches' | 'branch'>,
-  scene: Scene,
-  version: number,
+  arranged: Arranged,
   appearance: Appearance,
-  size: Size,
 ) => Splits {
   let seen: readonly unknown[] = [];
   let splits = none;
-  return (frame, state, scene, version, appearance, size) => {
+  return (frame, state, arranged, appearance) => {
+    const { scene, version, size, controls } = arranged;
     const branch = state.branches.find((each) => each.branch === state.branch);
     // Compare by content: islands are computed again at each event, and are nearly always the same.
     const apart = appearance.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
-    const inputs = [frame.links, branch, scene, version, apart, size];
+    const inputs = [frame.links, branch, scene, version, apart, size, controls];
     if (inputs.every((input, at) => input === seen[at])) return splits;
     seen = inputs;
-    splits = appearance.apart ? splitsOf(cutGroups(frame, branch), frame, scene, appearance.islands, size) : none;
+    splits = appearance.apart ? splitsOf(cutGroups(frame, branch), frame, arranged, appearance.islands) : none;
     return splits;
   };
 }
 
-function splitsOf(
-  groups: readonly CutGroup[],
-  frame: Frame,
-  scene: Scene,
-  islands: Islands | null,
-  size: Size,
-): Splits {
+function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged, islands: Islands | null): Splits {
   if (groups.length === 0) return none;
+  const { scene, size, controls } = arranged;
   const apart = sidesOf(frame, islands);
-  const room = { ...size, nodes: scene.nodes.map(({ box }) => box) };
+  const room = { ...size, controls, nodes: scene.nodes.map(({ box }) => box) };
   const list = groups.map((group): Split => {
     const links = group.links.flatMap((id) => scene.link(id) ?? []);
     const cuts = links.flatMap((link) => cutPoint(link, frame) ?? []);
@@ -75,25 +76,29 @@ function splitsOf(
     return {
       group,
       links,
-      crack: crack && !crossesWhole(crack, frame, scene) ? crack : through ? rowCrack(links, apart, scene, size) : null,
+      crack: crack && !crossesWhole(crack, frame, scene) ? crack : through ? rowCrack(links, apart, arranged) : null,
     };
   });
-  return {
-    list,
-    inSheet: new Map(
-      list.flatMap(({ links, crack }) =>
-        crack ? links.map((link) => [link.spec.id, placeOn(link, crack, frame)] as const) : [],
-      ),
+  const states = new Map(frame.links.map(({ spec, state }) => [spec.id, cutOf(state)]));
+  const single = list.flatMap(({ links, crack }) => (crack ? [] : links));
+  const marks = placeCutMarks(
+    single.map((link) => ({ link, ...states.get(link.spec.id)! })),
+    scene,
+  );
+  const inSheet = new Map(
+    list.flatMap(({ links, crack }) =>
+      crack ? links.map((link) => [link.spec.id, placeOn(link, crack, frame)] as const) : [],
     ),
-  };
+  );
+  for (const { link, at, isBadge } of marks) if (isBadge) inSheet.set(link.spec.id, at);
+  return { list, marks, inSheet };
 }
 
 /** The crack between the rows of nodes in columns, where these links led from one side to the other. */
 function rowCrack(
   links: readonly LinkMark[],
   apart: (a: NodeId, b: NodeId) => boolean,
-  { lanes, nodes }: Scene,
-  size: Size,
+  { scene: { lanes, nodes }, size, controls }: Arranged,
 ): SheetCrack | null {
   const [first] = nodes.toSorted((a, b) => a.box.y - a.box.halfHeight - (b.box.y - b.box.halfHeight));
   if (!lanes || !first || links.length < 2) return null;
@@ -104,7 +109,8 @@ function rowCrack(
     (at) => isAbove(nodes[at]!),
     size,
   );
-  return seam && crackOn(seam.way, seam.room);
+  const crack = seam && crackOn(seam.way, seam.room);
+  return crack && !touches(crack.line, controls, 4) ? crack : null;
 }
 
 /**

@@ -2,7 +2,10 @@
 import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Frame } from '../../../run/state/types.ts';
-import { angleAt, bowedCurve, distance, pathOf, rimPoint } from '../../layout/geometry.ts';
+import { angleAt, bowedCurve, chords, distance, pathOf, rimPoint } from '../../layout/geometry.ts';
+import type { Line } from '../../labels/place.ts';
+import { labelsAll } from '../../layout/detail.ts';
+import { linesThrough } from '../../paint/placer.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
 import type { NodeMark } from '../../scene/scene.ts';
 import './arrows.css';
@@ -38,14 +41,14 @@ export function listArrows(frame: Pick<Frame, 'nodes'>): readonly Arrow[] {
   );
 }
 
-function shapeArrow(from: NodeMark, to: NodeMark, kind: number): { readonly line: string; readonly head: string } {
+function shapeArrow(from: NodeMark, to: NodeMark, kind: number) {
   const bow = Math.min(BOW_MAX, distance(from.box, to.box) / 9) * (1 + 0.6 * kind);
   const { first, second } = bowedCurve(from.box, to.box, bow);
   const curve = bowedCurve(rimPoint(from.box, first, from.round), rimPoint(to.box, second, to.round), bow / 2);
   const [{ x, y }, angle] = [curve.to, angleAt(curve, 0.98)];
   const corner = (turn: number): string =>
     `${(x - HEAD * Math.cos(angle + turn)).toFixed(1)} ${(y - HEAD * Math.sin(angle + turn)).toFixed(1)}`;
-  return { line: pathOf(curve), head: `M${x.toFixed(1)} ${y.toFixed(1)}L${corner(0.4)} ${corner(-0.4)}z` };
+  return { curve, head: `M${x.toFixed(1)} ${y.toFixed(1)}L${corner(0.4)} ${corner(-0.4)}z` };
 }
 
 function shapeBand(from: NodeMark, to: NodeMark): string {
@@ -56,12 +59,15 @@ function shapeBand(from: NodeMark, to: NodeMark): string {
 /** @param lookedAt the ids of the selected, hovered and focused items */
 export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[]): DrawnLayer {
   const layer = select(svg).insert('g', '.linktexts').attr('aria-hidden', 'true');
+  let lines: Line[] = [];
   let drawn: readonly unknown[] = [];
   return {
     draw(scene, frame) {
       const chosen = lookedAt().findLast((id) => scene.node(id)) ?? frame.current?.node;
       const inputs = [frame.nodes, chosen, ...scene.nodes.map(({ box }) => box)];
-      if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at])) return;
+      if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at]))
+        return { labels: [], lines };
+      lines = [];
       drawn = inputs;
       const arrows = listArrows(frame);
       const isCrowded = arrows.length > CLEAR_MAX * scene.nodes.length;
@@ -73,14 +79,16 @@ export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[
           addPath(layer, 'pointer kindband', shapeBand(start, end));
           continue;
         }
-        const { line, head } = shapeArrow(start, end, kind);
+        const { curve, head } = shapeArrow(start, end, kind);
         const arrow = layer
           .append('g')
           .attr('class', `pointer kind${kind}`)
           .classed('faint', isCrowded && from !== chosen);
-        arrow.append('path').attr('d', line);
+        arrow.append('path').attr('d', pathOf(curve));
+        if (!isCrowded && labelsAll(scene.detail)) lines.push(...linesThrough('pointer', chords(curve), 2));
         addPath(arrow, 'head', head);
       }
+      return { labels: [], lines };
     },
   };
 }

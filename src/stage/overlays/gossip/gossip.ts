@@ -140,7 +140,10 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
         drawRings(group, rings);
         drawTexts(group, 'halo', labels, placement);
       };
-      return { labels, draw };
+      const taken = rings.flatMap(({ x, y, radius }) =>
+        radius === CORNER ? { x, y, halfWidth: radius, halfHeight: radius } : [],
+      );
+      return { labels, taken, draw };
     },
   };
 }

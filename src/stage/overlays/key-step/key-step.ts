@@ -1,16 +1,20 @@
 /** Lights a key step's nodes and links, labels what happens in the nodes, and names its messages on their links. */
 import { select } from 'd3-selection';
+import { positionAt } from '../../../../workers/core/model/packet.ts';
 import type { StageView } from '../../../../workers/core/model/presentation/stage-view.ts';
 import type { KeyStep } from '../../../../workers/service/contract.ts';
 import { messageLabel } from '../../../base/i18n/message-names.ts';
 import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
-import type { Session } from '../../../run/state/types.ts';
+import type { Frame, Session } from '../../../run/state/types.ts';
 import { along, alongside, around, measureText } from '../../labels/forms.ts';
-import { withPlaces, type Label, type Placed } from '../../labels/place.ts';
-import { angleAt, pathOf, piece, pointAt } from '../../layout/geometry.ts';
+import { withPlaces, type Label, type Line, type Placed } from '../../labels/place.ts';
+import { angleAt, chords, pathOf, piece, pointAt } from '../../layout/geometry.ts';
 import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
+import { placeOfHop } from '../../paint/packets.ts';
+import { linesThrough } from '../../paint/placer.ts';
+import { findOpenPlace } from '../../scene/cut-marks.ts';
 import { classes } from '../../scene/classes.ts';
 import type { Scene } from '../../scene/scene.ts';
 import { addRect, type Group } from '../../svg.ts';
@@ -50,9 +54,11 @@ type Passage = NonNullable<KeyStep['way']>[number];
 
 /** An arrow along a link, or up to a cross. */
 function shapeArrow({ link, from, lostAt }: Passage, scene: Scene, className: string, name = '') {
-  const { curve, spec } = scene.link(link)!;
+  const { curve, spec, line } = scene.link(link)!;
   const isForward = spec.ends[0] === from;
-  const onLink = (part: number): number => (isForward ? part * (lostAt ?? 1) : 1 - part * (lostAt ?? 1));
+  const [start, goal] = isForward ? [0, line?.tail ?? 1] : [line?.tail ?? 1, 0];
+  const end = lostAt === undefined ? goal : findOpenPlace(curve, isForward ? lostAt : 1 - lostAt, scene.nodes);
+  const onLink = (part: number): number => start + part * (end - start);
   const { x, y } = pointAt(curve, onLink(1));
   const degrees = (angleAt(curve, onLink(0.98)) * 180) / Math.PI + (isForward ? 0 : 180);
   return {
@@ -60,7 +66,7 @@ function shapeArrow({ link, from, lostAt }: Passage, scene: Scene, className: st
     className,
     name,
     way: (part: number) => pointAt(curve, onLink(part)),
-    path: pathOf(isForward ? piece(curve, 0, onLink(1)) : piece(curve, onLink(1), 1)),
+    shaft: piece(curve, Math.min(start, end), Math.max(start, end)),
     tip: lostAt === undefined ? 'M-2 0l-9 -4.5v9z' : 'M-5 -5l10 10m0 -10l-10 10',
     tipAt: `translate(${x} ${y}) rotate(${degrees})`,
   };
@@ -84,7 +90,7 @@ function labelArrows(arrows: readonly Arrow[], scene: Scene): StepLabel[] {
     if (name === '' || repeats >= REPEATS_MAX) return [];
     const size = sizeOf(name, scene);
     const near = [along(way, size), alongside(way, size, 4)];
-    const label = { id: `arrow ${link} ${tipAt}`, on: link, name, className };
+    const label = { id: `arrow ${link} ${tipAt}`, on: `arrow ${link}`, name, className };
     if (repeats > 0) return [{ ...label, priority: 'extra', forms: near }];
     return [{ ...label, priority: 'step', forms: [...near, alongside(way, size, 16), alongside(way, size, 30)] }];
   });
@@ -105,12 +111,26 @@ function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): 
     .map((passage) => shapeArrow(passage, scene, classes('k-teal followed', { lost: passage.lostAt !== undefined })));
 }
 
+/** Packets pass behind labels. At a step they stand still, and labels keep off them. */
+function listPackets({ flights, playhead }: Frame, scene: Scene): Line[] {
+  return flights.slice(0, NAMED_MAX).flatMap(({ packet, flight }) => {
+    const link = scene.link(flight.link);
+    if (!link) return [];
+    const { x, y } = placeOfHop(link, flight.from, positionAt(flight, playhead.time).head, scene.glyphRadius);
+    return linesThrough(
+      packet,
+      [-4, 4].map((dx) => ({ x: x + dx, y })),
+      scene.glyphRadius,
+    );
+  });
+}
+
 const standsAtUnit = (step: KeyStep | null, event: number): boolean =>
   step?.way !== undefined && step.last.event === event;
 
-function drawArrow(below: Group, above: Group, { className, path, tip, tipAt }: Arrow): void {
+function drawArrow(below: Group, above: Group, { className, shaft, tip, tipAt }: Arrow): void {
   const arrow = below.append('g').attr('class', className);
-  arrow.append('path').attr('d', path).attr('fill', 'none');
+  arrow.append('path').attr('d', pathOf(shaft)).attr('fill', 'none');
   // A lost packet lies where its cross is.
   const tipped = arrow.classed('lost') ? above.append('g').attr('class', 'refusal cross') : arrow;
   tipped.append('path').attr('d', tip).attr('transform', tipAt);
@@ -153,10 +173,12 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
   let lit: { readonly step?: KeyStep | null; readonly scene?: Scene } = {};
   let written = '';
   return {
-    draw(scene, { playhead }) {
-      const { litStep: step = null, hidden, followedUnit } = store.getState();
+    draw(scene, frame) {
+      const { playhead } = frame;
+      const { litStep: step = null, hidden, followedUnit, playing, showsKeyStep } = store.getState();
       markCells(root, followedUnit?.view);
-      if (!step && !lit.step) return undefined;
+      const resting = showsKeyStep && !playing ? listPackets(frame, scene) : [];
+      if (!step && !lit.step && resting.length === 0) return undefined;
       if (step !== lit.step || scene !== lit.scene) dimOthers(root, step, scene);
       lit = { step, scene };
       root.classList.toggle('atstep', step !== null);
@@ -169,7 +191,10 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
         labels,
         // A label would hide where an arrow leads.
         taken: arrows.map(({ way }) => ({ ...way(1), halfWidth: TIP, halfHeight: TIP })),
-        lines: arrows.map(({ link, way }) => ({ id: link, from: way(0.5), to: way(1), halfWidth: 4 })),
+        lines: [
+          ...resting,
+          ...arrows.flatMap(({ link, shaft }) => linesThrough(`arrow ${link}`, chords(shaft), 2, { isSolid: true })),
+        ],
         draw(placement) {
           const placed = withPlaces(labels, placement);
           const next = JSON.stringify([arrows, placed.map(({ name, box }) => [name, box])]);

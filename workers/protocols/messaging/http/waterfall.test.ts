@@ -9,6 +9,7 @@ import { registry } from '../../registry.ts';
 import { run } from '../../../dev/testing/run.ts';
 import { chunks } from '../scenarios/web/chunks.ts';
 import { eavesdropper } from '../scenarios/web/eavesdropper.ts';
+import { flowControl } from '../scenarios/web/flow-control.ts';
 import { goAway } from '../scenarios/web/go-away.ts';
 import { overUdp } from '../scenarios/web/over-udp.ts';
 import { pageLoad } from '../scenarios/web/page-load.ts';
@@ -30,6 +31,15 @@ const heldUp = (rows: readonly ActivityRow[]): readonly string[] =>
   rows.flatMap(({ node, spans }) =>
     spans.some(({ kind, from, until }) => kind === 'held' && until! - from > 10 * MILLISECOND) ? [node] : [],
   );
+
+test('a pause says that flow control causes it', () => {
+  const blocked = (set: JsonObject) =>
+    rowsOf(flowControl, set).flatMap(({ node, spans }) =>
+      spans.some(({ text }) => text === 'window = 0') ? node : [],
+    );
+  expect(blocked({})).toContain('/file-3');
+  expect(blocked({ connectionWindow: 1_000_000 })).toEqual(['/file-1']);
+});
 
 test('a first request waits for a round trip of TCP, one of TLS, and its own: RFC 9293, section 3.5, and RFC 8446, section 2', () => {
   expect(phases(rowsOf(eavesdropper)[0]!).slice(0, 3)).toEqual([

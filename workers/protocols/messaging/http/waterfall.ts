@@ -50,6 +50,8 @@ type Value = {
   readonly flying: readonly { readonly packet: PacketId; readonly paths: readonly string[] }[];
 };
 
+/** The text of a pause that flow control causes. */
+const BLOCKED = 'window = 0';
 const ROWS_MAX = 24;
 const SPANS_MAX = 100;
 const FLYING_MAX = 512;
@@ -192,7 +194,7 @@ function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanose
         time,
       );
     case 'http.stop':
-      return { ...row, stops: args.sent };
+      return { ...(row.read === args.sent ? turned(row, 'pauses', time, BLOCKED) : row), stops: args.sent };
     case 'http.unresolved':
     case 'http.broken':
       return asFailed(row, time);
@@ -206,7 +208,11 @@ function after(row: Row, { key, args }: Note<(typeof own)[number]>, time: Nanose
     default: {
       const { read } = args;
       const going = turned(row, 'works', time);
-      return { ...(read === row.stops ? turned({ ...going, at: time }, 'pauses', time) : going), read, at: time };
+      return {
+        ...(read === row.stops ? turned({ ...going, at: time }, 'pauses', time, BLOCKED) : going),
+        read,
+        at: time,
+      };
     }
   }
 }

@@ -65,7 +65,7 @@ function relationsOf(state: State): Pick<View, 'relations'> {
 function rankingOf({ id, rankings }: State, used: readonly string[]): Pick<View, 'table'> {
   const paths = rankings.map((each) => splitNames(each)).filter(([first]) => first === id);
   const table = paths.map((path, at) => ({
-    heading: at === 0 ? 'path-preferred' : 'path-fallback',
+    heading: paths.length === 1 ? 'path-only' : at === 0 ? 'path-preferred' : 'path-fallback',
     value: path.join('→'),
     isChosen: path.join() === used.join(),
   }));

@@ -3,6 +3,7 @@ import type { Captions, LabelsIn } from '../../../core/model/presentation/texts.
 /** English captions and labels for path-vector routing. */
 export const texts = {
   'word.path-preferred': 'prefers',
+  'word.path-only': 'accepts only',
   'word.path-fallback': 'or else',
   'path-vector.badge.none': 'no route',
   'path-vector.badge': 'to {to}: {cost}',

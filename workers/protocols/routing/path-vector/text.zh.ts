@@ -4,6 +4,7 @@ import type { texts as english } from './text.en.ts';
 /** Chinese captions and labels for path-vector routing. */
 export const texts = {
   'word.path-preferred': '首选',
+  'word.path-only': '只接受',
   'word.path-fallback': '其次',
   'path-vector.badge.none': '无路由',
   'path-vector.badge': '到 {to}：{cost}',
