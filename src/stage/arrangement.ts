@@ -7,7 +7,7 @@ import { lazyImport, importWithRetry } from '../base/util/lazy-import.ts';
 import type { Frame } from '../run/state/types.ts';
 import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail.ts';
 import type { Camera, Insets } from './paint/camera.ts';
-import { anyOverlap, padded, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
+import { anyOverlap, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
 import {
   AROUND,
   hasRegions,
@@ -391,15 +391,16 @@ export class Arrangement {
     return insetsOf(this.scene, this.size, this.bars);
   }
 
-  /** Chips come and go, so the network moves only when one of them would cover a node. */
-  setControls(controls: readonly Box[]): void {
+  /** The network moves only when a control would cover a node; one that the user has arranged, only for a key step. */
+  setControls(controls: readonly Box[], isAtStep = false): void {
     this.controls = controls;
     this.bars = measureBars(controls, this.size);
-    if (this.isCovered && this.parts.camera().fitted && !this.parts.sheet.moved) this.fit();
+    const mayMove = (this.parts.camera().fitted && !this.parts.sheet.moved) || (isAtStep && this.showsAll);
+    if (mayMove && this.isCovered) this.fit();
   }
 
   private get isCovered(): boolean {
-    return this.scene.nodes.some(({ box }) => totalOverlap(padded(box, AROUND.node - 1), this.controls) > 0);
+    return this.scene.nodes.some(({ box }) => totalOverlap(roomAround(box, this.scene), this.controls) > 0);
   }
 
   /** Moves the lanes down until no control covers a node. @returns false if they have no room */

@@ -102,6 +102,9 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   loadAhead(parts);
   const stops = [
     () => closing.abort(),
+    store.subscribe(
+      (now, before) => now.showsKeyStep && !before.showsKeyStep && arrangement.setControls(arrangement.controls, true),
+    ),
     painter.stop,
     viewport.stop,
     picture.colours.stop,
@@ -121,7 +124,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       redraw();
     },
     setControls(boxes) {
-      arrangement.setControls(boxes);
+      arrangement.setControls(boxes, store.getState().showsKeyStep);
       redraw();
     },
     get scene() {

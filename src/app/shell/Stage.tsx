@@ -90,6 +90,7 @@ export function Stage({
       <svg width="0" height="0" className="stagedefs" aria-hidden="true">
         <defs>
           <pattern id="stage-hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+            <path d="M0 0h6v6H0" fill="var(--sheet)" />
             <path d="M0 0v6" stroke="var(--line-strong)" strokeWidth="1.5" />
           </pattern>
         </defs>

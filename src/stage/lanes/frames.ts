@@ -15,7 +15,7 @@ type Column = { readonly shape: string; readonly abreast: boolean; readonly node
  * the workers' cells.
  */
 const wide = { edge: 26, gap: 104, between: 44, right: 186, column: 76, most: 720 };
-const narrow = { edge: 8, gap: 22, between: 12, right: 52, column: 40, most: 240 };
+const narrow = { edge: 12, gap: 22, between: 12, right: 52, column: 40, most: 240 };
 
 /** The width that a wide stage needs besides its frames, and the width of a frame with text plus its gap (px). */
 const [CRAMPED, WORDED] = [640, 160];

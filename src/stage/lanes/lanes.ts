@@ -104,17 +104,19 @@ function wayAround(a: NodeMark, b: NodeMark): Curve | null {
   return { from, first: { x: from.x, y: height }, second: { x: to.x, y: height }, to, straight: false, around: true };
 }
 
-/** A path between non-adjacent frames of one column: a bow on their left, past the frames between them. */
+/** A path between non-adjacent frames of one column: a bow at their side, past the frames between them. */
 function wayBeside(a: NodeMark, b: NodeMark): Curve | null {
   const apart = b.box.y - a.box.y;
   if (a.outline !== 'frame' || b.outline !== 'frame' || Math.abs(apart) < 4 * a.box.halfHeight) return null;
-  const x = a.box.x - a.box.halfWidth;
+  // At the stage's left edge, a bow would leave it.
+  const side = a.home.x - a.box.halfWidth < CLEAR ? 1 : -1;
+  const x = a.box.x + side * a.box.halfWidth;
   const inward = (Math.sign(apart) * a.box.halfHeight) / 2;
   const [from, to] = [
     { x, y: a.box.y + inward },
     { x, y: b.box.y - inward },
   ];
-  const bow = x - Math.min(CLEAR, x / 4) - Math.abs(apart) / 20;
+  const bow = x + side * (Math.min(CLEAR, x / 4) + Math.abs(apart) / 20);
   return { from, first: { x: bow, y: from.y }, second: { x: bow, y: to.y }, to, straight: false };
 }
 

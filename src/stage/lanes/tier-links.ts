@@ -12,6 +12,9 @@ import { sCurve } from './lanes.ts';
 export type TierSlot = { readonly stack: Stack; readonly tier: number; readonly aside: number };
 type End = Box & TierSlot;
 
+/** The length of link that a packet or the mark of a cut needs (px). */
+const PACKET = 16;
+
 /** @param bowMax the room behind each tier (px) */
 export function routeLinks(places: ReadonlyMap<NodeId, TierSlot>, bowMax: number, isDown: boolean): Lanes['curveOf'] {
   const turn = (point: Point): Point => (isDown ? { x: point.y, y: point.x } : point);
@@ -66,9 +69,10 @@ function wayThrough(left: End, right: End, boxesIn: (tier: number) => readonly B
   return stops[0]!.x < stops.at(-1)!.x ? joinStops(stops) : [];
 }
 
-/** A bow behind the tier, past the nodes between the ends. Neighbours need none. */
+/** A bow behind the tier, past the nodes between the ends. Neighbours need none if a packet has room between them. */
 function wayBeside(a: End, b: End, tier: readonly Box[], bowMax: number): Curve[] {
-  if (!tier.some(({ y }) => (y - a.y) * (y - b.y) < 0)) return [];
+  const gap = Math.abs(a.y - b.y) - a.halfHeight - b.halfHeight;
+  if (gap >= PACKET && !tier.some(({ y }) => (y - a.y) * (y - b.y) < 0)) return [];
   // The calls leave at the middle of the side.
   const exitsOf = (end: End, other: End) =>
     listExits({ ...end, y: end.y + (Math.sign(other.y - end.y) * end.halfHeight) / 2 }, tier, 1);

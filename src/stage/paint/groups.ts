@@ -33,7 +33,9 @@ function groupsIn(frame: Frame): ReadonlyMap<string, readonly NodeId[]> {
 function labelGroup(text: string, owners: readonly NodeMark[]): TextLabel {
   const forms = owners
     .toSorted((a, b) => a.box.y - b.box.y)
-    .map(({ box }) => around(padded(box, MARGIN), measureLine(text, 12), [4, -MARGIN]));
+    .map(({ box }) =>
+      around(padded({ ...box, halfHeight: box.halfWidth }, MARGIN), measureLine(text, 12), [4, -2 * MARGIN]),
+    );
   return { id: `group ${text} ${owners.map(({ spec }) => spec.id).join()}`, priority: 'area', forms, owners, text };
 }
 
@@ -75,7 +77,7 @@ export function mountGroups(svg: SVGSVGElement): DrawnLayer {
           .join('path')
           .attr('class', (_shape, at) => (at % 2 === 0 ? 'nodegroup' : 'nodegroup other'))
           .attr('d', ({ path }) => path);
-        drawTexts(group, 'nodegroupname', shapes, placement);
+        drawTexts(group, 'nodegroupname halo', shapes, placement);
       };
       return { labels: shapes, draw };
     },

@@ -1,7 +1,7 @@
 import type { Insets } from './camera.ts';
 import { SOME, type Scene } from '../scene/scene.ts';
 import { LABELLED_MAX, ROOMY_WIDTH } from '../layout/detail.ts';
-import type { Box, Size } from '../layout/geometry.ts';
+import { padded, type Box, type Size } from '../layout/geometry.ts';
 
 /** A stage above an open drawer on a laptop is less tall than this (px). */
 const SHORT_HEIGHT = 420;
@@ -12,7 +12,9 @@ const BLOCK_ROOM = 200;
 /** The room for a node's words (px), and the largest share of the stage that each margin for them takes. */
 const WORDS = { room: 100, share: 0.18 };
 /** The room around a node for the ring of its selection, and for a region's outline and name (px). */
-export const AROUND = { node: 6, region: 24 };
+export const AROUND = { node: 6, region: 18 };
+/** From the middle of a small node, its name, the cracks of its links and a group's outline reach this far (px). */
+const REACH = 28;
 
 /** Whether a stage, such as half of one above a drawer, has no room for roles and logs beside its discs. */
 export function isCramped({ width, height }: Size): boolean {
@@ -43,11 +45,15 @@ export function measureBars(controls: readonly Box[], { width, height }: Size): 
   return { top: reach(({ y }) => y), bottom: reach(({ y }) => height - y) };
 }
 
+export function roomAround(box: Box, { lanes }: Scene): Box {
+  return padded(box, Math.max(AROUND.node - 1, lanes ? 0 : REACH - box.halfHeight));
+}
+
 /** The margins of a fitted network. Its nodes are whole and clear of the controls; words get what the stage can spare. */
 export function insetsOf(scene: Scene, size: Size, bars: Bars): Insets {
   const { nodes, lanes } = scene;
   const reach = (half: 'halfWidth' | 'halfHeight'): number =>
-    Math.max(...nodes.map(({ box }) => box[half])) + AROUND[hasRegions(scene) ? 'region' : 'node'];
+    Math.max(...nodes.map(({ box }) => roomAround(box, scene)[half])) + (hasRegions(scene) ? AROUND.region : 1);
   const hasBlocks = nodes.some(({ outline }) => outline === 'disc');
   const share = size.width < ROOMY_WIDTH || isCramped(size) ? WORDS.share / 2 : WORDS.share;
   const side = Math.max(

@@ -214,8 +214,7 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
     const width = measureText(title, 13, true);
     const room = 2 * box.halfWidth - 8;
     const x = Math.min(12 - box.halfWidth, -Math.min(width, room) / 2);
-    const text = addText(group, 'code2', x, Math.min(4.5, 19 - box.halfHeight), title);
-    if (width > room) text.attr('textLength', room).attr('lengthAdjust', 'spacingAndGlyphs');
+    condense(addText(group, 'code2', x, Math.min(4.5, 19 - box.halfHeight), title), width, room);
     return;
   }
   if (outline === 'box') {
@@ -228,20 +227,13 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
   const fits = (letters: number): boolean => textWidth(spec.label, letters, true) <= 2 * disc - 6;
   const size = disc >= LARGE && fits(17) ? 'large' : disc >= MIDDLE && fits(14) ? 'middle' : 'little';
   const twoLines = badge !== '' && disc >= MIDDLE;
-  group
-    .append('text')
-    .attr('class', outline === 'tag' ? 'code' : `nid ${size}`)
-    .attr('y', twoLines ? -1 : 4.5)
-    .text(spec.label);
-  if (twoLines) {
-    group
-      .append('text')
-      .attr('class', 'nterm')
-      .attr('y', disc >= LARGE ? 14 : 10)
-      .attr('textLength', textWidth(badge, 11) > 1.6 * disc ? 1.6 * disc : null)
-      .attr('lengthAdjust', 'spacingAndGlyphs')
-      .text(badge);
-  }
+  const name = addText(group, outline === 'tag' ? 'code' : `nid ${size}`, 0, twoLines ? -1 : 4.5, spec.label);
+  condense(name, measureText(spec.label, disc ? 11 : 12, true), 2 * (disc || box.halfWidth - 3) - 2);
+  if (twoLines) condense(addText(group, 'nterm', 0, disc >= LARGE ? 14 : 10, badge), textWidth(badge, 11), 1.6 * disc);
+}
+
+function condense(text: ReturnType<typeof addText>, width: number, room: number): void {
+  if (width > room) text.attr('textLength', room).attr('lengthAdjust', 'spacingAndGlyphs');
 }
 
 /** Draws the ring of a running timer, or the leader's halo. */

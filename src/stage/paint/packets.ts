@@ -273,15 +273,11 @@ function drawGlyphs(
       way: still ? [start, ...flightPathOf(link, from, 0, come.head, radius, { x, y }).slice(1)] : null,
     });
     places.push(drawnAt(flight.packet, { x, y }, tail, length));
-    if (isHeld(flight.flight, time)) heldAt.push({ x, y });
-  }
-  for (const place of heldAt) {
-    // Where many links meet, a ring would cross the next packet.
-    const isNear = (other: Point): boolean =>
-      distance(place, other) > 0 && distance(place, other) < 2 * HELD_RING * radius;
-    if (!heldAt.some(isNear)) drawHeld(context, place, radius * HELD_RING, colours.cut);
+    // A frozen node shows by itself why packets wait at it.
+    if (isHeld(flight.flight, time) && come.head < 1) heldAt.push({ x, y });
   }
   for (const batch of batches.values()) drawBatch(context, batch, colours, radius);
+  for (const place of heldAt) drawHeld(context, place, radius * HELD_RING, colours.cut);
   return places;
 }
 
@@ -318,13 +314,12 @@ const SIDES_MAX = 60;
 const IN_LINE = 7;
 
 /**
- * The offset from its link of a queued packet with `before` packets ahead. In lanes the offset stays within the node's
- * extent, since the next lane is near (px).
+ * The offset from its link of a queued packet with `before` packets ahead. It stays within the node's extent, since
+ * its words or the next lane are near (px).
  */
 function asideInLine(before: number, radius: number, scene: Scene, from: NodeId): number {
   const place = (radius + 2) * Math.min(before + 1, IN_LINE);
-  const box = scene.lanes && scene.node(from)?.box;
-  return box ? Math.min(place, Math.max(radius, box.halfHeight - radius)) : place;
+  return Math.min(place, Math.max(radius, scene.node(from)!.box.halfHeight - radius));
 }
 
 function drawnAt(packet: PacketId, { x, y }: Point, tail: Point, length: number): PacketPlace {

@@ -25,11 +25,11 @@ export function findOpenPlace(curve: Curve, at: number, nodes: readonly Body[]):
   return FRACTIONS[scores.indexOf(Math.max(...scores))]!;
 }
 
-/** A crack that would touch a node or an earlier mark becomes a badge. A large network has no clear places. */
-export function placeCutMarks(cuts: readonly Cut[], scene: Scene): CutMark[] {
+/** A crack that would touch a node, a control or an earlier mark becomes a badge. A large network has no clear places. */
+export function placeCutMarks(cuts: readonly Cut[], scene: Scene, controls: readonly Box[] = []): CutMark[] {
   if (!labelsAll(scene.detail)) return [];
   const scale = crackScale(scene.detail);
-  const bodies: Body[] = [...scene.nodes];
+  const bodies: Body[] = [...scene.nodes, ...controls.map((box) => ({ box, round: false }))];
   return cuts.map((cut) => {
     const { curve } = cut.link;
     const middle = pointAt(curve, cut.at);

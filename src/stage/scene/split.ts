@@ -84,6 +84,7 @@ function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged,
   const marks = placeCutMarks(
     single.map((link) => ({ link, ...states.get(link.spec.id)! })),
     scene,
+    controls,
   );
   const inSheet = new Map(
     list.flatMap(({ links, crack }) =>

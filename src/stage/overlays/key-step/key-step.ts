@@ -27,8 +27,8 @@ const NAMED_MAX = 24;
 const REPEATS_MAX = 4;
 /** The distances that a node's label tries from its outline (px). */
 const GAPS = [12, 2, 44];
-/** Half the size of an arrow's head or cross (px). */
-const TIP = 7;
+/** How far an arrow's head or cross reaches from its end (px). */
+const TIP = 13;
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
