@@ -9,13 +9,13 @@ import { BOXED_MAX, detailFor, LABELLED_MAX, ROOMY_WIDTH } from './layout/detail
 import type { Camera, Insets } from './paint/camera.ts';
 import { anyOverlap, totalOverlap, type Box, type Point, type Size } from './layout/geometry.ts';
 import {
-  AROUND,
   hasRegions,
   insetsOf,
   isCramped,
   isCrowdedMesh,
   isLowForDiscs,
   measureBars,
+  roomAround,
   type Bars,
 } from './paint/insets.ts';
 import { giveKinds, kindsOf, type Kinds } from './scene/kinds.ts';

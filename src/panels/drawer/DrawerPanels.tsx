@@ -127,8 +127,9 @@ function useIsRaised({ store }: Props['session']): boolean {
         else if (
           !now.playing &&
           ((now.isPassing && !before.isPassing) || (now.litStep && now.litStep !== before.litStep))
-        )
+        ) {
           setRaised(false);
+        }
       }),
     [store],
   );

@@ -21,3 +21,8 @@ test('the marked message, an old gap and the newest message have columns of thei
 test('a column of various messages claims no state, and counts its losses', () => {
   expect(slotAt(row, { from: 1, to: 501 })).toMatchObject({ cell: { state: 'folded' }, counts: { lost: 2 } });
 });
+
+test('a gap keeps its column when another row has folded those messages', () => {
+  const sender: MessageRow = { ...row, role: 'sends', ranges: [{ from: 1, to: 5000, cell: { state: 'folded' } }] };
+  expect(chooseColumns([sender, row], [], 4)).toContainEqual({ from: 500, to: 502 });
+});

@@ -30,7 +30,10 @@ export function chooseColumns(rows: readonly MessageRow[], marked: readonly numb
     ...inTurn(eventful, count),
     ...Array.from({ length: count }, (_, at) => [front - at, front + at + 1, last - at].map(single)).flat(),
   ];
-  const folded = all.filter(({ cell }) => cell.state === 'folded');
+  // The counts of a folded range cannot be shared out among columns.
+  const folded = all.filter(
+    ({ cell }) => cell.state === 'folded' && [cell.lost, cell.again, cell.dropped].some(Boolean),
+  );
   const canStart = (at: number) => at >= 1 && at <= last && !folded.some(({ from, to }) => from < at && at <= to);
   let starts = [1];
   for (const { from, to } of wanted) {

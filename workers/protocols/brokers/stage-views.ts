@@ -7,7 +7,6 @@ export const stageViews: FamilyViews = {
   defaults: { kafka: messages, rabbitmq: messages, mqtt: messages, zeromq: messages },
   named: {
     'broker-poison': { ...messages, mark: 4 },
-    'broker-dead-consumer': { ...messages, mark: 78 },
     'broker-expiry': { ...messages, mark: 6 },
     'broker-rabbitmq-rpc': { ...messages, id: 'caller', mark: 3 },
     'broker-zeromq-pipeline': { ...messages, id: 'source' },

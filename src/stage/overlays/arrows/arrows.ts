@@ -65,8 +65,9 @@ export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[
     draw(scene, frame) {
       const chosen = lookedAt().findLast((id) => scene.node(id)) ?? frame.current?.node;
       const inputs = [frame.nodes, chosen, ...scene.nodes.map(({ box }) => box)];
-      if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at]))
+      if (inputs.length === drawn.length && inputs.every((each, at) => each === drawn[at])) {
         return { labels: [], lines };
+      }
       lines = [];
       drawn = inputs;
       const arrows = listArrows(frame);
