@@ -32,7 +32,7 @@ export function chooseColumns(rows: readonly MessageRow[], marked: readonly numb
   ];
   // The counts of a folded range cannot be shared out among columns.
   const folded = all.filter(
-    ({ cell }) => cell.state === 'folded' && [cell.lost, cell.again, cell.dropped].some(Boolean),
+    ({ cell }) => cell.state === 'folded' && [cell.lost, cell.again, cell.dropped, cell.overtaken].some(Boolean),
   );
   const canStart = (at: number) => at >= 1 && at <= last && !folded.some(({ from, to }) => from < at && at <= to);
   let starts = [1];

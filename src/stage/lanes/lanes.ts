@@ -7,7 +7,7 @@ const ABREAST = 6;
 /** Size of the smallest letters in a disc (px). */
 const LABEL = 11;
 /** Below this distance an S-curve would double back (px). */
-const NEAREST = 24;
+const NEAREST = 14;
 
 /** Sizes and link paths of marks in lanes. */
 export function lanesOf(plan: LanePlan): Lanes {
@@ -116,7 +116,7 @@ function wayBeside(a: NodeMark, b: NodeMark): Curve | null {
     { x, y: a.box.y + inward },
     { x, y: b.box.y - inward },
   ];
-  const bow = x + side * (Math.min(CLEAR, x / 4) + Math.abs(apart) / 20);
+  const bow = x + side * (Math.min(CLEAR, (a.box.x - a.box.halfWidth) / 4) + Math.abs(apart) / 20);
   return { from, first: { x: bow, y: from.y }, second: { x: bow, y: to.y }, to, straight: false };
 }
 
