@@ -13,8 +13,6 @@ import { withPlaces, type Form, type Label, type Placement } from '../labels/pla
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
 const GAPS = { line: [7, 1, 13], block: [13, 1] };
 const HALO = 2;
-/** A frame that is wider or higher than this has its middle clear of its name (px). */
-const EMPTY = { halfWidth: 120, halfHeight: 30 };
 
 type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };
 type NodeLabel = Omit<Label, 'forms'> & { readonly node: NodeMark; readonly forms: readonly NodeForm[] };
@@ -69,15 +67,6 @@ export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail)
     const shortest = forms.at(-1);
     if (!shortest) return [];
     const label = { id: labelIdOf(node.spec.id), node, owners: [node], forms };
-    // The frame of a node that is down is empty, beside or below its name.
-    const { halfWidth, halfHeight } = node.box;
-    if (
-      node.outline === 'frame' &&
-      !appearance.nodeAt(node.spec.id)?.up &&
-      (halfWidth > EMPTY.halfWidth || halfHeight > EMPTY.halfHeight)
-    ) {
-      forms.unshift({ ...shortest, places: () => [node.box], mayCoverBodies: true });
-    }
     if (node.inside || appearance.search?.costSize) return [{ ...label, priority: 'status' }];
     if (!named.includes(node.spec.id)) return [{ ...label, priority: 'name' }];
     return [{ ...label, priority: 'named', forms: [...forms, { ...shortest, mayCoverBodies: true }] }];
