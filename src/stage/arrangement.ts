@@ -400,7 +400,7 @@ export class Arrangement {
   }
 
   private get isCovered(): boolean {
-    return this.scene.nodes.some(({ box }) => totalOverlap(roomAround(box, this.scene), this.controls) > 0);
+    return this.scene.nodes.some((node) => totalOverlap(roomAround(node, this.scene), this.controls) > 0);
   }
 
   /** Moves the lanes down until no control covers a node. @returns false if they have no room */

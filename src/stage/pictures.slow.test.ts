@@ -161,7 +161,11 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
       const isOutside = ({ x, y, halfWidth, halfHeight }: Box): boolean =>
         Math.min(x, size.width - x) < halfWidth || Math.min(y, size.height - y) < halfHeight;
       return scene.nodes
-        .filter(({ box }) => isOutside(inner(box, -5)) || controls.some((control) => overlap(box, control) > 0))
+        .filter(
+          ({ box, round, disc }) =>
+            isOutside(inner(box, round && disc < box.halfWidth ? -1.5 : -5)) ||
+            controls.some((control) => overlap(box, control) > 0),
+        )
         .map(({ spec }) => `${stage}: ${spec.id}`);
     });
     expect(hidden).toEqual([]);

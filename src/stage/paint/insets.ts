@@ -1,5 +1,5 @@
 import type { Insets } from './camera.ts';
-import { SOME, type Scene } from '../scene/scene.ts';
+import { SOME, type NodeMark, type Scene } from '../scene/scene.ts';
 import { LABELLED_MAX, ROOMY_WIDTH } from '../layout/detail.ts';
 import { padded, type Box, type Size } from '../layout/geometry.ts';
 
@@ -45,15 +45,17 @@ export function measureBars(controls: readonly Box[], { width, height }: Size): 
   return { top: reach(({ y }) => y), bottom: reach(({ y }) => height - y) };
 }
 
-export function roomAround(box: Box, { lanes }: Scene): Box {
-  return padded(box, Math.max(AROUND.node - 1, lanes ? 0 : REACH - box.halfHeight));
+/** What no control may cover. A large disc has the room for its rings in its own box. */
+export function roomAround({ box, round, disc }: NodeMark, { lanes }: Scene): Box {
+  const ring = round && disc < box.halfWidth ? 1 : AROUND.node - 1;
+  return padded(box, Math.max(ring, lanes ? 0 : REACH - box.halfHeight));
 }
 
 /** The margins of a fitted network. Its nodes are whole and clear of the controls; words get what the stage can spare. */
 export function insetsOf(scene: Scene, size: Size, bars: Bars): Insets {
   const { nodes, lanes } = scene;
   const reach = (half: 'halfWidth' | 'halfHeight'): number =>
-    Math.max(...nodes.map(({ box }) => roomAround(box, scene)[half])) + (hasRegions(scene) ? AROUND.region : 1);
+    Math.max(...nodes.map((node) => roomAround(node, scene)[half])) + (hasRegions(scene) ? AROUND.region : 1);
   const hasBlocks = nodes.some(({ outline }) => outline === 'disc');
   const share = size.width < ROOMY_WIDTH || isCramped(size) ? WORDS.share / 2 : WORDS.share;
   const side = Math.max(
@@ -61,7 +63,10 @@ export function insetsOf(scene: Scene, size: Size, bars: Bars): Insets {
     Math.min(hasBlocks ? BLOCK_ROOM : WORDS.room, share * size.width),
   );
   const beyond = (bar: number): number =>
-    Math.max(bar + reach('halfHeight'), Math.min(WORDS.room, WORDS.share * (size.height - bars.top)));
+    Math.max(
+      bar + reach('halfHeight'),
+      Math.min(WORDS.room, (isLowForDiscs(scene, size) ? 0 : WORDS.share) * (size.height - bars.top)),
+    );
   const band = lanes?.band ? lanes.band.height + lanes.band.above : 0;
   return { top: beyond(bars.top) + band, right: side, bottom: beyond(bars.bottom), left: side };
 }
