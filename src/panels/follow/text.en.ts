@@ -30,6 +30,7 @@ export const texts = {
   'follow.stop': 'Stop following',
   'follow.of.typical': 'A typical request, {from}–{to} s.',
   'follow.of.slowest': 'The slowest request that ended at {from}–{to} s.',
+  'follow.of.waiting': 'A request that still waited at {to} s.',
   'follow.of.failed': 'A request that failed at {from}–{to} s.',
   'follow.time': 'Where its {delay} went',
   'follow.link.queue': 'queueing',

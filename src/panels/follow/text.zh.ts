@@ -29,6 +29,7 @@ export const texts = {
   'follow.stop': '停止跟踪',
   'follow.of.typical': '第 {from}–{to} 秒的典型请求：',
   'follow.of.slowest': '第 {from}–{to} 秒结束的最慢请求：',
+  'follow.of.waiting': '第 {to} 秒仍在等待的请求：',
   'follow.of.failed': '第 {from}–{to} 秒失败的请求：',
   'follow.time': '这 {delay} 花在了哪里',
   'follow.link.queue': '排队时延',

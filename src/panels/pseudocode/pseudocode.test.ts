@@ -59,12 +59,17 @@ describe('the line that ran last', () => {
   function codeAt(protocol: string, until: number, notes: readonly Notes[], settings = {}): string | undefined {
     const events = notes.map((ofEvent, event) => ({
       ...blank,
+      input: 'action' in ofEvent ? blank.input : ({ kind: 'resume' } as typeof blank.input),
       event,
       effects: Object.entries(ofEvent).map(([key, args]) => ({ kind: 'note' as const, key, args })),
     }));
     const code = latestPosition(events, until, declared.get(protocol)!, settings)?.line.code;
     return (typeof code === 'object' ? code.en : code)?.trim();
   }
+
+  test('is not one from before an action', () => {
+    expect(codeAt('raft', 1, [{ 'raft.vote': {} }, { action: {} }])).toBeUndefined();
+  });
 
   test('is that of the heaviest note of an event', () => {
     expect(codeAt('raft', 0, [{ 'raft.vote-received': {}, 'raft.leader': {} }])).toBe('if a majority: become leader');

@@ -2,6 +2,7 @@ import { useCallback, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { findBranch } from '../../run/state/branches.ts';
 import { useMeasures } from '../../run/state/measures.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
 import { Waterfall } from '../charts/Waterfall.tsx';
@@ -15,8 +16,11 @@ export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
   const { simulator, store } = session;
   const run = useStore(store, ({ info }) => info.run);
   const { branch = 0, work, waterfalls = [] } = useMeasures(session) ?? {};
-  const { time = 0, lastOfferedAt = 0 } = work?.headline ?? {};
-  const to = Math.floor(Math.min(time, lastOfferedAt + SECOND) / SECOND) * SECOND;
+  const { time = 0, lastOfferedAt = 0, lastDoneAt, overdue = 0 } = work?.headline ?? {};
+  // A request from before the last action would pass for its effect.
+  const actedAt = useStore(store, ({ branches }) => findBranch(branches, branch)?.forkTime ?? 0);
+  const lastNewsAt = overdue > 0 ? time : Math.max(lastOfferedAt, lastDoneAt ?? 0, actedAt);
+  const to = Math.floor(Math.min(time, lastNewsAt + SECOND) / SECOND) * SECOND;
   const example = view.id === 'slowest' || view.id === 'failed' ? view.id : 'typical';
   const ask = useCallback(async () => {
     const followed = await simulator.follow(run, branch, {
@@ -27,7 +31,7 @@ export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
     });
     const examples = {
       failed: 'failed',
-      waiting: 'slowest',
+      waiting: 'waiting',
       done: example === 'failed' ? 'typical' : example,
     } as const;
     return followed && { spans: followed.spans, example: examples[followed.outcome], to, branch };

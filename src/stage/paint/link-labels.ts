@@ -1,6 +1,6 @@
 import { defaultDirection, type LinkDirection } from '../../../workers/core/model/topology.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
-import { pointAt } from '../layout/geometry.ts';
+import { distance, pointAt } from '../layout/geometry.ts';
 import { along, alongside, measureLine } from '../labels/forms.ts';
 import type { Label } from '../labels/place.ts';
 import { costText } from '../scene/link-appearance.ts';
@@ -30,7 +30,9 @@ export function linkLabels(scene: Scene, appearance: Appearance, detail: Detail)
     const extent = measureLine(price.text, size);
     // A search is about the costs, so it keeps them all.
     const mustClearLines = !appearance.search;
-    const forms = [along(way, extent), alongside(way, extent, 6)].map((form) => ({ ...form, mustClearLines }));
+    // A label would hide a short link.
+    const onLink = distance(curve.from, curve.to) > 4 * extent.halfWidth ? [along(way, extent)] : [];
+    const forms = [...onLink, alongside(way, extent, 6)].map((form) => ({ ...form, mustClearLines }));
     return { ...price, id: `link ${spec.id}`, priority: 'cost', on: spec.id, forms, size };
   });
 }

@@ -508,3 +508,9 @@ test('a restarted Kafka broker brings its replicas back in sync', async () => {
   await act(14_000, { kind: 'restart', node: 'b3' });
   expect((await answer()).sentences[0]).toEqual({ key: 'answer.partition.in-sync', args: { now: 9, before: 6 } });
 });
+
+test('the time of a fan-out goes to the frozen shard, and not to the last that has answered', async () => {
+  const { act, send } = await open('system-fan-out');
+  await act(10_500, { kind: 'pause', node: 'shard-7' });
+  expect((await send(10_600, 'users')).spans.at(-1)).toMatchObject({ where: 'shard-7', kind: 'wait' });
+});

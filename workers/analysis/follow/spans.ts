@@ -15,9 +15,15 @@ export type Station = Pick<Visit, 'event' | 'node' | 'arrival' | 'activity'> & {
 /** A span that ends at `to`, and begins where the one before it ends. */
 type Stretch = Omit<DelaySpan, 'duration'> & { readonly to: Nanoseconds };
 
+/** The arrival at a frozen node that has not taken the unit up since. */
+function findUnread(visits: readonly Visit[]): Visit | undefined {
+  const last = new Map(visits.map((visit) => [visit.node, visit]));
+  return [...last.values()].find(({ event }) => event.input.kind === 'wait');
+}
+
 export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): Visit[] {
   const inTime = visits.filter((visit) => (event === null ? visit.event.time <= time : visit.event.event <= event));
-  const last = (event === null && findBusy(inTime)) || inTime.at(-1);
+  const last = (event === null && (findBusy(inTime) ?? findUnread(inTime))) || inTime.at(-1);
   const path = [];
   for (let visit = last; visit; visit = visit.previous) path.push(visit);
   // An open unit that a node has dropped waits where it came from.

@@ -169,7 +169,7 @@ export const texts = {
   'raft.append-refused-term-differs.why':
     '<v>term at {prevLogIndex}</v>= <b>{mine}</b> ≠ leader’s = <b>{prevLogTerm}</b>; the leader can go back to <b>{conflictIndex}</b>',
   'raft.back-up.sentence':
-    '<n>{from}</n> rejected the log entries, so <n>{node}</n> tries again from entry {nextIndex}.',
+    '<n>{node}</n> hears that <n>{from}</n> had rejected its entries, and tries again from entry {nextIndex}.',
   'raft.back-up.why':
     '<v>send from</v>= <b>{was}</b> − <b>{skipped}</b> = <b>{nextIndex}</b>, where the logs are compared next',
   'raft.matched.sentence': '<n>{from}</n> confirmed to <n>{node}</n> that their logs match up to entry {index}.',
