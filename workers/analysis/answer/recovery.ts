@@ -18,7 +18,9 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   if (!isNew && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
-  if (at === from || at === Infinity || outages.some(({ overdue }) => overdue > 0)) return [];
+  // Harm that is too rare for an outage would still deny a recovery.
+  const failsMore = report.headline.recent.failed > without.report(until).headline.recent.failed;
+  if (at === from || at === Infinity || failsMore || outages.some(({ overdue }) => overdue > 0)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = outagesSince(without.report(until), outages[0]!.from).some((outage) => outage.from < from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];

@@ -514,3 +514,9 @@ test('the time of a fan-out goes to the frozen shard, and not to the last that h
   await act(10_500, { kind: 'pause', node: 'shard-7' });
   expect((await send(10_600, 'users')).spans.at(-1)).toMatchObject({ where: 'shard-7', kind: 'wait' });
 });
+
+test('the calls of a fan-out are one step, and so is the work on them', async () => {
+  const { send } = await open('system-fan-out');
+  const steps = stepsOf(await send(1000, 'users'));
+  expect(steps.slice(2, 4)).toEqual(['search calls 8 nodes in parallel.', '8 nodes work on it.']);
+});

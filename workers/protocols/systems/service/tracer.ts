@@ -11,9 +11,19 @@ function markRetry(note: TracedNote): TracedNote {
   return note.key === 'service.call' && form === 'again' ? { key: 'request.retries', args } : note;
 }
 
+/** The calls that one event makes are one step, and so are the work on them and their answers. */
+function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>): TracedNote[] {
+  return notes.map(({ key, args }) => {
+    const callee =
+      key === 'service.call' ? args['to'] : ['service.work', 'service.answer'].includes(key) && args['node'];
+    return { key, args: callees.has(callee) ? { form: 'fan-out', ...args } : args };
+  });
+}
+
 /** Notes and calls name their request's trace. A response names only its call. */
 function trace(key: string): Trace {
   const calls = new Set<string | null>();
+  const calledTogether = new Set<unknown>();
   const namesIt = (value: Json): boolean => holdsObject(value, (fields) => fields['trace'] === key);
   return {
     read(notes, { process, node, effects }) {
@@ -21,7 +31,10 @@ function trace(key: string): Trace {
       for (const effect of effects) {
         if (effect.kind === 'send' && namesIt(effect.message)) calls.add(callOf(effect.message));
       }
-      const own = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
+      const named = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
+      const made = named.filter((note) => note.key === 'service.call');
+      if (made.length > 1) for (const { args } of made) calledTogether.add(args['to']);
+      const own = markFanOut(named, calledTogether);
       const publishes = effects.some((effect) => effect.kind === 'tell' && namesIt(effect.data));
       return publishes ? [...own, { key: 'request.publishes', args: { node } }] : own;
     },
@@ -51,6 +64,9 @@ export const serviceTracer: Tracer = {
   sentences: {
     'service.queue': queued,
     'service.work': { en: '{node} works on it.', zh: '{node} 开始处理它。' },
+    'service.call_fan-out': { en: '{node} calls {to+} in parallel.', zh: '{node} 并行调用 {to+}。' },
+    'service.work_fan-out': { en: '{node+} {node+:works|work} on it.', zh: '{node+} 开始处理它。' },
+    'service.answer_fan-out': { en: '{node+} {node+:answers|answer}.', zh: '{node+} 返回响应。' },
     'service.done': { en: 'The answer reaches {node}.', zh: '响应回到 {node}。' },
     'request.publishes': { en: '{node} publishes a message.', zh: '{node} 发布一条消息。' },
     'request.retries': { en: '{node} retries its call to {to+}.', zh: '{node} 重试对 {to+} 的调用。' },
