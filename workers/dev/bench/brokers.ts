@@ -12,7 +12,7 @@ import { table } from './support/table.ts';
 const MESSAGES = Number(process.env['NETSPLIT_BENCH_MESSAGES'] ?? 1_000_000);
 
 /** A scenario of each broker, whose consumers keep up with its producers for as long as it takes. */
-export const brokerLoads: readonly { readonly broker: string; readonly id: string; readonly config: JsonObject }[] = [
+const brokerLoads: readonly { readonly broker: string; readonly id: string; readonly config: JsonObject }[] = [
   {
     broker: 'RabbitMQ',
     id: 'broker-work-queue',
@@ -38,7 +38,7 @@ export const brokerLoads: readonly { readonly broker: string; readonly id: strin
   { broker: 'ZeroMQ', id: 'broker-slow-joiner', config: { messages: 0, publishRate: 1000, handling: [0] } },
 ];
 
-export function endless(found: Scenario, config: JsonObject): Scenario {
+function endless(found: Scenario, config: JsonObject): Scenario {
   const processes = found.processes.map((process) =>
     ['tcp', 'raft'].includes(process.protocol) ? process : { ...process, config: { ...process.config, ...config } },
   );

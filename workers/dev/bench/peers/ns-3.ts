@@ -11,7 +11,7 @@ const ROUNDS = 3;
 const LIBRARIES = ['core', 'network', 'internet', 'point-to-point', 'applications'].map((name) => `-lns3-${name}`);
 const words = { title: 'ns-3', watch: '', try: '' };
 
-function scenario() {
+export function lossyStream() {
   const text = { en: words, zh: words };
   const plain = socketScenario({
     id: 'message-bench',
@@ -35,7 +35,7 @@ export function benchNs3(): string {
   }
   return inFolder((folder) => {
     folder.write('tcp.cc', model);
-    folder.write('tcp.json', JSON.stringify(scenario()));
+    folder.write('tcp.json', JSON.stringify(lossyStream()));
     folder.output(['g++', '-std=c++17', '-O2', 'tcp.cc', '-o', 'tcp', ...LIBRARIES]);
     const run = netsplit('run', 'tcp.json', '--json');
     const [peer, whole, metrics] = folder.race(

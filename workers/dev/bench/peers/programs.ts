@@ -18,6 +18,9 @@ const OUTPUT_MAX = 1_000_000_000;
 /** Reading extra certificates takes Node longer than starting, which would flatter every ratio to an empty Node. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
+/** Prints the peak resident size (kB) as the last line. */
+const PRINT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
+
 export function succeeds([program, ...args]: Command): boolean {
   return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
 }
@@ -65,6 +68,12 @@ export class Folder {
       stdio: 'pipe',
       maxBuffer: OUTPUT_MAX,
     });
+  }
+
+  /** Runs a command of Node. */
+  peakMegabytes([node, ...args]: Command): number {
+    const output = this.output([node, '--import', PRINT_MEMORY, ...args]);
+    return Number(output.trim().split('\n').at(-1)) / 1000;
   }
 
   /** Runs the commands in turn. A ratio is that of the seconds to those of the first. */

@@ -1,37 +1,99 @@
-/** The command line beside an earlier build of it, which `NETSPLIT_EARLIER` names: both run the same files. */
-import { existsSync } from 'node:fs';
+/**
+ * This build beside an earlier one: `NETSPLIT_EARLIER` names the `build/netsplit.js` of its checkout. Both do the work
+ * that is also compared with peers, so a ratio to a peer changes by the same factor.
+ */
 import path from 'node:path';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import { brokerLoads, endless } from '../brokers.ts';
-import { KDL } from '../routing.ts';
+import { pairs } from '../support/many.ts';
+import { median, time } from '../support/measure.ts';
 import { table, type Cell } from '../support/table.ts';
-import { atMost, inFolder, netsplit, type Command } from './programs.ts';
+import eight from './eight-parts.yaml?raw';
+import five from './five-parts.yaml?raw';
+import { lossyStream } from './ns-3.ts';
+import { atMost, cpuTime, inFolder, netsplit, type Folder } from './programs.ts';
+import { balancedRequests, system } from './simpy.ts';
+import { EXPLORE_COMMIT } from './spin.ts';
+import { WRITE_CAPTURE } from './tshark.ts';
 
-const ROUNDS = 1;
+const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 3);
+
+/** Pretends a terminal, and ends the program when it shows a row above its line of progress. */
+const END_AT_FIRST_ROW = `process.env.TERM = 'xterm';
+process.stderr.isTTY = true;
+process.stderr.write = (text) => /\\n\\d+ of \\d+ failures/.test(text) && process.exit(0);`;
+
+/** No command computes charts, so this program makes the page's tape from the sources of a checkout. */
+const writeTapeProgram = (root: string): string => `
+import { Tape } from ${JSON.stringify(`${root}/workers/core/tape/tape.ts`)};
+import { KeyframeStore } from ${JSON.stringify(`${root}/workers/core/tape/keyframes.ts`)};
+import { patternsDefinition } from ${JSON.stringify(`${root}/workers/protocols/messaging/patterns/definition.ts`)};
+const scenario = ${JSON.stringify(pairs(2))};
+const tape = Tape.start({ scenario, seed: 1, registry: [patternsDefinition], interventions: [] }, new KeyframeStore(4e6));
+while (tape.events < 200_000) if (!tape.advance()) throw new Error('The run has ended');`;
+
+/** `args` are those of Node, for the checkout in `root`. */
+type Work = {
+  readonly name: string;
+  readonly args: (root: string) => readonly string[];
+  readonly most: number;
+  readonly measure?: typeof time;
+};
+
+function command(name: string, line: string, most = 1): Work {
+  return { name, most, args: (root) => [path.join(root, 'build/netsplit.js'), ...line.split(' ')] };
+}
+
+function firstRow(file: string): Work {
+  const work = command(`weak-spots ${file}: the first row, by the clock`, `weak-spots ${file}`);
+  return { ...work, args: (root) => ['--import', './first-row.js', ...work.args(root)], measure: time };
+}
+
+function prepareWork(folder: Folder): Work[] {
+  folder.write('balance.json', JSON.stringify(balancedRequests()));
+  folder.write('tcp.json', JSON.stringify(lossyStream()));
+  folder.write('system.yaml', system(4, 1000));
+  folder.write('five.yaml', five);
+  folder.write('eight.yaml', eight);
+  folder.write('first-row.js', END_AT_FIRST_ROW);
+  folder.output(netsplit(...WRITE_CAPTURE));
+  let bundles = 0;
+  const bundleTape = (root: string): string[] => {
+    const file = `tape-${++bundles}.js`;
+    folder.write('tape.js', writeTapeProgram(root));
+    folder.output([path.resolve('node_modules/.bin/rolldown'), 'tape.js', '--file', file]);
+    return [file];
+  };
+  return [
+    { name: 'messages between two nodes, with charts', args: bundleTape, most: 0.7 },
+    command('try broker-rebalance', 'try broker-rebalance', 0.85),
+    command("SimPy's balancer", 'run balance.json --json'),
+    command("SimPy's system, 30 s", 'run system.yaml --json --no-digest'),
+    command("tshark's capture", 'run http.pcapng --events 10'),
+    command("ns-3's stream", 'run tcp.json --json'),
+    command("Spin's commit", EXPLORE_COMMIT.join(' ')),
+    firstRow('five.yaml'),
+    firstRow('eight.yaml'),
+  ];
+}
+
+function compare(folder: Folder, roots: readonly string[], { name, args, most, measure = cpuTime }: Work): Cell[] {
+  const builds = roots.map((root) => ({ line: args(root), seconds: [] as number[], megabytes: [] as number[] }));
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const { line, seconds, megabytes } of builds) {
+      seconds.push(measure(() => void megabytes.push(folder.peakMegabytes([process.execPath, ...line]))) / 1e9);
+    }
+  }
+  const [old = 0, now = 0] = builds.map(({ seconds }) => median(seconds));
+  return [name, old, now, now / old, ...builds.map(({ megabytes }) => median(megabytes)), atMost(most, now / old)];
+}
 
 export function benchRelease(): string {
   const earlier = process.env['NETSPLIT_EARLIER'];
   if (!earlier) return 'NETSPLIT_EARLIER names no `build/netsplit.js` of an earlier release.';
-  const before = (...args: readonly string[]): Command => [process.execPath, path.resolve(earlier), ...args];
-  return inFolder((folder) => {
-    const row = (name: string, most: number, ...args: readonly string[]): Cell[] => {
-      const [old, now] = folder.race([before(...args), netsplit(...args)], ROUNDS);
-      return [name, old!.seconds, now!.seconds, now!.ratio, atMost(most, now!.ratio)];
-    };
-    const brokers = brokerLoads.slice(0, 2).map(({ broker, id, config }) => {
-      const scenario = JSON.parse(folder.output(before('show', id))) as Scenario;
-      folder.write('broker.json', JSON.stringify(endless(scenario, config)));
-      return row(`run: ${broker}, 20 s at 1,000 messages a second`, 0.5, 'run', 'broker.json', '--until', '20s');
-    });
-    const linkState = ['routes', KDL, '--protocol', 'link-state', '--from', '0'];
-    const question = row('try: a rebalance in Kafka', 0.85, 'try', 'broker-rebalance');
-    return table(
-      ['work', 'earlier, seconds', 'now, seconds', 'times as long', 'goal'],
-      [
-        ...brokers,
-        question,
-        ...(existsSync(KDL) ? [row('routes: Link-State on Kdl, 754 routers', 0.5, ...linkState)] : []),
-      ],
-    );
-  });
+  const roots = [path.resolve(earlier, '../..'), path.resolve()];
+  return inFolder((folder) =>
+    table(
+      ['work', 'earlier, seconds', 'now, seconds', 'times as long', 'earlier, peak MB', 'now, peak MB', 'goal'],
+      prepareWork(folder).map((work) => compare(folder, roots, work)),
+    ),
+  );
 }

@@ -12,7 +12,7 @@ const SERVICE_MEAN_S = 0.1;
 const ROUNDS = 3;
 const words = { title: 'SimPy', watch: '', try: '' };
 
-function scenario() {
+export function balancedRequests() {
   return balanceScenario({
     id: 'balance-bench',
     text: { en: words, zh: words },
@@ -78,23 +78,11 @@ function benchSystem(python: string): string {
   });
 }
 
-/** Prints the peak resident size (kB) as the last line. */
-const PRINT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
-
 function benchMemory(): string {
   return inFolder((folder) => {
     const [short = 0, long = 0] = [REQUESTS, 10 * REQUESTS].map((requests) => {
       folder.write('system.yaml', system(4, 1000, requests));
-      const [node, ...args] = netsplit('run', 'system.yaml', '--json', '--no-digest');
-      return (
-        Number(
-          folder
-            .output([node, '--import', PRINT_MEMORY, ...args])
-            .trim()
-            .split('\n')
-            .at(-1),
-        ) / 1000
-      );
+      return folder.peakMegabytes(netsplit('run', 'system.yaml', '--json', '--no-digest'));
     });
     return table(
       ['the system runs for', 'peak memory, MB', 'times as much', 'goal'],
@@ -115,7 +103,7 @@ export function benchSimPy(): string {
 function benchBalance(python: string): string {
   return inFolder((folder) => {
     folder.write('balance.py', model);
-    folder.write('balance.json', JSON.stringify(scenario()));
+    folder.write('balance.json', JSON.stringify(balancedRequests()));
     const run = netsplit('run', 'balance.json', '--json');
     const [peer, whole, metrics] = folder.race(
       [[python, 'balance.py', `${REQUESTS}`, `${RATE}`, `${SERVICE_MEAN_S}`], run, [...run, '--no-digest']],

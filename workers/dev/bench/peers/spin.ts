@@ -5,6 +5,7 @@ import { atMost, cpuTime, inFolder, netsplit, succeeds } from './programs.ts';
 
 const MANAGERS = 7;
 const ROUNDS = 5;
+export const EXPLORE_COMMIT = ['explore', 'commit-count', '--set', `managers=${MANAGERS}`, '--json'];
 
 export function benchSpin(): string {
   if (!succeeds(['spin', '-V']) || !succeeds(['gcc', '--version'])) return 'Spin is not installed (Debian: spin, gcc).';
@@ -12,11 +13,7 @@ export function benchSpin(): string {
     folder.write('commit.pml', model);
     folder.output(['spin', `-DN=${MANAGERS}`, '-a', 'commit.pml']);
     folder.output(['gcc', '-O2', '-DSAFETY', '-DNOREDUCE', 'pan.c', '-o', 'pan']);
-    const [peer, ours] = folder.race(
-      [['./pan'], netsplit('explore', 'commit-count', '--set', `managers=${MANAGERS}`, '--json')],
-      ROUNDS,
-      cpuTime,
-    );
+    const [peer, ours] = folder.race([['./pan'], netsplit(...EXPLORE_COMMIT)], ROUNDS, cpuTime);
     const { states } = JSON.parse(ours!.output) as { readonly states: number };
     return table(
       ['program', 'states', 'seconds', 'times as long', 'goal'],

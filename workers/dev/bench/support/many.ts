@@ -15,7 +15,7 @@ const networks = [
 const blank = { title: '', watch: '', try: '' };
 
 /** Half of the nodes send to the other half, each to its own partner, which keeps up. */
-function pairs(nodes: number): Scenario {
+export function pairs(nodes: number): Scenario {
   const senders = Array.from({ length: nodes / 2 }, (_, at) => `s${at}`);
   const receivers = senders.map((_, at) => `r${at}`);
   return patternsScenario({
