@@ -142,7 +142,7 @@ test.each([
   ['broker-poison', 6, /^Idle: 1 failed earlier$/],
   ['broker-topic-exchange', 7, /^36 unfinished: $/],
   ['routing-flapping-link', 30, /^Healthy: outage until 26.002 s$/],
-  ['application-layers', 5, /^Healthy: $/],
+  ['application-layers', 12.5, /^Healthy: $/],
   ['commit-three-phase', 2, /^Idle: 1 failed earlier$/],
   ['application-sensor-fleet', 16, /^Stalled: a rule is broken$/],
   ['system-metastable', 6, /^Stalled: outage since 3.196 s$/],

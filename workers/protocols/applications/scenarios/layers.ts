@@ -69,7 +69,7 @@ export const layers = applicationScenario({
         servers: ['db1', 'db2'],
         clients: ['shop'],
         mode: 'semi-synchronous',
-        warmUp: 3 * SECOND,
+        warmUp: 10_500 * MILLISECOND,
         writing: 60 * MILLISECOND,
         deadline: 200 * MILLISECOND,
       },
