@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
-import type { JsonObject } from '../../../core/util/json.ts';
+import { isObject, type JsonObject } from '../../../core/util/json.ts';
 import { network, runTo } from './testing/network.ts';
 
 function reportOf(links: readonly string[], config: JsonObject, interventions: AddressedIntervention[] = []) {
@@ -21,6 +21,12 @@ const stopAndWait = { senders: ['a'], receivers: ['b'], messages: 5, rate: 1000,
 test('the delay includes the wait at a sender that may not send yet', () => {
   const { headline } = reportOf(['a-b'], stopAndWait);
   expect(headline).toMatchObject({ offered: 5, done: 5, delayMeanMs: (8 + 16 + 24 + 32 + 40) / 5 });
+});
+
+test('the account, the metrics and the charts compute one tally', () => {
+  const { world, folds } = runTo(network(['a-b'], stopAndWait), SECOND).kernel;
+  const tallies = world.folds.flatMap((value) => (isObject(value) && value['tally']) || []);
+  expect(tallies[0]).toBe(folds.metricFold(world, 'messagesSent'));
 });
 
 test.each([

@@ -112,7 +112,9 @@ function tally(before: Tally, event: TapeEvent): Tally {
     if (event.input.kind === 'receive') arrive(after, event, event.input);
   }
   for (const key of ended) tidy(after, key);
-  return after;
+  // Folds share a step only while they hold the same object, and the account sees more events than the others.
+  const hasSent = after.messages > before.messages || after.copies > before.copies || after.open !== before.open;
+  return hasSent || ended.length > 0 ? after : before;
 }
 
 /** The packets that arrive or are dropped in this event. */

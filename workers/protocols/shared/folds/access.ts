@@ -79,7 +79,9 @@ export function isMessageOf<Config, State, Message extends Json, Timer extends s
 
 /** The nodes that go down at the event. */
 export function downedBy({ effects }: TapeEvent): readonly NodeId[] {
-  return effects.flatMap((effect) => (effect.kind === 'node' && !effect.up ? [effect.node] : []));
+  const nodes: NodeId[] = [];
+  for (const effect of effects) if (effect.kind === 'node' && !effect.up) nodes.push(effect.node);
+  return nodes;
 }
 
 /** The node whose disk the event destroys; null if there is none. */
