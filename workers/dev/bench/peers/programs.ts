@@ -18,8 +18,10 @@ const OUTPUT_MAX = 1_000_000_000;
 /** Reading extra certificates takes Node longer than starting, which would flatter every ratio to an empty Node. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
-/** Prints the peak resident size (kB) as the last line. */
-const PRINT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.log(process.resourceUsage().maxRSS))';
+/** Prints the peak resident size (kB) as the last line. Under Linux, `maxRSS` is at least that of the parent process. */
+const PRINT_MEMORY = `import { readFileSync } from 'node:fs';
+const readOwn = () => parseInt(readFileSync('/proc/self/status', 'utf8').split('VmHWM:')[1]);
+process.on('exit', () => console.log(process.platform === 'linux' ? readOwn() : process.resourceUsage().maxRSS));`;
 
 export function succeeds([program, ...args]: Command): boolean {
   return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
@@ -72,7 +74,8 @@ export class Folder {
 
   /** Runs a command of Node. */
   peakMegabytes([node, ...args]: Command): number {
-    const output = this.output([node, '--import', PRINT_MEMORY, ...args]);
+    this.write('memory.js', PRINT_MEMORY);
+    const output = this.output([node, '--import', './memory.js', ...args]);
     return Number(output.trim().split('\n').at(-1)) / 1000;
   }
 
