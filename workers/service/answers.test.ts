@@ -77,6 +77,25 @@ test('the run that is prepared for a change of settings becomes the tape, once',
   await simulator.close(run);
 });
 
+test.each(['raft-wrong-side', 'system-raft-regions'])('in %s, the prepared action becomes the tape', async (id) => {
+  async function click(isPrepared: boolean) {
+    const simulator = createSimulator(catalog);
+    const { run, scenario } = valueOf(await simulator.open({ scenario: id }));
+    if (isPrepared) await prepareAnswer(simulator, run);
+    const { edits } = valueOf(await simulator.planSuggestion(run, 0, scenario.suggestion!, 0));
+    for (const [parent, edit] of edits.entries()) await simulator.branch(run, parent, edit);
+    const { events } = await simulator.index(run, edits.length);
+    const last = await simulator.locate(run, edits.length, 2 * scenario.horizon);
+    const index = { ...(await simulator.index(run, edits.length)), computing: false };
+    const shown = [index, await simulator.measure(run, edits.length, last)];
+    await simulator.close(run);
+    return { events, shown };
+  }
+  const [prepared, fresh] = [await click(true), await click(false)];
+  expect(prepared.events).toBeGreaterThan(fresh.events);
+  expect(prepared.shown).toEqual(fresh.shown);
+});
+
 test('a cut before the opening is followed beyond `within`, until the routers have reacted', async () => {
   const simulator = createSimulator(catalog);
   const { run } = valueOf(await simulator.open({ scenario: 'routing-abilene' }));

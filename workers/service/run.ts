@@ -9,7 +9,7 @@ import { interventionsAfterEdit, Tape, type Pausable } from '../core/tape/tape.t
 import type { Setup } from '../core/kernel/world.ts';
 import { behavioursOf, isOfRealProcesses, protocolsOf } from '../core/kernel/protocols.ts';
 import { headlineSubject } from '../core/kernel/accounts.ts';
-import { inOrder } from '../core/model/intervention.ts';
+import { inOrder, withoutTarget } from '../core/model/intervention.ts';
 import type { ProtocolEntry, Registry } from '../core/model/protocol.ts';
 import type { Scenario, Source } from '../core/model/scenario.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
@@ -159,7 +159,7 @@ export class Run {
   *fork(parent: Branch, edit: Exclude<BranchEdit, { kind: 'draw' }>, track = untracked): Pausable<BranchInfo> {
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
-    const tape = parent.tape.fork(interventions);
+    const tape = (this.#takePrepared({ ...parent.tape.setup, interventions }) ?? parent.tape).fork(interventions);
     const edited = edit.kind === 'add' ? edit : parent.info.interventions.find((each) => each.id === id);
     const time = edited?.at.time ?? 0;
     const searched = edit.kind === 'remove' ? parent.tape : tape;
@@ -196,7 +196,8 @@ export class Run {
       ? inOrder((kept ?? scenario).interventions)
       : interventionsAfter(edit.do, setup.scenario, parent.info.interventions, registry);
     const { seed } = scenario;
-    const tape = this.#takeTape({ ...setup, scenario, seed, interventions, registry });
+    const edited = { ...setup, scenario, seed, interventions, registry };
+    const tape = this.#takePrepared(edited) ?? Tape.start(edited, this.#keyframes);
     const last = kept?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
     const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
     // Editing the source text replaces the run, so stop computing the parent branch in the background.
@@ -217,15 +218,25 @@ export class Run {
     return info;
   }
 
-  /** Starts a tape for an edit that may come. */
-  prepareTape(setup: Setup): Tape {
-    return (this.#prepared = Tape.start(setup, this.#keyframes));
+  /** Starts a tape for edits of the first branch that may come next. Events name their action, so it gets its id now. */
+  prepareTape(scenario: Scenario, edits: readonly BranchEdit[]): Tape {
+    const { tape } = this.#branches[0]!;
+    let { interventions } = tape.setup;
+    let count = this.#edits;
+    for (const edit of edits) {
+      if (edit.kind === 'add') count++;
+      interventions = interventionsAfterEdit(interventions, edit, `i${count}`);
+    }
+    this.#prepared = edits.some(({ kind }) => kind === 'draw')
+      ? Tape.start({ ...tape.setup, scenario, seed: scenario.seed, interventions }, this.#keyframes)
+      : tape.fork(interventions);
+    return this.#prepared;
   }
 
-  #takeTape(setup: Setup): Tape {
+  #takePrepared(setup: Setup): Tape | null {
     const tape = this.#prepared;
-    const inputsOf = ({ scenario, interventions }: Setup) => [scenario, interventions];
-    if (!tape || !isSameJson(inputsOf(tape.setup), inputsOf(setup))) return Tape.start(setup, this.#keyframes);
+    const inputsOf = ({ scenario, interventions }: Setup) => [interventions.map(withoutTarget), scenario];
+    if (!tape || !isSameJson(inputsOf(tape.setup), inputsOf(setup))) return null;
     this.#prepared = null;
     return tape;
   }

@@ -1,15 +1,18 @@
 /** The answer to a scenario's question, computed while the user still reads the question. */
+import type { BranchEdit } from '../../core/contract/types.ts';
 import type { Setup } from '../../core/kernel/world.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { kernelBefore } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import type { Runnable } from '../runs/run.ts';
+import { BEGINNING } from '../runs/run.ts';
 import { answerChange, type Answered } from './answer.ts';
-import { startSuggested } from './suggestion.ts';
+import { countsFromAction, listEdits, suggestedRun } from './suggestion.ts';
 
 /** Nobody may ever ask, so longer runs wait for the question. */
 const EVENTS_MAX = 100_000;
 
-/** The page gives an action another id. */
+/** After other actions, the suggested one gets another id. */
 const inputsOf = ({ scenario, interventions }: Setup) => [scenario, interventions.map((each) => [each.at, each.do])];
 
 export class PreparedAnswer {
@@ -17,12 +20,13 @@ export class PreparedAnswer {
   #answer: Answered | null = null;
 
   /** Takes the action at the scenario's opening. For an action at a later time, this only warms up the code. */
-  *prepare(run: Runnable, startTape: (setup: Setup) => Tape): Pausable<void> {
-    const { suggestion = {} } = run.scenario;
-    const { kernels: started, from } = yield* startSuggested(run, 0);
-    // Only a change of settings makes exactly this run: the events of an action carry the id that the page gives it.
-    const tape = (suggestion.do ?? suggestion.without) ? null : startTape({ ...started[1].setup, folds: 'all' });
-    const kernels = [started[0], tape ? tape.readFrom((yield* tape.kernelAt(0))!.world) : started[1]] as const;
+  *prepare(unchanged: Tape, startTape: (scenario: Scenario, edits: readonly BranchEdit[]) => Tape): Pausable<void> {
+    const { suggestion = {} } = unchanged.setup.scenario;
+    const suggested = yield* suggestedRun(unchanged.setup, suggestion, 0);
+    const from = countsFromAction(suggestion) ? suggested.at : BEGINNING;
+    const without = yield* kernelBefore(unchanged, from.time);
+    const changed = startTape(suggested.scenario, listEdits(suggested, suggestion));
+    const kernels = [without, changed.readFrom((yield* kernelBefore(changed, from.time)).world)] as const;
     const steps = answerChange(kernels, from, suggestion);
     this.#begun = { setups: kernels.map(({ setup }) => setup), steps };
     while (kernels[0].world.event + kernels[1].world.event < EVENTS_MAX && this.#advance()) yield;

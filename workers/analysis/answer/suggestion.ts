@@ -79,16 +79,20 @@ function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Pausable<Na
 export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nanoseconds): Pausable<PlannedSuggestion> {
   const suggested = yield* suggestedRun(run, suggestion, now);
   const { at, added } = suggested;
+  const time = added.length > 0 ? at.time : yield* findStart(suggested, suggestion);
+  return { edits: listEdits(suggested, suggestion), time };
+}
+
+export function listEdits({ at, added }: SuggestedRun, suggestion: Suggestion): BranchEdit[] {
   const { set = {}, bugs, seed, without = [] } = suggestion;
   const settings = { kind: 'settings', set, ...(bugs && { bugs }), ...(seed !== undefined && { seed }) } as const;
   // The playhead goes to the last edit, so a fault is added after its end.
   const endsFirst = added.toSorted((a, b) => Number(a.at.time === at.time) - Number(b.at.time === at.time));
-  const edits: BranchEdit[] = [
+  return [
     ...(beginsAgain(suggestion) ? [{ kind: 'draw', do: settings } as const] : []),
     ...without.map((id) => ({ kind: 'remove', id }) as const),
     ...endsFirst.map((each) => ({ kind: 'add', at: each.at, do: each.do }) as const),
   ];
-  return { edits, time: added.length > 0 ? at.time : yield* findStart(suggested, suggestion) };
 }
 
 /** The comparison run gets the same actions at the same moment, unless the suggestion is for one run only. */
@@ -108,7 +112,7 @@ export function* answerSuggestion(run: Runnable, now = 0): Pausable<Answered> {
 }
 
 /** The two runs that a scenario's question is about, and the moment from which its answer counts. */
-export function* startSuggested(
+function* startSuggested(
   { scenario, registry }: Runnable,
   now: Nanoseconds,
 ): Pausable<{ readonly kernels: readonly [Kernel, Kernel]; readonly from: Address }> {

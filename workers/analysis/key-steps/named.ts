@@ -1,11 +1,12 @@
 /** Finds the steps that a scenario names. */
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { kernelBefore } from '../../core/tape/replay.ts';
-import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { leastFolds, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { FactWatch } from '../runs/facts.ts';
@@ -64,6 +65,12 @@ class StepSearch {
   }
 }
 
+/** Checks and metrics are half of an event's cost, and few steps ask for them. */
+function foldsFor(named: readonly NamedStep[], setup: Setup): NonNullable<Setup['folds']> {
+  if (named.some(({ facts }) => facts)) return 'metrics';
+  return named.some(({ note }) => note?.startsWith('check.')) ? 'invariants' : leastFolds(setup);
+}
+
 /** @returns the steps, and the first named step that does not occur */
 export function* findNamed(
   tape: Tape,
@@ -71,8 +78,7 @@ export function* findNamed(
   from: Nanoseconds,
   { sentences = {}, labels = {} }: FamilySteps,
 ): Pausable<{ readonly steps: KeyStep[]; readonly missing: NamedStep | undefined }> {
-  // Only a fact can ask for metrics.
-  const folds = named.some(({ facts }) => facts) ? 'metrics' : 'invariants';
+  const folds = foldsFor(named, tape.setup);
   const kernel = yield* kernelBefore(tape, Math.min(from, named[0]?.time ?? from), { folds });
   const search = new StepSearch(kernel, named, sentences);
   let end = kernel.world.event + EVENTS_MAX;

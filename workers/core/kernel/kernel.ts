@@ -45,6 +45,9 @@ export type Detail = { readonly views: boolean; readonly states: boolean };
 
 const plain: Detail = { views: false, states: false };
 
+/** Sees each step of a kernel that somebody else drives. */
+export type StepObserver = { before(until: Nanoseconds): void; after(event: TapeEvent | null): void };
+
 /** Runs one scenario with one seed and a list of interventions, event by event. */
 export class Kernel {
   readonly setup: Setup;
@@ -52,6 +55,7 @@ export class Kernel {
   readonly folds: Folds;
   readonly worldView: KernelWorldView;
   detail: Detail = plain;
+  observer: StepObserver | null = null;
   /**
    * The event and time at which the run first became quiescent after the last intervention or request; null if this
    * kernel has not simulated that point.
@@ -129,7 +133,13 @@ export class Kernel {
    * @returns null when no event is due by that time, or the run has halted
    */
   step(until: Nanoseconds = Infinity): TapeEvent | null {
-    if (this.world.halt) return null;
+    this.observer?.before(until);
+    const event = this.world.halt ? null : this.#computeNext(until);
+    this.observer?.after(event);
+    return event;
+  }
+
+  #computeNext(until: Nanoseconds): TapeEvent | null {
     const entry = this.#nextEntry();
     const intervention = this.#nextIntervention();
     this.#judge(entry, intervention);

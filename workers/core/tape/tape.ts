@@ -19,6 +19,7 @@ import { isSameAction } from '../model/same-action.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { BLOCK_EVENTS, Digest } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
+import { protocolsOf } from '../kernel/protocols.ts';
 import type { Keyframe, KeyframeStore, Strip } from './keyframes.ts';
 import { markEvent } from './marks.ts';
 import { Moments } from './moments.ts';
@@ -43,6 +44,11 @@ function checksOff({ folds, worldView }: Kernel): readonly boolean[] {
   return folds.checks.invariants.map((invariant) => invariant.isOff?.(worldView) ?? false);
 }
 
+/** The folds that a run's events depend on: a mistake in a user's invariant halts the run. */
+export function leastFolds({ scenario, registry }: Setup): 'invariants' | 'none' {
+  return protocolsOf(scenario, registry).some(({ code }) => code) ? 'invariants' : 'none';
+}
+
 /** The events of one branch, computed on demand from keyframes. */
 export class Tape {
   readonly setup: Setup;
@@ -52,8 +58,8 @@ export class Tape {
   readonly #strip: Strip;
   /** The simulation kernel, positioned at the furthest event computed so far. */
   #head: Kernel;
-  /** The head belongs to a reader, who must not miss an event. */
-  #isLent = false;
+  /** Whether the run had come to rest before the current step. */
+  #hadRested = false;
   #rates: TapeRates;
   #headlines: HeadlineHistory;
   #endReport: { readonly key: string; readonly report: WorkReport | null } | undefined;
@@ -91,7 +97,7 @@ export class Tape {
    * differs.
    */
   fork(interventions: readonly AddressedIntervention[]): Tape {
-    const at = firstDifference(this.setup.interventions, interventions);
+    const at = firstDifference(this.setup.interventions.map(withoutTarget), interventions.map(withoutTarget));
     const isShared = (keyframe: Keyframe): boolean =>
       at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
     const kept = this.#strip.keyframes.filter(isShared);
@@ -139,12 +145,15 @@ export class Tape {
    */
   advance(until: Nanoseconds = Infinity): TapeEvent | null {
     this.#takeHeadBack();
-    return this.#record(this.#head, until);
+    this.#beginStep(this.#head, until);
+    const event = this.#head.step(until);
+    this.#record(event);
+    return event;
   }
 
+  /** A reader must not miss an event, so the tape goes on with a copy of its kernel. */
   #takeHeadBack(): void {
-    if (this.#isLent) this.#head = new Kernel(this.setup, copyWorld(this.#head.world));
-    this.#isLent = false;
+    if (this.#head.observer) this.#head = new Kernel(this.setup, copyWorld(this.#head.world));
   }
 
   /**
@@ -156,21 +165,23 @@ export class Tape {
     const next = this.nextTime ?? Infinity;
     if (next - world.time > horizon - next) return new Kernel({ ...this.setup, folds: 'metrics' }, world);
     const reader = new Kernel(this.setup, world);
-    reader.step = (until = Infinity) => {
-      if (world.event === this.events && (reader.nextTime ?? Infinity) <= Math.min(until, horizon)) {
-        this.#isLent = true;
-        return this.#record(reader, until);
-      }
-      if (this.#head === reader) this.#takeHeadBack();
-      return Kernel.prototype.step.call(reader, until);
+    reader.observer = {
+      before: (until) => {
+        const isNew = world.event === this.events && (reader.nextTime ?? Infinity) <= Math.min(until, horizon);
+        if (isNew) this.#beginStep(reader, until);
+        else if (this.#head === reader) this.#takeHeadBack();
+      },
+      after: (event) => {
+        if (this.#head === reader) this.#record(event);
+      },
     };
     return reader;
   }
 
-  /** @param head stands at the tape's end, and becomes its head. A reader's `step` leads here, so it is not called. */
-  #record(head: Kernel, until: Nanoseconds): TapeEvent | null {
+  /** @param head stands at the tape's end, and becomes its head */
+  #beginStep(head: Kernel, until: Nanoseconds): void {
     const { world, folds } = head;
-    const { event: number, rested } = this.#head.world;
+    this.#hadRested = this.#head.world.rested;
     this.#head = head;
     const next = this.nextTime;
     // After the last event, the figures still change until the sliding window is empty.
@@ -178,16 +189,19 @@ export class Tape {
     if (next === null ? !head.halt : next <= until) {
       this.#headlines.addBefore(world.event, due, (time) => folds.headline(world, time));
     }
-    const event = Kernel.prototype.step.call(head, until);
-    if (!rested && head.rest?.event === number - 1) this.#marks.push({ kind: 'settled', ...head.rest, id: 'settled' });
-    if (!event) return null;
+  }
+
+  #record(event: TapeEvent | null): void {
+    const { world, rest } = this.#head;
+    const previous = (event ?? world).event - 1;
+    if (!this.#hadRested && rest?.event === previous) this.#marks.push({ kind: 'settled', ...rest, id: 'settled' });
+    if (!event) return;
     const mark = markEvent(event, this.#marks, this.setup);
     if (mark) this.#marks.push(mark);
-    if (mark?.do?.kind === 'configure') this.#configured.push({ event: event.event, off: checksOff(head) });
+    if (mark?.do?.kind === 'configure') this.#configured.push({ event: event.event, off: checksOff(this.#head) });
     this.#moments.add(event);
     this.#rates.add(event.time, world);
     this.#store.keep(this.#strip, world);
-    return event;
   }
 
   /** Seeks: returns a new simulation kernel whose next event is number `event`; null if the run ends earlier. */
@@ -203,10 +217,7 @@ export class Tape {
     return kernel;
   }
 
-  /**
-   * Like `kernelAt`, for a reader of events and states alone: the kernel computes no metrics and no charts. It keeps the
-   * invariants, because a mistake in a user's invariant halts the run.
-   */
+  /** Like `kernelAt`, for a reader of events and states alone. */
   *replayFrom(event: number): Pausable<Kernel | null> {
     const left = this.#replay;
     if (left?.world.event === event) {
@@ -214,7 +225,7 @@ export class Tape {
       return (yield* this.#reach(event)) ? left : null;
     }
     const kernel = yield* this.kernelAt(event);
-    return kernel && new Kernel({ ...this.setup, folds: 'invariants', isUnwatched: false }, kernel.world);
+    return kernel && new Kernel({ ...this.setup, folds: leastFolds(this.setup), isUnwatched: false }, kernel.world);
   }
 
   /** Keeps a kernel from `replayFrom`, so that the next read can continue with it. */

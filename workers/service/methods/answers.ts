@@ -86,7 +86,7 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
     const prepared = new PreparedAnswer();
     if (!isLatest() || !runs.tape(run.id, 0)) return;
     preparedAnswers.set(tape, prepared);
-    const steps = prepared.prepare(tape.setup, (setup) => run.prepareTape(setup));
+    const steps = prepared.prepare(tape, (changed, edits) => run.prepareTape(changed, edits));
     await jobs.newest(`${run.id}/answer`, Urgency.idle, steps);
   }
 
