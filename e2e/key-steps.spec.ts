@@ -109,3 +109,27 @@ test('a second cut has its own steps and result, and a click shows those of the 
   await page.getByRole('group', { name: 'Later actions' }).getByRole('button').press('Enter');
   await expect(answerCard(page)).toContainText('z is now 10 away', WORK);
 });
+
+test('Auto stands still until the list of steps has loaded', async ({ page }) => {
+  await page.route(/deferred-ui-/, async (route) => {
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 20; frame++) await new Promise(requestAnimationFrame);
+    });
+    await route.continue();
+  });
+  await page.context().route(/worker-key-steps-/, () => {});
+  await page.goto('#/commit-count');
+  await expect(page.locator('main')).toHaveAttribute('data-time', '1000000', WORK);
+});
+
+test('the answer about two runs is computed before the question, and shown only after it', async ({ page }) => {
+  await openScenario(page, 'balance-plain-or-weighted');
+  await expect(items(page).first()).toBeVisible(WORK);
+  await settle(page);
+  const answer = page.locator('.answercard[aria-busy="false"] p.answer');
+  await expect(answer).toHaveCount(0);
+  // A worker that had yet to compute the answer would need this code.
+  await page.context().route(/worker-explained-answer-/, () => {});
+  await answerCard(page).locator('.suggestion').click();
+  await expect(answer).toBeVisible(WORK);
+});

@@ -18,7 +18,11 @@ export const placeholders: typeof DeferredUi = {
   DrawerOpener: nothing,
   Inspector,
   LiveMetrics: () => <div className="livemetrics" />,
-  followFaults: () => () => {},
+  // "Auto" stands still, or it might play past a key step that is not listed yet. The calm first screen lists none.
+  followFaults({ player, store }) {
+    if (!store.getState().calm) player.playback.auto = { pace: () => null };
+    return () => {};
+  },
   keepFocus: () => () => {},
   startAutosave: () => () => {},
   mountInput: () => () => {},

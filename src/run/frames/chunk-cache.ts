@@ -132,10 +132,10 @@ export class ChunkCache {
   }
 
   /**
-   * Requests the chunk that contains `event`; once that is cached, prefetches the next chunk in `direction`.
+   * Requests the chunk that contains `event`; once that is cached, prefetches the next chunk in `direction`, if any.
    * @returns whether the chunk of `event` is cached, with the panels of the node that is now watched
    */
-  want(branch: BranchId, event: number, direction: 1 | -1): boolean {
+  want(branch: BranchId, event: number, direction: 1 | 0 | -1): boolean {
     const number = this.number(event);
     if (!this.fresh(branch, number)) {
       this.request('current', branch, number);

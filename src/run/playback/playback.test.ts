@@ -194,14 +194,14 @@ describe('two runs on one clock', () => {
     }
     const [first, second] = heads();
     expect(first.time).toBe(second.time);
-    // The chunks from 0 and from 50 are there; the one from 100 is not.
-    expect(second.event).toBe(99);
-    expect(first.event).toBeLessThan(129);
+    // The chunk from 0 is there; the one from 50 is not.
+    expect(second.event).toBe(49);
+    expect(first.event).toBeLessThan(79);
     expect(a.player.screen.store.getState()).toMatchObject({ playing: true, idle: false });
     expect(b.player.screen.store.getState()).toMatchObject({ playing: true, idle: false });
     await b.fake.answerAll();
     clock.run(64);
-    expect(heads()[1].event).toBeGreaterThan(99);
+    expect(heads()[1].event).toBeGreaterThan(49);
     expect(heads()[0].time).toBe(heads()[1].time);
   });
 

@@ -107,6 +107,13 @@ const spaced = tape.events.filter(
 );
 const somewhere = spaced[10]?.event ?? 0;
 
+test('the next chunk is fetched only once the playhead moves', async () => {
+  const { fake, player } = await opened(tape, 10);
+  expect(fake.requests).toEqual([{ first: 0, slot: 'current' }]);
+  player.seekEvent(11);
+  expect(fake.requests.at(-1)).toEqual({ first: 100, slot: 'ahead' });
+});
+
 describe('stepping', () => {
   test('takes 120 to 420 ms however long the gap is, and longer for longer gaps', () => {
     expect(stepDuration(0)).toBe(0);
@@ -276,11 +283,11 @@ describe('playing', () => {
   });
 
   test('waits for a chunk that is not there, without running ahead, and goes on when it comes', async () => {
-    const { clock, fake, player, set, state } = await opened(tape, 95);
+    const { clock, fake, player, set, state } = await opened(tape, 195);
     set({ speed: 10 });
     player.play();
     clock.run(1_000);
-    // The chunks from 0 and from 100 are there; the one from 200 has been asked for, and is not answered.
+    // The chunk from 100 is there; the one from 200 has been asked for, and is not answered.
     expect(player.playhead.event).toBe(199);
     expect(state()).toMatchObject({ playing: true, idle: false });
     await fake.answerAll();
@@ -289,7 +296,7 @@ describe('playing', () => {
   });
 
   test('calls no request off while it waits, also after a node was selected: an answer may take many frames', async () => {
-    const { clock, fake, chunks, player, set } = await opened(tape, 95);
+    const { clock, fake, chunks, player, set } = await opened(tape, 195);
     set({ speed: 10 });
     player.play();
     clock.run(1_000);

@@ -16,7 +16,7 @@ export type Played = { at: number } & Pace;
  */
 export type Advance = { readonly playheads: readonly Playhead[]; readonly halt: 'starved' | 'stopped' | null };
 
-/** Chooses the pace of a frame at the speed "Auto"; null if it has made the playhead jump instead. */
+/** Chooses the pace of a frame at the speed "Auto"; null if the playhead stands still, or has jumped instead. */
 export type Pacer = { pace(runs: readonly Screen[], played: Played, own: PaceStep): PaceStep | null };
 
 /** The maximum wall-clock time (ms) that one frame may advance, so that a hidden tab resumes where it was left. */

@@ -94,7 +94,7 @@ export class Screen {
   }
 
   /**
-   * Shows the frame at a playhead if its chunk is loaded, and prefetches the next chunk.
+   * Shows the frame at a playhead if its chunk is loaded, and prefetches the next chunk once the playhead moves.
    * @returns whether the frame has changed
    */
   show(branch: BranchId, playhead: Playhead, direction: 1 | -1): boolean {
@@ -108,7 +108,9 @@ export class Screen {
       this.beginning = null;
       this.picture = null;
     }
-    this.fresh = this.chunks.want(branch, playhead.event, direction);
+    // A new branch waits for its key steps, which a prefetch would hold up.
+    const hasMoved = !same && before?.branch === branch;
+    this.fresh = this.chunks.want(branch, playhead.event, hasMoved ? direction : 0);
     return !same;
   }
 
