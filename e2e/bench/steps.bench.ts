@@ -35,7 +35,9 @@ async function timeSteps(page: Page, id: string): Promise<number> {
 }
 
 /** The peak resident size of the tab, with its worker, once the run is computed. Only Linux tells it. */
-async function readPeakMegabytes(browser: Browser, page: Page): Promise<number> {
+async function readPeakMegabytes(browser: Browser, page: Page, id: string): Promise<number> {
+  await page.goto(`#/${id}?paused`);
+  await page.locator('.keystep').first().waitFor();
   await page.locator('main[data-computing="false"]').waitFor({ timeout: 120_000 });
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
   const files = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => `/proc/${id}/status`);
@@ -45,17 +47,14 @@ async function readPeakMegabytes(browser: Browser, page: Page): Promise<number> 
 
 /** Both pages are timed anew, in turn: a time that has made a scenario one of the slowest is likely an outlier. */
 async function compare(browser: Browser, urls: readonly [earlier: string, now: string], id: string) {
-  const builds = urls.map((url) => ({ url, seconds: [] as number[], megabytes: 0 }));
+  const builds = urls.map((url) => ({ url, seconds: [] as number[] }));
   for (let round = 0; round < ROUNDS; round++) {
-    for (const build of builds) {
-      await inFreshPage(browser, build.url, async (page) => {
-        build.seconds.push(await timeSteps(page, id));
-        if (round === 0) build.megabytes = await readPeakMegabytes(browser, page);
-      });
-    }
+    for (const { url, seconds } of builds) seconds.push(await inFreshPage(browser, url, (page) => timeSteps(page, id)));
   }
+  const peaks = [];
+  for (const url of urls) peaks.push(await inFreshPage(browser, url, (page) => readPeakMegabytes(browser, page, id)));
   const [old = 0, now = 0] = builds.map(({ seconds }) => median(seconds));
-  return [id, old, now, now / old, ...builds.map(({ megabytes }) => megabytes), goal('at most 0.4', now / old <= 0.4)];
+  return [id, old, now, now / old, ...peaks, goal('at most 0.4', now / old <= 0.4)];
 }
 
 type Timed = [id: string, seconds: number];
