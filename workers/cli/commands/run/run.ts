@@ -30,7 +30,6 @@ import { listScenarioGaps } from '../shared/gaps.ts';
 import { hasUnreadRequests, isRecorded } from '../../../analysis/figures.ts';
 import { kernelOf } from '../../../analysis/runs/run.ts';
 import type { Example } from '../../../core/contract/follow.ts';
-import { followedText, prepareFollowing } from './followed.ts';
 import { inOrder } from '../../../core/model/intervention.ts';
 
 export type RunOptions = StrictOptions &
@@ -198,7 +197,9 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   );
   const kernel = kernelOf({ scenario, registry }, interventions, { isUnwatched: isUnwatched(options) });
   warnOfUnusedSeed(options, kernel, terminal);
-  const followUpTo = options.follow && (await prepareFollowing(options.follow, kernel.setup, catalog));
+  // This module brings the texts of all protocols, which take a quarter of a plain run's memory.
+  const following = options.follow && (await import('./followed.ts'));
+  const followUpTo = following && (await following.prepareFollowing(options.follow, kernel.setup, catalog));
   const signal = terminal.catchInterrupt?.();
   const reader = stepsReaderOf(kernel, options);
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
@@ -209,7 +210,7 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
-  else await terminal.write(summaryText(summary, storyOf(kernel, end)) + followedText(followed));
+  else await terminal.write(summaryText(summary, storyOf(kernel, end)) + (following?.followedText(followed) ?? ''));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));
   const missed = interrupted ? [] : summary.expectations.filter(({ met }) => !met);
