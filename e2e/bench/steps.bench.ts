@@ -40,7 +40,7 @@ async function readPeakMegabytes(browser: Browser, page: Page, id: string): Prom
   await page.locator('.keystep').first().waitFor();
   await page.locator('main[data-computing="false"]').waitFor({ timeout: 120_000 });
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
-  const files = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => `/proc/${id}/status`);
+  const files = processInfo.filter(({ type }) => type === 'renderer').map((tab) => `/proc/${tab.id}/status`);
   const peaks = files.filter(existsSync).map((file) => /VmHWM:\s*(\d+)/.exec(readFileSync(file, 'utf8'))?.[1] ?? 0);
   return Math.max(0, ...peaks.map(Number)) / 1000;
 }

@@ -28,9 +28,10 @@ export function useScenarioBefore(): Scenario | undefined {
 }
 
 /** Whether two side-by-side runs are still as their scenario opened them, with its question not asked yet. */
-function isWaiting(first: SessionState, second: SessionState, isAsked: boolean): boolean {
+function isWaiting(a: Session, b: Session, isAsked: boolean): boolean {
+  const [first, second] = [a.store.getState(), b.store.getState()];
   const { suggestion, opening } = first.info.scenario;
-  if (!suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
+  if (a === b || !suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
   return !suggestion.compares || changesRun(suggestion) || !isAsked;
 }
 
@@ -78,19 +79,18 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   ];
   const isAsked = useStore(first.store, (now) => now.suggestedBranch !== undefined);
   // An answer that is computed right after the steps makes the tapes. After the click it would compute them again.
-  const isDue = useStore(first.store, (now) => Boolean(now.keySteps)) || isAsked;
+  const isDue = useStore(first.store, (now) => isAsked || Boolean(now.keySteps));
   const acted = useActedIn();
   const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
-  const waitsFor = (isWanted: boolean): boolean =>
-    isOwnAction || (first !== second && isWaiting(first.store.getState(), second.store.getState(), isWanted));
-  const waits = waitsFor(isDue);
+  const waits = isOwnAction || isWaiting(first, second, isDue);
+  const isHidden = isWaiting(first, second, isAsked);
   const ask = useCallback(async (): Promise<Result<BranchAnswer | null>> => {
     const without: Compared = { kind: 'without', ...(before && { before }) };
     const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
     return waits ? NOTHING : session.simulator.answer(run, branch, compared);
   }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, waits]);
   const answer = useAsync(session, ask);
-  const isUnchanged = waitsFor(isAsked) || (isAboutOneRun && branch === 0 && !before);
+  const isUnchanged = waits || isHidden || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };
 }

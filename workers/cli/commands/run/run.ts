@@ -197,16 +197,14 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   );
   const kernel = kernelOf({ scenario, registry }, interventions, { isUnwatched: isUnwatched(options) });
   warnOfUnusedSeed(options, kernel, terminal);
-  // This module brings the texts of all protocols, which take a quarter of a plain run's memory.
-  const following = options.follow && (await import('./followed.ts'));
-  const followUpTo = following && (await following.prepareFollowing(options.follow, kernel.setup, catalog));
+  const following = await loadFollowing(options, kernel, catalog);
   const signal = terminal.catchInterrupt?.();
   const reader = stepsReaderOf(kernel, options);
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
   const steps = reader?.read(kernel);
   warnings.push(...warnAtEnd(kernel, end, steps, terminal));
   const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
-  const followed = interrupted ? undefined : followUpTo?.(measuredAt(kernel, end));
+  const followed = interrupted ? undefined : following?.followUpTo(measuredAt(kernel, end));
   const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
@@ -218,4 +216,11 @@ export async function run(name: string, options: RunOptions, terminal: Terminal,
   if (summary.violations.length + missed.length > 0) return 1;
   if (interrupted) return interruptedStatus(signal);
   return strictStatus([...listScenarioGaps({ scenario, registry }), ...listRunGaps(kernel, end)], options, terminal);
+}
+
+/** Following needs the texts of all protocols, which would add a third to a plain run's memory. */
+async function loadFollowing({ follow }: RunOptions, { setup }: Kernel, catalog: Catalog) {
+  if (!follow) return null;
+  const { prepareFollowing, followedText } = await import('./followed.ts');
+  return { followUpTo: await prepareFollowing(follow, setup, catalog), followedText };
 }
