@@ -1,6 +1,5 @@
 /** One run in the worker: its scenario, and its tree of branches, each with its own computed events (its "tape"). */
 import type { BranchEdit, BranchId, BranchInfo, Recorded, Recording, RunFacts, RunId, RunInfo } from './contract.ts';
-import { keptBy } from '../core/contract/source-edits.ts';
 import { InputError } from '../io/text/input-error.ts';
 import { changedProtocols } from '../io/recordings/changed-protocols.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
@@ -187,50 +186,28 @@ export class Run {
    * @throws InputError if the edited scenario is invalid
    */
   async draw(parent: Branch, edit: Extract<BranchEdit, { kind: 'draw' }>, registry: Registry): Promise<BranchInfo> {
-    const { drawn, interventionsAfter } = await import('../io/scenarios/drawn.ts');
-    const { setup } = parent.tape;
-    const kept = keptBy(edit);
-    const scenario = drawn(setup.scenario, edit.do, registry);
-    const isNew = edit.do.kind === 'source';
-    const interventions = isNew
-      ? inOrder((kept ?? scenario).interventions)
-      : interventionsAfter(edit.do, setup.scenario, parent.info.interventions, registry);
-    const { seed } = scenario;
-    const edited = { ...setup, scenario, seed, interventions, registry };
+    const { planDrawn } = await import('./drawn-branch.ts');
+    const { edited, wanted, dropped } = planDrawn({ ...parent.tape.setup, registry }, edit, parent.wanted);
     const tape = this.#takePrepared(edited) ?? Tape.start(edited, this.#keyframes);
-    const last = kept?.interventions.reduce((latest, { at }) => Math.max(latest, at.time), 0) ?? 0;
-    const wanted = Math.max(isNew ? 0 : parent.wanted, scenario.horizon, last + scenario.horizon / 2);
     // Editing the source text replaces the run, so stop computing the parent branch in the background.
-    if (isNew) parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
+    if (edit.do.kind === 'source') parent.wanted = Math.min(parent.wanted, parent.tape.head.world.time);
     const facts = this.#factsOf(tape.setup);
-    const count = isNew ? (kept?.dropped.length ?? 0) : setup.interventions.length - interventions.length;
-    const dropped = count > 0 ? [{ key: 'warning.interventions-dropped', args: { count } }] : [];
     const info: BranchInfo = {
       branch: this.#branches.length,
       parent: parent.info.branch,
       forkEvent: 0,
       forkTime: 0,
       edit,
-      interventions,
+      interventions: edited.interventions,
       facts: { ...facts, warnings: [...dropped, ...(facts.warnings ?? [])] },
     };
     this.#branches.push({ info, tape, wanted });
     return info;
   }
 
-  /** Starts a tape for edits of the first branch that may come next. Events name their action, so it gets its id now. */
-  prepareTape(scenario: Scenario, edits: readonly BranchEdit[]): Tape {
-    const { tape } = this.#branches[0]!;
-    let { interventions } = tape.setup;
-    let count = this.#edits;
-    for (const edit of edits) {
-      if (edit.kind === 'add') count++;
-      interventions = interventionsAfterEdit(interventions, edit, `i${count}`);
-    }
-    this.#prepared = edits.some(({ kind }) => kind === 'draw')
-      ? Tape.start({ ...tape.setup, scenario, seed: scenario.seed, interventions }, this.#keyframes)
-      : tape.fork(interventions);
-    return this.#prepared;
+  /** Keeps a tape for an edit that may come. */
+  prepareTape(start: (keyframes: KeyframeStore) => Tape): Tape {
+    return (this.#prepared = start(this.#keyframes));
   }
 
   #takePrepared(setup: Setup): Tape | null {

@@ -1,11 +1,11 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
-import type { BranchAnswer, BranchInfo, Compared, Simulator } from '../contract.ts';
+import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Simulator } from '../contract.ts';
 import { keptBy } from '../../core/contract/source-edits.ts';
 import { changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
-import { Tape } from '../../core/tape/tape.ts';
+import { interventionsAfterEdit, Tape } from '../../core/tape/tape.ts';
 import { actionIdOf, inOrder } from '../../core/model/intervention.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
@@ -43,6 +43,20 @@ function withoutDropped(tape: Tape, { edit, interventions }: BranchInfo): Tape {
   return dropped.size === 0
     ? tape
     : tape.fork(tape.setup.interventions.filter((each) => !dropped.has(actionIdOf(each))));
+}
+
+/** Events name their action, so the edits get the ids that a run gives to its first ones. */
+function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[]): Tape {
+  const { tape } = run.branch(0)!;
+  let { interventions } = tape.setup;
+  let count = 0;
+  for (const edit of edits) {
+    if (edit.kind === 'add') count++;
+    interventions = interventionsAfterEdit(interventions, edit, `i${count}`);
+  }
+  const setup = { ...tape.setup, scenario, seed: scenario.seed, interventions };
+  const beginsAgain = edits.some(({ kind }) => kind === 'draw');
+  return run.prepareTape((keyframes) => (beginsAgain ? Tape.start(setup, keyframes) : tape.fork(interventions)));
 }
 
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
@@ -86,7 +100,7 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
     const prepared = new PreparedAnswer();
     if (!isLatest() || !runs.tape(run.id, 0)) return;
     preparedAnswers.set(tape, prepared);
-    const steps = prepared.prepare(tape, (changed, edits) => run.prepareTape(changed, edits));
+    const steps = prepared.prepare(tape, (changed, edits) => prepareTape(run, changed, edits));
     await jobs.newest(`${run.id}/answer`, Urgency.idle, steps);
   }
 
