@@ -4,14 +4,14 @@
  */
 import type { Detours } from '../core/contract/types.ts';
 import { seedKey } from '../core/kernel/draws.ts';
-import { Kernel } from '../core/kernel/kernel.ts';
 import { linksOfFlow } from '../core/kernel/network.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from '../core/tape/tape.ts';
-import { copyWorld, findNode, type World } from '../core/kernel/world.ts';
+import { findNode, type World } from '../core/kernel/world.ts';
 import type { DataStream } from '../core/model/presentation/chart.ts';
 import type { Intervention } from '../core/model/intervention.ts';
 import type { LinkId } from '../core/model/topology.ts';
 import { listStreams } from './paths.ts';
+import { forkKernel } from './runs/run.ts';
 
 /** A run that has not come to rest after so many events is given up: some policies never settle. */
 const EVENTS_MAX = 300_000;
@@ -25,7 +25,7 @@ function* restOf({ setup }: Tape, world: World, action: Intervention | null): Pa
   const interventions = action
     ? [...done, { id: 'detours', at: { time: world.time, done: world.done, order: done.length }, do: action }]
     : done;
-  const kernel = new Kernel({ ...setup, interventions, folds: 'none' }, copyWorld(world));
+  const kernel = forkKernel({ setup, world }, { interventions, folds: 'none' });
   for (let count = 1; !kernel.settled || kernel.world.intervention < interventions.length; count++) {
     if (!kernel.step() && !kernel.settled) return null;
     if (count > EVENTS_MAX) return null;

@@ -8,12 +8,13 @@ import {
 } from '../core/linearizability/history.ts';
 import type { Linearization } from '../core/linearizability/register-search.ts';
 import type { ClientOperation, OperationHistory, OperationOrder } from '../core/contract/types.ts';
-import { Kernel } from '../core/kernel/kernel.ts';
+import type { Kernel } from '../core/kernel/kernel.ts';
 import type { Pausable } from '../core/tape/tape.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import { replayTo } from '../core/tape/replay.ts';
 import type { Json } from '../core/util/json.ts';
+import { kernelWithoutFolds } from './runs/run.ts';
 
 /** The maximum number of operations reported. */
 const OPERATIONS_MAX = 2000;
@@ -33,7 +34,7 @@ export class OperationsReader {
       setup.registry.some((entry) => entry.protocol.name === protocol && 'client.invoke' in entry.view.notes),
     );
     // No folds: the tape has already evaluated the checks.
-    this.#kernel = new Kernel({ ...setup, folds: 'none' });
+    this.#kernel = kernelWithoutFolds(setup);
   }
 
   /** @param end The first event that is not read. */

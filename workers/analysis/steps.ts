@@ -1,6 +1,6 @@
 /** A run's tables of steps, for the command line and the page. */
 import { protocolsOf } from '../core/kernel/protocols.ts';
-import { Kernel } from '../core/kernel/kernel.ts';
+import type { Kernel } from '../core/kernel/kernel.ts';
 import type { Setup } from '../core/kernel/world.ts';
 import type { TapeEvent } from '../core/model/event.ts';
 import {
@@ -15,6 +15,7 @@ import {
 import type { NodeId } from '../core/model/topology.ts';
 import { replayTo } from '../core/tape/replay.ts';
 import type { Pausable } from '../core/tape/tape.ts';
+import { kernelWithoutFolds } from './runs/run.ts';
 
 type Labelled = { readonly id: NodeId; readonly label: string };
 
@@ -76,7 +77,7 @@ export function* stepTablesAt(setup: Setup, last: number): Pausable<StepTables> 
   const recorder = stepRecorderOf(setup);
   if (!recorder) return { tables: [], isCut: false };
   const reader = new StepsReader(recorder);
-  const kernel = new Kernel({ ...setup, folds: 'none' });
+  const kernel = kernelWithoutFolds(setup);
   yield* replayTo(kernel, Math.min(last, STEP_EVENTS_MAX) + 1, (event) => reader.take(event, kernel));
   return reader.read(kernel);
 }

@@ -1,6 +1,6 @@
 /** Reads a tape and answers why something on it happened. */
 import type { Course, PacketInFlight, Reason, Why } from '../../core/contract/types.ts';
-import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { Missing } from '../../core/model/invariant.ts';
@@ -9,6 +9,7 @@ import { replayTo } from '../../core/tape/replay.ts';
 import { courseOf } from './latency-breakdown.ts';
 import { Facts } from './facts.ts';
 import { wayBack, causesOfMissing, worthTelling } from './causal-chain.ts';
+import { kernelWithoutFolds } from '../runs/run.ts';
 
 /** How many events later a missing message may still arrive. */
 const AHEAD = 2000;
@@ -25,7 +26,7 @@ export class CausesReader {
     const { setup } = tape;
     this.#facts = new Facts(setup.registry);
     // No folds: the tape has already evaluated the checks.
-    this.#kernel = new Kernel({ ...setup, folds: 'none' });
+    this.#kernel = kernelWithoutFolds(setup);
   }
 
   *why(event: number, missing: Missing | null): Pausable<Why> {

@@ -2,15 +2,16 @@
 import type { Change, Trial } from '../../core/contract/types.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
-import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import { interventionsAfterEdit, type Pausable, type Tape } from '../../core/tape/tape.ts';
-import { copyWorld, type Setup } from '../../core/kernel/world.ts';
+import type { Setup } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import type { Json } from '../../core/util/json.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { replayUntil } from '../../core/tape/replay.ts';
+import { kernelOf, forkKernel } from '../runs/run.ts';
 
 /** A trial lasts until the scenario's end, or this long after the loss, so that a mere delay is no remedy. */
 const LONGER = SECOND;
@@ -43,7 +44,7 @@ export function* trialsOf(
         yield* tried(
           tape,
           { kind: 'without', id, do: action },
-          new Kernel({ ...tape.setup, interventions }, copyWorld(kernel.world)),
+          forkKernel(kernel, { ...tape.setup, interventions }),
           loss,
           operation,
         ),
@@ -87,7 +88,7 @@ function otherValues({
 function kernelWith(setup: Setup, name: string, value: Json): Kernel | null {
   try {
     const scenario = applySettings(setup.scenario, { set: { [name]: value } }, setup.registry);
-    return new Kernel({ ...setup, scenario, folds: 'metrics' });
+    return kernelOf({ ...setup, scenario }, setup.interventions, { seed: setup.seed });
   } catch {
     return null;
   }

@@ -1,7 +1,7 @@
 /** Starts a kernel, and runs it to a time or an address. */
 import type { RunPoint } from '../../core/contract/types.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
-import type { Setup } from '../../core/kernel/world.ts';
+import { copyWorld, type Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { compareAddresses, inOrder, type Address } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -23,6 +23,14 @@ export const BEGINNING: Address = { time: 0, done: 0, order: 0 };
 export function kernelOf({ scenario, registry }: Runnable, actions = scenario.interventions, changes?: Partial<Setup>) {
   const interventions = inOrder(actions);
   return new Kernel({ scenario, seed: scenario.seed, registry, interventions, folds: 'metrics', ...changes });
+}
+
+/** For a reader of events and states: the kernel computes no checks, metrics or charts. */
+export const kernelWithoutFolds = (setup: Setup): Kernel => new Kernel({ ...setup, folds: 'none' });
+
+/** A copy that goes on by itself, such as with other interventions. */
+export function forkKernel({ setup, world }: Pick<Kernel, 'setup' | 'world'>, changes?: Partial<Setup>): Kernel {
+  return new Kernel({ ...setup, ...changes }, copyWorld(world));
 }
 
 /** How long something is waited for: as long as the page shows a run after an intervention at this time. */

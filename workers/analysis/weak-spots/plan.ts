@@ -3,8 +3,7 @@ import type { Baseline, FailureTrial, WeakSpotMethod, WeakSpotPlan } from '../..
 import { findEntry } from '../../core/kernel/create.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
 import { KernelWorldView } from '../../core/kernel/world-view.ts';
-import { Kernel } from '../../core/kernel/kernel.ts';
-import { copyWorld } from '../../core/kernel/world.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import { USUAL_DURATION } from '../../core/model/fault.ts';
 import { hasOngoingWork, type WorkReport } from '../../core/model/headline.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
@@ -19,7 +18,7 @@ import { CapacityRun } from '../sweep/capacity-run.ts';
 import { FEW_UNITS } from '../runs/effect/effect.ts';
 import type { Period } from '../runs/recorder.ts';
 import { outagesSince } from '../../core/model/work/recovery.ts';
-import type { Runnable } from '../runs/run.ts';
+import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { listFailures } from './failures.ts';
 import { TrialLengths } from './lengths.ts';
@@ -155,7 +154,7 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const { from, report } = settle(kernel, horizon);
   const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
-  const settled = new Kernel(kernel.setup, copyWorld(kernel.world));
+  const settled = forkKernel(kernel);
   const lengths = new TrialLengths(subject, kernel, from, failures);
   const { deadline, work, writesRepeated, ...found } = measureBaseline(kernel, { from, to: from + duration }, report);
   const eventsUsually = kernel.world.event - settled.world.event;

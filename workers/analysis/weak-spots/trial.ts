@@ -1,8 +1,7 @@
 /** Tries one failure on a copy of the settled run, and follows the run until it has recovered. */
 import type { Finding, RunRecord } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
-import { Kernel } from '../../core/kernel/kernel.ts';
-import { copyWorld } from '../../core/kernel/world.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
 import { shareFields, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
@@ -24,7 +23,7 @@ import {
 } from '../runs/effect/effect.ts';
 import { WorkRecorder, type Period } from '../runs/recorder.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
-import type { Runnable } from '../runs/run.ts';
+import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
 import { costOf, failedShareOf, listTold } from './report/shares.ts';
 import { explainHarm } from './system/cause.ts';
@@ -59,8 +58,8 @@ function settle(design: Runnable, { interventions, updated }: FailureTrial, from
   return settled;
 }
 
-const fork = ({ kernel: { setup, world } }: Settled, interventions: FailureTrial['interventions']): Kernel =>
-  new Kernel({ ...setup, interventions }, copyWorld(world));
+const fork = ({ kernel }: Settled, interventions: FailureTrial['interventions']): Kernel =>
+  forkKernel(kernel, { interventions });
 
 /** The plan has the run without a failure for the usual length. A longer one is computed when a trial needs it. */
 export function measureUsual(subject: Runnable, terms: TrialTerms, trial: FailureTrial): Usual {
