@@ -158,7 +158,10 @@ export class Run {
   *fork(parent: Branch, edit: Exclude<BranchEdit, { kind: 'draw' }>, track = untracked): Pausable<BranchInfo> {
     const id = edit.kind === 'add' ? this.#idFor(parent, edit.id) : edit.id;
     const interventions = interventionsAfterEdit(parent.info.interventions, edit, id);
-    const tape = (this.#takePrepared({ ...parent.tape.setup, interventions }) ?? parent.tape).fork(interventions);
+    const prepared = this.#takePrepared({ ...parent.tape.setup, interventions });
+    // A prepared tape lacks the action's target, if it has one.
+    const isSame = prepared && isSameJson(prepared.setup.interventions, interventions);
+    const tape = isSame ? prepared : (prepared ?? parent.tape).fork(interventions);
     const edited = edit.kind === 'add' ? edit : parent.info.interventions.find((each) => each.id === id);
     const time = edited?.at.time ?? 0;
     const searched = edit.kind === 'remove' ? parent.tape : tape;

@@ -8,7 +8,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isClear, isNotable } from '../runs/effect/effect.ts';
 import { nameWork } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
-import { tellResults, tellSender } from './result.ts';
+import { tellFixedServer, tellResults, tellSender } from './result.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
@@ -76,7 +76,8 @@ export function tellDifferences(runs: TwoRuns): Told {
   const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
   const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
   const results = sender ? [sender] : tellResults(runs, isUntried || isWorkChanged);
-  const found = [tellChecks(effect, runs), ...results, ...cost.sentences].filter((each) => each !== null);
+  const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
+  const found = [tellChecks(effect, runs), ...results, fixed, ...cost.sentences].filter((each) => each !== null);
   if (isIdle && (found.length === 0 || isUntried)) {
     found.push({ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } });
   }

@@ -7,6 +7,16 @@ import { formatDelay } from '../runs/effect/words.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
+/** Work that still waits, fails or stays away would deny a recovery, even where it makes no outage. */
+function leavesHarm({ without, with: changed, from, until }: TwoRuns, findings: readonly Finding[]): boolean {
+  const report = changed.report(until);
+  return (
+    outagesSince(report, from).some(({ overdue }) => overdue > 0) ||
+    report.headline.recent.failed > without.report(until).headline.recent.failed ||
+    findings.some((each) => each.kind === 'missing' && each.with.offered === 0)
+  );
+}
+
 /** Where the run without the change has bad work too, only a clear harm or a stall makes an outage the change's doing. */
 export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
   const { without, with: changed, from, until } = runs;
@@ -18,9 +28,7 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   if (!isNew && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
-  // Harm that is too rare for an outage would still deny a recovery.
-  const failsMore = report.headline.recent.failed > without.report(until).headline.recent.failed;
-  if (at === from || at === Infinity || failsMore || outages.some(({ overdue }) => overdue > 0)) return [];
+  if (at === from || at === Infinity || leavesHarm(runs, findings)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = outagesSince(without.report(until), outages[0]!.from).some((outage) => outage.from < from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];

@@ -97,6 +97,19 @@ export function tellSender({ without, with: changed }: TwoRuns): AnswerSentence 
   return node ? { key: down ? 'answer.sender.down' : 'answer.sender.back', args: { node } } : null;
 }
 
+/** A scenario's requests name their server, so they do not find a new leader as a client would. */
+export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
+  const { agreement } = changed.report(until).headline;
+  const { workload } = changed.kernel.setup.scenario;
+  const [node, other] = new Set(workload.map((request) => request.node));
+  const hasOtherLeader =
+    changed.kernel.folds.subject.unit === 'entries' &&
+    agreement &&
+    agreement.value !== null &&
+    agreement.value !== node;
+  return node && !other && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node } } : null;
+}
+
 export function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
   return listTellers(changed).map((entry) => {
     const without = endOf(unchanged, entry, until);

@@ -106,6 +106,7 @@ export const texts = {
   'answer.takeover': '<n>{node}</n> handles more messages, and <n>{from}</n> fewer.',
   'answer.sender.down': '<n>{node}</n> is not running, so it sends nothing.',
   'answer.sender.back': '<n>{node}</n> is running, and can send again.',
+  'answer.sender.fixed': 'The scenario sends all its writes to <n>{node}</n>, whoever leads.',
   'answer.route.same': 'The running routers end with the same routes to each other.',
   'answer.route.frozen': 'Only the programs of <n>{node}</n> are frozen: it still forwards packets by its last table.',
   'answer.route.kept': 'The route from <n>{from}</n> to <n>{to}</n> stays the same.',

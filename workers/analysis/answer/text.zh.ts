@@ -100,6 +100,7 @@ export const texts = {
   'answer.takeover': '<n>{node}</n> 处理的消息变多了，<n>{from}</n> 处理的变少了。',
   'answer.sender.down': '<n>{node}</n> 没有在运行，所以不再发送。',
   'answer.sender.back': '<n>{node}</n> 恢复运行，又可以发送了。',
+  'answer.sender.fixed': '无论谁是领导者，场景预设的写入都发给 <n>{node}</n>。',
   'answer.route.same': '在运行的路由器之间，最终的路由不变。',
   'answer.route.frozen': '<n>{node}</n> 暂停的只是程序，它仍按最后的转发表转发数据包。',
   'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的路由不变。',

@@ -43,11 +43,12 @@ function findHarmed(usual: readonly Fate[], changed: readonly Fate[], from: Nano
 
 /**
  * A bad unit that began in the latter half of the work: the earlier ones may only have awaited a repair's effect.
- * Without new work, one that still waits.
+ * Without new work, one that the change has not helped.
  */
-function findRemaining(changed: readonly Fate[], from: Nanoseconds): Fate[] {
+function findRemaining(changed: readonly Fate[], { from, harm }: RunDifference): Fate[] {
   const begun = changed.filter(({ since }) => since >= from).sort((a, b) => a.since - b.since);
-  const last = begun.length > 0 ? begun.slice(begun.length >> 1) : changed.filter(({ how }) => how === 'waiting');
+  const unhelped = changed.filter(({ how }) => how === 'waiting' || (how === 'failed' && harm === 'remains'));
+  const last = begun.length > 0 ? begun.slice(begun.length >> 1) : unhelped;
   return fromMiddle(last.filter(({ how, isLate }) => how === 'failed' || isLate)).slice(0, 1);
 }
 
@@ -71,7 +72,7 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
     const alike = now.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
     return { units: findHarmed(before, alike, from), role: 'harmed' } as const;
   }
-  const units = harm ? findRemaining(now, from) : [];
+  const units = harm ? findRemaining(now, answer) : [];
   if (units.length === 0 && harm === 'improves') {
     // The same unit may have another name in each run, so only the counts show that a failure is spared.
     const failsLess = listFailed(now).length < listFailed(before).length;

@@ -520,3 +520,18 @@ test('the calls of a fan-out are one step, and so is the work on them', async ()
   const steps = stepsOf(await send(1000, 'users'));
   expect(steps.slice(2, 4)).toEqual(['search calls 8 nodes in parallel.', '8 nodes work on it.']);
 });
+
+test('a dead consumer is not blamed for a message in a queue that it never reads', async () => {
+  const { act, send } = await open('broker-topic-exchange');
+  await act(1000, { kind: 'crash', node: 'w2' });
+  expect(answerOf(await send(10_000, 'shop'))).toBe(
+    'Handled by only 1 of 3 receivers. It stays in a queue that has no consumer.',
+  );
+});
+
+test('a new leader is no recovery while all writes wait at the frozen one', async () => {
+  const { act, answer } = await open('paxos-multi');
+  await act(150, { kind: 'pause', node: 'S1' });
+  const keys = (await answer()).sentences.map(({ key }) => key);
+  expect(keys).toEqual(['answer.majority.new', 'answer.sender.fixed', 'answer.work.offered']);
+});

@@ -8,7 +8,7 @@ import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { Trace, Tracer } from '../../core/model/presentation/tracer.ts';
 import { isSameAction } from '../../core/model/same-action.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { REFUSED } from '../../core/model/work/account.ts';
+import { isNamed, REFUSED } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -116,6 +116,12 @@ function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: 
   return isAboutDelay && isDone ? null : trace.explain?.(worldView, isDone);
 }
 
+/** A message that nobody is meant to read waits whatever has failed. */
+function explainByDesign({ tape: { head, setup } }: Run, { account, group, how }: Fate): Reason[] | null {
+  const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
+  return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
+}
+
 /** A fault says nothing about a unit that it has not harmed. */
 function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trail) {
   if (delayOf(fate) < DEADLINE_MIN && !isAboutDelay) return [];
@@ -150,7 +156,7 @@ function* explainFate(
 ) {
   const { key, how } = fate;
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
-  const stated = explainByState(run, trail, kernel, how === 'done');
+  const stated = explainByDesign(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
   // A fault that outlasts a unit has not stopped it.
   const lasting = listFaults(kernel, nodesOf(trail));
