@@ -23,7 +23,7 @@ import type { Layers } from './paint/layers.ts';
 import { LazyLayer, type DrawnLayer, type Holds } from './paint/lazy-layer.ts';
 import { linkLabels } from './paint/link-labels.ts';
 import { nodeLabels, placedWords, ringsOfSelection } from './paint/node-labels.ts';
-import { withPlaces, type Submission } from './labels/place.ts';
+import { needsBacking, withPlaces, type Submission } from './labels/place.ts';
 import { labelPlacer } from './paint/placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
@@ -290,15 +290,16 @@ export class StagePicture {
 
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
     const { scene, size, lanes } = arrangement;
-    const taken = [...arrangement.controls, ...(lanes?.draw(size.width) ?? [])];
-    const overlays = this.drawOverlays(frame, state, arrangement);
+    const ofLanes = lanes?.draw(size.width);
+    const taken = [...arrangement.controls, ...(ofLanes?.taken ?? [])];
+    const overlays = this.drawOverlays(frame, state, arrangement).concat(ofLanes ?? []);
     const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
     const ofNodes = nodeLabels(scene, this.appearance, detail);
     const ofLinks = linkLabels(scene, this.appearance, detail);
     const labels = [...ofNodes, ...ofLinks, ...overlays.flatMap((overlay) => overlay.labels)];
     const lines = overlays.flatMap((overlay) => overlay.lines ?? []);
     const obstacles = [
-      ...taken,
+      ...arrangement.controls,
       ...ringsOfSelection(scene, this.appearance),
       ...overlays.flatMap((overlay) => overlay.taken ?? []),
     ];
@@ -306,6 +307,7 @@ export class StagePicture {
     for (const overlay of overlays) overlay.draw?.(placement);
     this.drawNetwork(frame, arrangement, placedWords(ofNodes, placement));
     this.links.drawTexts(withPlaces(ofLinks, placement));
+    this.links.drawBackings(withPlaces(labels, placement).filter(needsBacking));
     const boxes = [...placement.values()].map(({ box }) => box);
     this.drawPackets(frame, state, scene, [...taken, ...boxes]);
   }

@@ -1,4 +1,5 @@
 import type { ReactNode, SVGProps } from 'react';
+import { shortenToFit } from '../../stage/labels/shorten.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 
 const SIZE_MIN = 11;
@@ -7,16 +8,10 @@ const CONDENSED = 0.85;
 
 type Props = SVGProps<SVGTextElement> & { readonly text: string; readonly room: number; readonly size: number };
 
-function cutToFit(text: string, room: number): string {
-  let kept = 1;
-  while (kept < text.length && textWidth(`${text.slice(0, kept + 1)}…`, SIZE_MIN, true) <= room) kept++;
-  return `${text.slice(0, kept)}…`;
-}
-
-/** SVG text that is at most `room` wide (px): smaller at first, then condensed, and then cut. */
+/** SVG text that is at most `room` wide (px): smaller at first, then condensed, and then shortened. */
 export function FittedText({ text, room, size, ...rest }: Props): ReactNode {
-  const fitting = (size * room) / Math.max(1, textWidth(text, size, true));
-  const shown = fitting < SIZE_MIN * CONDENSED ? cutToFit(text, room) : text;
+  const shown = shortenToFit(text, (form) => textWidth(form, SIZE_MIN, true) * CONDENSED <= room);
+  const fitting = (size * room) / Math.max(1, textWidth(shown, size, true));
   const fontSize = Math.max(SIZE_MIN, Math.min(size, Math.floor(fitting)));
   return (
     <text

@@ -12,7 +12,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { textWidth } from '../../stage/layout/geometry.ts';
 import { FittedText } from '../shared/FittedText.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
-import { chooseLines, isRepeat, listItems, type Item } from './sequence-rows.ts';
+import { chooseLifelines, chooseLines, isRepeat, listItems, type Item } from './sequence-rows.ts';
 
 /** The room for the names above and the times at the left, and the least width of a lifeline (px). */
 const [HEAD, TIMES, LIFELINE] = [22, 62, 30];
@@ -66,8 +66,13 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const event = frame?.playhead.event ?? -1;
   const lit = useStore(session.store, ({ litStep }) => litStep);
   const ownSteps = useToldSteps(session);
-  const nodes = (view.nodes ?? frame?.nodes.map(({ spec }) => spec.id) ?? []).slice(0, (width - TIMES) / LIFELINE);
-  const omitted = (frame?.nodes.length ?? 0) - nodes.length;
+  const all = frame?.nodes.map(({ spec }) => spec.id) ?? [];
+  const nodes = chooseLifelines(
+    view.nodes ?? all,
+    lit?.nodes.filter((node) => all.includes(node)) ?? [],
+    (width - TIMES) / LIFELINE,
+  );
+  const omitted = all.length - nodes.length;
   const items = useItems(session, session.player.chunk()).filter(
     ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),
   );

@@ -56,7 +56,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
   const drawn = rows.map((row, at) => ({
     key: String(at),
     height: heightOf(row, sizes),
-    marks: <Row row={upTo(row, time)} x={x} sizes={sizes} knownUntil={time} />,
+    marks: <Row row={upTo(row, time)} x={x} sizes={sizes} knownUntil={Infinity} />,
     label: (
       <span className={nameOf(row) === String(view.mark) ? 'marked' : undefined} style={{ maxWidth: left }}>
         {nameOf(row)}

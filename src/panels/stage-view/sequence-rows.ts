@@ -177,3 +177,9 @@ export function chooseLines(
     if (lines.length <= room || count === 1) return lines;
   }
 }
+
+/** At most `room` nodes, in their usual order. Those of the current step are the last to be left out. */
+export function chooseLifelines(usual: readonly NodeId[], ofStep: readonly NodeId[], room: number): NodeId[] {
+  const kept = [...new Set([...ofStep, ...usual])].slice(0, room);
+  return [...new Set([...usual, ...ofStep])].filter((node) => kept.includes(node));
+}

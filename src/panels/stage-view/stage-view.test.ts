@@ -4,7 +4,7 @@ import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
 import type { FamilyViews } from '../../../workers/core/model/presentation/stage-view.ts';
 import { viewOfScenario } from './choose.ts';
-import { chooseRows, splitRow, type Item } from './sequence-rows.ts';
+import { chooseLifelines, chooseRows, splitRow, type Item } from './sequence-rows.ts';
 import { storyWindow } from './story-window.ts';
 
 const read = (text: string) => readShort(text, registry).scenario;
@@ -87,4 +87,9 @@ test('a time axis begins with the first message until long after the story, and 
   const story = { from: 10, until: 90 };
   expect([0, 90, 200].map((now) => storyWindow(story, now).from)).toEqual([0, 0, 0]);
   for (const now of [0, 200, 5000]) expect(storyWindow(story, now).until).toBeGreaterThanOrEqual(now);
+});
+
+test('the node of the current step always has a lifeline', () => {
+  expect(chooseLifelines(['a', 'b'], ['c', 'b'], 5)).toEqual(['a', 'b', 'c']);
+  expect(chooseLifelines(['a', 'b', 'c'], ['c'], 2.5)).toEqual(['a', 'c']);
 });

@@ -28,10 +28,10 @@ type Props = {
 export function Lanes({ lanes, top, choose }: Props): ReactNode {
   const text = useText();
   const { pair, compareBranch } = use(CompareContext);
-  return lanes.map(({ branch, left, room, name }) => (
+  return lanes.map(({ branch, left, room, name, shown }) => (
     <span key={branch} className="lanebuttons" style={{ left, top, maxWidth: room }}>
       <button type="button" className="lane" title={name} onClick={() => choose(branch)}>
-        {name}
+        {shown}
       </button>
       {pair ? null : (
         <IconButton icon="beside" name={text('drawer.branches.beside')} onClick={() => void compareBranch(branch)} />

@@ -55,6 +55,8 @@ const GAP = 10;
 export type PlacedLane = {
   readonly branch: BranchId;
   readonly name: string;
+  /** Where room is short, the name without its list of actions. */
+  readonly shown: string;
   readonly fork: number;
   readonly left: number;
   readonly room: number;
@@ -67,9 +69,11 @@ export function placeLanes(
 ): readonly PlacedLane[] {
   let free = 0;
   return lanes.map(({ branch, name, fork }) => {
-    const room = Math.min(WIDEST, measureText(name, 11) + AROUND);
+    const fits = measureText(name, 11) + AROUND <= Math.min(WIDEST, width / lanes.length - GAP);
+    const shown = fits ? name : name.split(/[:：]/)[0]!;
+    const room = measureText(shown, 11) + AROUND;
     const left = Math.max(free, Math.min(fork + 14, width - room));
     free = left + room + GAP;
-    return { branch, name, fork, left, room };
+    return { branch, name, shown, fork, left, room };
   });
 }

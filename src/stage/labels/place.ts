@@ -56,7 +56,7 @@ export type Room = Size & {
 };
 
 /** `form` and `place` are indices. */
-export type Placed = { readonly box: Box; readonly form: number; readonly place: number };
+export type Placed = { readonly box: Box; readonly form: number; readonly place: number; readonly isOnLine: boolean };
 export type Placement = ReadonlyMap<string, Placed>;
 
 /** A layer's labels for one frame, and how it draws them once they are placed. */
@@ -127,7 +127,7 @@ function findPlace(label: Label, room: Room, earlier: Placement, before: Placeme
       const covered = coveredLength(box, label, room);
       if (covered > 0 && shape.mustClearLines) continue;
       const cost = base + covered + totalOverlap(box, waiting) * COST.displacing;
-      if (cost < least) best = { box, form, place };
+      if (cost < least) best = { box, form, place, isOnLine: covered > 0 };
       least = Math.min(least, cost);
     }
     if (best) break;
@@ -156,3 +156,6 @@ export function withPlaces<Own extends Label>(labels: readonly Own[], placement:
     return placed ? [{ ...label, ...placed }] : [];
   });
 }
+
+/** A halo is enough for a name, but a link would show between the words of a status. */
+export const needsBacking = ({ priority, isOnLine }: Label & Placed): boolean => isOnLine && priority === 'status';

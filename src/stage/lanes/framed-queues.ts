@@ -6,7 +6,7 @@ import type { NodeMark } from '../scene/scene.ts';
 import { HEAD } from './frames.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { addRect, addText, addPath, type Group } from '../svg.ts';
-import { drawCells, LETTER, LINE, NAME, truncateName, SMALL, WORD } from './queue-cells.ts';
+import { drawCells, LETTER, LINE, NAME, fitName, SMALL, WORD } from './queue-cells.ts';
 
 /** A frame at least this wide has a column for the queues' names and one for their captions (px). */
 const ROOMY = 360;
@@ -17,8 +17,6 @@ const LETTERED = 32;
 const WORDED = 20;
 /** The column of captions grows in steps of this width (px). */
 const STEP = 24;
-/** The fewest letters to which a name is cut. */
-const NAME_MIN = 4;
 
 /** A replica of a queue: its name, its state among the replicas and its length, as far as they fit. */
 function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: number, pitch: number): void {
@@ -34,7 +32,7 @@ function drawCopy(row: Group, { name, look, says, length }: Queue, halfWidth: nu
   const end = right - WORD - textWidth(String(length), SMALL);
   // In a narrow frame the length goes below the name.
   const isStacked = end <= begin && height >= LETTERED;
-  write('qname', left + WORD, truncateName(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
+  write('qname', left + WORD, fitName(name, right - left - WORD)).attr('y', isStacked ? -3 : 4);
   if (isStacked) write('qsays', left + WORD, length).attr('y', LINE - 3);
   if (end > begin) write('qsays', right - WORD, length).attr('text-anchor', 'end');
   const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
@@ -97,7 +95,7 @@ function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, {
     addPath(group, 'source', `M${x - radius} ${y}l${radius} ${-radius} ${radius} ${radius} ${-radius} ${radius}z`);
     const write = (className: string, line: number, text: string) =>
       addText(group, className, x, y + radius + line * (LINE - 1), text).attr('text-anchor', 'middle');
-    if (isRoomy) write('qname', 1, truncateName(source.name, SOURCES - WORD));
+    if (isRoomy) write('qname', 1, fitName(source.name, SOURCES - WORD));
     if (hasWords) write('qsays', 2, translate(runtimeKey(source.says.key), source.says.args ?? {}));
   });
   queues.forEach((queue, at) => {
@@ -111,7 +109,7 @@ function drawRouted(group: Group, queues: readonly Queue[], halfWidth: number, {
     });
     drawWordsAbove(group, queue, captionOf(queue, right - left), { left, right, y: middle - tall / 2 - 3 });
     for (const [line, text] of (isRoomy ? keyLinesOf(queue) : []).entries()) {
-      addText(group, 'qname takes', level, line === 0 ? middle - 5 : middle + 13, truncateName(text, keys));
+      addText(group, 'qname takes', level, line === 0 ? middle - 5 : middle + 13, fitName(text, keys));
     }
   });
 }
@@ -222,10 +220,10 @@ function drawWordsBeside(
 ): void {
   const below = hasTwoLines ? takes : undefined;
   if (below) {
-    const fitted = textWidth(below, SMALL) <= forName ? below : truncateName(below, forName);
+    const fitted = textWidth(below, SMALL) <= forName ? below : fitName(below, forName);
     addText(row, 'qsays', left, 4 + LINE / 2, fitted);
   }
-  addText(row, 'qname', left, below ? 4 - LINE / 2 : 4, truncateName(name, forName));
+  addText(row, 'qname', left, below ? 4 - LINE / 2 : 4, fitName(name, forName));
   addText(row, 'qsays', right, 4, said);
 }
 
@@ -237,9 +235,9 @@ function drawWordsAbove(
   { left, right, y }: { readonly left: number; readonly right: number; readonly y: number },
 ): void {
   const beside = right - textWidth(said, SMALL) - WORD - left;
-  const isAlone = beside < Math.min(name.length, NAME_MIN) * LETTER;
-  addText(row, 'qname', left, y, truncateName(name, isAlone ? right - left + WORD : beside));
-  if (!isAlone) {
+  const shown = fitName(name, right - left + WORD);
+  addText(row, 'qname', left, y, shown);
+  if (shown.length * LETTER <= beside) {
     addText(row, 'qsays', right, y, said).attr('text-anchor', 'end');
   }
 }

@@ -12,7 +12,7 @@ import { lanesOf } from './lanes.ts';
 import { isLong } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
 import { firstVisibleCell } from './queue-places.ts';
-import { fitCells, GAP, truncateName } from './queue-cells.ts';
+import { fitCells, GAP, fitName } from './queue-cells.ts';
 import { shadeOf, slotsOf } from './slots.ts';
 import { identity } from '../layout/transform.ts';
 
@@ -293,9 +293,9 @@ describe('the last choice', () => {
 });
 
 test('of a name that has no room as a whole, its end is written', () => {
-  expect(truncateName('/locks/export', 100)).toBe('/locks/export');
-  expect(truncateName('/locks/export', 60)).toBe('…/export');
-  expect(truncateName('/locks/export', 10)).toBe('');
+  expect(fitName('/locks/export', 100)).toBe('/locks/export');
+  expect(fitName('/locks/export', 60)).toBe('export');
+  expect(fitName('/locks/export', 10)).toBe('');
 });
 
 test('the parts of a whole fill their strip, where messages leave its rest empty', () => {

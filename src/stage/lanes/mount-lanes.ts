@@ -79,12 +79,12 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
       waiting = putLines(scene, frame, (at) => outText(choices, at.spec.id) || statusOf(at, names), waiting);
     },
     draw(width) {
-      if (!seen) return [];
+      if (!seen) return undefined;
       lines.draw(seen.scene, seen.frame, waiting);
       drawWeights(seen.scene, choices.weights);
       drawBand(seen.scene, seen.frame);
-      const beside = queues.draw(seen.scene, seen.frame, width);
-      return [...beside, ...coveredByBand(seen.scene), ...coveredByLines([...waiting.values()])];
+      const { taken = [], ...captions } = queues.draw(seen.scene, seen.frame, width);
+      return { ...captions, taken: [...taken, ...coveredByBand(seen.scene), ...coveredByLines([...waiting.values()])] };
     },
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;

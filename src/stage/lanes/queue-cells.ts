@@ -1,5 +1,6 @@
 /** The cells of a queue, and the sizes that all drawings of queues share. */
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
+import { shortenToFit } from '../labels/shorten.ts';
 import { textWidth } from '../layout/geometry.ts';
 import { addText, addPath, type Group } from '../svg.ts';
 
@@ -11,11 +12,9 @@ export const LETTER = 7.3;
 export const WORD = 8;
 export const LINE = 14;
 
-/** A name cut to `room` (px). The end stays, because it distinguishes names below the same path. */
-export function truncateName(name: string, room: number): string {
-  const letters = Math.floor(room / LETTER);
-  if (name.length <= letters) return name;
-  return letters < 2 ? '' : `…${name.slice(1 - letters)}`;
+/** A name in at most `room` (px). */
+export function fitName(name: string, room: number): string {
+  return shortenToFit(name, ({ length }) => length * LETTER <= room);
 }
 
 /** The bounds of a strip of cells (px). */

@@ -3,10 +3,11 @@ import type { Queue, QueueCell } from '../../../workers/core/model/presentation/
 import { translate } from '../../base/i18n/text.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { measureText } from '../labels/forms.ts';
+import { measureLine } from '../labels/forms.ts';
+import type { TextLabel } from '../paint/placer.ts';
 import { boxBetween, type Box } from '../layout/geometry.ts';
-import { addText, addPath, type Group } from '../svg.ts';
-import { drawCell, GAP, LINE, PLAIN, truncateName, WORD } from './queue-cells.ts';
+import { addPath, type Group } from '../svg.ts';
+import { drawCell, GAP, LINE, PLAIN, SMALL, WORD } from './queue-cells.ts';
 
 /** The maximum number of free slots drawn, and a slot's width (px). */
 const FREE_MAX = 5;
@@ -45,8 +46,16 @@ export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): 
   return working < 0 ? last : Math.min(working, last);
 }
 
-/** Draws a worker's messages as cells, and returns their areas. The caption replaces them if several rows do not fit. */
-export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }: NodeMark, room: Room): Box[] {
+/** The area of a queue's slots, and its caption. */
+export type Beside = { readonly area?: Box; readonly caption?: TextLabel };
+
+/** Draws a worker's messages as cells. The captions replace them if several rows do not fit. */
+export function drawQueuesBeside(
+  group: Group,
+  queues: readonly Queue[],
+  { box, spec }: NodeMark,
+  room: Room,
+): Beside[] {
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
@@ -64,24 +73,30 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], { box }
   if (fitting < 1) return [];
   const areaOf = (y: number, length: number, half: number): Box =>
     boxBetween(box.x + start, box.y + y - half, box.x + start + length, box.y + y + half);
-  const write = (y: number, text: string): Box => {
-    addText(group, 'qsays', start, y + 4, text);
-    return areaOf(y, measureText(text, 11), 6);
+  const labelOf = (y: number, text: string): TextLabel => {
+    const size = measureLine(text, SMALL);
+    // Below its slots, a caption may slide towards its node and a little down.
+    const lefts = isCrowded ? [start - 2] : [start - 2, 0, -box.halfWidth];
+    const rows = isCrowded ? [y] : [y, y + WORD];
+    const places = () => rows.flatMap((dy) => lefts.map((dx) => ({ x: box.x + dx + size.halfWidth, y: box.y + dy })));
+    return { id: `queue ${spec.id} ${y}`, priority: 'status', text, forms: [{ ...size, places }] };
   };
   // Text lines that reach the next node's would be read as that node's.
   if (isCrowded && queues.length * LINE + WORD > room.high) {
-    return [write(0, truncateName(queues.map(({ name }) => name).join(' '), room.wide - start))];
+    const names = queues.map(({ name }) => name);
+    const fits = 2 * measureLine(names.join(' '), SMALL).halfWidth <= room.wide - start;
+    return [{ caption: labelOf(0, fits ? names.join(' ') : `${names[0]} +${names.length - 1}`) }];
   }
   const belowLink = room.isCrossed && queues.length === 1 ? height : 0;
-  return queues.flatMap((queue, at) => {
+  return queues.map((queue, at) => {
     const { says } = queue;
     const y = belowLink + (at - (queues.length - 1) / 2) * pitch - (says && !isCrowded ? 6 : 0);
     const caption =
-      says && isRoomy ? [write(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {}))] : [];
-    if (isCrowded) return caption;
+      says && isRoomy ? labelOf(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {})) : undefined;
+    if (isCrowded) return { caption };
     drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, fitting, width, height);
     const slots = Math.min(fitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));
-    return [...caption, areaOf(y, slots * (width + GAP) + DOTS, height / 2)];
+    return { caption, area: areaOf(y, slots * (width + GAP) + DOTS, height / 2) };
   });
 }
 

@@ -3,18 +3,20 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import { currentLanguage } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
+import type { Submission } from '../labels/place.ts';
+import { drawTexts } from '../paint/placer.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { committedIn, logHuesIn, drawLogs, withStaleMark } from './logs.ts';
 import { leadingBelow } from '../scene/roles.ts';
 import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
-import { drawQueuesBeside, measureRoomBeside } from './queue-places.ts';
+import { drawQueuesBeside, measureRoomBeside, type Beside } from './queue-places.ts';
 import './sources.css';
 
 /** The layer of all nodes' queues, above the nodes: rows in a frame, or slots beside a smaller node. */
 export type QueueLayer = {
-  /** @returns the areas of the slots beside nodes */
-  draw(scene: Scene, frame: Frame, stageWidth: number): readonly Box[];
+  /** @returns the areas and captions of the slots beside nodes */
+  draw(scene: Scene, frame: Frame, stageWidth: number): Submission;
 };
 
 /** Most events give a node new queues that look the same, so their `content` is compared. */
@@ -22,8 +24,9 @@ type Drawn = { readonly queues: readonly Queue[]; readonly content: string; read
 
 export function mountQueues(svg: SVGSVGElement): QueueLayer {
   const layer = select(svg).append('g').attr('class', 'queues').attr('aria-hidden', 'true');
+  const captions = layer.append('g');
   const drawn = new WeakMap<SVGGElement, Drawn>();
-  const covered = new WeakMap<SVGGElement, readonly Box[]>();
+  const covered = new WeakMap<SVGGElement, readonly Beside[]>();
   let hues: ReadonlyMap<string, string> = new Map();
   return {
     draw(scene, { nodes }, width) {
@@ -67,7 +70,13 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
             );
           } else covered.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width)));
         });
-      return groups.nodes().flatMap((group) => covered.get(group) ?? []);
+      const beside = groups.nodes().flatMap((group) => covered.get(group) ?? []);
+      const labels = beside.flatMap(({ caption }) => caption ?? []);
+      return {
+        labels,
+        taken: beside.flatMap(({ area }) => area ?? []),
+        draw: (placement) => drawTexts(captions, 'qsays', labels, placement),
+      };
     },
   };
 }

@@ -48,6 +48,8 @@ export type LinkLayer = {
   ): void;
   readonly marks: MarkGroups<LinkMark>;
   drawTexts(texts: readonly LinkText[]): void;
+  /** Interrupts the links behind words. */
+  drawBackings(labels: readonly { readonly box: Box }[]): void;
 };
 
 /** The links per node from which a network counts as dense: its lines would hide the packets. */
@@ -60,12 +62,22 @@ const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
+  const backings = select(svg).append('path').attr('class', 'backings');
   const texts = select(svg).append('g').attr('class', 'linktexts').attr('aria-hidden', 'true');
   const marks = new MarkGroups<LinkMark>(links.node()!, 'data-link');
   const written = new WeakMap<SVGGElement, Written>();
   let shown: readonly LinkText[] = [];
 
   return {
+    drawBackings(labels) {
+      const path = labels
+        .map(
+          ({ box: { x, y, halfWidth, halfHeight } }) =>
+            `M${x - halfWidth} ${y - halfHeight}H${x + halfWidth}V${y + halfHeight}H${x - halfWidth}z`,
+        )
+        .join('');
+      if (path !== backings.attr('d')) backings.attr('d', path);
+    },
     join(scene, count) {
       links.classed('dense', scene.links.length >= DENSE * scene.nodes.length);
       marks.join(scene.links.slice(0, count), scene);

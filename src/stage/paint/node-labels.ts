@@ -11,7 +11,7 @@ import { around, measureText } from '../labels/forms.ts';
 import { withPlaces, type Form, type Label, type Placement } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
-const GAPS = { line: [7, 1, 13], block: [13, 1] };
+const GAPS = { line: [7, 1, 13], block: [13, 1, 26] };
 const HALO = 2;
 
 type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };

@@ -1,7 +1,8 @@
 import type { Lanes, LinkMark, Scene } from './scene.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import type { Box, Point } from '../layout/geometry.ts';
+import type { Submission } from '../labels/place.ts';
+import type { Point } from '../layout/geometry.ts';
 
 /** A lane's role in its balancer's last choice. `out`: its server gets no requests; `control`: of a control plane. */
 export type LaneRole = 'pick' | 'cand' | 'out' | 'control';
@@ -19,8 +20,8 @@ export type LaneLayout = {
 export type LaneView = {
   /** Updates the queues' ends and the balancers' choices from a frame. */
   update(frame: Frame, scene: Scene): void;
-  /** Draws the queues and the work of the last `update`, and returns what they cover outside their nodes. */
-  draw(stageWidth: number): readonly Box[];
+  /** Draws the queues and the work of the last `update`, and returns what lies outside their nodes. */
+  draw(stageWidth: number): Submission | undefined;
   roleOf(link: LinkMark): LaneRole | null;
   /** Whether the nodes are in rows below a queue of tickets. */
   readonly hasBand: boolean;

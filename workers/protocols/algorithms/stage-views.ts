@@ -6,7 +6,7 @@ export const stageViews: FamilyViews = {
     'algorithm-flooding': { kind: 'network' },
     'algorithm-echo': { kind: 'network' },
     'algorithm-crdt-set': { kind: 'network' },
-    'algorithm-crdt-counter': { kind: 'sequence', nodes: ['n1', 'n2'] },
+    'algorithm-crdt-counter': { kind: 'sequence' },
     'algorithm-chord': { kind: 'network' },
   },
 };

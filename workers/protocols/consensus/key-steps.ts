@@ -45,7 +45,7 @@ export const keySteps: FamilySteps = {
     'raft.append-refused-gap': ['has no entry {prevLogIndex}', '缺少条目 {prevLogIndex}'],
     'raft.truncate': ['overwritten from entry {first}', '从条目 {first} 起被覆盖'],
     'raft.step-down': ['term {term} > {was}: steps down', '任期 {term} > {was}：退位'],
-    'raft.quorum-lost': ['hears only {count} of {servers}', '只联系到 {count}/{servers} 台'],
+    'raft.quorum-lost': ['hears {count} of {servers}: steps down', '只联系到 {count}/{servers} 台：退位'],
     'raft.quorum-lost_joint': [
       'hears {countOld}/{serversOld} old, {count}/{servers} new',
       '联系到旧成员 {countOld}/{serversOld}，新成员 {count}/{servers}',

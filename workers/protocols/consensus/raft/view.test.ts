@@ -226,11 +226,15 @@ describe('messages', () => {
       'x ← 3',
     ],
     ['a get', { kind: 'operation', client: 'C1', sequence: 1, operation: { op: 'get', key: 'x' } }, 'x ?'],
-    ['a client', { kind: 'register', client: 'C1', sequence: 0 }, 'RegisterClient(C1)'],
     ['anything else as JSON', { a: 1 }, '{"a":1}'],
   ])('%s', (_what, data, text) =>
     expect([commandText, commandLabel].map((write) => write({ term: 1, kind: 'command', data }))).toEqual([text, text]),
   );
+
+  test('a registration is short enough for a cell', () => {
+    const entry = { term: 1, kind: 'command', data: { kind: 'register', client: 'C1', sequence: 0 } } as const;
+    expect([commandText(entry), commandLabel(entry)]).toEqual(['RegisterClient(C1)', 'register C1']);
+  });
 
   test('a compare-and-set does not read as a put in panels', () => {
     const operation = { op: 'cas', key: 'x', expected: null, value: '3' };

@@ -6,7 +6,7 @@ import { isNote } from '../../../core/model/note.ts';
 import type { ChartFold, Timed } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { lastValue, withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';
 import { isOwnVerdict } from './membership.ts';
@@ -118,4 +118,17 @@ export const accusationChart: ChartFold<readonly Curve[]> = {
     const findings = [{ key: 'gossip.chart.totals', args: { suspicions, deaths } }];
     return lineChart('accusations', 'gossip.chart.accusations', 'count', lines, { findings });
   },
+};
+
+/** The same suspicions, by the member that raised them. */
+export const accuserChart: ChartFold<readonly Curve[]> = {
+  name: 'gossip.accusers',
+  on: ['gossip.suspect'],
+  initial: [],
+  step: eachNote('gossip.suspect', (curves, args, { node, time }) => {
+    if (!isOwnVerdict(args)) return curves;
+    const count = lastValue(curves, node!) ?? 0;
+    return withPoint(count === 0 ? withPoint(curves, node!, [0, 0]) : curves, node!, [time, count + 1]);
+  }),
+  read: (curves) => (curves.length === 0 ? noCharts : lineChart('accusers', 'gossip.chart.accusers', 'count', curves)),
 };

@@ -92,6 +92,7 @@ export const texts = {
   'gossip.column.rumour': 'rumour',
   'gossip.column.from': 'heard from',
   'gossip.column.told': 'times told',
+  'gossip.says.doubts': 'doubts itself',
   'gossip.chart.rumour': 'Share of members that know “{event}”',
   'gossip.chart.measured': 'measured',
   'gossip.chart.expected': 'expected by the formula',
@@ -100,6 +101,7 @@ export const texts = {
   'gossip.chart.sum':
     'With n = {members} members and fan-out k = {fanout}, the model predicts that <b>{share}%</b> know it after round r = {round}.',
   'gossip.chart.accusations': 'Failure detection, totals so far (one member may be accused by several)',
+  'gossip.chart.accusers': 'Suspicions raised, by member',
   'gossip.chart.suspect': 'suspicions raised',
   'gossip.chart.dead': 'declarations of death',
   'gossip.chart.totals': 'Suspicions: {suspicions}, declarations of death: {deaths}',

@@ -86,6 +86,7 @@ export const texts = {
   'gossip.column.rumour': '消息',
   'gossip.column.from': '从谁听说',
   'gossip.column.told': '传了几次',
+  'gossip.says.doubts': '怀疑自身有问题',
   'gossip.chart.rumour': '知道“{event}”的成员比例',
   'gossip.chart.measured': '实测',
   'gossip.chart.expected': '公式预期',
@@ -94,6 +95,7 @@ export const texts = {
   'gossip.chart.sum':
     '成员数 n = {members}，扇出 k = {fanout}，模型预计第 r = {round} 轮后有 <b>{share}%</b> 的成员收到。',
   'gossip.chart.accusations': '故障检测（累计，同一成员可能被多次判定）',
+  'gossip.chart.accusers': '各成员发起的怀疑',
   'gossip.chart.suspect': '发起怀疑',
   'gossip.chart.dead': '判定失效',
   'gossip.chart.totals': '发起怀疑 {suspicions} 次，判定失效 {deaths} 次',

@@ -23,6 +23,7 @@ export function dataText(data: Json): string {
  * nothing. Notes keep the form of `dataText`, which scripts read.
  */
 export function dataLabel(data: Json): string {
+  if (isObject(data) && data['kind'] === 'register') return `register ${valueText(data['client'])}`;
   const operation = isObject(data) ? data['operation'] : undefined;
   if (!isObject(operation) || operation['op'] !== 'cas') return dataText(data);
   const { key, expected, value } = operation;
