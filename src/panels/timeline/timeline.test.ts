@@ -149,6 +149,11 @@ describe('lanes', () => {
     expect(placed[0]?.left).toBe(114);
   });
 
+  test('lose their list of actions where it does not fit', () => {
+    const lane = { branch: 1, name: 'Other branch: Cut A–B · Crash C', fork: 10 };
+    expect([900, 160].map((width) => placeLanes([lane], width)[0]!.shown)).toEqual([lane.name, 'Other branch']);
+  });
+
   test('are at most three, the newest', () => {
     const many = [...branches, info(4, 0, ['d', 1]), info(5, 0, ['e', 2])];
     expect(lanesOf(many, 0).map((lane) => lane.branch)).toEqual([4, 5, 3]);

@@ -46,6 +46,8 @@ export type Label = {
   readonly owners?: readonly Body[];
   /** The id of the lines that the label is meant to lie on. */
   readonly on?: string;
+  /** A line leads from the label to this point, and later labels keep off it. */
+  readonly tiedTo?: Point;
 };
 
 /** Labels cover neither `bodies` nor `taken` areas, and as little of the `lines` as they can. */
@@ -139,12 +141,14 @@ function findPlace(label: Label, room: Room, earlier: Placement, before: Placeme
 export function placeLabels(labels: readonly Label[], room: Room, before: Placement = new Map()): Placement {
   const placement = new Map<string, Placed>();
   const taken = [...room.taken];
+  const lines = [...room.lines];
   const rank = ({ priority }: Label): number => PRIORITIES.indexOf(priority);
   for (const label of labels.toSorted((a, b) => rank(a) - rank(b))) {
-    const placed = findPlace(label, { ...room, taken }, placement, before);
+    const placed = findPlace(label, { ...room, taken, lines }, placement, before);
     if (!placed) continue;
     placement.set(label.id, placed);
     taken.push(placed.box);
+    if (label.tiedTo) lines.push({ id: label.id, from: placed.box, to: label.tiedTo, halfWidth: 1, isSolid: true });
   }
   return placement;
 }
@@ -157,5 +161,6 @@ export function withPlaces<Own extends Label>(labels: readonly Own[], placement:
   });
 }
 
-/** A halo is enough for a name, but a link would show between the words of a status. */
-export const needsBacking = ({ priority, isOnLine }: Label & Placed): boolean => isOnLine && priority === 'status';
+/** A link would show between the words beside a node. Other labels have a fill of their own, or belong on their link. */
+export const needsBacking = ({ priority, isOnLine }: Label & Placed): boolean =>
+  isOnLine && ['named', 'name', 'status'].includes(priority);

@@ -1,6 +1,5 @@
 /** The cells of a queue, and the sizes that all drawings of queues share. */
 import type { Queue, QueueCell } from '../../../workers/core/model/presentation/view.ts';
-import { shortenToFit } from '../labels/shorten.ts';
 import { textWidth } from '../layout/geometry.ts';
 import { addText, addPath, type Group } from '../svg.ts';
 
@@ -12,9 +11,9 @@ export const LETTER = 7.3;
 export const WORD = 8;
 export const LINE = 14;
 
-/** A name in at most `room` (px). */
+/** A name in at most `room` (px): whole, the end of its path, or nothing. */
 export function fitName(name: string, room: number): string {
-  return shortenToFit(name, ({ length }) => length * LETTER <= room);
+  return [name, name.split('/').at(-1)!].find(({ length }) => length * LETTER <= room) ?? '';
 }
 
 /** The bounds of a strip of cells (px). */

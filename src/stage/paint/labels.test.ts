@@ -165,6 +165,12 @@ describe('beside one node', () => {
     expect(placed.map(needsBacking)).toEqual([false, true]);
   });
 
+  test('no words lie on the line from a label to its node', () => {
+    const far: Label = { id: 'far', priority: 'step', forms: [{ ...form(9), places: () => [{ x: 185, y: 100 }] }] };
+    expect(placeLabels([far, words], room).get('words')?.box.y).toBe(100);
+    expect(placeLabels([{ ...far, tiedTo: box }, words], room).get('words')?.box.y).toBeLessThan(90);
+  });
+
   test('only its own name lies on a step’s arrow', () => {
     const only = { ...words, forms: [{ ...form(20), places: () => [{ x: 150, y: 100 }] }] };
     const withArrow = { ...room, lines: [{ ...east, isSolid: true }] };

@@ -88,7 +88,7 @@ function labelCounts(rings: readonly Ring[], holders: readonly Holder[], scene: 
       const count = holders.filter(({ gossip }) => gossip[status]?.includes(node)).length;
       const text = translate(`gossip.by.${status}`, { count });
       const owner = scene.node(node)!;
-      const forms = [around(owner.box, measureLine(text, 12), [2 * GAP])];
+      const forms = [{ ...around(owner.box, measureLine(text, 12), [2 * GAP]), mustClearLines: true }];
       return { id: `gossip ${node}`, priority: 'area', forms, owners: [owner], text };
     });
 }

@@ -8,7 +8,8 @@ import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { along, alongside, around, measureText } from '../../labels/forms.ts';
-import { withPlaces, type Label, type Line, type Placed } from '../../labels/place.ts';
+import { withPlaces, type Form, type Label, type Line, type Placed } from '../../labels/place.ts';
+import { bareText } from '../../labels/shorten.ts';
 import { angleAt, chords, pathOf, piece, pointAt } from '../../layout/geometry.ts';
 import type { Layers } from '../../paint/layers.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -32,7 +33,10 @@ const TIP = 13;
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
-type StepLabel = Label & { readonly name: string; readonly className: string };
+type StepLabel = Omit<Label, 'forms'> & {
+  readonly forms: readonly (Form & { readonly name: string })[];
+  readonly className: string;
+};
 
 function sizeOf(text: string, scene: Scene) {
   return { halfWidth: measureText(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
@@ -45,8 +49,8 @@ function labelCauses(step: KeyStep | null, event: number, scene: Scene): StepLab
   return [...texts].slice(0, REPEATS_MAX).flatMap(([id, name]): StepLabel[] => {
     const node = scene.node(id);
     if (!node) return [];
-    const forms = [around(node.box, sizeOf(name, scene), GAPS)];
-    return [{ id: `cause ${id}`, priority: 'step', forms, owners: [node], name, className: 'cause' }];
+    const forms = [{ ...around(node.box, sizeOf(name, scene), GAPS), name }];
+    return [{ id: `cause ${id}`, priority: 'step', forms, owners: [node], tiedTo: node.box, className: 'cause' }];
   });
 }
 
@@ -88,11 +92,13 @@ function labelArrows(arrows: readonly Arrow[], scene: Scene): StepLabel[] {
   return arrows.flatMap(({ link, name, className, way, tipAt }, at): StepLabel[] => {
     const repeats = arrows.slice(0, at).filter((other) => other.name === name).length;
     if (name === '' || repeats >= REPEATS_MAX) return [];
-    const size = sizeOf(name, scene);
-    const near = [along(way, size), alongside(way, size, 4)];
-    const label = { id: `arrow ${link} ${tipAt}`, on: `arrow ${link}`, name, className };
-    if (repeats > 0) return [{ ...label, priority: 'extra', forms: near }];
-    return [{ ...label, priority: 'step', forms: [...near, alongside(way, size, 16), alongside(way, size, 30)] }];
+    const forms = [...new Set([name, bareText(name)])].flatMap((text) => {
+      const size = sizeOf(text, scene);
+      const beside = (repeats > 0 ? [4] : [4, 16, 30]).map((gap) => alongside(way, size, gap));
+      return [along(way, size), ...beside].map((form) => ({ ...form, name: text }));
+    });
+    const priority = repeats > 0 ? 'extra' : 'step';
+    return [{ id: `arrow ${link} ${tipAt}`, on: `arrow ${link}`, priority, forms, className }];
   });
 }
 
@@ -139,15 +145,14 @@ function drawArrow(below: Group, above: Group, { className, shaft, tip, tipAt }:
 function drawLabel(
   below: Group,
   above: Group,
-  { name, className, box, owners }: StepLabel & Placed,
+  { forms, form, className, box, tiedTo: node }: StepLabel & Placed,
   size: number,
 ): void {
   const { x, y, halfWidth, halfHeight } = box;
-  const node = owners?.[0]?.box;
   if (node) below.append('g').attr('class', className).append('path').attr('d', `M${x} ${y}L${node.x} ${node.y}`);
   const label = above.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
   addRect(label, null, -halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight).attr('rx', halfHeight);
-  label.append('text').attr('font-size', size).text(name);
+  label.append('text').attr('font-size', size).text(forms[form]!.name);
 }
 
 /** Dims the nodes and links that have no share in the step. Without a step, none. */
@@ -197,7 +202,7 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
         ],
         draw(placement) {
           const placed = withPlaces(labels, placement);
-          const next = JSON.stringify([arrows, placed.map(({ name, box }) => [name, box])]);
+          const next = JSON.stringify([arrows, placed.map(({ forms, form, box }) => [forms[form]!.name, box])]);
           if (next === written) return;
           written = next;
           for (const group of [below, above]) group.selectChildren().remove();
