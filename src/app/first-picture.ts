@@ -4,6 +4,7 @@ import type { Scenario } from '../../workers/core/model/scenario.ts';
 import { kindsIn, loadAppearances } from '../base/protocols/appearance.ts';
 import { FIRST_SCENARIO } from '../run/persistence/route.ts';
 import { planLanes } from '../stage/lanes/plan.ts';
+import { hasTickets } from '../stage/lanes/rows.ts';
 
 const families = import.meta.glob<Family>('/workers/protocols/*/scenarios.ts', { eager: true, import: 'family' });
 const definitions = Object.keys(import.meta.glob('/workers/protocols/**/definition.ts'));
@@ -40,6 +41,7 @@ function modulesOf(scenario: Scenario, family: string): Modules {
     page: [
       ...appearances,
       ...(hasLanes ? ['/src/stage/lanes/mount-lanes.ts'] : []),
+      ...(hasTickets(scenario) ? ['/src/stage/lanes/band.ts'] : []),
       ...(hasTiers ? ['/src/stage/lanes/tiers.ts'] : []),
       ...(hasTiers || planLanes(kinds, links, LAPTOP) ? [] : ['/src/stage/layout/layout.ts']),
       ...(scenario.opening.beside ? ['/src/panels/compare/second-run.ts'] : []),

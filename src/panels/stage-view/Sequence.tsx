@@ -67,11 +67,8 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   const lit = useStore(session.store, ({ litStep }) => litStep);
   const ownSteps = useToldSteps(session);
   const all = frame?.nodes.map(({ spec }) => spec.id) ?? [];
-  const nodes = chooseLifelines(
-    view.nodes ?? all,
-    lit?.nodes.filter((node) => all.includes(node)) ?? [],
-    (width - TIMES) / LIFELINE,
-  );
+  const ofStep = all.filter((node) => lit?.nodes.includes(node));
+  const nodes = chooseLifelines(view.nodes ?? all, ofStep, (width - TIMES) / LIFELINE);
   const omitted = all.length - nodes.length;
   const items = useItems(session, session.player.chunk()).filter(
     ({ sent, from, to }) => sent <= event && nodes.includes(from) && nodes.includes(to),

@@ -3,7 +3,6 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import { formatNumber } from '../../base/i18n/format.ts';
 import { translate } from '../../base/i18n/text.ts';
-import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Frame, LinkAt, NodeAt } from '../../run/state/types.ts';
 import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
 import type { Box, Curve, Size } from '../layout/geometry.ts';
@@ -11,7 +10,7 @@ import type { Kinds } from '../scene/kinds.ts';
 import type { LinkMark, NodeMark, Scene } from '../scene/scene.ts';
 import { labelsIn, statusOf } from '../scene/node-status.ts';
 import { cutOf } from '../../run/frames/connection.ts';
-import { coveredByBand, mountBand } from './band.ts';
+import type * as Band from './band.ts';
 import { choicesOf, laneRole, outText, type Choices } from './choices.ts';
 import { lanesOf } from './lanes.ts';
 import { coveredByLines, lineOf, mountLines } from './lines.ts';
@@ -19,7 +18,7 @@ import { importWithRetry } from '../../base/util/lazy-import.ts';
 import { planLanes } from './plan.ts';
 import { mountWeights } from './weights.ts';
 import { mountQueues } from './queues.ts';
-import { planRows, rowsOf } from './rows.ts';
+import { hasTickets, planRows, rowsOf } from './rows.ts';
 import type * as Tiers from './tiers.ts';
 import { slotsOf, type Slots } from './slots.ts';
 import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
@@ -27,10 +26,12 @@ import type { LaneLayout, LaneView } from '../scene/lane-view.ts';
 export { outgrows, rowsIn } from './frames.ts';
 
 let planTiers: typeof Tiers.planTiers | undefined;
+let band: typeof Band | undefined;
 
-/** Loads the layered layout for a system. @returns null if it is there, or is not needed */
-export function loadLayout({ topology }: Scenario): Promise<void> | null {
-  if (planTiers || topology.nodes[0]?.column === undefined) return null;
+/** Loads a queue of tickets, or the layered layout for a system. @returns null if it is there, or is not needed */
+export function loadLayout(scenario: Scenario): Promise<void> | null {
+  if (!band && hasTickets(scenario)) return importWithRetry(() => import('./band.ts')).then((all) => void (band = all));
+  if (planTiers || scenario.topology.nodes[0]?.column === undefined) return null;
   return importWithRetry(() => import('./tiers.ts')).then((module) => void (planTiers = module.planTiers));
 }
 
@@ -47,9 +48,7 @@ export function layOutLanes(
   queues: ReadonlyMap<NodeId, number>,
   frame?: Frame | null,
 ): LaneLayout | null {
-  const rows = scenario.processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config))
-    ? planRows(kinds, size)
-    : null;
+  const rows = hasTickets(scenario) ? planRows(kinds, size) : null;
   if (rows) return { ...rows, lanes: rowsOf(rows) };
   // Instances join and leave during a run.
   const nodes = frame?.nodes.flatMap(({ spec }) => (spec.column === undefined ? [] : spec));
@@ -65,7 +64,7 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
   const lines = mountLines(svg);
   const queues = mountQueues(svg);
   const drawWeights = mountWeights(svg);
-  const drawBand = mountBand(svg);
+  let drawBand: ReturnType<typeof Band.mountBand> | undefined;
   let seen: { readonly frame: Frame; readonly scene: Scene } | null = null;
   let nodes: readonly NodeAt[] = [];
   let choices: Choices = choicesOf([]);
@@ -82,9 +81,11 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
       if (!seen) return undefined;
       lines.draw(seen.scene, seen.frame, waiting);
       drawWeights(seen.scene, choices.weights);
-      drawBand(seen.scene, seen.frame);
+      drawBand ??= band?.mountBand(svg);
+      drawBand?.(seen.scene, seen.frame);
       const { taken = [], ...captions } = queues.draw(seen.scene, seen.frame, width);
-      return { ...captions, taken: [...taken, ...coveredByBand(seen.scene), ...coveredByLines([...waiting.values()])] };
+      const covered = taken.concat(band?.coveredByBand(seen.scene) ?? [], coveredByLines([...waiting.values()]));
+      return { ...captions, taken: covered };
     },
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;

@@ -50,12 +50,8 @@ export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): 
 export type Beside = { readonly area?: Box; readonly caption?: TextLabel };
 
 /** Draws a worker's messages as cells. The captions replace them if several rows do not fit. */
-export function drawQueuesBeside(
-  group: Group,
-  queues: readonly Queue[],
-  { box, spec }: NodeMark,
-  room: Room,
-): Beside[] {
+export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: NodeMark, room: Room): Beside[] {
+  const { box, spec } = mark;
   const isRoomy = box.halfWidth > 12 && room.wide - box.halfWidth > 2.5 * PLACE;
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;

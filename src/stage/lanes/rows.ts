@@ -3,11 +3,16 @@
  * other nodes at the bottom.
  */
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
+import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import { appearanceOf } from '../../base/protocols/appearance.ts';
 import type { Curve, Point, Size } from '../layout/geometry.ts';
 import type { Lanes, LinkMark, MarkSize, NodeMark, TicketRow } from '../scene/scene.ts';
 import type { FrameSize } from './frames.ts';
 import { NARROW, type LanePlan } from './plan.ts';
+
+export const hasTickets = ({ processes }: Scenario): boolean =>
+  processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config));
 
 export type RowPlan = Pick<LanePlan, 'positions' | 'narrow' | 'frames' | 'words'> & { readonly band: TicketRow };
 

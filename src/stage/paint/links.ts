@@ -60,6 +60,9 @@ const CRACK = 'M-3-32L9-12 1 1 10 16 0 34-6 17-9 3-6-11z';
 const CRACK_EDGE = 'M-3-32L-6-11-9 3-6 17 0 34';
 const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 
+const pathOfBox = ({ x, y, halfWidth, halfHeight }: Box): string =>
+  `M${x - halfWidth} ${y - halfHeight}H${x + halfWidth}V${y + halfHeight}H${x - halfWidth}z`;
+
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
   const backings = select(svg).append('path').attr('class', 'backings');
@@ -70,12 +73,7 @@ export function mountLinks(svg: SVGSVGElement): LinkLayer {
 
   return {
     drawBackings(labels) {
-      const path = labels
-        .map(
-          ({ box: { x, y, halfWidth, halfHeight } }) =>
-            `M${x - halfWidth} ${y - halfHeight}H${x + halfWidth}V${y + halfHeight}H${x - halfWidth}z`,
-        )
-        .join('');
+      const path = labels.map(({ box }) => pathOfBox(box)).join('');
       if (path !== backings.attr('d')) backings.attr('d', path);
     },
     join(scene, count) {

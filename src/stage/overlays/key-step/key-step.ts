@@ -33,10 +33,8 @@ const TIP = 13;
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
-type StepLabel = Omit<Label, 'forms'> & {
-  readonly forms: readonly (Form & { readonly name: string })[];
-  readonly className: string;
-};
+type NamedForm = Form & { readonly name: string };
+type StepLabel = Omit<Label, 'forms'> & { readonly forms: readonly NamedForm[]; readonly className: string };
 
 function sizeOf(text: string, scene: Scene) {
   return { halfWidth: measureText(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
@@ -142,12 +140,8 @@ function drawArrow(below: Group, above: Group, { className, shaft, tip, tipAt }:
   tipped.append('path').attr('d', tip).attr('transform', tipAt);
 }
 
-function drawLabel(
-  below: Group,
-  above: Group,
-  { forms, form, className, box, tiedTo: node }: StepLabel & Placed,
-  size: number,
-): void {
+function drawLabel(below: Group, above: Group, placed: StepLabel & Placed, size: number): void {
+  const { forms, form, className, box, tiedTo: node } = placed;
   const { x, y, halfWidth, halfHeight } = box;
   if (node) below.append('g').attr('class', className).append('path').attr('d', `M${x} ${y}L${node.x} ${node.y}`);
   const label = above.append('g').attr('class', className).attr('transform', `translate(${x} ${y})`);
