@@ -391,12 +391,13 @@ export class Arrangement {
     return insetsOf(this.scene, this.size, this.bars);
   }
 
-  /** The network moves only when a control would cover a node; one that the user has arranged, only for a key step. */
+  /** The network moves only when a control or the edge would cover a node; one that the user has arranged, only for a key step. */
   setControls(controls: readonly Box[], isAtStep = false): void {
     this.controls = controls;
     this.bars = measureBars(controls, this.size);
-    const mayMove = (this.parts.camera().fitted && !this.parts.sheet.moved) || (isAtStep && this.showsAll);
-    if (mayMove && this.isCovered) this.fit();
+    const isZoomedIn = this.scene.nodes.some((node) => !this.isInView(node, 0));
+    const mayMove = (this.parts.camera().fitted && !this.parts.sheet.moved) || (isAtStep && !isZoomedIn);
+    if (mayMove && (this.isCovered || (isAtStep && !this.scene.lanes && !this.showsAll))) this.fit();
   }
 
   private get isCovered(): boolean {

@@ -103,7 +103,10 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   const stops = [
     () => closing.abort(),
     store.subscribe(
-      (now, before) => now.showsKeyStep && !before.showsKeyStep && arrangement.setControls(arrangement.controls, true),
+      (now, before) =>
+        now.showsKeyStep &&
+        (!before.showsKeyStep || now.keyStep !== before.keyStep) &&
+        arrangement.setControls(arrangement.controls, true),
     ),
     painter.stop,
     viewport.stop,
@@ -124,7 +127,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
       redraw();
     },
     setControls(boxes) {
-      arrangement.setControls(boxes, store.getState().showsKeyStep);
+      arrangement.setControls(boxes, store.getState().showsKeyStep && viewport.camera.fitted);
       redraw();
     },
     get scene() {

@@ -108,7 +108,7 @@ function Message({ slot, ...size }: Grid['cell'] & { readonly slot: Slot }): Rea
   return (
     <>
       <Box look={look} name={name} label={cell.label} {...size} />
-      {counts.lost ? <Cross x={size.width / 2 - 2} y={2} arm={4} /> : null}
+      {counts.lost ? <Cross x={size.width / 2} y={0} arm={Math.min(4, size.height / 7)} /> : null}
       {copies > 0 ? (
         <g transform={`translate(0 ${size.height})`}>
           <Box

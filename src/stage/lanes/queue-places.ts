@@ -47,7 +47,7 @@ export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): 
 }
 
 /** The area of a queue's slots, and its caption. */
-export type Beside = { readonly area?: Box; readonly caption?: TextLabel };
+export type Beside = { readonly area?: Box; readonly caption?: TextLabel | undefined };
 
 /** Draws a worker's messages as cells. The captions replace them if several rows do not fit. */
 export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: NodeMark, room: Room): Beside[] {
@@ -92,7 +92,9 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: N
     if (isCrowded) return { caption };
     drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, fitting, width, height);
     const slots = Math.min(fitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));
-    return { caption, area: areaOf(y, slots * (width + GAP) + DOTS, height / 2) };
+    // Small slots have their ellipsis below them.
+    const below = width === SMALL_PLACE ? 4 : 0;
+    return { caption, area: areaOf(y + below, slots * (width + GAP) + DOTS, height / 2 + below) };
   });
 }
 

@@ -16,7 +16,7 @@ function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>)
   return notes.map(({ key, args }) => {
     const callee =
       key === 'service.call' ? args['to'] : ['service.work', 'service.answer'].includes(key) && args['node'];
-    return { key, args: callees.has(callee) ? { form: 'fan-out', ...args } : args };
+    return { key: callees.has(callee) && !args['form'] ? key.replace('service', 'fan-out') : key, args };
   });
 }
 
@@ -54,6 +54,9 @@ export const serviceTracer: Tracer = {
     'service.call': 'wait',
     'service.cache': 'wait',
     'service.answer': 'wait',
+    'fan-out.call': 'wait',
+    'fan-out.work': 'work',
+    'fan-out.answer': 'wait',
     'request.publishes': 'wait',
     'request.retries': 'retry',
     'service.connect': 'obstacle',
@@ -64,9 +67,9 @@ export const serviceTracer: Tracer = {
   sentences: {
     'service.queue': queued,
     'service.work': { en: '{node} works on it.', zh: '{node} 开始处理它。' },
-    'service.call_fan-out': { en: '{node} calls {to+} in parallel.', zh: '{node} 并行调用 {to+}。' },
-    'service.work_fan-out': { en: '{node+} {node+:works|work} on it.', zh: '{node+} 开始处理它。' },
-    'service.answer_fan-out': { en: '{node+} {node+:answers|answer}.', zh: '{node+} 返回响应。' },
+    'fan-out.call': { en: '{node} calls {to+} in parallel.', zh: '{node} 并行调用 {to+}。' },
+    'fan-out.work': { en: '{node+} {node+:works|work} on it.', zh: '{node+} 开始处理它。' },
+    'fan-out.answer': { en: '{node+} {node+:answers|answer}.', zh: '{node+} 返回响应。' },
     'service.done': { en: 'The answer reaches {node}.', zh: '响应回到 {node}。' },
     'request.publishes': { en: '{node} publishes a message.', zh: '{node} 发布一条消息。' },
     'request.retries': { en: '{node} retries its call to {to+}.', zh: '{node} 重试对 {to+} 的调用。' },
