@@ -23,7 +23,7 @@ import type { Layers } from './paint/layers.ts';
 import { LazyLayer, type DrawnLayer, type Holds } from './paint/lazy-layer.ts';
 import { linkLabels } from './paint/link-labels.ts';
 import { nodeLabels, placedWords, ringsOfSelection } from './paint/node-labels.ts';
-import { needsBacking, withPlaces, type Submission } from './labels/place.ts';
+import { withPlaces, type Submission } from './labels/place.ts';
 import { labelPlacer } from './paint/placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
@@ -274,10 +274,15 @@ export class StagePicture {
   }
 
   /** Draws what lies over and between the marks, except for its labels. */
-  private drawOverlays(frame: Frame, state: SessionState, arrangement: Arrangement): Submission[] {
-    const { scene, search } = arrangement;
+  private drawOverlays(
+    frame: Frame,
+    state: SessionState,
+    arrangement: Arrangement,
+    queues: readonly Box[],
+  ): Submission[] {
+    const { scene, search, version, size, controls } = arrangement;
     const { appearance, opening } = this;
-    this.splits = this.cuts?.find(frame, state, arrangement, appearance) ?? unsplit;
+    this.splits = this.cuts?.find(frame, state, { scene, version, size, controls, queues }, appearance) ?? unsplit;
     // The first frame without cuts must still run, to erase the previous cuts.
     const cuts = appearance.apart || this.wasApart ? this.cuts : null;
     this.wasApart = appearance.apart;
@@ -291,8 +296,9 @@ export class StagePicture {
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
     const { scene, size, lanes } = arrangement;
     const ofLanes = lanes?.draw(size.width);
-    const taken = [...arrangement.controls, ...(ofLanes?.taken ?? [])];
-    const overlays = this.drawOverlays(frame, state, arrangement).concat(ofLanes ?? []);
+    const queues = ofLanes?.taken ?? [];
+    const taken = [...arrangement.controls, ...queues];
+    const overlays = this.drawOverlays(frame, state, arrangement, queues).concat(ofLanes ?? []);
     const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
     const ofNodes = nodeLabels(scene, this.appearance, detail);
     const ofLinks = linkLabels(scene, this.appearance, detail);
@@ -307,7 +313,6 @@ export class StagePicture {
     for (const overlay of overlays) overlay.draw?.(placement);
     this.drawNetwork(frame, arrangement, placedWords(ofNodes, placement));
     this.links.drawTexts(withPlaces(ofLinks, placement));
-    this.links.drawBackings(withPlaces(labels, placement).filter(needsBacking));
     const boxes = [...placement.values()].map(({ box }) => box);
     this.drawPackets(frame, state, scene, [...taken, ...boxes]);
   }

@@ -58,7 +58,7 @@ export type Room = Size & {
 };
 
 /** `form` and `place` are indices. */
-export type Placed = { readonly box: Box; readonly form: number; readonly place: number; readonly isOnLine: boolean };
+export type Placed = { readonly box: Box; readonly form: number; readonly place: number };
 export type Placement = ReadonlyMap<string, Placed>;
 
 /** A layer's labels for one frame, and how it draws them once they are placed. */
@@ -129,7 +129,7 @@ function findPlace(label: Label, room: Room, earlier: Placement, before: Placeme
       const covered = coveredLength(box, label, room);
       if (covered > 0 && shape.mustClearLines) continue;
       const cost = base + covered + totalOverlap(box, waiting) * COST.displacing;
-      if (cost < least) best = { box, form, place, isOnLine: covered > 0 };
+      if (cost < least) best = { box, form, place };
       least = Math.min(least, cost);
     }
     if (best) break;
@@ -160,7 +160,3 @@ export function withPlaces<Own extends Label>(labels: readonly Own[], placement:
     return placed ? [{ ...label, ...placed }] : [];
   });
 }
-
-/** A link would show between the words beside a node. Other labels have a fill of their own, or belong on their link. */
-export const needsBacking = ({ priority, isOnLine }: Label & Placed): boolean =>
-  isOnLine && ['named', 'name', 'status'].includes(priority);

@@ -75,7 +75,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
       return {
         labels,
         taken: beside.flatMap(({ area }) => area ?? []),
-        draw: (placement) => drawTexts(captions, 'qsays', labels, placement),
+        draw: (placement) => drawTexts(captions, 'qsays halo', labels, placement),
       };
     },
   };

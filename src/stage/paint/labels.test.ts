@@ -8,15 +8,7 @@ import { frameOf, link, linkAt, nodeKnowing } from '../testing/network.ts';
 import { around } from '../labels/forms.ts';
 import { linkLabels } from './link-labels.ts';
 import { nodeLabels } from './node-labels.ts';
-import {
-  needsBacking,
-  placeLabels,
-  withPlaces,
-  type Body,
-  type Label,
-  type Placement,
-  type Room,
-} from '../labels/place.ts';
+import { placeLabels, withPlaces, type Body, type Label, type Placement, type Room } from '../labels/place.ts';
 import { roomOf } from './placer.ts';
 
 const share = fc.integer({ min: 0, max: 100 }).map((percent) => percent / 100);
@@ -156,13 +148,6 @@ describe('beside one node', () => {
   test('a form that must clear the links gives way to a shorter one', () => {
     const long = { ...form(20), mustClearLines: true, places: () => [{ x: 150, y: 100 }] };
     expect(placeLabels([{ ...words, forms: [long, form(9)] }], { ...room, lines: [east] }).get('words')?.form).toBe(1);
-  });
-
-  test('a status gets a backing only where it cannot keep off a link', () => {
-    const free: Label = { ...words, priority: 'status' };
-    const bound = { ...free, forms: [{ ...form(20), places: () => [{ x: 150, y: 100 }] }] };
-    const placed = [free, bound].flatMap((each) => withPlaces([each], placeLabels([each], { ...room, lines: [east] })));
-    expect(placed.map(needsBacking)).toEqual([false, true]);
   });
 
   test('no words lie on the line from a label to its node', () => {

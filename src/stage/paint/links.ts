@@ -48,8 +48,6 @@ export type LinkLayer = {
   ): void;
   readonly marks: MarkGroups<LinkMark>;
   drawTexts(texts: readonly LinkText[]): void;
-  /** Interrupts the links behind words. */
-  drawBackings(labels: readonly { readonly box: Box }[]): void;
 };
 
 /** The links per node from which a network counts as dense: its lines would hide the packets. */
@@ -60,22 +58,14 @@ const CRACK = 'M-3-32L9-12 1 1 10 16 0 34-6 17-9 3-6-11z';
 const CRACK_EDGE = 'M-3-32L-6-11-9 3-6 17 0 34';
 const CRACK_LINE = 'M0-24l2 13-6 13 6 13-1 11';
 
-const pathOfBox = ({ x, y, halfWidth, halfHeight }: Box): string =>
-  `M${x - halfWidth} ${y - halfHeight}H${x + halfWidth}V${y + halfHeight}H${x - halfWidth}z`;
-
 export function mountLinks(svg: SVGSVGElement): LinkLayer {
   const links = select(svg).append('g');
-  const backings = select(svg).append('path').attr('class', 'backings');
   const texts = select(svg).append('g').attr('class', 'linktexts').attr('aria-hidden', 'true');
   const marks = new MarkGroups<LinkMark>(links.node()!, 'data-link');
   const written = new WeakMap<SVGGElement, Written>();
   let shown: readonly LinkText[] = [];
 
   return {
-    drawBackings(labels) {
-      const path = labels.map(({ box }) => pathOfBox(box)).join('');
-      if (path !== backings.attr('d')) backings.attr('d', path);
-    },
     join(scene, count) {
       links.classed('dense', scene.links.length >= DENSE * scene.nodes.length);
       marks.join(scene.links.slice(0, count), scene);

@@ -33,6 +33,8 @@ type Arranged = {
   readonly version: number;
   readonly size: Size;
   readonly controls: readonly Box[];
+  /** The areas of the queues beside nodes. */
+  readonly queues?: readonly Box[];
 };
 
 /** Computes the cracks again when something has been cut, healed or moved. */
@@ -45,11 +47,11 @@ export function splitter(): (
   let seen: readonly unknown[] = [];
   let splits = none;
   return (frame, state, arranged, appearance) => {
-    const { scene, version, size, controls } = arranged;
+    const { scene, version, size, controls, queues } = arranged;
     const branch = state.branches.find((each) => each.branch === state.branch);
     // Compare by content: islands are computed again at each event, and are nearly always the same.
     const apart = appearance.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
-    const inputs = [frame.links, branch, scene, version, apart, size, controls];
+    const inputs = [frame.links, branch, scene, version, apart, size, controls, JSON.stringify(queues)];
     if (inputs.every((input, at) => input === seen[at])) return splits;
     seen = inputs;
     splits = appearance.apart ? splitsOf(cutGroups(frame, branch), frame, arranged, appearance.islands) : none;
@@ -59,7 +61,7 @@ export function splitter(): (
 
 function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged, islands: Islands | null): Splits {
   if (groups.length === 0) return none;
-  const { scene, size, controls } = arranged;
+  const { scene, size, controls, queues = [] } = arranged;
   const apart = sidesOf(frame, islands);
   const room = { ...size, controls, nodes: scene.nodes.map(({ box }) => box) };
   const list = groups.map((group): Split => {
@@ -84,7 +86,7 @@ function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged,
   const marks = placeCutMarks(
     single.map((link) => ({ link, ...states.get(link.spec.id)! })),
     scene,
-    controls,
+    [...controls, ...queues],
   );
   const inSheet = new Map(
     list.flatMap(({ links, crack }) =>

@@ -37,7 +37,6 @@ function project(state: State): View {
   return {
     glyph: 'member',
     ...(phase !== 'member' && { role: phase }),
-    ...(health > 0 && phase === 'member' && { badge: { key: 'gossip.badge.doubts' } }),
     ...(phase !== 'left' && {
       knows: listVersions(state),
       gossip: { from: from === id ? null : from, doubted: suspect, gone: dead },

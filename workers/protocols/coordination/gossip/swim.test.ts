@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { at, notes, received, run, type Run } from '../../../dev/testing/run.ts';
-import { falseSuspicion } from '../scenarios/false-suspicion.ts';
 import { leaveOrDie } from '../scenarios/leave-or-die.ts';
 import { gossipView } from './panels.ts';
 import type { State } from './state.ts';
@@ -155,10 +154,4 @@ test('that a member is about to leave is a rumour, which the others have yet to 
   const [own, others] = versionsAt(2100 * MILLISECOND);
   expect(own).toBeGreaterThan(others!);
   expect(versionsAt(2300 * MILLISECOND)).toEqual([own, own]);
-});
-
-test('a member that hears nothing shows that it doubts itself, until it has recovered', () => {
-  const badgeAt = (time: number) =>
-    gossipView.project(run(falseSuspicion, time).kernel.worldView.state('m4', 'gossip') as State).badge;
-  expect([7 * SECOND, 60 * SECOND].map(badgeAt)).toEqual([{ key: 'gossip.badge.doubts' }, undefined]);
 });

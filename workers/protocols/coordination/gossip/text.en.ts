@@ -92,7 +92,6 @@ export const texts = {
   'gossip.column.rumour': 'rumour',
   'gossip.column.from': 'heard from',
   'gossip.column.told': 'times told',
-  'gossip.badge.doubts': 'doubts itself',
   'gossip.chart.rumour': 'Share of members that know “{event}”',
   'gossip.chart.measured': 'measured',
   'gossip.chart.expected': 'expected by the formula',

@@ -86,7 +86,6 @@ export const texts = {
   'gossip.column.rumour': '消息',
   'gossip.column.from': '从谁听说',
   'gossip.column.told': '传了几次',
-  'gossip.badge.doubts': '怀疑自身有问题',
   'gossip.chart.rumour': '知道“{event}”的成员比例',
   'gossip.chart.measured': '实测',
   'gossip.chart.expected': '公式预期',
