@@ -95,14 +95,21 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   return failing ? { ...failing, kind: 'lost', size: failing.with.failed / failing.with.judged } : first;
 }
 
-/** The group whose count of bad units has changed most, or else the largest group of clients. */
-function chooseUnclear(findings: readonly Finding[]): Finding | undefined {
+/** The group whose count of bad units has changed most, then that of stuck ones, or else the largest group of clients. */
+function chooseUnclear(runs: TwoRuns, findings: readonly Finding[]): Finding | undefined {
+  const records = readWork(runs);
+  const stuck = ({ group }: Finding): number => {
+    const [before = 0, now = 0] = records.map((record) => findGroup(record, group)?.units.overdue);
+    return Math.abs(now - before);
+  };
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
   const size = (finding: Finding): number => finding.with.judged + finding.without.judged;
   // Messages without a reader wait in both runs, and are never judged.
   const active = findings.filter((each) => size(each) > 0 || each.with.offered !== each.without.offered);
   const rank = ({ group }: Finding): number => groupKinds.indexOf(group.kind);
-  const [most] = active.sort((a, b) => change(b) - change(a) || rank(a) - rank(b) || size(b) - size(a));
+  const [most] = active.sort(
+    (a, b) => change(b) - change(a) || stuck(b) - stuck(a) || rank(a) - rank(b) || size(b) - size(a),
+  );
   // Work that is late in the place of failing is as bad as before, but its failures are the news.
   return most && Math.abs(most.with.failed - most.without.failed) > 2 * change(most) ? { ...most, kind: 'lost' } : most;
 }
@@ -221,7 +228,7 @@ function tellLate({ kind, with: { late } }: Finding, { args }: AnswerSentence): 
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const findings = found.map((each) => (each.kind === 'missing' ? withNewOffers(each, runs.with) : each));
   const first = findings.find(isClear);
-  const told = first ? chooseClear(first, findings) : chooseUnclear(findings);
+  const told = first ? chooseClear(first, findings) : chooseUnclear(runs, findings);
   const recovery = tellRecovery(runs, findings);
   if (!told) return { sentences: recovery, figures: [] };
   const waiting = tellWaiting(runs, told, recovery.length > 0);

@@ -535,3 +535,9 @@ test('a new leader is no recovery while all writes wait at the frozen one', asyn
   const keys = (await answer()).sentences.map(({ key }) => key);
   expect(keys).toEqual(['answer.majority.new', 'answer.sender.fixed', 'answer.work.offered']);
 });
+
+test('messages that were only late, and are now stuck, are told before those of an untouched group', async () => {
+  const { act, answer } = await open('broker-topics');
+  await act(6000, isolate('broker-topics', 'books'));
+  expect((await answer()).harmed?.name).toBe('billing');
+});
