@@ -99,7 +99,7 @@ async function arrange(scenario: Scenario, frame: Frame, size: Size, showsLatenc
   appearance.blockPainter = blockPainter;
   lanes?.update(frame, scene);
   appearance.update(frame, { ...appearance.attention, lanes, search, showsLatency, isPaused: true });
-  const room = roomOf(scene, size, [chips, tools, ...(lanes?.draw(size.width) ?? [])]);
+  const room = roomOf(scene, size, [chips, tools, ...(lanes?.draw(size.width)?.taken ?? [])]);
   const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
   const ofNodes = nodeLabels(scene, appearance, detail);
   const ofLinks = linkLabels(scene, appearance, detail);

@@ -27,6 +27,15 @@ type Props = {
   readonly isOfPair: boolean;
 };
 
+/** The label of the scenario's button, if that has made the branch. */
+function findButtonLabel(session: Session, branch: BranchId): string | null {
+  const state = session.store.getState();
+  const { scenario } = state.info;
+  const { suggestion = {} } = scenario;
+  const isMade = branch === state.suggestedBranch && branch !== untouchedBranch(state) && changesRun(suggestion);
+  return isMade ? suggestionLabel(suggestion, scenario, longNames(session), false) : null;
+}
+
 /**
  * A description of the change that has made a branch.
  * @param before the scenario from which the settings dialog opened this run
@@ -37,11 +46,9 @@ export function describeChange(
   answer?: Props['answer'],
   before?: Scenario,
 ): string {
-  const { branches, info, suggestedBranch } = session.store.getState();
-  const { suggestion = {} } = info.scenario;
-  if (branch === suggestedBranch && branch !== untouchedBranch(session.store.getState()) && changesRun(suggestion)) {
-    return suggestionLabel(suggestion, info.scenario, longNames(session), false);
-  }
+  const pressed = findButtonLabel(session, branch);
+  if (pressed) return pressed;
+  const { branches, info } = session.store.getState();
   const { scenario } = factsOfBranch(branches, branch) ?? info;
   const { edit, parent = null } = findBranch(branches, branch) ?? {};
   if (!edit || (edit.kind === 'draw' && memberChangesIn(edit.do).length === 0)) {

@@ -59,7 +59,7 @@ describe('the line that ran last', () => {
   function codeAt(protocol: string, until: number, notes: readonly Notes[], settings = {}): string | undefined {
     const events = notes.map((ofEvent, event) => ({
       ...blank,
-      input: 'action' in ofEvent ? blank.input : ({ kind: 'resume' } as typeof blank.input),
+      input: 'action' in ofEvent ? blank.input : ({ kind: 'resume' } as const),
       event,
       effects: Object.entries(ofEvent).map(([key, args]) => ({ kind: 'note' as const, key, args })),
     }));
