@@ -2,7 +2,7 @@ import type { Search, TriedLink } from '../../../../workers/core/model/presentat
 import { translate } from '../../../base/i18n/text.ts';
 import { along, alongside, measureText } from '../../labels/forms.ts';
 import type { Form, Submission } from '../../labels/place.ts';
-import { angleAt, lengthInside, lengthOf, pathOf, piece, pointAt, type Box } from '../../layout/geometry.ts';
+import { angleAt, lengthOf, pathOf, piece, pointAt, type Box } from '../../layout/geometry.ts';
 import type { LinkMark, Scene } from '../../scene/scene.ts';
 import { addRect, addText, addPath, turnedAt, type Group } from '../../svg.ts';
 import { lengthText } from './format.ts';
@@ -84,14 +84,7 @@ function layOutSum(parts: readonly Part[], name: FaceSize['name']) {
   return { letters, words, gap, widths, size: { halfWidth, halfHeight } };
 }
 
-/** On another link, a sum would be read as that link's. */
-function clearOfOthers(form: Form, own: LinkMark, { links }: Scene): Form {
-  const isClear = (box: Box): boolean =>
-    links.every(({ curve }) => curve === own.curve || lengthInside(box, curve.from, curve.to) === 0);
-  return { ...form, places: (earlier) => form.places(earlier).filter((point) => isClear({ ...form, ...point })) };
-}
-
-/** A sum that would reach over another link is written small. */
+/** On another link, a sum would be read as that link's, so it is rather written small. */
 function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): Submission {
   const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
   const usual = layOutSum(parts, name);
@@ -99,7 +92,10 @@ function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark,
   const way = (fraction: number) => pointAt(link.curve, fraction);
   const gaps = [12, link.ends[0].box.halfHeight + 4];
   const formsOf = ({ size }: SumLayout) =>
-    [along(way, size), ...gaps.map((gap) => alongside(way, size, gap))].map((form) => clearOfOthers(form, link, scene));
+    [along(way, size), ...gaps.map((gap) => alongside(way, size, gap))].map((form) => ({
+      ...form,
+      mustClearLines: true,
+    }));
   const large = formsOf(usual);
   const lastResorts: Form[] = [alongside(way, small.size, 12), { ...along(way, small.size), mayCoverBodies: true }];
   const id = `sum ${tried.link}`;
