@@ -117,7 +117,7 @@ function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: 
 }
 
 /** A message that nobody is meant to read waits whatever has failed. */
-function explainByDesign({ tape: { head, setup } }: Run, { account, group, how }: Fate): Reason[] | null {
+function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): Reason[] | null {
   const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
   return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
 }
@@ -156,7 +156,7 @@ function* explainFate(
 ) {
   const { key, how } = fate;
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
-  const stated = explainByDesign(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
+  const stated = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
   // A fault that outlasts a unit has not stopped it.
   const lasting = listFaults(kernel, nodesOf(trail));
