@@ -49,6 +49,8 @@ test('the reliability leads to a confirmed write that was lost', async ({ page }
 test('a published message is marked in the broker’s queue and at its consumer', async ({ page }) => {
   await openScenario(page, 'broker-work-queue', '1.9 s');
   await button(page, 'Publish').click(WORK);
+  // The scenario's own steps have the same sentence.
+  await expect(answerCard(page)).toContainText('Done after', WORK);
   await keySteps(page)
     .getByRole('button', { name: /has reached w1/ })
     .click(WORK);
