@@ -11,6 +11,7 @@ import {
   type HeadlineReading,
   type HeadlineSubject,
   type Statistic,
+  type UnheardRequest,
   type WorkReport,
 } from '../model/headline.ts';
 import type { Fold, Trigger, WorldView } from '../model/invariant.ts';
@@ -21,7 +22,7 @@ import type { NodeId } from '../model/topology.ts';
 import {
   AccountDraft,
   copyAccount,
-  destinationOf,
+  destinationsOf,
   isNamed,
   unroutedFor,
   emptyAccount,
@@ -43,10 +44,10 @@ import type { World } from './world.ts';
 type Present = () => { readonly world: World; readonly worldView: WorldView };
 
 /**
- * `unheard`: the scheduled requests to nodes that are down, in order of time. They cause no event.
+ * `unheard`: the scheduled requests to nodes that are down or frozen, in order of time. No process handles them then.
  * `timetableAt`: the first entry of the headline's timetable that is not counted yet.
  */
-type Kept = { readonly account: Account; memory: Json; unheard: readonly WorkloadRequest[]; timetableAt: number };
+type Kept = { readonly account: Account; memory: Json; unheard: readonly UnheardRequest[]; timetableAt: number };
 
 /** `key` is the group's name in the account. `detail` says why the group is left out of the totals. */
 type Group = GroupReading & { readonly key: string; readonly detail: Detail | null };
@@ -153,7 +154,7 @@ export class AccountFold implements Fold<Kept> {
     // more, as a service does when it adds its processing time to a broker's delivery time. A message that is not
     // routed yet waits for no consumer, however slow its own will be.
     const needs = (group: string, statistic: Statistic): Nanoseconds => {
-      const name = destinationOf(group) === null ? this.#nameOf(group) : '';
+      const name = destinationsOf(group) ? '' : this.#nameOf(group);
       const declared = entries.map((entry) => entry.headline?.needs?.(scenario, name, statistic) ?? 0);
       return Math.max(0, ...declared) || longestRoundTrip(scenario);
     };
@@ -185,22 +186,24 @@ export class AccountFold implements Fold<Kept> {
     for (const effect of event.effects) {
       const { kind } = effect;
       if ((kind === 'node' && !effect.up) || kind === 'removed-node') work.failAllOf(effect.node);
-      if (kind === 'node' && this.headline.unheard) {
+      if ((kind === 'node' || kind === 'paused') && this.headline.unheard) {
         const others = kept.unheard.filter(({ node }) => node !== effect.node);
-        const own = effect.up ? [] : requestsTo(world, effect.node);
+        const isFrozen = worldView.isPaused(effect.node);
+        const isRunning = worldView.isUp(effect.node) && !isFrozen;
+        const own = isRunning ? [] : requestsTo(world, effect.node).map((request) => ({ ...request, isFrozen }));
         kept.unheard = [...others, ...own].sort((a, b) => a.time - b.time);
       }
     }
     return kept;
   }
 
-  /** Counts the requests to nodes that are down, up to and including a time. */
+  /** Counts the requests to nodes that are down or frozen, up to and including a time. */
   #countUnheard(kept: Kept, until: Nanoseconds, listener?: WorkListener): void {
     let passed = 0;
     for (const request of kept.unheard) {
       if (request.time > until) break;
       const work = new AccountDraft(kept.account, this.#rules, request.time, request.node, listener);
-      this.headline.unheard!(work, request, kept.memory);
+      kept.memory = this.headline.unheard!(work, request, kept.memory);
       passed++;
     }
     if (passed > 0) kept.unheard = kept.unheard.slice(passed);
@@ -237,8 +240,8 @@ export class AccountFold implements Fold<Kept> {
   }
 
   #nameOf(group: string): string {
-    const destination = destinationOf(group);
-    if (destination !== null) return unroutedFor(this.#nameOf(destination));
+    const destinations = destinationsOf(group);
+    if (destinations) return unroutedFor(destinations.map((each) => this.#nameOf(each)));
     return isNamed(group) ? (this.headline.groupName?.(this.#scenario, group) ?? group) : group;
   }
 }
@@ -273,7 +276,7 @@ type Circumstances = {
   readonly metrics: HeadlineReading['metrics'];
 };
 
-const namesOf = ({ name }: Group): string[] => [destinationOf(name) ?? name].filter(isNamed);
+const namesOf = ({ name }: Group): string[] => (destinationsOf(name) ?? [name]).filter(isNamed);
 
 /**
  * The groups that are shown, each with the readings that it sums from every protocol layer. The unnamed group ('') is
@@ -284,7 +287,7 @@ export function namedGroups(readings: readonly Reading[]): ReadonlyMap<string, r
   const add = (name: string, parts: readonly Group[]) => named.set(name, [...(named.get(name) ?? []), ...parts]);
   for (const { groups } of readings) {
     for (const name of new Set(groups.flatMap(namesOf))) {
-      const parts = groups.filter((group) => [name, unroutedFor(name), ''].includes(group.name));
+      const parts = groups.filter((group) => group.name === '' || namesOf(group).includes(name));
       add(name, parts);
     }
   }

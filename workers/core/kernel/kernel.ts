@@ -94,12 +94,12 @@ export class Kernel {
 
   /**
    * The time at which to evaluate the live metrics: the playhead's time, clamped between the last event and the next.
-   * If no event is left, pending requests will never be answered, so the scenario's end time is used.
+   * If no event is left, pending requests will never be answered, so it is at least the scenario's end.
    */
   readingTime(playhead = this.world.time): Nanoseconds {
     const { world, nextTime, folds, setup, halt } = this;
     if (halt) return world.time;
-    const last = folds.isWaiting(world) ? setup.scenario.horizon : 0;
+    const last = folds.isWaiting(world) ? Math.max(playhead, setup.scenario.horizon) : 0;
     return Math.max(world.time, nextTime === null ? last : Math.min(playhead, nextTime));
   }
 

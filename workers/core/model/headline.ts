@@ -60,6 +60,8 @@ export const headlineUnits = [
 ] as const;
 export type HeadlineUnit = (typeof headlineUnits)[number];
 
+export type UnheardRequest = WorkloadRequest & { readonly isFrozen: boolean };
+
 export type Statistic = 'mean' | 'p99';
 
 /** An event, the simulation state after it, and the packet that it dropped, if any. */
@@ -132,8 +134,8 @@ export interface Headline<Memory extends Json = Json> {
    * @returns the next value of `memory`, the state that this function keeps between events
    */
   observe(work: AccountDraft, observed: Observed, memory: Memory): Memory;
-  /** Records a scheduled request to a node that is down, which causes no event. */
-  unheard?(work: AccountDraft, request: WorkloadRequest, memory: Memory): void;
+  /** Records a scheduled request to a node that is down or frozen, and returns the next `memory`. */
+  unheard?(work: AccountDraft, request: UnheardRequest, memory: Memory): Memory;
 }
 
 /**

@@ -35,13 +35,13 @@ export const FURTHER_COPIES = ' ';
 /** The key of a request that is turned down before it has a name. */
 export const REFUSED = 'refused';
 
-/** The key for messages that are not routed yet, but known to be for this group: they count towards it alone. */
-export const unroutedFor = (group: string): string => `\n${group}`;
+/** The key for messages that are not routed yet, but known to be for these groups: they count towards no other. */
+export const unroutedFor = (groups: readonly string[]): string => ['', ...groups].join('\n');
 
-export const destinationOf = (group: string): string | null => (group.startsWith('\n') ? group.slice(1) : null);
+export const destinationsOf = (group: string): string[] | null =>
+  group.startsWith('\n') ? group.slice(1).split('\n') : null;
 
-export const isNamed = (group: string): boolean =>
-  group !== '' && group !== FURTHER_COPIES && destinationOf(group) === null;
+export const isNamed = (group: string): boolean => group !== '' && group !== FURTHER_COPIES && !destinationsOf(group);
 
 /**
  * A request or message that has not finished. `client` is the node that waits for a request's answer; the request fails

@@ -149,8 +149,10 @@ export class TallyDraft {
     const isLate = isDone && this.isOverdue(units);
     this.#countFailed(since, -count);
     recount(this.tally.history, since, -count, isLate ? count : 0);
-    if (isDone) this.#countDone(since, isLate);
-    else this.#countOffered(since, -count);
+    if (!isDone) return this.#countOffered(since, -count);
+    this.#countDone(since, isLate);
+    this.tally.history.lastDoneAt = this.#now;
+    this.tally.history.lastEndAt = this.#now;
   }
 
   /**

@@ -111,8 +111,9 @@ function search(holdings: Holdings, worldView: WorldView): { found: Map<string, 
       add(holdings.inState(state, node, worldView), false);
       continue;
     }
-    if (disk !== undefined) add(holdings.onDisk(disk, node, worldView), true);
-    add(holdings.elsewhere?.(node, worldView) ?? [], true);
+    const isOffline = !worldView.isUp(node);
+    if (disk !== undefined) add(holdings.onDisk(disk, node, worldView), isOffline);
+    add(holdings.elsewhere?.(node, worldView) ?? [], isOffline);
   }
   for (const message of worldView.messages(holdings.protocol)) add(holdings.inMessage(message), false, true);
   return { found, size };

@@ -58,10 +58,9 @@ function keysOf(name: CopyName): readonly string[] {
   return name.group === '' ? [copyKey(name), copyKey({ ...name, group: FURTHER_COPIES })] : [copyKey(name)];
 }
 
-/** A message that is not routed yet counts towards every group, unless it is known to be for one alone. */
+/** A message that is not routed yet counts towards every group, unless it is known to be for some of them. */
 function unroutedGroupOf(name: CopyName, holdings: Holdings, { event, worldView }: Observed): string {
-  const groups = holdings.meantFor?.(name, event, worldView) ?? [];
-  return groups.length === 1 ? unroutedFor(groups[0]!) : '';
+  return unroutedFor(holdings.meantFor?.(name, event, worldView) ?? []);
 }
 
 /** Enters the copies that a message has gained, and those that have ended without being handled. */

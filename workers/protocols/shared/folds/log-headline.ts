@@ -1,6 +1,6 @@
 /** The headline of a replicated log: whether the cluster has a leader, and the outcomes of proposals. */
 import { isNote, type NoteKey } from '../../../core/model/note.ts';
-import type { NoteArgs } from '../../../core/model/event.ts';
+import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import type { Headline, Observed } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
@@ -34,8 +34,17 @@ type Cluster = {
 /** The server of the newest term, for as long as it believes that it leads. */
 type Leader = { readonly node: NodeId | null; readonly term: number };
 
-/** `proposer`: the server that has accepted the last proposal; until one has, the first that has refused one. */
-type Memory = { readonly leader: Leader; readonly proposer: NodeId | null };
+type Proposals = {
+  /** The server that has accepted the last proposal; until one has, the first that has been asked in vain. */
+  readonly proposer: NodeId | null;
+  /** The keys of the scheduled proposals that wait at that server because it has frozen, oldest first. */
+  readonly unread: readonly string[];
+};
+
+type Memory = Proposals & { readonly leader: Leader };
+
+/** Begins the key of a proposal that waits at a frozen server. It sorts after the entries' keys. */
+export const UNREAD = 'unread';
 
 /** The first election may take this many election timeouts before the cluster counts as stalled. */
 const FIRST_ELECTION_TIMEOUTS = 10;
@@ -98,29 +107,41 @@ function loseAbandoned({ words, lastIndex }: Cluster, work: AccountDraft, { even
   for (const entry of work.openKeys(null)) if (entry > next) work.lose(entry);
 }
 
-/**
- * An entry has failed when another one is applied at its index.
- * @returns the next `proposer` of `Memory`
- */
-function followEntries(
-  cluster: Cluster,
-  work: AccountDraft,
-  { event }: Observed,
-  before: NodeId | null,
-): NodeId | null {
+/** The waiting proposal that an event takes up. A user's own request is not among them. */
+function findUnread(work: AccountDraft, { node, by }: TapeEvent, { proposer, unread }: Proposals): string | undefined {
+  return node === proposer && by === undefined ? unread.find((key) => work.isOpen(key)) : undefined;
+}
+
+function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: string): Proposals {
+  const waited = findUnread(work, event, before);
+  work.send(entry, 1, '', waited ? work.offeredAt(waited) : event.time);
+  if (waited) work.passOn(waited);
+  // Clients that have found another server no longer wait for the frozen one.
+  if (event.node !== before.proposer) for (const key of before.unread) work.fail(key);
+  return { proposer: event.node, unread: before.unread.filter((key) => work.isOpen(key)) };
+}
+
+function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Proposals {
+  const waited = findUnread(work, event, before);
+  if (waited) work.fail(waited);
+  // A user writes to one server, and tries no other.
+  const isFinal = event.by !== undefined && event.effects.every(({ kind }) => kind !== 'send');
+  if (waited || failIfInVain(work, event.node, isFinal ? event.node : before.proposer)) return before;
+  return { ...before, proposer: before.proposer ?? event.node };
+}
+
+/** An entry has failed when another one is applied at its index. */
+function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed, before: Proposals): Proposals {
   const { words, refuses, hasRisingTerms } = cluster;
-  let proposer = before;
+  let proposals = before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
   for (const effect of event.effects) {
     if (effect.kind !== 'note') continue;
     const { key, args } = effect;
     if (key === words.proposes) {
-      work.send(entryIn(args));
-      proposer = event.node;
+      proposals = accept(work, event, proposals, entryIn(args));
     } else if (isNote(effect, refuses) && event.input.kind === 'request') {
-      // A user writes to one server, and tries no other.
-      const isFinal = event.by !== undefined && event.effects.every(({ kind }) => kind !== 'send');
-      if (!failIfInVain(work, event.node, isFinal ? event.node : before)) proposer ??= event.node;
+      proposals = refuse(work, event, proposals);
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
@@ -128,7 +149,7 @@ function followEntries(
       work.loseOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
     }
   }
-  return proposer;
+  return proposals;
 }
 
 function servesStoreClients(protocol: string, { processes }: Scenario): boolean {
@@ -144,17 +165,33 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
   return {
     unit: 'entries',
     isNeededAbove: (scenario) => servesStoreClients(protocol, scenario),
-    on: ['start', 'exit', words.leads, ...words.leaves, words.proposes, words.applies, ...refuses, ...reconfigures],
-    initial: { leader: { node: null, term: 0 }, proposer: null },
+    on: [
+      'start',
+      'exit',
+      'resume',
+      words.leads,
+      ...words.leaves,
+      words.proposes,
+      words.applies,
+      ...refuses,
+      ...reconfigures,
+    ],
+    initial: { leader: { node: null, term: 0 }, proposer: null, unread: [] },
     observe(work, observed, memory) {
-      const proposer = followEntries(cluster, work, observed, memory.proposer);
+      const { proposer, unread } = followEntries(cluster, work, observed, memory);
       const leader = followLeader(cluster, work, observed, memory.leader);
       loseAbandoned(cluster, work, observed);
-      return { leader, proposer };
+      return { leader, proposer, unread };
     },
-    unheard(work, { node, process, request }, { proposer }) {
+    unheard(work, { node, process, request, time, isFrozen }, memory) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
-      if (isProposal) failIfInVain(work, node, proposer ?? node);
+      if (!isProposal) return memory;
+      const proposer = memory.proposer ?? node;
+      if (!isFrozen) failIfInVain(work, node, proposer);
+      if (!isFrozen || node !== proposer) return memory;
+      const key = `${UNREAD} ${time} ${memory.unread.length}`;
+      work.request(key);
+      return { ...memory, proposer, unread: [...memory.unread, key] };
     },
   };
 }

@@ -7,6 +7,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import type { Election } from '../charts/leadership.ts';
+import { UNREAD } from '../folds/log-headline.ts';
 
 export type ReplicatedLog = {
   readonly protocol: string;
@@ -20,6 +21,7 @@ export type ReplicatedLog = {
 const committed = { en: 'Committed after {delay}.', zh: '已提交，用时 {delay}。' };
 const afterElection = { en: 'It had to wait for a new leader’s election.', zh: '它要等新的领导者当选。' };
 const overwritten = { en: 'A new leader’s log has overwritten it.', zh: '它已被新领导者的日志覆盖。' };
+const unread = { en: 'It was sent to a frozen server.', zh: '它被发给了一台已暂停的服务器。' };
 const gone = { en: 'No server has it any more.', zh: '已经没有服务器存着它了。' };
 
 class EntryTrace implements Trace {
@@ -116,7 +118,7 @@ class EntryTrace implements Trace {
   }
 
   explain(worldView: WorldView): InEachLanguage | null {
-    if (!this.#proposal) return null;
+    if (!this.#proposal) return this.#key.startsWith(UNREAD) ? unread : null;
     if (this.#isCommitted) return this.#hasNewLeader ? afterElection : null;
     const { all, needed } = this.#proposal;
     const count = worldView.nodes.filter((node) => this.#holds(node, worldView)).length;
