@@ -93,7 +93,7 @@ test('a second cut on the first screen plays on, and leaves no path until the li
   await clickAt(page, await placeOnLink(link(page, 'HSTN–LOSA'), 0.4));
   await expect(cutLinks(page)).toHaveCount(2, WORK);
   await button(page, 'Pause').click();
-  await expect(sentence(page)).toContainText(/There is no path from .?Seattle.? to .?New York/, WORK);
+  await expect(sentence(page)).toContainText(/There is no working route from .?Seattle.? to .?New York/, WORK);
   await expect(heading(page)).toHaveText('What changed?');
   await inCard(page, 'Restore the link').click();
   await expect(sentence(page)).toContainText(/Seattle.? can reach .?New York/, WORK);

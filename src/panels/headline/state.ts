@@ -127,8 +127,8 @@ function describeFact(report: WorkReport, text: Translate): string {
   }
   if (last?.to === null) return text('headline.lasting', { time: shortInstant(last.from) });
   if (overdue > recent.overdue) return countOverdue(headline, text);
-  // An outage's last late work comes after its end, and would seem to deny that end.
-  if (last && recent.late + recent.overdue === 0 && findRecovery(report, last.from).at < Infinity) {
+  // An outage's last timeouts and late work come after its end, and would seem to deny that end.
+  if (last && recent.failed + recent.late + recent.overdue === 0 && findRecovery(report, last.from).at < Infinity) {
     return text('headline.ended', { time: shortInstant(last.to) });
   }
   return failed > recent.failed ? text('headline.earlier.failed', { count: formatCount(failed - recent.failed) }) : '';

@@ -8,7 +8,7 @@ import { findUnmetNeed } from '../runs/changed-settings.ts';
 import { findEffect, isClear, isNotable } from '../runs/effect/effect.ts';
 import { nameWork } from '../runs/effect/words.ts';
 import { listFailedChecks } from '../runs/recorder.ts';
-import { tellFixedServer, tellResults, tellSender } from './result.ts';
+import { tellFixedServer, tellLostLeaders, tellResults, tellSender } from './result.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
@@ -68,16 +68,19 @@ export function tellDifferences(runs: TwoRuns): Told {
   if (ignored && isSameJson(without, changed)) return { sentences: [ignored], figures: [] };
   const effect = findEffect(without, changed);
   const cost = tellCost(runs, effect);
-  const sender = OF_AMOUNT.includes(cost.sentences[0]?.key) && tellSender(runs);
+  const sender = tellSender(runs);
   const [group] = changed.groups;
   const { offered, done, failed } = runs.with.workSince(runs.until);
   const isIdle = group && cost.sentences.length + offered + done + failed === 0;
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
   const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
   const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
-  const results = sender ? [sender] : tellResults(runs, isUntried || isWorkChanged);
+  const results =
+    sender && OF_AMOUNT.includes(cost.sentences[0]?.key) ? [] : tellResults(runs, isUntried || isWorkChanged);
   const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
-  const found = [tellChecks(effect, runs), ...results, fixed, ...cost.sentences].filter((each) => each !== null);
+  const found = [tellChecks(effect, runs), ...results, tellLostLeaders(runs), sender, fixed, ...cost.sentences].filter(
+    (each) => each !== null,
+  );
   if (isIdle && (found.length === 0 || isUntried)) {
     found.push({ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } });
   }

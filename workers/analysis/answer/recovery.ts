@@ -25,7 +25,9 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   const usual = outagesSince(without.report(until), isLasting ? until : from);
   const mayBeChance = report.headline.state !== 'stalled' && findings.some((each) => countBad(each.without) > 0);
   const isNew = usual.length === 0 && !mayBeChance;
-  if (!isNew && !findings.some(isUnserved)) return [];
+  const isMended =
+    at < Infinity && report.headline.recent.failed === 0 && findRecovery(without.report(until), from).isLasting;
+  if (!isNew && !isMended && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
   if (at === from || at === Infinity || leavesHarm(runs, findings)) return [];

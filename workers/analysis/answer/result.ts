@@ -85,7 +85,8 @@ function listSenders({ world, folds }: Kernel): string[] {
 }
 
 /** A client or producer that only one run has stopped is why the amount of work differs. */
-export function tellSender({ without, with: changed }: TwoRuns): AnswerSentence | null {
+export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSentence | null {
+  if (without.workSince(until).offered === changed.workSince(until).offered) return null;
   const isStopped = ({ worldView }: Kernel, id: string): boolean =>
     worldView.nodes.includes(id) && (!worldView.isUp(id) || worldView.isPaused(id));
   const findStopped = (kernel: Kernel, other: Kernel) =>
@@ -98,16 +99,23 @@ export function tellSender({ without, with: changed }: TwoRuns): AnswerSentence 
 }
 
 /** A scenario's requests name their server, so they do not find a new leader as a client would. */
-export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
+export function tellFixedServer({ with: changed, from, until }: TwoRuns): AnswerSentence | null {
   const { agreement } = changed.report(until).headline;
   const { workload } = changed.kernel.setup.scenario;
-  const [node, other] = new Set(workload.map((request) => request.node));
+  const [node, other] = new Set(workload.filter(({ time }) => time >= from).map((request) => request.node));
   const hasOtherLeader =
     changed.kernel.folds.subject.unit === 'entries' &&
     agreement &&
     agreement.value !== null &&
     agreement.value !== node;
   return node && !other && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node } } : null;
+}
+
+/** The steps tell one election, and the result tells only the last. */
+export function tellLostLeaders({ with: { kernel }, from }: TwoRuns): AnswerSentence | null {
+  const { agreement, unavailable = [] } = kernel.folds.accounts(kernel.world)[0]?.kept.account ?? {};
+  const count = unavailable.filter((period) => period.from > 0 && period.from >= from).length;
+  return agreement?.on === 'leader' && count > 1 ? { key: 'answer.leader.lost', args: { count } } : null;
 }
 
 export function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {

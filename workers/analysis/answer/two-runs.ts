@@ -6,6 +6,7 @@ import type { WorkReport } from '../../core/model/headline.ts';
 import type { Address } from '../../core/model/intervention.ts';
 import { retargetGroup } from '../../core/model/retarget.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { isRepair } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
@@ -132,16 +133,21 @@ export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {
   return extend(runs, (_report, elapsed) => !kernel.settled && elapsed < patience);
 }
 
+/** A sender doubles its wait with each try, so after a repair it may be silent for as long as the outage has lasted. */
+function longestBackOff({ with: changed, from, until }: TwoRuns): Nanoseconds {
+  const isRepaired = changed.kernel.setup.interventions.some((each) => each.at.time === from && isRepair(each.do));
+  const [outage] = outagesSince(changed.report(until), from);
+  return isRepaired && outage ? Math.max(0, from - outage.from) : 0;
+}
+
 /** Waits for the protocol's own timeouts. @returns the longer runs if they end an outage, or else null */
 export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
     outagesSince(report, Math.max(runs.from, report.headline.time - CALM)).length > 0;
-  const longer = yield* extend(
-    runs,
-    (report, elapsed) => isDown(report) && elapsed < Math.min(RECOVERY_MAX, 2 * (kernel.settling + FAILOVER_MAX)),
-  );
+  const patience = Math.min(RECOVERY_MAX, longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX));
+  const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const lasting = outagesSince(longer.with.report(longer.until), longer.until);
   return longer.until === runs.until || lasting.length > 0 ? null : longer;
 }

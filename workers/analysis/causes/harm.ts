@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { isNamed } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
@@ -43,9 +44,10 @@ function findHarmed(usual: readonly Fate[], changed: readonly Fate[], from: Nano
 
 /**
  * A bad unit that began in the latter half of the work: the earlier ones may only have awaited a repair's effect.
- * Without new work, one that the change has not helped.
+ * Without new work, one that the change has not helped. After a recovery, none.
  */
-function findRemaining(changed: readonly Fate[], { from, harm }: RunDifference): Fate[] {
+function findRemaining(changed: readonly Fate[], { from, harm, sentences }: RunDifference): Fate[] {
+  if (sentences.some(({ key }) => key.startsWith('answer.outage.ends'))) return [];
   const begun = changed.filter(({ since }) => since >= from).sort((a, b) => a.since - b.since);
   const unhelped = changed.filter(({ how }) => how === 'waiting' || (how === 'failed' && harm === 'remains'));
   const last = begun.length > 0 ? begun.slice(begun.length >> 1) : unhelped;
@@ -90,6 +92,11 @@ function meetsTarget(followed: Followed | null, action: Intervention): boolean {
     : !('node' in action) || nodes.some((node) => node === action.node);
 }
 
+/** What a unit has met before the change is not the change's doing. */
+function wasHarmedBefore({ steps, reasons }: Followed, time: Nanoseconds): boolean {
+  return steps.some(({ first, sentence }) => first.time < time && reasons.some((each) => isSameJson(each, sentence)));
+}
+
 /** A failed check, and a result that names what is missing, are causes themselves. */
 const IS_CAUSE = /^answer\.(check\.fails|(?!work)\w+\.(none|down|paused|apart|duel|unlearnt|waiting))$/;
 
@@ -97,7 +104,7 @@ const IS_CAUSE = /^answer\.(check\.fails|(?!work)\w+\.(none|down|paused|apart|du
 function tellsCause(sentences: RunDifference['sentences']): boolean {
   const keys = sentences.map(({ key }) => key);
   const isRerouted = keys.includes('answer.route.via') && !keys.includes('answer.route.kept');
-  return IS_CAUSE.test(keys[0] ?? '') || (isRerouted && keys.at(-1) === 'answer.work.delay');
+  return keys.some((key) => IS_CAUSE.test(key)) || (isRerouted && keys.at(-1) === 'answer.work.delay');
 }
 
 /** The first outage that the change has caused, if the run recovers. */
@@ -133,7 +140,7 @@ export function* findCause(
   const outage = tellsOutage && findOutage(fates[0].kernel, fates[1].kernel, answer);
   const timers = outage && (yield* tellTimers(tape, outage, wording));
   if (timers) return { example, cause: [timers] };
-  if (!followed?.reasons.length) return {};
+  if (!followed?.reasons.length || (role === 'harmed' && wasHarmedBefore(followed, answer.from))) return {};
   const { account } = source.head.folds.accounts(source.head.world)[followed.unit.account]!;
   const told = [introduceExample(account.headline.unit, role, followed.unit.since), ...followed.reasons];
   return role === 'harmed' ? { example, cause: told } : { example, afterword: told };

@@ -533,11 +533,80 @@ test('a new leader is no recovery while all writes wait at the frozen one', asyn
   const { act, answer } = await open('paxos-multi');
   await act(150, { kind: 'pause', node: 'S1' });
   const keys = (await answer()).sentences.map(({ key }) => key);
-  expect(keys).toEqual(['answer.majority.new', 'answer.sender.fixed', 'answer.work.offered']);
+  expect(keys).toEqual(['answer.majority.new', 'answer.sender.fixed', 'answer.work.worse', 'answer.outage.lasts']);
 });
 
 test('messages that were only late, and are now stuck, are told before those of an untouched group', async () => {
   const { act, answer } = await open('broker-topics');
   await act(6000, isolate('broker-topics', 'books'));
   expect((await answer()).harmed?.name).toBe('billing');
+});
+
+test('the wait of a write at a frozen leader counts in its delay', async () => {
+  const { act, follow } = await open('paxos-multi');
+  await act(150, { kind: 'pause', node: 'S1', for: 90 * MILLISECOND });
+  const slowest = (await follow({ example: 'slowest', from: 0, to: SECOND }))!;
+  expect(slowest.delay).toBeGreaterThan(60 * MILLISECOND);
+  expect(sumOf(slowest)).toBe(slowest.delay);
+});
+
+test('a crashed client is named, although its own failures are spared', async () => {
+  const { act, answer } = await open('paxos-failover');
+  await act(1127, { kind: 'crash', node: 'C1' });
+  expect((await answer()).sentences).toContainEqual({ key: 'answer.sender.down', args: { node: 'C1' } });
+});
+
+test('a message that cannot reach its broker counts only in the queues that it is meant for', async () => {
+  const { act, answer } = await open('broker-topic-exchange');
+  await act(1005, isolate('broker-topic-exchange', 'shop'));
+  const { args } = (await answer()).sentences.find(({ key }) => key === 'answer.work.worse')!;
+  expect(args['all']).toBe(args['allBefore']);
+});
+
+test('a lower mean delay is no gain where more requests are stuck', async () => {
+  const { act, answer } = await open('balance-unequal', { policy: 'power-of-two' });
+  await act(3937, { kind: 'pause', node: 'S2' });
+  await act(20_000, isolate('balance-unequal', 'C1'));
+  expect((await answer()).harm).not.toBe('improves');
+});
+
+test('leaders that keep deposing each other are told, and writes of the past are not', async () => {
+  const { act, answer } = await open('raft-leader-crash');
+  await act(2019, isolate('raft-leader-crash', 'S3'));
+  await act(2020, { kind: 'cut', link: 'S2-S4' });
+  await act(2444, { kind: 'restore', link: 'S3-S4' });
+  const keys = (await answer()).sentences.map(({ key }) => key);
+  expect(keys).toContain('answer.leader.lost');
+  expect(keys).not.toContain('answer.sender.fixed');
+});
+
+test('the answer to a repair waits for a retransmission that has backed off', async () => {
+  const { act, answer } = await open('broker-slow-subscriber');
+  await act(2025, { kind: 'cut', link: 'camera-phone' });
+  await act(60_000, { kind: 'restore', link: 'camera-phone' });
+  expect((await answer()).sentences[0]).toMatchObject({ key: 'answer.work.pending', args: { now: '0' } });
+});
+
+test('a repair that takes a while says when the system recovers, and what that waits for', async () => {
+  const { act, answer, cause } = await open('routing-two-ways');
+  await act(180, { kind: 'crash', node: 'C' });
+  await act(30_000, { kind: 'cut', link: 'D-B' });
+  await act(45_000, { kind: 'restart', node: 'C' });
+  expect((await answer()).sentences.at(-1)).toEqual({ key: 'answer.outage.ends-at', args: { time: '55.2 s' } });
+  expect(await cause()).toMatch(/SPF delay/);
+});
+
+test('a request that cannot cross a cut is not told of a frozen instance that it never calls', async () => {
+  const { act, cause } = await open('system-scale-out');
+  await act(9086, { kind: 'pause', node: 'api-4' });
+  await act(30_000, { kind: 'cut', link: 'users-api-3' });
+  expect(await cause()).toMatch(/connect.sentence The link users–api-3 is cut.$/);
+});
+
+test('a crash that has been repaired is not the cause of what a later action does', async () => {
+  const { act, cause } = await open('balance-losing-a-server');
+  await act(1200, { kind: 'restart', node: 'S3' });
+  await act(1310, { kind: 'pause', node: 'C2' });
+  await act(2816, { kind: 'resume', node: 'C2' });
+  expect(await cause()).toBeUndefined();
 });

@@ -8,8 +8,10 @@ import { formatDelay } from '../runs/effect/words.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type Visit } from './trail.ts';
 
-/** A sentence with the values of its slots, or a step's happening. */
-export type Reason = { readonly says: InEachLanguage; readonly args: NoteArgs } | Happening;
+/** A sentence with the values of its slots. */
+type Fact = { readonly says: InEachLanguage; readonly args: NoteArgs };
+
+export type Reason = Fact | Happening;
 
 /** `path` is the critical one, and `faults` are those in which the unit began. */
 export type Story = {
@@ -98,11 +100,22 @@ function findHeld({ visits, roles }: Trail) {
 }
 
 /** The faults at some nodes, their links and their neighbours. */
-export function listFaults({ world, worldView }: Kernel, reached: readonly string[]): Exclude<Reason, Happening>[] {
-  const links = world.links.filter(({ spec, removed }) => !removed && spec.ends.some((end) => reached.includes(end)));
-  const near = new Set([...reached, ...links.flatMap(({ spec }) => spec.ends)]);
-  const down = worldView.nodes.filter((node) => near.has(node) && !worldView.isUp(node));
-  const paused = worldView.nodes.filter((node) => near.has(node) && worldView.isPaused(node));
+export function listFaults(kernel: Kernel, reached: readonly string[]): Fact[] {
+  const links = kernel.world.links.filter(
+    ({ spec, removed }) => !removed && spec.ends.some((end) => reached.includes(end)),
+  );
+  return listFaultsAt(kernel, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
+}
+
+/** The faults at a sender, its receiver and the link between them. */
+function listFaultsBetween(kernel: Kernel, { node, to }: NoteArgs): Fact[] {
+  const links = kernel.world.links.filter(({ spec }) => spec.ends.every((end) => end === node || end === to));
+  return listFaultsAt(kernel, [node, to], links);
+}
+
+function listFaultsAt({ worldView }: Kernel, nodes: readonly unknown[], links: Kernel['world']['links']): Fact[] {
+  const down = worldView.nodes.filter((node) => nodes.includes(node) && !worldView.isUp(node));
+  const paused = worldView.nodes.filter((node) => nodes.includes(node) && worldView.isPaused(node));
   const cut = links.filter((link) => link.cut.some((place) => place !== null));
   return [
     ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
@@ -154,7 +167,8 @@ function withNearFaults(own: readonly Reason[], trail: Trail, kernel: Kernel): R
   const { visits } = trail;
   const held = own.length === 0 ? findHeld(trail) : undefined;
   const places = [held ? [held.node] : [], nodesOf(trail), kernel.worldView.nodes];
-  const faults = places.map((nodes) => listFaults(kernel, nodes)).find((found) => found.length > 0) ?? [];
+  const direct = listFaultsBetween(kernel, held ?? own[0]?.args ?? {});
+  const faults = [direct, ...places.map((nodes) => listFaults(kernel, nodes))].find((found) => found.length > 0) ?? [];
   if (held) return [{ says: facts.held, args: held }, ...faults];
   // Beside a fault, its last step would read as a reason too.
   const isTelling = ({ key }: Happening): boolean =>

@@ -114,7 +114,12 @@ function keepEffects(
 ) {
   // After an edit, the run repeats the earlier actions.
   const isEarlier = ({ happening: { event } }: Candidate): boolean => without.some(({ id }) => id === event.by);
-  const all = unedited ? found.filter((each) => each.happening.source !== 'action' || !isEarlier(each)) : found;
+  // The scenario may have an event at the action's own address.
+  const start =
+    found.find((each) => each.happening.source === 'action' && !isEarlier(each))?.happening.event.event ?? 0;
+  const all = unedited
+    ? found.filter((each) => each.happening.source !== 'action' || !isEarlier(each))
+    : found.filter(({ happening }) => happening.event.event >= start);
   if (run.rests && isFinite) return all.filter(({ happening, isNews }) => isNews || happening.source !== 'lost');
   return withLastTurn(withoutRoutine(all, without.length === 0), run, sentences);
 }

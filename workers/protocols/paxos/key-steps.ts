@@ -40,8 +40,8 @@ export const keySteps: FamilySteps = {
     ),
     'paxos.ask': say('{node} has enough promises, and proposes {value}.', '{node} 得到足够的承诺，正式提议 {value}。'),
     'paxos.adopt': say(
-      '{node} must propose {value}, which may be chosen already.',
-      '{value} 可能已被选定，{node} 必须提议它。',
+      '{node} must propose {value}: for all it knows, that may be chosen already.',
+      '在 {node} 看来，{value} 可能已被选定，所以必须提议它。',
       'A proposer takes over the accepted value with the highest ballot.',
       '提议者必须沿用已被接受的、轮次最高的值。',
     ),

@@ -198,7 +198,8 @@ export const texts = {
   'link-state.ack-sent.sentence': '<n>{node}</n> sent <n>{neighbour}</n> its delayed acknowledgements in one packet.',
   'link-state.ack-sent.why': '<v>acknowledged</v>= <b>{count}</b>',
   'link-state.resend.sentence': '<n>{neighbour}</n> has not acknowledged some LSAs, so <n>{node}</n> sent them again.',
-  'link-state.resend.sentence_early': '<n>{node}</n> has no LSA to send <n>{neighbour}</n> again yet.',
+  'link-state.resend.sentence_early':
+    '<n>{node}</n> checks whether an LSA is due to be resent to <n>{neighbour}</n>: none is.',
   'link-state.resend.why': '<v>not acknowledged</v>= <b>{waiting}</b>',
   'link-state.spf-scheduled.sentence':
     'The database of <n>{node}</n> changed. It will compute its shortest paths in {delay} ms.',
