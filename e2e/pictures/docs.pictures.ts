@@ -1,18 +1,18 @@
 // Each picture is set up in English, and then taken in both languages.
 import { writeFile } from 'node:fs/promises';
-import type { Page } from 'playwright/test';
+import type { Locator, Page } from 'playwright/test';
 import {
   button,
   cutByScissors,
   drawer,
   goTo,
-  keySteps,
   node,
   openGallery,
   openScenario,
   settle,
   untilOpened,
   visit,
+  WORK,
 } from '../support/person.ts';
 import { expect, test, withoutMotion } from '../support/test.ts';
 import { encodeGif, takeSlide, type Slide } from './slides.ts';
@@ -38,14 +38,18 @@ test.use({
   },
 });
 
-async function inEachLanguage(page: Page, take: (suffix: string) => Promise<void>): Promise<void> {
-  await take('');
+async function switchToChinese(page: Page): Promise<void> {
   await page.evaluate(() => {
     const key = 'netsplit.preferences';
     localStorage.setItem(key, localStorage.getItem(key)!.replace('"language":"en"', '"language":"zh"'));
     dispatchEvent(new StorageEvent('storage', { key }));
   });
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
+}
+
+async function inEachLanguage(page: Page, take: (suffix: string) => Promise<void>): Promise<void> {
+  await take('');
+  await switchToChinese(page);
   await take('.zh-CN');
 }
 
@@ -97,32 +101,35 @@ async function partition(page: Page, ...side: readonly string[]): Promise<void> 
   await settle(page);
 }
 
-test.describe(() => {
-  test.use({ ...withoutMotion, viewport: { width: 1280, height: 800 } });
+/** A slide of the focused button, one of each key step that follows from it, and one of the answer. */
+async function filmAction(page: Page, action: Locator, answer: string, stepSeconds: number): Promise<Slide[]> {
+  await action.focus();
+  await settle(page);
+  const slides = [await takeSlide(page, 2)];
+  await action.dispatchEvent('click');
+  await expect(page.locator('.keyanswer')).toContainText(answer, WORK);
+  await settle(page);
+  const steps = await page.locator('.keylist li > button').all();
+  for (const step of steps) {
+    await step.dispatchEvent('click');
+    await settle(page);
+    slides.push(await takeSlide(page, step === steps.at(-1) ? 3 : stepSeconds));
+  }
+  return slides;
+}
 
-  test('README: the key steps after a Raft leader is cut off', async ({ page }) => {
-    await openScenario(page, 'raft-wrong-side');
-    await page.locator('button.suggestion').dispatchEvent('click');
-    await expect(page.locator('button.suggestion[aria-disabled=true]')).toBeHidden({ timeout: 0 });
-    await keySteps(page).locator('li > button').nth(1).click();
-    // Without the pseudocode, the list has more room.
-    await page
-      .getByRole('region', { name: 'Pseudocode' })
-      .getByRole('button', { name: /Close|Hide/ })
-      .click();
-    await page.mouse.move(0, 0);
-    await inEachLanguage(page, async (suffix) => {
-      await settle(page);
-      const steps = await page.locator('.keylist li > button').all();
-      const slides: Slide[] = [];
-      for (const step of steps) {
-        await step.dispatchEvent('click');
-        await settle(page);
-        slides.push(await takeSlide(page, step === steps.at(-1) ? 5 : 2.5));
-      }
-      await writeFile(`docs/pictures/key-steps${suffix}.gif`, await encodeGif(page, slides));
+test.describe(() => {
+  test.use(withoutMotion);
+
+  for (const suffix of ['', '.zh-CN']) {
+    test(`README${suffix}: a link is cut, and a ping is followed around it`, async ({ page }) => {
+      await openScenario(page, 'routing-abilene');
+      if (suffix) await switchToChinese(page);
+      const cut = await filmAction(page, page.locator('button.suggestion'), '38.7', 1.5);
+      const ping = await filmAction(page, page.locator('button.sendrequest'), '77.2', 0.6);
+      await writeFile(`docs/pictures/key-steps${suffix}.gif`, await encodeGif(page, [...cut, ...ping]));
     });
-  });
+  }
 });
 
 test('README: load balancing', async ({ page }) => {
