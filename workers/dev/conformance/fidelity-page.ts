@@ -27,12 +27,12 @@ function summaryOf(results: readonly Result[], name: string): string {
 
 export const fidelityPage = (results: readonly Result[]): string => `# Fidelity
 
-This page says how far Netsplit agrees with real systems. Each suite generates cases, runs them on a real system and on Netsplit, and compares what a user would see.
+To decide how far to trust a result, look up its protocol here. For example, Raft behaved like a real etcd in most cases, and each exception is listed. Each suite generates cases, runs them on a real system and on Netsplit, and compares what a user would see.
 A protocol or a setting that is not named here has not been compared in this way; [Inside the families](families.md) says what each model leaves out.
 
 ## How well it agrees
 
-The table counts the cases that differ too. The recorded cases are in \`workers/dev/conformance/fixtures/\`, and \`npx vitest run fidelity\` replays them without any server.
+The table counts all cases that were run. Some were recorded: they are in \`workers/dev/conformance/fixtures/\`, and \`npx vitest run fidelity\` replays them without any server.
 Of the others, only the counts are known, and later changes are not checked against them. The tables of times and errors further down cover the recorded cases.
 
 | Suite | System | Cases | Agree | Recorded |
@@ -77,7 +77,7 @@ Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 
 
 ${summaryOf(results, 'etcd')}
 
-Set aside: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; snapshots; faults that follow each other.
+Not compared: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; snapshots; faults that follow each other.
 Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
 
 \`etcd-members\` has each change of membership once. Not compared: a change within 5 s of a silent failure or of a repair. For so long after a repair etcd still refuses, and Netsplit does not.
@@ -89,7 +89,7 @@ The primary's processes get SIGKILL or SIGSTOP, its Patroni gets SIGTERM, or a r
 \`ttl\` is 21 to 30 s, and \`loop_wait\` and \`retry_timeout\` are a third of it, as by default. Synchronous is \`synchronous_mode\` with both standbys, not strict.
 
 The model is a [\`database\` part](systems.md#failover). It is given two times: as \`failover\` what the lock has left at the fault, and as \`fallback\` PostgreSQL's \`wal_sender_timeout\` of 60 s.
-The model is not tuned to the last 20 cases, which all agree. The first 50 ran on an overloaded machine. The seconds are those of the client that fared worse.
+The model is not tuned to the last 20 cases, which all agree. The first 50 ran on an overloaded machine. The table gives the outage of the client that fared worse.
 
 ${summaryOf(results, 'patroni')}
 
@@ -109,7 +109,7 @@ does at one of 31 phases of its timers, within 2 s (RIP, whose updates come at r
 
 ${summaryOf(results, 'convergence')}
 
-Set aside: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
+Not compared: differences below the tolerance, such as the time that FRR takes to compute and install a route; FRR's own timers (its BGP has no advertisement interval by default);
 areas, shared segments and policies; pauses, restarts and repairs; BFD and graceful restart, which Netsplit does not have.
 
 ## nginx, HAProxy and Envoy
@@ -122,7 +122,7 @@ killed, lose power, hang, answer 500 or are slow, and return; a quarter of the r
 - **By shares**, for 400 requests, where the program draws at random or hashes otherwise: \`ip_hash\`, \`hash … consistent\`, \`random\` and \`random two\`; \`url_param\` with both
   hash types, \`random(1)\` and \`random\`. The count of each server and status must agree within 3.5 standard deviations (6 for hashes), and so must the seconds in which
   a server is in use (for nginx, one without a fault) and whether keys move between sound servers. This finds wrong rules, but not small errors in shares.
-- **Set aside:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are drawn again; the checks of a \`disabled\` server; sticky sessions, slow start, connections
+- **Not compared:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are drawn again; the checks of a \`disabled\` server; sticky sessions, slow start, connections
   that are kept alive, and more than one worker or thread. The suites run with real-time priority, and play a case again if the machine has delayed it.
 
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
@@ -130,8 +130,8 @@ Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\`
 ## Brokers
 
 - **\`mqtt\`** has MQTT 3.1.1 and 5, shared subscriptions, retained messages, wills, expiry, queue limits, pipelines and persistence; clients and the broker are killed and stopped.
-  Netsplit runs with [\`mosquittoQuirks\`](families.md#brokers). Set aside: keep-alive, and steps that overlap in time.
-- **\`rabbitmq\`** has one node with classic and quorum queues, policies and vhosts; consumers are killed, and the broker when one consumer is left. Set aside: clusters, the memory alarm,
+  Netsplit runs with [\`mosquittoQuirks\`](families.md#brokers). Not compared: keep-alive, and steps that overlap in time.
+- **\`rabbitmq\`** has one node with classic and quorum queues, policies and vhosts; consumers are killed, and the broker when one consumer is left. Not compared: clusters, the memory alarm,
   the order of two copies that reach a queue on different paths, \`redelivered\` after a graceful restart, and which of several differing arguments an error names.
 
 ## Single failures
@@ -181,7 +181,7 @@ A model from a trace cannot know what the recorded load does not show:
 
 k6 asks a shop of three services and PostgreSQL, OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
 and the model is fitted to Jaeger's download of at most 500 traces. \`orders\` gives way: it keeps a connection while another service charges a card.
-The model's load is that of its sentence on what gives way. Figures beyond the tolerance are bold.
+The model's load is the one at which it predicts saturation. Figures beyond the tolerance are bold.
 
 ${summaryOf(results, 'prediction-shop')}
 
@@ -229,14 +229,14 @@ Netsplit is given the time that each broker took to start, without its wait for 
 Three brokers and a controller serve the producer \`shop\` and the group \`billing\` of c1 and c2; \`audit\` reads what their transactions write. Sessions and requests time out after 5 to 12 s.
 A \`partition\` cuts a node from all others, and a \`cut\` leaves a broker its clients.
 
-The model is tuned to 259 runs that are not recorded, most of them on an overloaded machine. The first table has the 180 whose verdicts were kept.
+The model is tuned to 259 runs that are not recorded, most of them on an overloaded machine. The table at the top of this page counts the 180 whose verdicts were kept.
 The recorded cases are four sets of 60, of which 54, 55, 58 and 57 agreed when they were new. The model is tuned to the first three sets.
 
 ${summaryOf(results, 'kafka')}
 
 ### Experiments
 
-The model is tuned to these. The first table also counts a run of each on an overloaded machine, but not one in JVMs that had not warmed up.
+Each experiment tests one mechanism, and the model is tuned to them. The table at the top of this page also counts a run of each on an overloaded machine, but leaves out a run in cold JVMs.
 
 ${summaryOf(results, 'kafka-experiments')}
 
