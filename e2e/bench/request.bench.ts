@@ -34,7 +34,8 @@ test('a request is sent, and a link is cut', async ({ browser, baseURL }) => {
   for (const { id, request, cut } of cases) {
     const time = (act: (page: Page) => Promise<void>) =>
       inFreshPage(browser, baseURL!, (page) => timeAnswer(page, id, act));
-    const [cuts, requests]: [number[], number[]] = [[], []];
+    const cuts: number[] = [];
+    const requests: number[] = [];
     while (cuts.length < ROUNDS) {
       cuts.push(await time((page) => link(page, cut).press('x')));
       requests.push(await time((page) => button(page, request).click()));

@@ -26,7 +26,8 @@ type Props = Pick<ChartProps, 'chart'> &
 export function Curves({ chart, setLog, chosen, choose, children }: Props): ReactNode {
   const text = useText();
   const drawing = useRef<HTMLDivElement>(null);
-  const [width, height] = [useWidth(drawing), useHeight(drawing, 360)];
+  const width = useWidth(drawing);
+  const height = useHeight(drawing, 360);
   const { svg, marks, isLog, allowsLog } = sweepChart({ ...chart, width, height, palette });
   useLayoutEffect(() => {
     drawing.current?.replaceChildren(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement);

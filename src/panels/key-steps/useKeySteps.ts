@@ -46,7 +46,8 @@ export function useKeySteps(
     [a, b],
   );
   // A request to both runs is answered where the later one ends.
-  const [endA, endB] = [useStore(a.store, fateOf), useStore(b.store, fateOf)];
+  const endA = useStore(a.store, fateOf);
+  const endB = useStore(b.store, fateOf);
   const later = endA && endB && a !== b && (endA.time > endB.time ? endA : endB);
   useEffect(() => player.attach(), [player]);
   useEffect(() => {

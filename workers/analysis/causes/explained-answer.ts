@@ -20,7 +20,8 @@ export function* answerTapes(
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
   wording: FamilySteps,
 ): Pausable<Answered & { readonly isSuggested: boolean }> {
-  const [a, b] = [unchanged.setup, changed.setup];
+  const a = unchanged.setup;
+  const b = changed.setup;
   const parting = isSameRun(a.scenario, b.scenario) ? firstDifference(a.interventions, b.interventions) : null;
   const from = asked?.from ?? parting?.address ?? BEGINNING;
   const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;

@@ -2,11 +2,12 @@
 import type { World } from '../../core/kernel/world.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
 import type { Cut } from '../../core/model/intervention.ts';
+import type { Send } from '../../core/model/presentation/tracer.ts';
 import { MICROSECOND, MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { crash, isolation, partition, pause, type FaultAction, type Pair } from './faults.ts';
 import { countSharedEntries } from './logs.ts';
-import { findProcess, nextTimerOf, type Send } from './steps.ts';
+import { findProcess, nextTimerOf } from './steps.ts';
 
 /** The context in which a rule fires. */
 type Aim = {

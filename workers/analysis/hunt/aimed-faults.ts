@@ -8,12 +8,13 @@
 import type { World } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { FaultKind } from '../../core/model/fault.ts';
+import type { Send } from '../../core/model/presentation/tracer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec } from '../../core/model/topology.ts';
 import { actions, type ActionName } from './aimed-actions.ts';
 import { Dice, type FaultAction } from './faults.ts';
 import type { Hunt } from './faulty-run.ts';
-import { roleAfter, type Send, type Shape } from './steps.ts';
+import { roleAfter, type Shape } from './steps.ts';
 
 /** The classes of steps at which a rule can act, besides the steps of one shape. */
 const classes = {

@@ -121,7 +121,9 @@ export class FeatureReader {
 
   /** The same, without the features that this run has had before. */
   readNew(event: TapeEvent, shape: Shape): readonly string[] {
-    return this.read(event, shape).filter((feature) => !this.#seen.has(feature) && this.#seen.add(feature));
+    const features = new Set(this.read(event, shape).filter((feature) => !this.#seen.has(feature)));
+    for (const feature of features) this.#seen.add(feature);
+    return [...features];
   }
 
   #peerStates(own: ProcessRecord): Peers {

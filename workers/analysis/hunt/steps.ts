@@ -1,12 +1,10 @@
 /** Classifies steps without knowledge of their protocol. */
 import { findNode, processNamed, type ProcessRecord, type World } from '../../core/kernel/world.ts';
-import type { Effect, TapeEvent } from '../../core/model/event.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec } from '../../core/model/topology.ts';
 import { isObject, type Json } from '../../core/util/json.ts';
 import { getOrInsert } from '../../core/util/map.ts';
-
-export type Send = Extract<Effect, { readonly kind: 'send' }>;
 
 /** A step without its values: `name` has its process, its input, whether it writes, and what it sends. */
 export type Shape = {

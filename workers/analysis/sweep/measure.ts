@@ -1,9 +1,8 @@
 /** One run of a sweep: its figures without the warm-up, and whether it had settled. */
 import type { Measurement, SweepMethod, WarmUp } from '../../core/contract/sweep.ts';
-import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
-import { inOrder } from '../../core/model/intervention.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -13,6 +12,7 @@ import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
+import { kernelOf } from '../runs/run.ts';
 import { headlineMetrics } from './report/points.ts';
 import { CapacityRun, keepsItsLength, listUnserved } from './capacity-run.ts';
 import { expectsUsual } from './report/limit.ts';
@@ -112,17 +112,10 @@ function runByMethod(kernel: Kernel, method: SweepMethod) {
 }
 
 function startByMethod(scenario: Scenario, registry: Registry, method: SweepMethod) {
-  const setup: Setup = {
-    scenario,
-    seed: scenario.seed,
-    registry,
-    interventions: inOrder(scenario.interventions),
-    folds: 'metrics',
-    isUnwatched: true,
-    skipsSelfTests: method.start !== undefined,
-    ...neededMetrics(scenario, method),
-  };
-  return method.start ? startSteadily(setup, method.start) : { kernel: new Kernel(setup), isWarmed: false };
+  const subject = { scenario, registry };
+  const options = { isUnwatched: true, skipsSelfTests: method.start !== undefined, ...neededMetrics(scenario, method) };
+  if (method.start) return startSteadily(subject, options, method.start);
+  return { kernel: kernelOf(subject, scenario.interventions, options), isWarmed: false };
 }
 
 const allMissed = ({ expect }: Scenario): Pick<Measurement, 'missed'> => (expect ? { missed: expect } : {});

@@ -11,9 +11,9 @@ import { isSameSequence } from '../../core/util/counts.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { viewsOf } from '../runs/facts.ts';
 import { answerWithErrors, listPartFailures, type Actions } from './system/faults.ts';
-import { findPart, type Target } from './system/owners.ts';
+import { findPart, type UnownedFailure } from './system/owners.ts';
 
-type Listed = Actions & { readonly failure: Target };
+type Listed = Actions & { readonly failure: UnownedFailure };
 
 export const SLOW_FACTOR = 10;
 
@@ -47,7 +47,7 @@ function slowDown({ world }: Kernel, { processes, spec: { id: node } }: NodeReco
 const packetsOf = (link: LinkRecord): number => trafficOf(link).reduce((sum, { packets }) => sum + packets, 0);
 
 /** The packets so far on the links of a failure's target and of its equals. */
-export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }: Target): number {
+export function countPacketsAt({ world, setup }: Kernel, { kind, target, alike }: UnownedFailure): number {
   const nameAt = ({ id, region }: NodeSpec) =>
     kind === 'part' ? findPart(setup.scenario, id) : kind === 'region' ? region : id;
   const namesOf = ({ spec, ends }: LinkRecord) =>

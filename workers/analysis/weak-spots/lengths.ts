@@ -51,7 +51,7 @@ function estimateGrowth({ busy, time, calls, nodes: counts }: Observation, failu
   return load < SATURATED ? 0 : Math.max(load - 1, 1 - SATURATED);
 }
 
-const listStated = (part: Part): Nanoseconds[] => [Number(part.settings['timeout'] ?? 0), ...listTimeouts(part)];
+const listAllTimeouts = (part: Part): Nanoseconds[] => [Number(part.settings['timeout'] ?? 0), ...listTimeouts(part)];
 
 export class TrialLengths {
   readonly #subject: Runnable;
@@ -83,23 +83,26 @@ export class TrialLengths {
 
   choose({ duration: stated, lengths = [] }: WeakSpotMethod, usual: Nanoseconds, deadline: Nanoseconds) {
     const parts = expansionOf(this.#subject.scenario, this.#subject.registry)?.parts ?? [];
-    const isFree = stated === undefined && parts.length > 0;
-    const isByDesign = isFree || lengths.length > 0;
+    const choosesLengths = stated === undefined && parts.length > 0;
+    const hasOwnLengths = choosesLengths || lengths.length > 0;
     const failures = [...this.#packetsBefore.keys()];
     // The instances of a part share a length, so that two designs compare.
     const rateOfPart = (failure: Failure): number =>
       Math.max(...failures.filter((other) => isSameFailure(other, failure)).map((other) => this.#packetRate(other)));
     const lengthsOf = (failure: Failure) =>
       lengths.filter((other) => isSameFailure(other.failure, failure)).map(({ duration }) => duration);
-    const rare = isByDesign ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
-    const longest = this.#fit(isFree ? DURATION_MAX : Math.max(0, ...rare.flatMap(lengthsOf)), EVENTS_MAX.traffic);
+    const rare = hasOwnLengths ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
+    const longest = this.#fit(
+      choosesLengths ? DURATION_MAX : Math.max(0, ...rare.flatMap(lengthsOf)),
+      EVENTS_MAX.traffic,
+    );
     if (rare.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
     const healthy = observe(this.#kernel, this.#kernel.world.time);
-    const patience = Math.max(deadline, ...parts.flatMap(listTimeouts));
-    const timeout = Math.max(0, ...parts.flatMap(listStated));
+    const longestWait = Math.max(deadline, ...parts.flatMap(listTimeouts));
+    const timeout = Math.max(0, ...parts.flatMap(listAllTimeouts));
     return failures.map((failure) => {
       const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
-      const reactions = isByDesign ? listReactions(parts, failed, failure.fault) : [];
+      const reactions = hasOwnLengths ? listReactions(parts, failed, failure.fault) : [];
       // A longer timer is waited for only where harm builds up meanwhile.
       const buildsUp = ['deploy', 'slow', 'burst'].includes(failure.fault);
       const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || buildsUp));
@@ -107,8 +110,8 @@ export class TrialLengths {
       const behind = failure.fault === 'burst' && growth > 0 ? parts : failed;
       const slots = [isSilent(failure.fault) ? countSlots(parts, failed) : 0, countBacklogMax(parts, behind)];
       // A queue gets time to grow only if the design reacts late, as by a timeout that the wait reaches late.
-      const isAwaited = growth > 0 && Math.max(reaction, timeout / growth) >= usual;
-      const queueing = isAwaited ? Math.min(patience / growth, QUEUEING_MAX * usual) : 0;
+      const waitsForQueue = growth > 0 && Math.max(reaction, timeout / growth) >= usual;
+      const queueing = waitsForQueue ? Math.min(longestWait / growth, QUEUEING_MAX * usual) : 0;
       const fillings = [...slots.map((count) => (2 * count) / rateOfPart(failure)), queueing];
       const filling = FILLINGS * Math.max(0, ...fillings.filter((time) => FILLINGS * time < DURATION_MAX));
       const rate = rare.includes(failure) ? rateOfPart(failure) : 0;
@@ -117,7 +120,7 @@ export class TrialLengths {
         filling > usual ? this.#fit(filling, EVENTS_MAX.traffic) : 0,
         rate * longest >= FEW_UNITS ? this.#fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
       ];
-      const duration = Math.max(usual, ...(isFree ? own : lengthsOf(failure)));
+      const duration = Math.max(usual, ...(choosesLengths ? own : lengthsOf(failure)));
       return {
         failure,
         duration,

@@ -1,5 +1,5 @@
 /** Runs through the time of a failure, with or without the failure, and measures the work that is offered in it. */
-import { Kernel } from '../../core/kernel/kernel.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { WorkReport } from '../../core/model/headline.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { PartLoad } from '../../core/model/presentation/system.ts';
@@ -10,7 +10,7 @@ import { InputError } from '../../io/text/input-error.ts';
 import { judgeRun, type Figures } from '../figures.ts';
 import type { Visit } from '../run-to-end.ts';
 import { WorkRecorder, type Period } from '../runs/recorder.ts';
-import type { Runnable } from '../runs/run.ts';
+import { kernelOf, type Runnable } from '../runs/run.ts';
 import { lookUp } from '../../core/util/names.ts';
 
 /** A failure's duration is a multiple of this. */
@@ -22,16 +22,8 @@ export function startKernel({ scenario, registry }: Runnable, interventions: rea
   const horizon = 100 * SECOND;
   // Only an expectation can ask for a protocol's other metrics.
   const metrics = !scenario.expect?.length && { metrics: ['writesRepeated', 'messagesHandledAgain'] };
-  return new Kernel({
-    scenario: { ...scenario, horizon },
-    registry,
-    seed: scenario.seed,
-    interventions,
-    folds: 'metrics',
-    isUnwatched: true,
-    skipsSelfTests: true,
-    ...metrics,
-  });
+  const subject = { scenario: { ...scenario, horizon }, registry };
+  return kernelOf(subject, interventions, { isUnwatched: true, skipsSelfTests: true, ...metrics });
 }
 
 /** @throws InputError where the run halts */

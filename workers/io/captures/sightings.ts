@@ -2,6 +2,7 @@
 import { filterNameOfCodec, type Hints } from '../../core/model/bytes.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import type { Sighting } from '../../protocols/messaging/capture/state.ts';
 import { beganBefore, senderOf, type FlowEnd } from './transport/connections.ts';
 import type { Message } from './transport/conversation.ts';
@@ -175,9 +176,7 @@ class Reader {
 
   /** Interns texts, since most packets repeat those of others. */
   #interned(text: string): string {
-    const known = this.#texts.get(text);
-    if (known === undefined) this.#texts.set(text, text);
-    return known ?? text;
+    return getOrInsert(this.#texts, text, () => text);
   }
 
   /** A message cut off by the end of the capture is decoded as far as possible, and names its last segment. */

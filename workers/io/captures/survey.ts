@@ -31,7 +31,8 @@ export function* surveyOf(packets: PacketIndex, report: Report): WithProgress<Su
   };
   const duplicates = new Duplicates((number) => sighted(number)!);
   const [fragments, connections, gaps] = [new Fragments(), new Connections(), new Gaps()];
-  const [places, lastPackets]: [(FlowEnd | null)[], number[]] = [[], []];
+  const places: (FlowEnd | null)[] = [];
+  const lastPackets: number[] = [];
   for (let next = 0; next < order.length; next++) {
     if (next % PAUSE_PACKETS === 0) yield next / order.length;
     const number = places.length;

@@ -23,7 +23,7 @@ export function planRedrawing(
   const inEachRun = runs.map((run) => asServer(action, run, network, hasBegun));
   const asked = changesIn(inEachRun.includes(action) ? action : inEachRun[0]!) as readonly NetworkChange[];
   const wished = asked.map((change) =>
-    justGoes(change, asked, scenario, network) ? { kind: change.kind, node: change.node } : change,
+    needsNoHandover(change, asked, scenario, network) ? { kind: change.kind, node: change.node } : change,
   );
   const members = wished.flatMap(memberChangesIn);
   if (members.length === 0) {
@@ -71,7 +71,7 @@ function asServer(
 }
 
 /** Routers, clients and the last nodes of a kind have no group to leave. */
-function justGoes(
+function needsNoHandover(
   change: NetworkChange,
   all: readonly NetworkChange[],
   scenario: DeclaredScenario,

@@ -1,6 +1,7 @@
 /** Follows the packets of a run through hops, losses, copies and alterations, and yields a frame for each link. */
 import { carriedIn, type CapturedBytes } from '../../core/model/bytes.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
+import type { Send } from '../../core/model/presentation/tracer.ts';
 import type { Json } from '../../core/util/json.ts';
 import { originalPacketId, type PacketId, type CarriedMessage } from '../../core/model/packet.ts';
 import type { Registry } from '../../core/model/protocol.ts';
@@ -12,7 +13,7 @@ import { alterationIn, damagedBytes, type Alteration } from './alterations.ts';
 import { ETHERNET } from './pcapng.ts';
 import { TCP } from './frame.ts';
 import { payloadOfStream, resetPayloadReading, type Frame, type Payload } from './link-frame.ts';
-import { PacketWriter, type Send, type Sent } from './packet-writer.ts';
+import { PacketWriter, type Sent } from './packet-writer.ts';
 
 /** A packet in flight, its last frame, and the inputs of that frame. */
 type Underway = { readonly sent: Sent; readonly send: Send; readonly ttl: number; readonly frame: Frame };

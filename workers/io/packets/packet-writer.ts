@@ -1,6 +1,7 @@
 /** Writes a simulated message as a packet: its wire format inside TCP or UDP, IP and Ethernet. */
 import type { MessageBytes, StreamBytes } from '../../core/model/bytes.ts';
-import type { Effect, TapeEvent } from '../../core/model/event.ts';
+import type { TapeEvent } from '../../core/model/event.ts';
+import type { Send } from '../../core/model/presentation/tracer.ts';
 import type { Json, JsonObject } from '../../core/util/json.ts';
 import { joinNames } from '../../core/util/names.ts';
 import { senderOfPacket, type PacketId } from '../../core/model/packet.ts';
@@ -18,7 +19,6 @@ import { CarriedMessages } from './carried-messages.ts';
 import { filled, formatNameOf, formatOf, written, type Written } from './written.ts';
 import type { Frame, Payload } from './link-frame.ts';
 
-export type Send = Extract<Effect, { readonly kind: 'send' }>;
 type Contents = { readonly envelope: Envelope; readonly content: Uint8Array };
 type Framed = Contents & { readonly process: string; readonly payload: Payload };
 export type Sent = Framed & {

@@ -13,7 +13,12 @@ const PAUSE_PACKETS = 256;
 function placeOf(packets: readonly Sighting[], id: PacketId): number {
   const [, node, count] = /^(.*)\.(\d+)$/.exec(id) ?? [];
   let left = Number(count);
-  return packets.findIndex(({ from, to }) => from === node && (left -= to.length) <= 0);
+  for (const [index, { from, to }] of packets.entries()) {
+    if (from !== node) continue;
+    left -= to.length;
+    if (left <= 0) return index;
+  }
+  return -1;
 }
 
 /** Whether an earlier packet between the same hosts may be needed to read a later one. */

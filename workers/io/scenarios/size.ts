@@ -91,10 +91,11 @@ function neighboursOf(nodes: readonly NodeId[], links: readonly LinkSpec[]): rea
 /** Whether the routes to all nodes within `hops` hops exceed the heap. */
 function exceeds(neighbours: readonly (readonly number[])[], hops: number, memory: RouteMemory, heap: number): boolean {
   let bytes = 0;
-  return neighbours.some((own, node) => {
+  for (const [node, own] of neighbours.entries()) {
     bytes += nodesWithin(neighbours, node, hops) * (memory.bytes + own.length * memory.bytesPerLink);
-    return bytes > heap;
-  });
+    if (bytes > heap) return true;
+  }
+  return false;
 }
 
 /** Breadth-first search. */

@@ -39,16 +39,14 @@ function withoutCircles(calls: readonly Call[]): readonly Call[] {
   const flows = [...flowsOf(calls).values()];
   const served = new Set(calls.map(({ arrow, from, to }) => (arrow === 'consumes' ? from : to)));
   const clients = calls.find(({ from, arrow }) => arrow === 'calls' && !served.has(from))?.from;
+  const busiest = new Set<readonly Call[]>();
+  for (const flow of flows.toSorted((a, b) => b.length - a.length)) {
+    const { from, to } = flow[0]!;
+    if (new Set([...hosts, from, to]).size > HOSTS_MAX) continue;
+    hosts.add(from).add(to);
+    busiest.add(flow);
+  }
   // The host that is called first is nearer to the clients, so the reverse flow is dropped.
-  const busiest = new Set(
-    flows
-      .toSorted((a, b) => b.length - a.length)
-      .filter(([call]) => {
-        const fits = new Set([...hosts, call!.from, call!.to]).size <= HOSTS_MAX;
-        if (fits) hosts.add(call!.from).add(call!.to);
-        return fits;
-      }),
-  );
   return flows.flatMap((flow) => {
     const { from, to, arrow } = flow[0]!;
     if (!busiest.has(flow)) return [];

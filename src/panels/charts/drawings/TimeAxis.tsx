@@ -8,7 +8,8 @@ import { useFollower } from './follow-playhead.ts';
 import './time-rows.css';
 
 /** Half the width of the label of the playhead, and of a tick (px). */
-const [HALF_PILL, HALF_TICK] = [38, 22];
+const HALF_PILL = 38;
+const HALF_TICK = 22;
 
 /** The ticks of a time axis. None reaches beyond `width` (px). */
 export function TimeTicks({

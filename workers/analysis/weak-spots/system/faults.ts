@@ -10,7 +10,7 @@ import { configOf, stateOf } from '../../../protocols/shared/folds/access.ts';
 import { hasWorkers, listParts, type Part } from '../../../protocols/systems/service/load/parts.ts';
 import { service } from '../../../protocols/systems/service/protocol.ts';
 import type { Runnable } from '../../runs/run.ts';
-import type { Target } from './owners.ts';
+import type { UnownedFailure } from './owners.ts';
 
 export type Actions = {
   readonly fail: readonly Intervention[];
@@ -80,7 +80,7 @@ export function listPartFailures(worldView: WorldView, faults: readonly SingleFa
     faults.flatMap((fault) => {
       const actions = fault === 'burst' ? burst(part) : fault === 'deploy' && deploy(part, worldView, duration);
       const { name } = part;
-      const failure: Target = { id: `${fault} ${name}`, fault, kind: 'part', target: name, name, alike: [] };
+      const failure: UnownedFailure = { id: `${fault} ${name}`, fault, kind: 'part', target: name, name, alike: [] };
       return actions ? { failure, ...actions } : [];
     }),
   );

@@ -165,7 +165,8 @@ function staysOverloaded(remedies: readonly Remedy[], before: Spot, after: Spot 
 /** Replication costs a few milliseconds, which is no harm beside the time after which work is late. */
 function harmsHealthyRun(original: Search, changed: Search, forMs = 0): boolean {
   const termsOf = (search: Search) => ({ ...search.plan.terms, ...search.measureUsual(forMs * MILLISECOND) });
-  const [before, after] = [termsOf(original), termsOf(changed)];
+  const before = termsOf(original);
+  const after = termsOf(changed);
   const { findings } = findEffect(before.work, after.work);
   const isMissed = after.baseline.missed.some((each) => !before.baseline.missed.includes(each));
   return (
@@ -252,7 +253,8 @@ export class FixFinder {
 
   /** Why a change that helps is not offered; null if it passes all checks. */
   findObjection(remedies: readonly Remedy[], spot: Spot): Fix['note'] | null {
-    const [before, after] = [this.search([], spot.seed)!, this.search(remedies, spot.seed)!];
+    const before = this.search([], spot.seed)!;
+    const after = this.search(remedies, spot.seed)!;
     const repeats = (after.try(spot)?.writesRepeated ?? 0) > (spot.writesRepeated ?? 0);
     if (repeats) return joinClauses([[{ key: 'objection.repeats' }]]);
     if (staysOverloaded(remedies, spot, after.try(spot))) return joinClauses([[{ key: 'objection.overload' }]]);

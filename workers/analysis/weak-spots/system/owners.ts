@@ -6,7 +6,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import { readAccepted } from '../../../io/scenarios/short/accept.ts';
 import { findPartNode } from '../../../io/scenarios/short/part-nodes.ts';
 
-export type Target = Omit<Failure, 'parts' | 'accepted'>;
+export type UnownedFailure = Omit<Failure, 'parts' | 'accepted'>;
 
 const partsIn = ({ source }: Scenario) => objectIn(source?.document['parts']);
 
@@ -33,7 +33,7 @@ function isAccepted(scenario: Scenario, kind: Failure['kind'], target: string): 
 }
 
 /** One failure stands for its equals, so it is accepted only if all of them are. */
-export function withOwners(scenario: Scenario, failure: Target): Failure {
+export function withOwners(scenario: Scenario, failure: UnownedFailure): Failure {
   const { kind, target, alike } = failure;
   const nodes = kind === 'link' ? endsOf(scenario, target) : kind === 'region' ? [] : [target];
   return {

@@ -104,7 +104,8 @@ function describeCrowding({ node, via, reason }: RequestSite, scene: Scene): Cla
     const [first, ...rest] = parts.filter((each) => rateOf(each, usual) > 0).sort((a, b) => riseOf(b) - riseOf(a));
     if (!first || rest.length === 0) continue;
     const endpoints = new Set(first.config.calls.flatMap((call) => (call.part === part && call.group) || []));
-    const [called, others] = [[...endpoints].join(', ') || part, rest.map(({ name }) => name).join(', ')];
+    const called = [...endpoints].join(', ') || part;
+    const others = rest.map(({ name }) => name).join(', ');
     return { key: 'reason.crowded', slots: { caller: first.name, called, others }, kind: 'crowded' };
   }
   return null;

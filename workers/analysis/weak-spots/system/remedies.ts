@@ -183,7 +183,8 @@ function retrySettings(balancer: Part): Values {
 
 /** A consumer's calls are writes, and so is a call that leads to a message. */
 function mayWrite(parts: readonly Part[], { caller, callee, options }: Site): boolean {
-  const [reached, sources] = [new Set([callee]), new Set([caller])];
+  const reached = new Set([callee]);
+  const sources = new Set([caller]);
   for (const part of reached) endsOf(parts, part, 'calls').forEach((next) => reached.add(next));
   for (const part of sources) callersOf(parts, part).forEach((next) => sources.add(next));
   const writes = (part: Part) => listCalls(part).some((call) => call.options['write']);

@@ -26,10 +26,10 @@ export async function answerLastAction(
   try {
     let branch = 0;
     for (const [index, action] of actions.entries()) {
-      const continues = action.target && index > 0 && isSameAction(actions[index - 1]!, action);
-      branch = valueOf(
-        await simulator.branch(run, branch, { kind: 'add', ...action, ...(continues && { continues }) }),
-      ).branch;
+      const previous = actions[index - 1];
+      const continues = action.target && previous && isSameAction(previous, action);
+      const made = await simulator.branch(run, branch, { kind: 'add', ...action, ...(continues && { continues }) });
+      branch = valueOf(made).branch;
     }
     const answer = valueOf(await simulator.answer(run, branch, { kind: 'without' }))!;
     const answered: Answered = { results: [], measured: [], ...answer };

@@ -1,14 +1,14 @@
 /** The answer of each built-in Kafka scenario, held against two real runs. */
 import type { Compared, Suite } from '../suite.ts';
 import { scenarioOf, type BuiltIn } from './cases.ts';
-import { figuresOf, type Figures } from './figures.ts';
+import { figuresOf, type KafkaFigures } from './figures.ts';
 import { seenIn } from './simulate.ts';
 import { FOLLOWED, observe, PARALLEL, prepareKafka, type Result } from './suite.ts';
 
 /** The figure that an answer is about, and what the answer says of it without the change and with it. */
 type Claim = readonly [
   figure: string,
-  read: (run: Figures) => number,
+  read: (run: KafkaFigures) => number,
   holds: (before: number, after: number) => boolean,
 ];
 
@@ -19,9 +19,9 @@ const vanishes = (before: number, after: number): boolean => before > 0 && after
 const appears = (before: number, after: number): boolean => before === 0 && after > 0;
 
 const inSeconds = (time: number): number => Math.round(time / 100) / 10;
-const longestWait = ({ groups }: Figures): number => inSeconds(groups['billing']!.gap);
-const readTwice = ({ groups }: Figures): number => groups['billing']!.twice;
-const lost = ({ producers }: Figures): number => producers['shop']!.overwritten;
+const longestWait = ({ groups }: KafkaFigures): number => inSeconds(groups['billing']!.gap);
+const readTwice = ({ groups }: KafkaFigures): number => groups['billing']!.twice;
+const lost = ({ producers }: KafkaFigures): number => producers['shop']!.overwritten;
 
 const claims: { readonly [id: string]: Claim } = {
   'broker-partitions': ['ada’s partition', (run) => run.producers['shop']!.firstPartition, rises],

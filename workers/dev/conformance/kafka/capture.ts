@@ -7,7 +7,7 @@ import { start, type Lab } from '../lab.ts';
 import { debianVersionOf, installDebianPackage } from '../programs.ts';
 import type { Suite } from '../suite.ts';
 import { byNetsplit, byTshark, differences, untilCapturing, type Dissection } from '../tshark/suite.ts';
-import { scenarioOf, tour, type Written } from './cases.ts';
+import { scenarioOf, tour, type WrittenCase } from './cases.ts';
 import { BROKER_PORT } from './properties.ts';
 import { playOnKafka } from './real.ts';
 import { FOLLOWED, prepareKafka } from './suite.ts';
@@ -24,7 +24,7 @@ async function capture(play: () => Promise<unknown>, lab: Lab): Promise<Dissecti
   return { messages, sent: messages, file: gzipSync(readFileSync(file)).toString('base64') };
 }
 
-export const captureSuite: Suite<Written, Dissection> = {
+export const captureSuite: Suite<WrittenCase, Dissection> = {
   name: 'kafka-capture',
   compares:
     'A broker’s traffic with its followers, a producer and consumers with transactions: the same requests and responses, by their correlation ids',

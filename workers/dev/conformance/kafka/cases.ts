@@ -13,7 +13,7 @@ import type { Random } from '../suite.ts';
 import { configAt, votersOf } from './properties.ts';
 
 /** Settings, events and links as in a scenario file. With an `output`, the consumer `audit` reads that. */
-export type Written = {
+export type WrittenCase = {
   readonly name: string;
   readonly settings: JsonObject;
   readonly events?: readonly JsonObject[];
@@ -24,7 +24,7 @@ export type Written = {
 /** A built-in scenario, as it opens or as its question changes it. */
 export type BuiltIn = { readonly id: string; readonly isChanged: boolean };
 
-export type Case = Written | BuiltIn;
+export type Case = WrittenCase | BuiltIn;
 
 const brokers = ['b1', 'b2', 'b3'];
 
@@ -41,7 +41,7 @@ const usual = {
   handling: '1ms',
 };
 
-function fromWritten({ name, settings, ...rest }: Written): Scenario {
+function fromWritten({ name, settings, ...rest }: WrittenCase): Scenario {
   const { scenario } = expandShort({ title: name, run: { kafka: { ...usual, ...settings } }, ...rest }, registry);
   const { output } = configAt(scenario);
   const others = scenario.topology.nodes.map(({ id }) => id).filter((id) => id !== 'audit');
@@ -100,7 +100,7 @@ const producing: { readonly [name: string]: JsonObject } = {
 };
 
 /** A short run with most kinds of requests. */
-export const tour: Written = { name: 'transactions', settings: { ...producing['transactions'] }, until: '8s' };
+export const tour: WrittenCase = { name: 'transactions', settings: { ...producing['transactions'] }, until: '8s' };
 
 function groupSettings(kind: string, session: number): JsonObject {
   if (kind !== 'KIP-848') {
@@ -138,7 +138,7 @@ function faultOf(random: Random, node: string, isFirst: boolean): Fault {
   return { name: `${kind} ${node}${lasts > 0 ? ` for ${lasts / 1000} s` : ''}`, events, end: from + (lasts || 12_000) };
 }
 
-export function generate(random: Random): Written {
+export function generate(random: Random): WrittenCase {
   const mode = pick(random, Object.keys(producing));
   const group = pick(random, ['range', 'cooperative-sticky', 'KIP-848', 'KIP-848']);
   const isStatic = random(3) === 0;

@@ -9,14 +9,14 @@ import { defaultDirection } from '../../../core/model/topology.ts';
 import type { Config } from '../../../protocols/brokers/kafka/state.ts';
 import { addressOf, ip, makeRouter, start } from '../lab.ts';
 import { programAt, ROUTER, type Bench } from './bench.ts';
-import type { Seen } from './figures.ts';
+import type { ClientEvent } from './figures.ts';
 import { SOURCES, type Java } from './java.ts';
 import { bootstrapOf, configAt, jobOf, nodesOf, serverProperties, topicsOf, votersOf } from './properties.ts';
 
 /** `durations` has, by the id of a server's restart or crash, the milliseconds that it took. */
-export type Played = { readonly seen: Seen[]; readonly durations: Record<string, number> };
+export type PlayedCase = { readonly seen: ClientEvent[]; readonly durations: Record<string, number> };
 
-export type Cluster = Played &
+export type KafkaCluster = PlayedCase &
   Bench & {
     readonly scenario: Scenario;
     readonly config: Config;
@@ -29,7 +29,7 @@ export type Cluster = Played &
   };
 
 export const clientsOf = ({ producers, consumers }: Config): string[] => [...producers, ...consumers];
-export const isServer = ({ config }: Cluster, place: number) =>
+export const isServer = ({ config }: KafkaCluster, place: number) =>
   place < config.brokers.length + config.controllers.length;
 
 const timesOf = ({ interventions }: Scenario, kind: 'crash' | 'restart', node: string): number[] =>
@@ -41,13 +41,13 @@ const needsSpare = (scenario: Scenario, node: string): boolean =>
   timesOf(scenario, 'crash', node).some((time) => time > 0) && timesOf(scenario, 'restart', node).length > 0;
 
 /** @returns the line that starts a server with the data of this name */
-function configure({ folder }: Cluster, name: string, properties: string): string {
+function configure({ folder }: KafkaCluster, name: string, properties: string): string {
   const file = join(folder, `${name}.properties`);
   writeFileSync(file, `${properties}log.dirs=${join(folder, name)}\n`);
   return `start ${file}`;
 }
 
-export function launch(cluster: Cluster, place: number): readonly [Java, line: string] {
+export function launch(cluster: KafkaCluster, place: number): readonly [Java, line: string] {
   const { config, running } = cluster;
   const program = programAt(cluster, place, isServer(cluster, place) ? 'Server' : 'Client');
   running.set(place, program);
@@ -57,14 +57,14 @@ export function launch(cluster: Cluster, place: number): readonly [Java, line: s
 }
 
 /** A spare runs a cluster of its own once, so that it will start quickly. */
-async function warmUpSpare(cluster: Cluster, place: number): Promise<void> {
+async function warmUpSpare(cluster: KafkaCluster, place: number): Promise<void> {
   const spare = programAt(cluster, place, 'Server', 1);
   const alone = serverProperties(cluster.config, place, [place]).replaceAll(addressOf(place), '127.0.0.1');
   await spare.ask(configure(cluster, `spare-${place}`, alone), 'ready');
   await spare.stop();
 }
 
-async function startServers(cluster: Cluster): Promise<void> {
+async function startServers(cluster: KafkaCluster): Promise<void> {
   const { config, nodes } = cluster;
   const admin = programAt(cluster, ROUTER, 'Topics');
   const servers = [...config.brokers, ...config.controllers].map((_name, place) => launch(cluster, place));
@@ -77,16 +77,16 @@ async function startServers(cluster: Cluster): Promise<void> {
   await admin.ask(JSON.stringify(topicsOf(config, ids)), 'ready');
 }
 
-async function prepareClient(cluster: Cluster, node: string, rank: number): Promise<void> {
+async function prepareClient(cluster: KafkaCluster, node: string, rank: number): Promise<void> {
   const client = programAt(cluster, cluster.nodes.indexOf(node), 'Client', rank);
   client.watch = (line) => {
     const [time = '', kind, ...words] = line.trim().split(' ');
-    if (/^\d{13}$/.test(time)) cluster.seen.push({ at: Number(time), node, kind: kind as Seen['kind'], words });
+    if (/^\d{13}$/.test(time)) cluster.seen.push({ at: Number(time), node, kind: kind as ClientEvent['kind'], words });
   };
   await client.ask(`prepare ${JSON.stringify(jobOf(configAt(cluster.scenario, node), node))}`, 'ready');
 }
 
-export async function startCluster(cluster: Cluster): Promise<void> {
+export async function startCluster(cluster: KafkaCluster): Promise<void> {
   const { scenario, config, nodes, folder } = cluster;
   mkdirSync(folder);
   await startServers(cluster);
@@ -101,7 +101,7 @@ export async function startCluster(cluster: Cluster): Promise<void> {
 
 const STOP_MS = 6000;
 
-export async function stopCluster(cluster: Cluster): Promise<void> {
+export async function stopCluster(cluster: KafkaCluster): Promise<void> {
   const { lab, config, nodes, running, slowLinks, folder } = cluster;
   cluster.isOver = true;
   await ip(['rule flush', 'rule add priority 32766 table main'], lab.namespaces[ROUTER]);
@@ -117,7 +117,7 @@ export async function stopCluster(cluster: Cluster): Promise<void> {
 /** The lab's own delays are about this long, so shorter ones are not added. */
 const NEGLIGIBLE = 5 * MILLISECOND;
 
-async function slowDownLinks({ lab, scenario, nodes, slowLinks }: Cluster): Promise<void> {
+async function slowDownLinks({ lab, scenario, nodes, slowLinks }: KafkaCluster): Promise<void> {
   const router = lab.namespaces.at(-1)!;
   const ways = scenario.topology.links
     .flatMap(({ ends, directions }) => [

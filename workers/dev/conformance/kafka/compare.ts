@@ -1,8 +1,15 @@
 /** The tolerances, and the run of Netsplit that is held against the real one. */
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { figuresOf, type Figures, type Member, type ConsumerFigures, type Waits, type Writing } from './figures.ts';
+import {
+  figuresOf,
+  type KafkaFigures,
+  type ConsumerFigures,
+  type ConsumerGroupFigures,
+  type ClientWaits,
+  type ProducerFigures,
+} from './figures.ts';
 import { configAt } from './properties.ts';
-import type { Played } from './cluster.ts';
+import type { PlayedCase } from './cluster.ts';
 import { playOnModel } from './simulate.ts';
 
 /** Clients and followers back off for up to a second, and a fetch waits for half of one. */
@@ -31,7 +38,7 @@ function harmDifference(scenario: Scenario, what: string, real: number, simulate
   return [`${what} ${simulated}, really ${real}`];
 }
 
-function waitDifferences({ interventions }: Scenario, real: Waits, simulated: Waits): string[] {
+function waitDifferences({ interventions }: Scenario, real: ClientWaits, simulated: ClientWaits): string[] {
   return [
     ...timeDifference('longest wait', real.gap, simulated.gap),
     ...timeDifference('outage', real.outage, simulated.outage),
@@ -40,7 +47,7 @@ function waitDifferences({ interventions }: Scenario, real: Waits, simulated: Wa
   ];
 }
 
-function writingDifferences(scenario: Scenario, real: Writing, simulated: Writing): string[] {
+function writingDifferences(scenario: Scenario, real: ProducerFigures, simulated: ProducerFigures): string[] {
   return [
     ...harmDifference(scenario, 'lost', real.overwritten, simulated.overwritten),
     ...harmDifference(scenario, 'failed', real.failed, simulated.failed),
@@ -48,7 +55,7 @@ function writingDifferences(scenario: Scenario, real: Writing, simulated: Writin
   ];
 }
 
-function readingDifferences(scenario: Scenario, real: ConsumerFigures, simulated: ConsumerFigures): string[] {
+function readingDifferences(scenario: Scenario, real: ConsumerGroupFigures, simulated: ConsumerGroupFigures): string[] {
   return [
     ...harmDifference(scenario, 'never read', real.missed, simulated.missed),
     ...harmDifference(scenario, 'out of order', real.reordered, simulated.reordered),
@@ -58,17 +65,17 @@ function readingDifferences(scenario: Scenario, real: ConsumerFigures, simulated
 }
 
 /** Only `range` does not depend on the members' random ids. */
-function memberDifferences(scenario: Scenario, real: Member, simulated: Member): string[] {
+function memberDifferences(scenario: Scenario, real: ConsumerFigures, simulated: ConsumerFigures): string[] {
   const config = configAt(scenario);
   const isRange = config['group.protocol'] === 'classic' && config['partition.assignment.strategy'] === 'range';
-  const fateOf = ({ error, partitions }: Member): string =>
+  const fateOf = ({ error, partitions }: ConsumerFigures): string =>
     error || `partitions: ${isRange ? partitions.join(' ') || 0 : partitions.length}`;
   return fateOf(real) === fateOf(simulated) ? [] : [`ends with ${fateOf(simulated)}, really ${fateOf(real)}`];
 }
 
-export function differencesOf(scenario: Scenario, real: Figures, simulated: Figures): string[] {
+export function differencesOf(scenario: Scenario, real: KafkaFigures, simulated: KafkaFigures): string[] {
   const ofEach = <Part>(
-    read: (figures: Figures) => { readonly [name: string]: Part },
+    read: (figures: KafkaFigures) => { readonly [name: string]: Part },
     compare: (scenario: Scenario, real: Part, simulated: Part) => string[],
   ): string[] =>
     Object.entries(read(real)).flatMap(([name, part]) =>
@@ -82,8 +89,8 @@ export function differencesOf(scenario: Scenario, real: Figures, simulated: Figu
 }
 
 /** The first run that agrees in everything, or else the one with the fewest differences. */
-export function nearestRun(scenario: Scenario, real: Figures, durations: Played['durations']): Figures {
-  const runs: { readonly figures: Figures; readonly differences: number }[] = [];
+export function nearestRun(scenario: Scenario, real: KafkaFigures, durations: PlayedCase['durations']): KafkaFigures {
+  const runs: { readonly figures: KafkaFigures; readonly differences: number }[] = [];
   for (let seed = 1; seed <= SEEDS && runs.at(-1)?.differences !== 0; seed++) {
     const figures = figuresOf(scenario, playOnModel(scenario, durations, seed));
     runs.push({ figures, differences: differencesOf(scenario, real, figures).length });

@@ -1,5 +1,5 @@
 /** One experiment for each mechanism, with Kafka's default timeouts. b1 leads the first partition and coordinates. */
-import type { Written } from './cases.ts';
+import type { WrittenCase } from './cases.ts';
 
 const keys = (count: number): string[] => Array.from({ length: count }, (_item, at) => `k${at}`);
 
@@ -12,7 +12,7 @@ const alone = {
 };
 const twoConsumers = { consumers: ['c1', 'c2'], 'num.partitions': 6, messageKeys: keys(24) };
 
-export const experiments: readonly Written[] = [
+export const experiments: readonly WrittenCase[] = [
   { name: 'The leader is killed', settings: {}, events: [{ at: '10s', crash: 'b1' }], until: '30s' },
   {
     name: 'The leader is killed, and restarts after 1 s',

@@ -6,7 +6,7 @@ import { quantile } from '../quantile.ts';
 import { configAt } from './properties.ts';
 
 /** A line of Client.java. The words of `confirm` are the record's number, its partition and its offset. */
-export type Seen = {
+export type ClientEvent = {
   readonly at: number;
   readonly node: string;
   readonly kind: 'publish' | 'confirm' | 'give-up' | 'handle' | 'own' | 'error';
@@ -14,23 +14,23 @@ export type Seen = {
 };
 
 /** How long records have waited: the longest, the median, and the time in which they waited for over `LATE`. */
-export type Waits = { readonly gap: number; readonly median: number; readonly outage: number };
+export type ClientWaits = { readonly gap: number; readonly median: number; readonly outage: number };
 
-export type Writing = Waits & {
+export type ProducerFigures = ClientWaits & {
   /** Confirmed records whose offsets were given out again. */
   readonly overwritten: number;
   readonly failed: number;
   readonly firstPartition: number;
 };
 
-export type ConsumerFigures = Waits & {
+export type ConsumerGroupFigures = ClientWaits & {
   /** Confirmed records that the group has passed over. */
   readonly missed: number;
   readonly twice: number;
   readonly reordered: number;
 };
 
-export type Member = {
+export type ConsumerFigures = {
   readonly handled: number;
   readonly firstAt: number;
   /** The longest time between two records. */
@@ -42,27 +42,32 @@ export type Member = {
   readonly error: string;
 };
 
-export type Figures = {
-  readonly producers: { readonly [node: string]: Writing };
-  readonly groups: { readonly [group: string]: ConsumerFigures };
-  readonly consumers: { readonly [node: string]: Member };
+export type KafkaFigures = {
+  readonly producers: { readonly [node: string]: ProducerFigures };
+  readonly groups: { readonly [group: string]: ConsumerGroupFigures };
+  readonly consumers: { readonly [node: string]: ConsumerFigures };
 };
 
 const LATE = 2000;
 
-const numberOf = ({ words }: Seen): number => Number(words[0]);
-const partitionOf = ({ words }: Seen): number => Number(words[1]);
-const offsetOf = ({ words }: Seen): number => Number(words[2]);
+const numberOf = ({ words }: ClientEvent): number => Number(words[0]);
+const partitionOf = ({ words }: ClientEvent): number => Number(words[1]);
+const offsetOf = ({ words }: ClientEvent): number => Number(words[2]);
 
-const linesOf = (seen: readonly Seen[], wanted: Seen['kind'], ...nodes: string[]): Seen[] =>
+const linesOf = (seen: readonly ClientEvent[], wanted: ClientEvent['kind'], ...nodes: string[]): ClientEvent[] =>
   seen.filter(({ kind, node }) => kind === wanted && nodes.includes(node));
 
 /** A record waits until it is `done`, or else a later one with its key is, or the run ends. */
-function waitsOf(scenario: Scenario, seen: readonly Seen[], producer: string, done: readonly Seen[]): Waits {
+function waitsOf(
+  scenario: Scenario,
+  seen: readonly ClientEvent[],
+  producer: string,
+  done: readonly ClientEvent[],
+): ClientWaits {
   const config = configAt(scenario, producer);
   const waits = linesOf(seen, 'publish', producer).map((record) => {
     const number = numberOf(record);
-    const isSuccessor = (line: Seen) =>
+    const isSuccessor = (line: ClientEvent) =>
       numberOf(line) > number && keyAt(config, numberOf(line)) === keyAt(config, number);
     const end = done.find((line) => numberOf(line) === number) ?? done.find(isSuccessor);
     return Math.round((end?.at ?? scenario.horizon / MILLISECOND) - record.at);
@@ -71,7 +76,7 @@ function waitsOf(scenario: Scenario, seen: readonly Seen[], producer: string, do
   return { gap: Math.max(...waits), median: quantile(waits, 0.5), outage };
 }
 
-function writingOf(scenario: Scenario, seen: readonly Seen[], node: string): Writing {
+function writingOf(scenario: Scenario, seen: readonly ClientEvent[], node: string): ProducerFigures {
   const confirmed = linesOf(seen, 'confirm', node);
   const placed = confirmed.filter((line) => offsetOf(line) >= 0);
   const places = new Set(placed.map((line) => `${partitionOf(line)} ${offsetOf(line)}`));
@@ -85,7 +90,7 @@ function writingOf(scenario: Scenario, seen: readonly Seen[], node: string): Wri
 }
 
 /** An output has the number of its input, so a group at the end of a pipeline is held against the first producer. */
-function readingOf(scenario: Scenario, seen: readonly Seen[], members: readonly string[]): ConsumerFigures {
+function readingOf(scenario: Scenario, seen: readonly ClientEvent[], members: readonly string[]): ConsumerGroupFigures {
   const { producers, topic, output, 'transactional.id': transactional } = configAt(scenario, members[0]);
   const producer = producers.find((node) => configAt(scenario, node).topic === topic) ?? producers[0]!;
   const partitions = new Map(linesOf(seen, 'confirm', producer).map((line) => [numberOf(line), partitionOf(line)]));
@@ -103,7 +108,7 @@ function readingOf(scenario: Scenario, seen: readonly Seen[], members: readonly 
   };
 }
 
-function memberOf(seen: readonly Seen[], node: string): Member {
+function memberOf(seen: readonly ClientEvent[], node: string): ConsumerFigures {
   const times = linesOf(seen, 'handle', node).map(({ at }) => Math.round(at));
   const owned = linesOf(seen, 'own', node).map(({ words }) => words);
   return {
@@ -116,7 +121,7 @@ function memberOf(seen: readonly Seen[], node: string): Member {
   };
 }
 
-export function figuresOf(scenario: Scenario, seen: readonly Seen[]): Figures {
+export function figuresOf(scenario: Scenario, seen: readonly ClientEvent[]): KafkaFigures {
   const { producers, consumers } = configAt(scenario);
   const groupOf = (node: string): string => configAt(scenario, node)['group.id'];
   const membersOf = (group: string): string[] => consumers.filter((node) => groupOf(node) === group);

@@ -9,18 +9,22 @@ import { MILLISECOND } from '../../../core/model/time.ts';
 import { addressOf, ip, setCuts, type Lab } from '../lab.ts';
 import { onBench, ROUTER } from './bench.ts';
 import { clientsOf, isServer, launch, startCluster, startsLate, stopCluster } from './cluster.ts';
-import type { Cluster, Played } from './cluster.ts';
+import type { KafkaCluster, PlayedCase } from './cluster.ts';
 import type { Java } from './java.ts';
 import { configAt, nodesOf } from './properties.ts';
 
-function setLinks({ lab, scenario, nodes }: Cluster, verb: 'add' | 'delete', ids: readonly string[]): Promise<void> {
+function setLinks(
+  { lab, scenario, nodes }: KafkaCluster,
+  verb: 'add' | 'delete',
+  ids: readonly string[],
+): Promise<void> {
   const links = scenario.topology.links.filter(({ id }) => ids.includes(id));
   const pairs = links.map(({ ends }) => [nodes.indexOf(ends[0]), nodes.indexOf(ends[1])] as const);
   return setCuts(lab, verb, [...pairs, ...pairs.map(([from, to]) => [to, from] as const)]);
 }
 
 /** The node falls silent, and loses its partitions' records, none of which Kafka has flushed. */
-async function cutPower({ lab, folder: all }: Cluster, place: number, server: Java): Promise<void> {
+async function cutPower({ lab, folder: all }: KafkaCluster, place: number, server: Java): Promise<void> {
   await ip([`link set node${place} down`, `route add blackhole ${addressOf(place)}`], lab.namespaces.at(-1));
   server.kill();
   await once(server.child, 'exit');
@@ -30,13 +34,13 @@ async function cutPower({ lab, folder: all }: Cluster, place: number, server: Ja
   }
 }
 
-function startNode(cluster: Cluster, place: number): Java {
+function startNode(cluster: KafkaCluster, place: number): Java {
   const [program, line] = launch(cluster, place);
   program.tell(line);
   return program;
 }
 
-async function restart(cluster: Cluster, place: number, id: string): Promise<void> {
+async function restart(cluster: KafkaCluster, place: number, id: string): Promise<void> {
   const { lab, running, durations, scenario } = cluster;
   const asked = Date.now();
   if (isServer(cluster, place)) {
@@ -57,14 +61,14 @@ async function restart(cluster: Cluster, place: number, id: string): Promise<voi
 }
 
 /** Linux frees a killed program's memory before it closes its sockets, which take records until then. */
-async function kill(cluster: Cluster, place: number, id: string, program: Java): Promise<void> {
+async function kill(cluster: KafkaCluster, place: number, id: string, program: Java): Promise<void> {
   const asked = Date.now();
   program.kill();
   await once(program.child, 'exit');
   if (isServer(cluster, place)) cluster.durations[id] = Date.now() - asked;
 }
 
-async function actOnNode(cluster: Cluster, id: string, action: Intervention, place: number): Promise<unknown> {
+async function actOnNode(cluster: KafkaCluster, id: string, action: Intervention, place: number): Promise<unknown> {
   if (action.kind === 'restart') return restart(cluster, place, id);
   const program = cluster.running.get(place);
   if (!program) return undefined;
@@ -87,7 +91,7 @@ async function actOnNode(cluster: Cluster, id: string, action: Intervention, pla
   }
 }
 
-function act(cluster: Cluster, id: string, action: Intervention): Promise<unknown> {
+function act(cluster: KafkaCluster, id: string, action: Intervention): Promise<unknown> {
   switch (action.kind) {
     case 'cut':
       return setLinks(cluster, 'add', [action.link]);
@@ -107,7 +111,7 @@ function act(cluster: Cluster, id: string, action: Intervention): Promise<unknow
   }
 }
 
-async function play(cluster: Cluster): Promise<Played> {
+async function play(cluster: KafkaCluster): Promise<PlayedCase> {
   const { scenario, config, nodes, seen, durations } = cluster;
   const begun = Date.now();
   for (const node of clientsOf(config)) if (!startsLate(scenario, node)) startNode(cluster, nodes.indexOf(node));
@@ -125,14 +129,14 @@ async function play(cluster: Cluster): Promise<Played> {
 export function playOnKafka<Result>(
   scenario: Scenario,
   version: string,
-  around: (play: () => Promise<Played>, lab: Lab) => Promise<Result>,
+  around: (play: () => Promise<PlayedCase>, lab: Lab) => Promise<Result>,
 ): Promise<Result> {
   const config = configAt(scenario);
   const nodes = nodesOf(config);
   return onBench(version, async (bench) => {
     const folder = join(bench.lab.folder, 'cluster');
     const blank = { running: new Map(), slowLinks: [], seen: [], durations: {}, isOver: false };
-    const cluster: Cluster = { ...bench, ...blank, scenario, config, nodes, folder };
+    const cluster: KafkaCluster = { ...bench, ...blank, scenario, config, nodes, folder };
     await startCluster(cluster);
     const result = await around(() => play(cluster), bench.lab);
     await stopCluster(cluster);

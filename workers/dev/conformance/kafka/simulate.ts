@@ -7,9 +7,9 @@ import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { LinkDirection } from '../../../core/model/topology.ts';
 import { at } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
-import type { Seen } from './figures.ts';
+import type { ClientEvent } from './figures.ts';
 import { configAt } from './properties.ts';
-import { startsLate, type Played } from './cluster.ts';
+import { startsLate, type PlayedCase } from './cluster.ts';
 
 /** A crash at 0 only keeps a client from starting, and stays. */
 const postponed = (action: AddressedIntervention, by: Nanoseconds): AddressedIntervention =>
@@ -20,7 +20,7 @@ const startOf = (node: string, seed: number): Nanoseconds =>
   drawBelow(seedKey(seed), nameWords(node), 0, Purpose.process, 300) * MILLISECOND;
 
 /** As in the lab, the clients begin when the cluster has run for a while, and a server needs time to start and to die. */
-function delayed(scenario: Scenario, durations: Played['durations'], lead: Nanoseconds): Scenario {
+function delayed(scenario: Scenario, durations: PlayedCase['durations'], lead: Nanoseconds): Scenario {
   const { producers, consumers } = configAt(scenario);
   const coming = [...producers, ...consumers]
     .filter((node) => !startsLate(scenario, node))
@@ -41,7 +41,7 @@ const exceptions: { readonly [error: string]: string } = {
   UNRELEASED_INSTANCE_ID: 'UnreleasedInstanceIdException',
 };
 
-type Line = readonly [Seen['kind'], ...unknown[]];
+type Line = readonly [ClientEvent['kind'], ...unknown[]];
 
 /** What a client must remember to word its notes: the partition of each record, and those that it reads. */
 type Memory = { readonly partitions: Map<unknown, string | undefined>; owned: readonly string[] };
@@ -74,11 +74,11 @@ function lineOf(key: string, args: NoteArgs, memory: Memory): Line | null {
   }
 }
 
-function seenBy(node: string, scenario: Scenario, events: readonly TapeEvent[]): Seen[] {
+function seenBy(node: string, scenario: Scenario, events: readonly TapeEvent[]): ClientEvent[] {
   const memory: Memory = { partitions: new Map(), owned: [] };
   const seen = scenario.interventions
     .filter(({ do: action }) => action.kind === 'crash' && action.node === node)
-    .map((crash): Seen => ({ at: crash.at.time, node, kind: 'own', words: [] }));
+    .map((crash): ClientEvent => ({ at: crash.at.time, node, kind: 'own', words: [] }));
   for (const { time, effects } of events.filter((event) => event.node === node)) {
     for (const effect of effects) {
       const line = effect.kind === 'note' && lineOf(effect.key, effect.args, memory);
@@ -101,14 +101,14 @@ function underLoad(scenario: Scenario, seed: number): Scenario {
 }
 
 /** Each `seed` also meets the brokers' periodic checks at another phase. */
-export function playOnModel(scenario: Scenario, durations: Played['durations'], seed: number): Seen[] {
+export function playOnModel(scenario: Scenario, durations: PlayedCase['durations'], seed: number): ClientEvent[] {
   const longestPeriod = configAt(scenario)['replica.lag.time.max.ms'] / 2;
   const lead = (1000 + ((seed * 5730) % longestPeriod)) * MILLISECOND;
   return seenIn(delayed({ ...underLoad(scenario, seed), seed }, durations, lead), lead);
 }
 
 /** @param lead the time that counts as 0 */
-export function seenIn(scenario: Scenario, lead = 0): Seen[] {
+export function seenIn(scenario: Scenario, lead = 0): ClientEvent[] {
   const { events } = runBare(scenario, scenario.horizon);
   const { producers, consumers } = configAt(scenario);
   return [...producers, ...consumers]

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { readFixture } from '../fixtures.ts';
 import { judge } from '../suite.ts';
-import { scenarioOf, type Written } from './cases.ts';
-import { figuresOf, type Figures } from './figures.ts';
+import { scenarioOf, type WrittenCase } from './cases.ts';
+import { figuresOf, type KafkaFigures } from './figures.ts';
 import { playOnModel } from './simulate.ts';
 import { experimentsSuite, kafkaSuite, type Result } from './suite.ts';
 
@@ -23,9 +23,9 @@ test.each([
 });
 
 /** Runs of a recorded case, with other events or durations. */
-function runsOf(seed: number, runs: number, change: Partial<Written>, durations = {}): Figures[] {
+function runsOf(seed: number, runs: number, change: Partial<WrittenCase>, durations = {}): KafkaFigures[] {
   const { case: given, real } = recorded(seed);
-  const scenario = scenarioOf({ ...(given as Written), ...change });
+  const scenario = scenarioOf({ ...(given as WrittenCase), ...change });
   const all = { ...(real as Result).durations, ...durations };
   return Array.from({ length: runs }, (_item, at) => figuresOf(scenario, playOnModel(scenario, all, at + 1)));
 }

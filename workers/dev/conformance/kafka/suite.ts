@@ -3,12 +3,12 @@ import { closeLabsAtExit } from '../lab.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Compared, Suite } from '../suite.ts';
 import { closeIdleBenches } from './bench.ts';
-import { generate, scenarioOf, tour, type Case, type Written } from './cases.ts';
+import { generate, scenarioOf, tour, type Case, type WrittenCase } from './cases.ts';
 import { differencesOf, nearestRun, seconds } from './compare.ts';
 import { experiments } from './experiments.ts';
-import { figuresOf, type Figures, type Waits } from './figures.ts';
+import { figuresOf, type KafkaFigures, type ClientWaits } from './figures.ts';
 import { installKafka } from './java.ts';
-import type { Played } from './cluster.ts';
+import type { PlayedCase } from './cluster.ts';
 import { playOnKafka } from './real.ts';
 
 /** The version that the model follows. */
@@ -17,7 +17,7 @@ const NEWEST = '4.4.0';
 /** So many clusters leave two cores idle for half of the time. */
 export const PARALLEL = 3;
 
-export type Result = Figures & Pick<Played, 'durations'>;
+export type Result = KafkaFigures & Pick<PlayedCase, 'durations'>;
 
 export async function prepareKafka(version: string): Promise<string> {
   installDebianPackage('iproute2', '/bin/ip');
@@ -36,9 +36,9 @@ export async function observe(given: Case, version: string): Promise<Result> {
   return { ...figuresOf(scenario, seen), durations };
 }
 
-type Cases = readonly Compared<Written, Result>[];
+type Cases = readonly Compared<WrittenCase, Result>[];
 
-const differences = (given: Written, real: Result, simulated: Result): string[] =>
+const differences = (given: WrittenCase, real: Result, simulated: Result): string[] =>
   differencesOf(scenarioOf(given), real, simulated);
 
 function missesIn(cases: Cases): string {
@@ -50,7 +50,7 @@ function missesIn(cases: Cases): string {
   return misses.length > 0 ? [`${count} These differ:`, '', ...misses].join('\n') : count;
 }
 
-const longest = (parts: { readonly [name: string]: Waits }): string =>
+const longest = (parts: { readonly [name: string]: ClientWaits }): string =>
   seconds(Math.max(...Object.values(parts).map(({ gap }) => gap)));
 
 function tableOf(cases: Cases): string {
@@ -65,7 +65,7 @@ function tableOf(cases: Cases): string {
   ].join('\n');
 }
 
-function suiteOn(version: string): Omit<Suite<Written, Result>, 'name' | 'compares' | 'generate'> {
+function suiteOn(version: string): Omit<Suite<WrittenCase, Result>, 'name' | 'compares' | 'generate'> {
   return {
     departures: {},
     listsMisses: true,
@@ -81,7 +81,7 @@ function suiteOn(version: string): Omit<Suite<Written, Result>, 'name' | 'compar
   };
 }
 
-export const kafkaSuite: Suite<Written, Result> = {
+export const kafkaSuite: Suite<WrittenCase, Result> = {
   ...suiteOn(FOLLOWED),
   name: 'kafka',
   compares:
@@ -90,7 +90,7 @@ export const kafkaSuite: Suite<Written, Result> = {
   generate,
 };
 
-export const experimentsSuite: Suite<Written, Result> = {
+export const experimentsSuite: Suite<WrittenCase, Result> = {
   ...suiteOn(FOLLOWED),
   name: 'kafka-experiments',
   compares: 'The same figures, in one experiment for each mechanism, with Kafka’s default timeouts',
@@ -99,7 +99,7 @@ export const experimentsSuite: Suite<Written, Result> = {
   summarize: (cases) => `${tableOf(cases)}\n\n${missesIn(cases)}`,
 };
 
-export const newestSuite: Suite<Written, Result> = {
+export const newestSuite: Suite<WrittenCase, Result> = {
   ...experimentsSuite,
   ...suiteOn(NEWEST),
   name: 'kafka-newest',

@@ -126,7 +126,8 @@ export function simulate(given: Case): Simulated<Seen> {
     const { node, process, time } = event;
     if (process !== 'mqtt' || node === null || node === 'broker') continue;
     const { line = [] } = (kernel.worldView.state(node, process) as ClientState | undefined) ?? {};
-    const got = line.filter((message) => !known.has(message) && known.add(message)).map(lineOf);
+    const got = [...new Set(line)].filter((message) => !known.has(message)).map(lineOf);
+    for (const message of line) known.add(message);
     const step = times.findLastIndex((begin) => begin <= time);
     seen.push(...[...newsIn(event), ...got].map((what) => `${step} ${node} ${what}`));
   }

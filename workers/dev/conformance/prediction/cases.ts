@@ -1,4 +1,5 @@
 /** Small systems of services with bounded pools. One part is sized to give way first; the others have room. */
+import { pickByWeight } from '../../../protocols/systems/service/serving/weighted.ts';
 import { anyOf } from '../balancing/cases.ts';
 import type { Random } from '../suite.ts';
 
@@ -164,14 +165,8 @@ export function listArrivals({ mix, arrivalSeed }: Case, rate: number, count: nu
   const uniform = (): number => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
   return Array.from({ length: count }, () => {
     ms -= (1000 * Math.log(uniform())) / rate;
-    let left = uniform();
-    return {
-      ms: Math.round(ms),
-      endpoint: Math.max(
-        0,
-        mix.findIndex((share) => (left -= share) < 0),
-      ),
-    };
+    const [endpoint] = pickByWeight([...mix.entries()], ([, share]) => share, uniform());
+    return { ms: Math.round(ms), endpoint };
   });
 }
 

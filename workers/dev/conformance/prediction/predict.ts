@@ -8,6 +8,7 @@ import { expandShort } from '../../../io/scenarios/short/expand.ts';
 import { simulated } from '../../../io/simulate/simulate.ts';
 import { readTraces } from '../../../io/traces/read.ts';
 import { registry } from '../../../protocols/registry.ts';
+import { pickByWeight } from '../../../protocols/systems/service/serving/weighted.ts';
 import { quantile } from '../quantile.ts';
 import { DATABASE, findKillTime, listArrivals, PHASES, SATURATING, type Case, type Phase } from './cases.ts';
 import { unpackSpans } from './packed-spans.ts';
@@ -64,14 +65,9 @@ function predictPhase(model: JsonObject, given: Case, phase: Phase, saturation: 
   // An endpoint whose requests take several ways is several in the model.
   const chooseWay = (endpoint: number, at: number): string => {
     const ways = mix.filter(([name]) => name.includes(`/front${endpoint}`));
-    const shares = ways.map(([, share]) => Number.parseFloat(JSON.stringify(share).slice(1)));
-    let left = ((at * 0.618_034) % 1) * shares.reduce((sum, share) => sum + share);
-    return ways[
-      Math.max(
-        0,
-        shares.findIndex((share) => (left -= share) < 0),
-      )
-    ]![0];
+    const shareOf = ([, share]: (typeof ways)[number]) => Number.parseFloat(JSON.stringify(share).slice(1));
+    const total = ways.reduce((sum, way) => sum + shareOf(way), 0);
+    return pickByWeight(ways, shareOf, ((at * 0.618_034) % 1) * total)[0];
   };
   const trace = arrivals.map(({ ms, endpoint }, at) => `${ms}ms ${chooseWay(endpoint, at)}`).join('; ');
   const events = 'kills' in phase ? [{ at: `${findKillTime(arrivals)}ms`, crash: `${given.killed}-1` }] : [];

@@ -50,8 +50,11 @@ const dataOf = (bytes: Uint8Array): Message => ({ name: 'data', about: nameOfDat
 /** The first `length` bytes. */
 function headOf(pieces: readonly Uint8Array[], length: number): Uint8Array {
   let size = 0;
-  const count = pieces.findIndex((piece) => (size += piece.length) >= length) + 1;
-  return count === 0 ? joined(pieces) : joined(pieces.slice(0, count)).subarray(0, length);
+  for (const [index, piece] of pieces.entries()) {
+    size += piece.length;
+    if (size >= length) return joined(pieces.slice(0, index + 1)).subarray(0, length);
+  }
+  return joined(pieces);
 }
 
 export class Conversation {

@@ -1,7 +1,7 @@
 /** Where the entries of a mapping or a list stand in a YAML text, which ends with a newline. */
 import { isCollection, isNode, isPair, isScalar, type CST, type YAMLMap, type YAMLSeq } from 'yaml';
 
-export type Entry = ReturnType<typeof listEntries>[number];
+export type YamlEntry = ReturnType<typeof listEntries>[number];
 
 export const endOfToken = ({ offset, source }: CST.SourceToken): number => offset + source.length;
 export const startOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);

@@ -3,7 +3,7 @@ import { isAlias, isMap, isNode, isScalar, isSeq, type Document } from 'yaml';
 import { canonicalText, isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { matchItems } from '../../../core/util/text-lines.ts';
-import { endOf, endOfToken, listEntries, startOf, type Entry } from './entries.ts';
+import { endOf, endOfToken, listEntries, startOf, type YamlEntry } from './entries.ts';
 import { isList, objectOf, type Path } from './reader.ts';
 import { writeInFlow, writeYaml } from './write.ts';
 
@@ -12,8 +12,8 @@ type Wanted = {
   readonly name: string | number;
   readonly value: Json;
   readonly before?: Json | undefined;
-  readonly old?: Entry | undefined;
-  readonly moved?: Entry | undefined;
+  readonly old?: YamlEntry | undefined;
+  readonly moved?: YamlEntry | undefined;
 };
 
 export class TextPatch {
@@ -47,7 +47,7 @@ export class TextPatch {
     this.#splices.push({ from, to, insert });
   }
 
-  #change(old: Entry, { name, before, value }: Wanted, path: Path): void {
+  #change(old: YamlEntry, { name, before, value }: Wanted, path: Path): void {
     const { key, node } = old;
     if (key && name !== old.name) this.#splice(startOf(key), endOf(key, this.#text), this.#inline(name, key));
     const present = isAlias(node) ? this.#anchors.get(node.source) : before;
@@ -70,12 +70,12 @@ export class TextPatch {
     if (needsBraces) this.#splice(endOf(node, this.#text), endOf(node, this.#text), ' }');
   }
 
-  #matchList(entries: readonly Entry[], before: readonly Json[], after: readonly Json[]): Wanted[] {
+  #matchList(entries: readonly YamlEntry[], before: readonly Json[], after: readonly Json[]): Wanted[] {
     const texts = before.map(canonicalText);
     const matches = matchItems(texts, after.map(canonicalText));
     const kept = new Set(matches);
     // An anchor must stay before its aliases.
-    const canMove = ({ inFlow, ownsLines, start, end }: Entry): boolean =>
+    const canMove = ({ inFlow, ownsLines, start, end }: YamlEntry): boolean =>
       !inFlow && ownsLines && !/[\s[,][&*]\S/.test(this.#text.slice(start, end));
     const gone = new Map(entries.flatMap((old, at) => (!kept.has(at) && canMove(old) ? [[texts[at], old]] : [])));
     return after.map((value, name) => {
@@ -85,7 +85,7 @@ export class TextPatch {
   }
 
   /** A new key with the value of a removed key is that key, renamed. Other new keys go to the end. */
-  #matchMap(entries: readonly Entry[], before: JsonObject, after: JsonObject): Wanted[] {
+  #matchMap(entries: readonly YamlEntry[], before: JsonObject, after: JsonObject): Wanted[] {
     const missing = new Map(Object.entries(after));
     const added = [...missing.keys()].filter((name) => !Object.hasOwn(before, name));
     let inherited: JsonObject = {};
@@ -115,11 +115,11 @@ export class TextPatch {
     return isMap(node) ? node.toJS(this.#document, { maxAliasCount: -1 }) : null;
   }
 
-  #write(entries: readonly Entry[], wanted: readonly Wanted[], path: Path): void {
+  #write(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
     const [first] = entries;
     if (!first) return;
     const hasTrailingComma = entries.every(({ end, valueEnd }) => end > valueEnd);
-    let previous: Entry | undefined;
+    let previous: YamlEntry | undefined;
     for (const [at, entry] of wanted.entries()) {
       const { old, moved } = entry;
       const next = wanted[at + 1];
@@ -147,7 +147,7 @@ export class TextPatch {
   }
 
   /** The comments right above a part are about that part. Above a setting they may be about anything, and stay. */
-  #remove(entries: readonly Entry[], wanted: readonly Wanted[], path: Path): void {
+  #remove(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
     const kept = new Set(wanted.map(({ old }) => old));
     const moved = new Set(wanted.map((entry) => entry.old ?? entry.moved));
     let followsKept = false;
@@ -162,7 +162,7 @@ export class TextPatch {
   }
 
   /** The anchor, and the comment on the key's line, stay. */
-  #replace({ key, node, props, inFlow, valueEnd, lineEnd, indent }: Entry, value: Json, path: Path): void {
+  #replace({ key, node, props, inFlow, valueEnd, lineEnd, indent }: YamlEntry, value: Json, path: Path): void {
     const isBlockText = isScalar(node) && node.srcToken?.type === 'block-scalar';
     const mayBeBlock = key && !inFlow && (typeof value === 'object' || isBlockText);
     const name = String(path.at(-1));
@@ -180,7 +180,7 @@ export class TextPatch {
     this.#splice(lineEnd, lineEnd, lines.map((line) => `${line && indent}${line}\n`).join(''));
   }
 
-  #writeEntry({ name, value }: Wanted, { key, inFlow, ownsLines, indent }: Entry, path: Path): string {
+  #writeEntry({ name, value }: Wanted, { key, inFlow, ownsLines, indent }: YamlEntry, path: Path): string {
     const indented = (text: string): string => text.replace(/\n(?=.)/g, `\n${indent}`);
     if (!inFlow) return indented(this.#block(key ? { [name]: value } : [value], path));
     const written = this.#isJson && ownsLines ? JSON.stringify(value, null, this.#indent) : this.#inline(value);

@@ -29,7 +29,7 @@ import { expandShort, type Expanded } from './expand.ts';
 import { ERRORS_MAX, objectOf, ShortFormError, type Finding } from './reader.ts';
 import { hintsFor } from './hints/document.ts';
 import { withPlainPunctuation } from './punctuation.ts';
-import { listEntries, type Entry } from './entries.ts';
+import { listEntries, type YamlEntry } from './entries.ts';
 import { TextPatch } from './patch.ts';
 import { writeYaml } from './write.ts';
 
@@ -230,7 +230,7 @@ export async function loadShort(
   return readShort(text, await registryFor({ ...objectOf(value), code }, catalog), code);
 }
 
-function listParts(text: string): readonly Entry[] {
+function listParts(text: string): readonly YamlEntry[] {
   const parts = parseYaml(text, { keepSourceTokens: true }).document.get('parts', true);
   return isMap(parts) ? listEntries(parts, text) : [];
 }

@@ -156,7 +156,8 @@ const inOrder = checkNotes('kafka.append', {
       (batch) =>
         batch.control === null && batch.producer === added.producer && batch.producerEpoch === added.producerEpoch,
     );
-    const [first, last] = [added.entries[0], before?.entries.at(-1)];
+    const first = added.entries[0];
+    const last = before?.entries.at(-1);
     if (!first || !last || before!.sequence + before!.span <= added.sequence) return null;
     return { node, partition, offset, origin: first.origin!, number: first.number!, before: last.number! };
   },
@@ -177,7 +178,8 @@ const sameLogs = checkEvents({
       if (!own || !leader) continue;
       // A diverged log ends before the first batch, or within it.
       const offset = [batches[0]!.base - 1, batches[0]!.base].find((at) => {
-        const [here, there] = [batchAt(own, at), batchAt(leader, at)];
+        const here = batchAt(own, at);
+        const there = batchAt(leader, at);
         return here && there && here.epoch !== there.epoch;
       });
       if (offset !== undefined) broken({ node, partition, offset, leader: input.from });

@@ -50,10 +50,9 @@ const SHORT_STRING_BYTES = 255;
 
 /** The whole characters that fit into a short string. */
 function shortString(text: string): string {
-  let bytes = 0;
-  return Array.from(text)
-    .filter((character) => (bytes += utf8Length(character)) <= SHORT_STRING_BYTES)
-    .join('');
+  const characters = Array.from(text).slice(0, SHORT_STRING_BYTES);
+  while (utf8Length(characters.join('')) > SHORT_STRING_BYTES) characters.pop();
+  return characters.join('');
 }
 
 /** The codes from 400 to 499 end a channel, the others a connection. */

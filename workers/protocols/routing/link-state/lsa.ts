@@ -1,4 +1,5 @@
 import { extended } from '../../../core/util/json.ts';
+import { getOrInsert } from '../../../core/util/map.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { MAX_AGE, MAX_AGE_DIFF } from './constants.ts';
@@ -33,9 +34,7 @@ const made = new WeakMap<Lsa, { readonly copies: Copy[]; readonly headers: Heade
 const SHARED_AGE_MAX = 60;
 
 function madeOf(lsa: Lsa): { readonly copies: Copy[]; readonly headers: Header[] } {
-  let known = made.get(lsa);
-  if (!known) made.set(lsa, (known = { copies: [], headers: [] }));
-  return known;
+  return getOrInsert(made, lsa, () => ({ copies: [], headers: [] }));
 }
 
 export function lsaCopy(lsa: Lsa, age: number): Copy {

@@ -1,5 +1,6 @@
 /** Which nodes of a system are linked, and in which column each part is drawn. */
 import type { NodeId } from '../../../core/model/topology.ts';
+import { grouped } from '../../../core/util/list.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { callersOf, controlPlaneOf, endsOf, instancesOf, listClusters, nodesOfPart, type Part } from './part.ts';
 
@@ -26,8 +27,8 @@ function directPairs(parts: readonly Part[]): readonly Pair[] {
     ];
   });
   // Parts may call each other, and a service its own endpoints.
-  const seen = new Set<string>();
-  return pairs.filter((pair) => pair[0] !== pair[1] && seen.size < seen.add(joinNames(pair.toSorted())).size);
+  const byEnds = grouped(pairs, (pair) => joinNames(pair.toSorted()));
+  return [...byEnds.values()].flatMap((same) => same.slice(0, 1)).filter(([from, to]) => from !== to);
 }
 
 /**

@@ -102,8 +102,11 @@ export function headerAt({ headers, isPartial }: HeaderTable, index: number): He
 /** Drops the oldest until the rest fits (sections 4.3 and 4.4). */
 export function resized(table: HeaderTable, headers: readonly Header[], maximum: number): HeaderTable {
   let size = 0;
-  const kept = headers.findIndex((header) => (size += sizeOf(header)) > maximum);
-  return { ...table, headers: kept < 0 ? headers : headers.slice(0, kept), maximum };
+  for (const [index, header] of headers.entries()) {
+    size += sizeOf(header);
+    if (size > maximum) return { ...table, headers: headers.slice(0, index), maximum };
+  }
+  return { ...table, headers, maximum };
 }
 
 export function withHeader(table: HeaderTable, header: Header): HeaderTable {

@@ -5,6 +5,7 @@
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Json, JsonObject } from '../../../../core/util/json.ts';
+import { grouped } from '../../../../core/util/list.ts';
 import { fieldsOf, listOf, nameOf, textOf, vhostOf } from './file.ts';
 import { isForeign, keyOf, overflows, queueTypes, type Overflow, type QueueType, type Version } from './keys.ts';
 import { DEFAULT_VHOST, qualified } from './names.ts';
@@ -149,8 +150,7 @@ function bindingOf(declared: JsonObject): Binding {
 
 /** If two definitions have the same name, the first wins, as in RabbitMQ's import. */
 function distinct<Named extends { readonly name: string }>(all: readonly Named[]): readonly Named[] {
-  const seen = new Set<string>();
-  return all.filter(({ name }) => !seen.has(name) && seen.add(name));
+  return [...grouped(all, ({ name }) => name).values()].flatMap((same) => same.slice(0, 1));
 }
 
 /** Parses the output of `rabbitmqctl export_definitions`. */

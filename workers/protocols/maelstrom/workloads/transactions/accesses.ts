@@ -30,7 +30,8 @@ export function accessesOf(history: readonly Judged[]): readonly Accesses[] {
       transaction.outcome === 'ok' && repeatsRequest(transaction) ? listIn(transaction.answer!['txn']) : [];
     const written = new Map<number, readonly number[]>();
     for (const [at, step] of listIn(transaction.request['txn']).entries()) {
-      const [key, value] = [Number(listIn(step)[1]), Number(listIn(step)[2])];
+      const key = Number(listIn(step)[1]);
+      const value = Number(listIn(step)[2]);
       if (!keys.has(key)) keys.set(key, { key, writes: new Map(), reads: [] });
       const { writes, reads } = keys.get(key)!;
       const own = written.get(key) ?? [];

@@ -14,12 +14,13 @@ export function withoutAnswered(
   if (!exchange || exchange.requests.length === 0) return { neighbour, unknown: copies };
   const wanted = new Map(exchange.requests.map((header) => [header.origin, header]));
   const answered = new Set<NodeId>();
-  const unknown = copies.filter((copy) => {
+  const unknown: Copy[] = [];
+  for (const copy of copies) {
     const header = wanted.get(copy.lsa.origin);
     const order = header ? compareInstances(lsaHeader(copy), header) : 1;
     if (header && order >= 0) answered.add(header.origin);
-    return order > 0;
-  });
+    if (order > 0) unknown.push(copy);
+  }
   if (answered.size === 0) return { neighbour, unknown };
   const isOpen = ({ origin }: { readonly origin: NodeId }): boolean => !answered.has(origin);
   const asked = exchange.requests.slice(0, exchange.asked).filter(isOpen).length;

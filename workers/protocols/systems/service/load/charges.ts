@@ -59,7 +59,8 @@ function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, f
 export function sample(before: Charges, locator: Locator, event = 0): Charges {
   const { worldView, time } = locator;
   let { byPlace } = before;
-  let [held, most]: [RequestSite | null, number] = [null, 0];
+  let held: RequestSite | null = null;
+  let most = 0;
   for (const node of worldView.nodes) {
     const config = configOf(service, worldView, node);
     const isOrigin = config?.consumes || config?.clients.includes(node);

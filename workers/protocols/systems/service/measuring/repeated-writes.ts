@@ -51,7 +51,8 @@ function isIdempotent({ idempotent, endpoints }: Config, endpoint: string | unde
 
 /** @returns null if an idempotent part knows another attempt of the request that has succeeded, or is still at work */
 function takeKey(writes: Writes, path: string, node: string, span: string, worldView: WorldView): Writes | null {
-  const [config, parent] = [configOf(service, worldView, node)!, recall(writes, `span ${span}`)];
+  const config = configOf(service, worldView, node)!;
+  const parent = recall(writes, `span ${span}`);
   if (!isIdempotent(config, parent?.endpoint)) return writes;
   const key = `key ${path} ${config.part}`;
   const held = recall(writes, key)?.holder;

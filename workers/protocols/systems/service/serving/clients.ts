@@ -7,6 +7,7 @@ import { createJob, happens } from './jobs.ts';
 import type { Instance, Process } from '../state.ts';
 import { startThinking } from './thinking.ts';
 import { spanOf } from '../trace.ts';
+import { pickByWeight } from './weighted.ts';
 
 /** The rate, users and request count are set for the whole part, and divided among its instances. */
 function shareOfPart({ id, config: { clients } }: Process, { begun, since }: Instance) {
@@ -40,8 +41,8 @@ const MIX_STEPS = 1_000_000_000;
 function drawEndpoint(self: Process, number: number): string {
   const endpoints = listEndpoints(self.config);
   if (endpoints.length === 1) return '';
-  let left = self.draw(['endpoint', number], MIX_STEPS) / MIX_STEPS;
-  return (endpoints.find(({ share = 0 }) => (left -= share) < 0) ?? endpoints.at(-1)!).name;
+  const point = self.draw(['endpoint', number], MIX_STEPS) / MIX_STEPS;
+  return pickByWeight(endpoints, ({ share = 0 }) => share, point).name;
 }
 
 export function makeRequest(self: Process, instance: Instance): void {

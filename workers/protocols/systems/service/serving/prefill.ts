@@ -5,6 +5,7 @@ import { emptyCache, invalidated, lookedUp, stored } from '../cache.ts';
 import { happens } from './jobs.ts';
 import { ownerOf } from '../calling/routing.ts';
 import type { Cache, Process } from '../state.ts';
+import { pickByWeight } from './weighted.ts';
 
 /** After this many requests for each key that fits, hardly a key is left that was never asked for. */
 const REQUESTS_PER_KEY = 10;
@@ -26,8 +27,8 @@ export function startCache(self: Process): Cache {
   const seen = new Set<string>();
   let cache = emptyCache;
   for (let ago = requests; ago > 0; ago--) {
-    let left = rate * drawShare(self, 'prefill kind', ago);
-    const { prefix, keys, skew, writes } = prefill.find((kind) => (left -= kind.rate) < 0)!;
+    const point = rate * drawShare(self, 'prefill kind', ago);
+    const { prefix, keys, skew, writes } = pickByWeight(prefill, (kind) => kind.rate, point);
     const key = `${prefix}-${zipfRank(keys, skew, (n, below) => self.draw(['prefill', ago, n], below))}`;
     if (ownerOf(key, running, config.hashing) !== self.id) continue;
     // A key's first entry gets a random age, or a long time to live would end for all keys together, after the run.
