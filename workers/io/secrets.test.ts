@@ -2,10 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { say, temporaryFile } from '../cli/testing/terminal.ts';
 import { catalog } from '../protocols/registry.ts';
-import type { Result, RunInfo } from '../service/contract.ts';
+import type { RunInfo } from '../service/contract.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { readLink } from './recordings/share.ts';
 import { readTrace } from './scenarios/trace.ts';
+import { valueOf } from './testing/read.ts';
 import { maskBody, maskStatement, maskUrls } from './text/secrets.ts';
 
 const SECRET = 'CANARY';
@@ -119,11 +120,6 @@ const holdsSecret = (text: string): boolean =>
   [SECRET, Buffer.from(SECRET).toString('hex')].some((form) => text.toLowerCase().includes(form.toLowerCase()));
 
 const simulator = createSimulator(catalog);
-
-function valueOf<Value>(result: Result<Value>): Value {
-  if (!result.ok) throw new Error(JSON.stringify(result.problem));
-  return result.value;
-}
 
 async function leaksOf({ run }: RunInfo): Promise<{ readonly link: boolean; readonly file: boolean }> {
   const link = await readLink((await simulator.share(run, 0, -1))!, catalog);

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { isAwaitingRelease } from '../../../workers/core/model/packet.ts';
-import { actionsOnLink, actionsOnNode, type OfferedAction } from '../../run/actions/actions.ts';
+import { actionsOnLink, actionsOnNode } from '../../run/actions/actions.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { badgeText, describeDrawn } from '../../stage/scene/node-status.ts';
@@ -14,6 +14,7 @@ import { useFrame } from '../../run/state/useFrame.ts';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, NodeAt, Session } from '../../run/state/types.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
+import type { ActionButtonsProps } from '../shared/InspectorHeader.tsx';
 import './drawer.css';
 
 type Page = 'nodes' | 'links' | 'messages';
@@ -204,12 +205,7 @@ function Messages({ session, frame }: Props): ReactNode {
   );
 }
 
-type CommandsProps = {
-  readonly session: Session;
-  readonly actions: readonly OfferedAction[];
-  readonly only: readonly string[];
-  readonly of: string;
-};
+type CommandsProps = ActionButtonsProps & { readonly of: string };
 
 /** A row's action buttons. Their accessible names include the row's subject. */
 function Commands({ session, actions, only, of }: CommandsProps): ReactNode {

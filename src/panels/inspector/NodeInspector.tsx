@@ -1,6 +1,5 @@
 import { type ReactNode } from 'react';
-import type { LinkId } from '../../../workers/core/model/topology.ts';
-import { otherEnd } from '../../../workers/core/model/topology.ts';
+import { otherEnd, type LinkId } from '../../../workers/core/model/topology.ts';
 import type { Panel } from '../../../workers/core/model/presentation/panel.ts';
 import { actionsOnNode } from '../../run/actions/actions.ts';
 import { useMeasures } from '../../run/state/measures.ts';

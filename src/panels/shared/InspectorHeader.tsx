@@ -48,16 +48,14 @@ export function ActionButton({ icon, name, onClick, disabled = false, submits = 
   );
 }
 
-/** Buttons for those of the offered actions whose ids are in `only`. */
-export function ActionButtons({
-  session,
-  actions,
-  only,
-}: {
+export type ActionButtonsProps = {
   readonly session: Session;
   readonly actions: readonly OfferedAction[];
   readonly only: readonly string[];
-}): ReactNode {
+};
+
+/** Buttons for those of the offered actions whose ids are in `only`. */
+export function ActionButtons({ session, actions, only }: ActionButtonsProps): ReactNode {
   const text = useText();
   if (session.store.getState().info.fixed) return null;
   return actions

@@ -6,18 +6,14 @@ import type { AddressedIntervention, Intervention } from '../../core/model/inter
 import type { Attempt, Lesson, LessonStep, Permission, Response } from '../../core/model/presentation/lesson.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { JsonObject } from '../../core/util/json.ts';
+import { valueOf } from '../../io/testing/read.ts';
 import { catalog } from '../../protocols/registry.ts';
-import type { Result, Recording } from '../../service/contract.ts';
+import type { Recording } from '../../service/contract.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { say, temporaryFile, temporaryFolder } from '../testing/terminal.ts';
 
 const simulator = createSimulator(catalog);
 const at = (time: number) => ({ time, done: 0, order: 0 });
-
-function valueOf<Value>(answer: Result<Value>): Value {
-  if (!answer.ok) throw new Error(JSON.stringify(answer.problem));
-  return answer.value;
-}
 
 /** What "Share" in the editor saves. */
 async function published(scenario: string | JsonObject, lesson: Lesson | string): Promise<Recording> {

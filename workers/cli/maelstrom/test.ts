@@ -4,7 +4,7 @@ import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { expandShort } from '../../io/scenarios/short/expand.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { unlessInvalid } from '../../io/text/input-error.ts';
 import type { Challenge } from '../../protocols/maelstrom/challenges.ts';
 import { nodesRun } from '../../protocols/maelstrom/maelstrom/checks.ts';
 import { maelstromDefinition } from '../../protocols/maelstrom/maelstrom/definition.ts';
@@ -54,12 +54,8 @@ export type SeedOutcome = {
 
 export function trySeed(test: Test, seed: number, registry: Registry): SeedOutcome {
   const kernel = kernelOf({ scenario: scenarioOfTest(test, seed, registry), registry });
-  try {
-    Array.from(slices(kernel, endOfTest(kernel)));
-  } catch (error) {
-    // A run that has stopped itself has no verdict, and its result says why.
-    if (!(error instanceof InputError)) throw error;
-  }
+  // A run that has stopped itself has no verdict, and its result says why.
+  unlessInvalid(() => Array.from(slices(kernel, endOfTest(kernel))));
   return outcomeOf(kernel, test);
 }
 

@@ -1,8 +1,7 @@
 // What the pure core must not do, because a tape is the same in every engine and at every time, or it is no tape.
 // Each ban names what to use instead.
 import { parseSync, Visitor } from 'oxc-parser';
-import { lineAt } from './sources.ts';
-import type { SourceFile } from './sources.ts';
+import { lineAt, type SourceFile } from './sources.ts';
 
 const virtualTime = 'virtual time: `self.now`, in nanoseconds';
 const timer = 'a timer of the process: `self.setTimer`';

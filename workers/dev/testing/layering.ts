@@ -2,8 +2,7 @@
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import { parseSync, Visitor } from 'oxc-parser';
-import { isTest, lineAt } from './sources.ts';
-import type { SourceFile } from './sources.ts';
+import { isTest, lineAt, type SourceFile } from './sources.ts';
 
 /** An import as it stands in a file: what it asks for, and what that is. */
 interface Import {

@@ -5,6 +5,7 @@ import type { AddressedIntervention, Intervention } from '../../core/model/inter
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { registry } from '../../protocols/registry.ts';
+import { eventsOf } from './small.ts';
 
 export type Run = { readonly kernel: Kernel; readonly events: TapeEvent[] };
 
@@ -30,12 +31,7 @@ export function run(
 }
 
 export function continueRun(kernel: Kernel, until: Nanoseconds, limit = 2_000_000): Run {
-  const events: TapeEvent[] = [];
-  while (events.length < limit) {
-    const event = kernel.step(until);
-    if (!event) break;
-    events.push(event);
-  }
+  const events = eventsOf(kernel, until, limit);
   if (kernel.halt) throw new Error(`${kernel.halt.key} ${JSON.stringify(kernel.halt.args)}`);
   return { kernel, events };
 }

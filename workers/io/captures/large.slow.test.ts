@@ -6,15 +6,11 @@ import type { Result, RunInfo, Simulator } from '../../service/contract.ts';
 import { createSimulator } from '../../service/simulator.ts';
 import { joined } from '../../wire/joined.ts';
 import { BLOCK_BYTES, BlockCache, type FileBytes } from '../file-bytes.ts';
+import { valueOf } from '../testing/read.ts';
 import { INLINE_PACKETS_MAX, PACKETS_MAX } from './file.ts';
 import { readCapture } from './read.ts';
 import { udpCapture } from './testing/files.ts';
 import { ip, pcapOf, segments, text, udp } from './testing/packets.ts';
-
-function valueOf<Value>(result: Result<Value>): Value {
-  if (!result.ok) throw new Error(result.problem.key);
-  return result.value;
-}
 
 const inBlocks = (file: Uint8Array): FileBytes => new BlockCache(file.length, (start, end) => file.slice(start, end));
 

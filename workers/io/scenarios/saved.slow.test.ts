@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { INLINE_BYTES_MAX, INLINE_PACKETS_MAX } from '../captures/file.ts';
 import { captured, udpCapture } from '../captures/testing/files.ts';
-import type { Result, RecordedBranch, Recording } from '../../core/contract/types.ts';
+import type { RecordedBranch, Recording } from '../../core/contract/types.ts';
 import { canonicalText } from '../../core/util/canonical.ts';
 import {
   BRANCHES_MAX,
@@ -20,7 +20,7 @@ import { openFile, savedFile } from '../file.ts';
 import { scenarioOf } from './graph-scenario.ts';
 import { LINKS_MAX, NODES_MAX } from '../graphs/graph.ts';
 import { applySettings } from './settings.ts';
-import { bytesOf, complaint, openGraph, openRecording, openScenario } from '../testing/read.ts';
+import { bytesOf, complaint, openGraph, openRecording, openScenario, valueOf } from '../testing/read.ts';
 import { readTrace } from './trace.ts';
 
 const builtin = (id: string): Scenario => builtinScenarios.find((scenario) => scenario.id === id)!;
@@ -65,11 +65,6 @@ function crashes(count: number, time = 1): RecordedBranch[] {
       do: { kind: 'crash', node: ring.topology.nodes[0]!.id },
     },
   }));
-}
-
-function valueOf<Value>(result: Result<Value>): Value {
-  if (!result.ok) throw new Error(result.problem.key);
-  return result.value;
 }
 
 describe('what is saved opens again', () => {

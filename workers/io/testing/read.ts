@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { Result } from '../../core/contract/run.ts';
 import { InputError } from '../text/input-error.ts';
 import { asGraph, asRecording, asScenario, openFile } from '../file.ts';
 
@@ -27,3 +28,8 @@ export const openGraph = (...file: Parameters<typeof openFile>) => asGraph(openF
 export const openScenario = (...file: Parameters<typeof openFile>) => asScenario(openFile(...file));
 
 export const openRecording = (...file: Parameters<typeof openFile>) => asRecording(openFile(...file));
+
+export function valueOf<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}

@@ -1,5 +1,5 @@
 import type { WorldView } from '../../core/model/invariant.ts';
-import type { NodeId } from '../../core/model/topology.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import type { Edge } from './route-oracle.ts';
 
 /**
@@ -12,15 +12,20 @@ export function realNetwork(worldView: WorldView, protocol: string): RealNetwork
   const routers = worldView.nodes.filter(
     (node) => worldView.isUp(node) && worldView.state(node, protocol) !== undefined,
   );
+  const working = worldView.links.filter(({ id, ends, directions }) =>
+    ends.every((end, at) => worldView.isLinkUsable(id, end) && directions[at]!.loss < 1),
+  );
+  return { routers, edges: edgesBetween(routers, working) };
+}
+
+export function edgesBetween(routers: readonly NodeId[], links: readonly LinkSpec[]): Edge[] {
   const indexOf = new Map(routers.map((node, index) => [node, index]));
-  const edges = worldView.links.flatMap(({ id, ends, directions }): Edge[] => {
-    const [a, b] = [indexOf.get(ends[0]), indexOf.get(ends[1])];
-    const carries = ends.every((end, at) => worldView.isLinkUsable(id, end) && directions[at]!.loss < 1);
-    if (a === undefined || b === undefined || a === b || !carries) return [];
+  return links.flatMap(({ id, ends, directions }) => {
+    const [a, b] = ends.map((end) => indexOf.get(end));
+    if (a === undefined || b === undefined || a === b) return [];
     return [
       { link: id, from: a, to: b, cost: directions[0].cost },
       { link: id, from: b, to: a, cost: directions[1].cost },
     ];
   });
-  return { routers, edges };
 }

@@ -1,5 +1,4 @@
-import type { Nanoseconds } from '../../../core/model/time.ts';
-import { MILLISECOND } from '../../../core/model/time.ts';
+import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { ProtocolView } from '../../../core/model/presentation/appearance.ts';
 import { fieldsPanel, type Panel } from '../../../core/model/presentation/panel.ts';
 import type { Queue, QueueCell, TextRef, View } from '../../../core/model/presentation/view.ts';

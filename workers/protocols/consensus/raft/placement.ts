@@ -1,6 +1,5 @@
 import type { Placement } from '../../../core/model/placement.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
+import { placeCluster } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval', 'preVote', 'checkQuorum', 'like'];
 
@@ -14,10 +13,5 @@ export const raftPlacement: Placement = {
     zh: '选举定时器最先到期的服务器向其他服务器请求投票。',
   },
   least: 1,
-  place: (network) => ({
-    processes: [...routingIfNeeded(network), { protocol: 'raft', nodes: 'all', config: {} }],
-    parameters: settings.map((config) => ({ sets: [{ protocol: 'raft', config }] })),
-    horizon: 10 * SECOND,
-    speed: 0.02,
-  }),
+  place: (network) => placeCluster(network, 'raft', settings),
 };

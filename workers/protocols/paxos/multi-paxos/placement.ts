@@ -1,6 +1,5 @@
 import type { Placement } from '../../../core/model/placement.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
+import { placeCluster } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
 
@@ -14,10 +13,5 @@ export const multiPaxosPlacement: Placement = {
     zh: '一台服务器只执行一次第一阶段，之后担任领导者。',
   },
   least: 1,
-  place: (network) => ({
-    processes: [...routingIfNeeded(network), { protocol: 'multi-paxos', nodes: 'all', config: {} }],
-    parameters: settings.map((config) => ({ sets: [{ protocol: 'multi-paxos', config }] })),
-    horizon: 10 * SECOND,
-    speed: 0.02,
-  }),
+  place: (network) => placeCluster(network, 'multi-paxos', settings),
 };

@@ -1,6 +1,5 @@
 import type { Placement } from '../../../core/model/placement.ts';
-import { SECOND } from '../../../core/model/time.ts';
-import { routingIfNeeded } from '../../shared/scenarios/reachability.ts';
+import { placeCluster } from '../../shared/scenarios/reachability.ts';
 
 const settings = ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'];
 
@@ -14,10 +13,5 @@ export const viewstampedPlacement: Placement = {
   roles: { en: '{count} replicas, primary in turns', zh: '{count} 个副本，轮流担任主副本' },
   watch: { en: 'The view number determines which replica is primary.', zh: '视图的编号决定哪个副本是主副本。' },
   least: 3,
-  place: (network) => ({
-    processes: [...routingIfNeeded(network), { protocol: 'viewstamped', nodes: 'all', config: {} }],
-    parameters: settings.map((config) => ({ sets: [{ protocol: 'viewstamped', config }] })),
-    horizon: 10 * SECOND,
-    speed: 0.02,
-  }),
+  place: (network) => placeCluster(network, 'viewstamped', settings),
 };

@@ -4,6 +4,7 @@ import type { LinkSpec } from '../../../core/model/topology.ts';
 import { workingLinks } from '../../shared/scenarios/working-links.ts';
 import { configsOf } from '../../shared/scenarios/configs.ts';
 import { findConflicts } from '../../shared/scenarios/conflicts.ts';
+import { edgesBetween } from '../real-network.ts';
 import { RouteOracle } from '../route-oracle.ts';
 import { distanceVectorSettings } from './settings.ts';
 import { requestsTo } from '../../shared/scenarios/givens.ts';
@@ -14,15 +15,7 @@ import type { Request } from './state.ts';
 function beyondInfinity(scenario: Scenario, links: readonly LinkSpec[]): ProtocolWarning[] {
   const configs = configsOf(scenario, 'distance-vector', distanceVectorSettings);
   const routers = [...configs.keys()];
-  const indexOf = new Map(routers.map((node, index) => [node, index]));
-  const edges = links.flatMap(({ id, ends, directions }) => {
-    const [a, b] = ends.map((end) => indexOf.get(end));
-    if (a === undefined || b === undefined) return [];
-    return [
-      { link: id, from: a, to: b, cost: directions[0].cost },
-      { link: id, from: b, to: a, cost: directions[1].cost },
-    ];
-  });
+  const edges = edgesBetween(routers, links);
   for (const [source, from] of routers.entries()) {
     // An oracle keeps all distances that it has computed: one for each source needs less memory.
     const oracle = new RouteOracle(routers.length, edges);

@@ -1,3 +1,5 @@
+import type { Placed } from '../../../core/model/placement.ts';
+import { SECOND } from '../../../core/model/time.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import type { ProcessSpec } from '../../../core/model/scenario.ts';
 import type { Topology } from '../../../core/model/topology.ts';
@@ -8,4 +10,14 @@ export function routingIfNeeded({ nodes, links }: Topology): readonly ProcessSpe
   return pairs.size * 2 === nodes.length * (nodes.length - 1)
     ? []
     : [{ protocol: 'dijkstra', nodes: 'all', config: {} }];
+}
+
+/** A consensus protocol with a server on every node. Users may change the `settings`. */
+export function placeCluster(network: Topology, protocol: string, settings: readonly string[]): Placed {
+  return {
+    processes: [...routingIfNeeded(network), { protocol, nodes: 'all', config: {} }],
+    parameters: settings.map((config) => ({ sets: [{ protocol, config }] })),
+    horizon: 10 * SECOND,
+    speed: 0.02,
+  };
 }

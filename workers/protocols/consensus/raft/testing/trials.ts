@@ -3,6 +3,7 @@ import { Kernel } from '../../../../core/kernel/kernel.ts';
 import type { AddressedIntervention } from '../../../../core/model/intervention.ts';
 import type { ProcessSpec, Scenario } from '../../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { setupOf } from '../../../../dev/testing/small.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
 import { happens } from '../../../shared/scenarios/builder.ts';
 import { meshOf, nodesOf, serversOf } from '../../../shared/scenarios/topology.ts';
@@ -56,12 +57,8 @@ export function downtime(range: Range, latency: Nanoseconds, seed: number, limit
     ...deaf.map((item, order) => ({ ...item, at: { ...item.at, order } })),
     happens('crash', crash, { kind: 'crash', node: 'S1' }),
   ];
-  const kernel = new Kernel({
-    scenario: { ...scenario, workload: [campaignAt(0, 'S1')] },
-    seed,
-    registry,
-    interventions,
-  });
+  const workload = [campaignAt(0, 'S1')];
+  const kernel = new Kernel(setupOf({ ...scenario, workload, seed }, registry, interventions));
   if (nextLeader(kernel, 0, crash) !== elected) throw new Error('S1 does not lead when it should');
   const leader = nextLeader(kernel, 2, crash + limit);
   return leader === null ? null : leader - crash;
@@ -82,12 +79,8 @@ export function firstElection(
     heartbeatInterval: range.min / 2,
     noOp: false,
   };
-  const kernel = new Kernel({
-    scenario: five([raftOn(servers, timing)], latency),
-    seed,
-    registry,
-    interventions: [happens('crash', 0, { kind: 'crash', node: 'S5' })],
-  });
+  const scenario = { ...five([raftOn(servers, timing)], latency), seed };
+  const kernel = new Kernel(setupOf(scenario, registry, [happens('crash', 0, { kind: 'crash', node: 'S5' })]));
   let firstTimeout: Nanoseconds | null = null;
   for (;;) {
     const event = kernel.step(range.max * 100);

@@ -20,18 +20,18 @@ import { nextId } from '../ids.ts';
 import { admit, createJob, fillWorkers } from './jobs.ts';
 import { endPublish, hearOfPublish, takeRetriedMessage } from './messages.ts';
 import { accrued, sample, startLoad } from '../load/utilisation.ts';
-import { WHOLE_POOL } from '../state.ts';
-import type {
-  Config,
-  Phase,
-  Disk,
-  HttpRequest,
-  HttpResponse,
-  Instance,
-  InstanceState,
-  Message,
-  Process,
-  Timer,
+import {
+  WHOLE_POOL,
+  type Config,
+  type Disk,
+  type HttpRequest,
+  type HttpResponse,
+  type Instance,
+  type InstanceState,
+  type Message,
+  type Phase,
+  type Process,
+  type Timer,
 } from '../state.ts';
 import { messageTrace, spanOf } from '../trace.ts';
 import { isWatched } from '../roster.ts';
