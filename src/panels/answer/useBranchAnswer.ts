@@ -29,7 +29,8 @@ export function useScenarioBefore(): Scenario | undefined {
 
 /** Whether two side-by-side runs are still as their scenario opened them, with its question not asked yet. */
 function isWaiting(a: Session, b: Session, isAsked: boolean): boolean {
-  const [first, second] = [a.store.getState(), b.store.getState()];
+  const first = a.store.getState();
+  const second = b.store.getState();
   const { suggestion, opening } = first.info.scenario;
   if (a === b || !suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
   return !suggestion.compares || changesRun(suggestion) || !isAsked;

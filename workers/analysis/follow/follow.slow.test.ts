@@ -92,7 +92,7 @@ test('a request that fails after retries says how many there were', async () => 
 test('a write to a frozen leader waits unread, and one that outlives its leader waits for the election', async () => {
   const frozen = await open('raft-election');
   await frozen.act(900, { kind: 'pause', node: 'S4' });
-  expect(answerOf(await frozen.send(1000, 'S4'))).toMatch(/^Still waiting after .* It waits unread at the frozen S4.$/);
+  expect(answerOf(await frozen.send(1000, 'S4'))).toMatch(/^Not started after .* It waits unread at the frozen S4.$/);
   const { send, act } = await open('raft-election');
   await send(1000, 'S4');
   expect(answerOf((await act(1009, { kind: 'crash', node: 'S4' })).followed)).toMatch(/^Committed.*election/);
@@ -609,4 +609,10 @@ test('a crash that has been repaired is not the cause of what a later action doe
   await act(1310, { kind: 'pause', node: 'C2' });
   await act(2816, { kind: 'resume', node: 'C2' });
   expect(await cause()).toBeUndefined();
+});
+
+test('writes that hang at a leader before its first commit are counted, and are no recovery', async () => {
+  const { act, answer } = await open('paxos-multi');
+  await act(81, isolate('paxos-multi', 'S1'));
+  expect((await answer()).sentences.slice(-2)).toMatchObject([{ args: { all: '20' } }, { key: 'answer.outage.lasts' }]);
 });

@@ -109,7 +109,8 @@ function* findTimers({ tape, wording }: Run, fate: Fate, trail: Trail, spans: Fo
 
 function chooseVerdict({ key, how, receivers }: Fate, { trace }: Trail) {
   if (receivers) return verdicts.partly;
-  return trace.verdict?.(how === 'done') ?? verdicts[key === REFUSED && how === 'failed' ? 'refused' : how];
+  if (key === REFUSED) return how === 'failed' ? verdicts.refused : verdicts.unstarted;
+  return trace.verdict?.(how === 'done') ?? verdicts[how];
 }
 
 function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: Kernel, isDone: boolean) {

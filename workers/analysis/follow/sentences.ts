@@ -38,6 +38,7 @@ export const verdicts = {
   failed: { en: 'Failed after {delay}.', zh: '失败，历时 {delay}。' },
   lost: { en: 'Lost, although it was confirmed after {delay}.', zh: '已丢失，尽管它在 {delay} 后得到了确认。' },
   partly: { en: 'Handled by only {done} of {all} receivers.', zh: '{all} 个接收方中只有 {done} 个处理了它。' },
+  unstarted: { en: 'Not started after {delay}.', zh: '过了 {delay} 仍未开始。' },
   refused: { en: 'Refused.', zh: '未被受理。' },
   waiting: { en: 'Still waiting after {delay}.', zh: '等了 {delay}，仍未完成。' },
 };

@@ -102,6 +102,7 @@ export type Source = { readonly document: JsonObject; readonly text?: string };
 /** Everything that a run starts with: the network, the processes, the workload and the scripted interventions. */
 export type Scenario = {
   readonly version: typeof SCENARIO_VERSION;
+  /** A built-in scenario's steps and view load later: its family's `key-steps.ts` and `stage-views.ts` have this id. */
   readonly id: string;
   /**
    * The revision of the built-in scenario from which this scenario derives. Every change to a built-in definition,

@@ -272,7 +272,8 @@ export class FixFinder {
 
   /** What a change newly loses or doubles in the failures of the part, which its check has tried. */
   #listCosts(remedies: readonly Remedy[], spot: Spot): Clause[] {
-    const [before, after] = [this.search([], spot.seed)!, this.search(remedies, spot.seed)!];
+    const before = this.search([], spot.seed)!;
+    const after = this.search(remedies, spot.seed)!;
     const spots = before.listAtPartOf(spot).flatMap((failure) => after.try(failure, true) ?? []);
     return COSTS.flatMap(([key, countOf]) => {
       const costly = spots.filter(countOf).sort((a, b) => countOf(b) - countOf(a));

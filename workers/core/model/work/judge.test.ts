@@ -255,3 +255,8 @@ test('where every third unit fails, two good ones at the end are no recovery', (
   );
   expect([spans, at(595)]).toEqual([[[5, 595]], 'failing']);
 });
+
+test('an outage begins at the crash that stops all work, and not at an earlier one that has only slowed it', () => {
+  const units = steady(500, (number) => (number > 250 ? HANGS : number >= 100 && { takes: 1500 }));
+  expect(judged(units, 20_000, { unloadedMean: 400 * MILLISECOND }, [1000, 4000]).spans).toEqual([[4000, null]]);
+});

@@ -149,12 +149,20 @@ function beforeHarm({ faults }: History, score: Score, from: Nanoseconds): Score
   return isOver(score) && faults.some(({ time }) => end <= time && time <= from) ? closed(score, end) : score;
 }
 
+/** Of the faults that units have met, the one at which all work stopped, or else the first. */
+function findBlamed(met: readonly Fault[], lastDoneAt: Nanoseconds | null, end: Nanoseconds): Fault | undefined {
+  if (lastDoneAt === null || end - lastDoneAt <= DEADLINE_MIN) return met[0];
+  const distance = ({ time }: Fault): Nanoseconds => Math.abs(time - lastDoneAt);
+  return met.toSorted((a, b) => distance(a) - distance(b))[0];
+}
+
 /** When bad units should have ended. Those that were still in time when something broke went wrong only then. */
-function findDue({ terms, faults }: History, { since }: Units, end: Nanoseconds): Nanoseconds {
+function findDue({ terms, faults, lastDoneAt }: History, { since }: Units, end: Nanoseconds): Nanoseconds {
   const deadline = deadlineOf(terms);
   const latest = Math.min(end, since + deadline);
-  const first = faults.find(({ time, isRepair }) => !isRepair && since - deadline <= time && time <= latest);
-  return Math.min(latest, Math.max(since + terms.unloaded, first?.isBreak ? first.time : 0));
+  const met = faults.filter(({ time, isRepair }) => !isRepair && since - deadline <= time && time <= latest);
+  const blamed = findBlamed(met, lastDoneAt, latest);
+  return Math.min(latest, Math.max(since + terms.unloaded, blamed?.isBreak ? blamed.time : 0));
 }
 
 /** The score after adding units that have ended or are late. Pending units count as late. */
@@ -269,7 +277,9 @@ function isLateInAdvance(history: History, open: readonly Units[], now: Nanoseco
 function scoreSoFar(history: History, isStrict: boolean, now: Nanoseconds): Score {
   const line = tableValues(history.line);
   const lastQuick = line.findLastIndex((units) => isQuick(history, units));
-  let score = isStrict && lastQuick < 0 ? (history.strictScore ?? history.score) : history.score;
+  // Slow units are the beginning of an overload, but not of a standstill.
+  const isOverloaded = isStrict && now - (history.lastDoneAt ?? now) <= deadlineOf(history.terms);
+  let score = isOverloaded && lastQuick < 0 ? (history.strictScore ?? history.score) : history.score;
   let hasUndecided = false;
   for (const [index, units] of line.entries()) {
     const isOpen = !hasEnded(units);

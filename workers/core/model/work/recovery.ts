@@ -24,7 +24,7 @@ export function findRecovery(report: WorkReport, from: Nanoseconds, repair = Inf
   const agreedAt = agreement?.value ? Math.max(from, agreement.since) : null;
   const isReady = agreedAt !== null && lastOfferedAt <= agreedAt;
   const hasServed = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
-  const hasNewWork = lastOfferedAt >= end && !outages.some(({ hasStopped }) => hasStopped);
+  const hasNewWork = Math.min(lastOfferedAt, lastDoneAt ?? 0) >= end && !outages.some(({ hasStopped }) => hasStopped);
   const hasRecovered = end === from || hasNewWork || isReady || hasServed;
   return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !isReady };
 }

@@ -14,7 +14,7 @@ import { allDelays, measureWork, sumOutcomes, type Outcomes } from '../../../cor
 import type { AccountReading } from '../../../core/model/work/reading.ts';
 import { joinNames } from '../../../core/util/names.ts';
 
-type Timed = Omit<Headline, 'on' | 'initial' | 'observe'> & {
+type Timed = Omit<Headline<null>, 'on' | 'initial' | 'observe'> & {
   /** For each note, how it updates the account. */
   readonly notes: NoteReaders<AccountDraft, void, [Observed]>;
   /** `observe` sees these inputs, and each event with one of the notes after those are read. */

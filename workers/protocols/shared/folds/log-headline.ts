@@ -164,6 +164,8 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
   const { protocol, words, refuses, reconfigures = [] } = cluster;
   return {
     unit: 'entries',
+    // An entry exists only once a leader does.
+    startsAtOnce: () => true,
     isNeededAbove: (scenario) => servesStoreClients(protocol, scenario),
     on: [
       'start',

@@ -52,7 +52,9 @@ const importsOf = (file: File): File[] =>
   file.certain.flatMap((specifier) => files.get(file.imports[specifier]!) ?? []);
 
 function mustWait(file: File, seen = new Set<File>()): boolean {
-  return !seen.has(file) && (file.awaits || importsOf(file).some((imported) => mustWait(imported, seen.add(file))));
+  if (seen.has(file)) return false;
+  seen.add(file);
+  return file.awaits || importsOf(file).some((imported) => mustWait(imported, seen));
 }
 
 /** `require` cannot wait. So what a file imports is run before the file, if any of it has a top-level `await`. */
