@@ -17,6 +17,14 @@ function leavesHarm({ without, with: changed, from, until }: TwoRuns, findings: 
   );
 }
 
+/** Whether the change ends an outage that would have lasted, and leaves no failures. */
+function endsOutage({ without, with: changed, from, until }: TwoRuns): boolean {
+  const report = changed.report(until);
+  const last = outagesSince(report, from).at(-1);
+  const hasEnded = last !== undefined && last.from < from && last.to !== null;
+  return hasEnded && report.headline.recent.failed === 0 && findRecovery(without.report(until), from).isLasting;
+}
+
 /** Where the run without the change has bad work too, only a clear harm or a stall makes an outage the change's doing. */
 export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
   const { without, with: changed, from, until } = runs;
@@ -25,9 +33,7 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   const usual = outagesSince(without.report(until), isLasting ? until : from);
   const mayBeChance = report.headline.state !== 'stalled' && findings.some((each) => countBad(each.without) > 0);
   const isNew = usual.length === 0 && !mayBeChance;
-  const isMended =
-    at < Infinity && report.headline.recent.failed === 0 && findRecovery(without.report(until), from).isLasting;
-  if (!isNew && !isMended && !findings.some(isUnserved)) return [];
+  if (!isNew && !endsOutage(runs) && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
   if (at === from || at === Infinity || leavesHarm(runs, findings)) return [];

@@ -140,14 +140,18 @@ function longestBackOff({ with: changed, from, until }: TwoRuns): Nanoseconds {
   return isRepaired && outage ? Math.max(0, from - outage.from) : 0;
 }
 
-/** Waits for the protocol's own timeouts. @returns the longer runs if they end an outage, or else null */
+const isInOutage = (run: RunWatch, time: Nanoseconds): boolean => outagesSince(run.report(time), time).length > 0;
+
+/** Waits for the protocol's own timeouts. @returns the longer runs if either ends an outage, or else null */
 export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
     outagesSince(report, Math.max(runs.from, report.headline.time - CALM)).length > 0;
+  const wasDownAnyway = isInOutage(runs.without, runs.until);
   const patience = Math.min(RECOVERY_MAX, longestBackOff(runs) + 2 * (kernel.settling + FAILOVER_MAX));
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
-  const lasting = outagesSince(longer.with.report(longer.until), longer.until);
-  return longer.until === runs.until || lasting.length > 0 ? null : longer;
+  const hasEnded =
+    !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
+  return longer.until > runs.until && hasEnded ? longer : null;
 }

@@ -616,3 +616,10 @@ test('writes that hang at a leader before its first commit are counted, and are 
   await act(81, isolate('paxos-multi', 'S1'));
   expect((await answer()).sentences.slice(-2)).toMatchObject([{ args: { all: '20' } }, { key: 'answer.outage.lasts' }]);
 });
+
+test('a second fault is compared until the system would have got over the first', async () => {
+  const { act, answer } = await open('broker-partitions');
+  await act(500, isolate('broker-partitions', 'b2'));
+  await act(2000, isolate('broker-partitions', 'shop'));
+  expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);
+});
