@@ -38,9 +38,15 @@ function highestOf(index: number): Nanoseconds {
   return (above - 1) * UNIT;
 }
 
-export function withSample({ count, classes }: Histogram, latency: Nanoseconds, times = 1): Histogram {
+/** @param shared see `withCount` */
+export function withSample(
+  { count, classes }: Histogram,
+  latency: Nanoseconds,
+  times = 1,
+  shared = classes,
+): Histogram {
   const index = classOf(latency);
-  return { count: count + times, classes: withCount(classes, index, countAt(classes, index) + times) };
+  return { count: count + times, classes: withCount(classes, index, countAt(classes, index) + times, shared) };
 }
 
 export function histogramOfSamples(latencies: readonly Nanoseconds[]): Histogram {

@@ -15,12 +15,14 @@ export function countAt(counts: Counts, index: number): number {
   return counts[Math.floor(index / COUNTS_CHUNK)]?.[index % COUNTS_CHUNK] ?? 0;
 }
 
-export function withCount(counts: Counts, index: number, count: number): Counts {
+/** @param shared the latest version that somebody else holds. What has been copied since is changed in place. */
+export function withCount(counts: Counts, index: number, count: number, shared = counts): Counts {
   const place = Math.floor(index / COUNTS_CHUNK);
-  const after = counts.slice();
+  const after = counts === shared ? counts.slice() : (counts as (readonly number[])[]);
   while (after.length <= place) after.push(nothing);
   const before = after[place]!;
-  const chunk = (before.length === 0 ? zeros : before).slice();
+  const isOwn = before.length > 0 && before !== shared[place];
+  const chunk = isOwn ? (before as number[]) : (before.length === 0 ? zeros : before).slice();
   chunk[index % COUNTS_CHUNK] = count;
   after[place] = chunk;
   return after;

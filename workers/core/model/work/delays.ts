@@ -14,8 +14,16 @@ export type DelaySamples = { readonly histogram: Histogram; readonly sum: Nanose
 
 export const noDelays: DelaySamples = { histogram: emptyHistogram, sum: 0, max: 0 };
 
-export function withDelay({ histogram, sum, max }: DelaySamples, delay: Nanoseconds, times = 1): DelaySamples {
-  return { histogram: withSample(histogram, delay, times), sum: sum + delay * times, max: Math.max(max, delay) };
+/** @param shared see `withCount` */
+export function withDelay(delays: DelaySamples, delay: Nanoseconds, times = 1, shared = delays): DelaySamples {
+  const histogram = withSample(delays.histogram, delay, times, shared.histogram.classes);
+  return { histogram, sum: delays.sum + delay * times, max: Math.max(delays.max, delay) };
+}
+
+/** Copies what `withDelay` would change in place. */
+export function copyDelays({ histogram: { count, classes }, sum, max }: DelaySamples, shared = noDelays): DelaySamples {
+  const copies = classes.map((chunk, place) => (chunk === shared.histogram.classes[place] ? chunk : chunk.slice()));
+  return { histogram: { count, classes: copies }, sum, max };
 }
 
 /** A percentile is the upper end of its bucket, which may lie above every sample, so the maximum caps it. */

@@ -2,7 +2,6 @@
  * Computes a protocol's work statistics at a given time: the metrics of the whole run and of the sliding window, the
  * health state, and the outages.
  */
-import { countAt } from '../../util/counts.ts';
 import { tableGet, tableValues } from '../../util/table.ts';
 import type { Nanoseconds } from '../time.ts';
 import {
@@ -135,8 +134,8 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
 /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */
 export function countByWindow(groups: readonly GroupReading[], window: Nanoseconds, time: Nanoseconds): WorkCounts[] {
   const windows = Array.from({ length: windowIndex(time, window) + 1 }, (_window, index) => {
-    const offered = groups.reduce((sum, { tally }) => sum + countAt(tally.offeredIn, index), 0);
-    const failed = groups.reduce((sum, { tally }) => sum + countAt(tally.failedIn, index), 0);
+    const offered = groups.reduce((sum, { tally }) => sum + (tally.offeredIn[index] ?? 0), 0);
+    const failed = groups.reduce((sum, { tally }) => sum + (tally.failedIn[index] ?? 0), 0);
     return { offered, done: offered - failed, failed, overdue: 0, pending: 0 };
   });
   for (const { since, count, overdueAt } of groups.flatMap(({ open }) => open)) {

@@ -1,8 +1,7 @@
 /** The counts and delays of one group of clients or consumers, and the history by which it is judged. */
-import { countAt, noCounts, withCount, type Counts } from '../../util/counts.ts';
 import type { Mutable } from '../../util/json.ts';
 import type { Nanoseconds } from '../time.ts';
-import { noDelays, withDelay, type DelaySamples } from './delays.ts';
+import { copyDelays, noDelays, withDelay, type DelaySamples } from './delays.ts';
 import {
   advance,
   copyHistory,
@@ -40,8 +39,8 @@ export type Tally = Totals & {
   /** For the sliding window: the running totals at the start of each recent time slot in which something happened. */
   readonly slots: readonly Slot[];
   /** The number of requests or messages submitted in each time window. `failedIn` counts how many of them failed. */
-  readonly offeredIn: Counts;
-  readonly failedIn: Counts;
+  readonly offeredIn: number[];
+  readonly failedIn: number[];
 };
 
 /** The sliding window is divided into this many time slots, and advances one slot at a time. */
@@ -57,12 +56,15 @@ export function windowStart(time: Nanoseconds, window: Nanoseconds): Nanoseconds
 
 export function emptyTally(terms: Terms, now: Nanoseconds): Tally {
   const history = emptyHistory(terms, now);
-  return copyTally({ ...noTotals, history, pauseMax: 0, slots: [], offeredIn: noCounts, failedIn: noCounts });
+  return copyTally({ ...noTotals, history, pauseMax: 0, slots: [], offeredIn: [], failedIn: [] });
 }
 
 /** Copies field by field, so that all tallies have one hidden class. */
 export function copyTally(tally: Tally): Tally {
-  const { offered, done, late, failed, delays, pauseMax, slots, offeredIn, failedIn } = tally;
+  const { offered, done, late, failed, pauseMax, slots } = tally;
+  const delays = copyDelays(tally.delays, slots.at(-1)?.delays);
+  const offeredIn = tally.offeredIn.slice();
+  const failedIn = tally.failedIn.slice();
   const history = copyHistory(tally.history);
   return { offered, done, late, failed, delays, history, pauseMax, slots, offeredIn, failedIn };
 }
@@ -183,12 +185,12 @@ export class TallyDraft {
 
   #countOffered(since: Nanoseconds, count: number): void {
     this.tally.offered += count;
-    this.tally.offeredIn = this.#added(this.tally.offeredIn, since, count);
+    this.#addTo(this.tally.offeredIn, since, count);
   }
 
   #countFailed(since: Nanoseconds, count: number): void {
     this.tally.failed += count;
-    this.tally.failedIn = this.#added(this.tally.failedIn, since, count);
+    this.#addTo(this.tally.failedIn, since, count);
   }
 
   #countDone(since: Nanoseconds, isLate: boolean): void {
@@ -199,13 +201,15 @@ export class TallyDraft {
 
   #countDelay(delay: Nanoseconds, count: number): void {
     const { tally } = this;
-    tally.delays = withDelay(tally.delays, delay, count);
-    if (delay <= tally.slots.at(-1)!.delayMax) return;
+    const latest = tally.slots.at(-1)!;
+    tally.delays = withDelay(tally.delays, delay, count, latest.delays);
+    if (delay <= latest.delayMax) return;
     tally.slots = tally.slots.map((slot) => (slot.delayMax < delay ? { ...slot, delayMax: delay } : slot));
   }
 
-  #added(counts: Counts, since: Nanoseconds, count: number): Counts {
+  #addTo(counts: number[], since: Nanoseconds, count: number): void {
     const index = windowIndex(since, this.#window);
-    return withCount(counts, index, countAt(counts, index) + count);
+    while (counts.length <= index) counts.push(0);
+    counts[index]! += count;
   }
 }
