@@ -5,10 +5,8 @@ import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
-import type { Pausable } from '../../core/tape/tape.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
-import { replayUntil } from '../../core/tape/replay.ts';
 import { writeSettings } from '../runs/changed-settings.ts';
 
 const NAME_MAX = 40;
@@ -68,24 +66,19 @@ function messageName(message: Json): string | null {
   return kind.slice(0, NAME_MAX) + (typeof number === 'number' ? ` ${number}` : '');
 }
 
-export function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
+function listActions(event: TapeEvent, world: World): Happening[] {
+  if (event.input.kind !== 'intervention' || !event.input.applied) return [];
+  const action = event.input.intervention.do;
+  const members = memberChangesIn(action);
+  const told = (kind: string, args: NoteArgs): Happening => ({ source: 'action', key: `action.${kind}`, args, event });
+  if (members.length === 0) return [told(action.kind, actionArgs(action, world))];
+  return members.map(({ member, copy }) => told(copy ? 'join' : 'leave', { node: copy?.id ?? member }));
+}
+
+/** @param notes the keys of the notes to list; by default all */
+export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readonly string[]): Happening[] {
   const { input, effects, node } = event;
-  const found: Happening[] = [];
-  if (input.kind === 'intervention' && input.applied) {
-    const action = input.intervention.do;
-    const members = memberChangesIn(action);
-    for (const { member, copy } of members) {
-      found.push({
-        source: 'action',
-        key: `action.${copy ? 'join' : 'leave'}`,
-        args: { node: copy?.id ?? member },
-        event,
-      });
-    }
-    if (members.length === 0) {
-      found.push({ source: 'action', key: `action.${action.kind}`, args: actionArgs(action, world), event });
-    }
-  }
+  const found = listActions(event, world);
   if (input.kind === 'exit' && effects.some(({ kind }) => kind === 'removed-node')) {
     found.push({ source: 'action', key: 'action.remove-node', args: { node }, event });
   }
@@ -101,7 +94,8 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel): Happening[] {
     found.push({ source: 'lost', key: 'lost.paused', args: { node }, event });
   }
   for (const effect of effects) {
-    if (effect.kind === 'note') found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });
+    if (effect.kind !== 'note' || notes?.includes(effect.key) === false) continue;
+    found.push({ source: 'note', key: effect.key, args: { node, ...effect.args }, event });
   }
   for (const failures of [world.losses, world.violations]) {
     const first = failures.findLastIndex((failure) => failure.event < event.event) + 1;
@@ -120,19 +114,3 @@ export type HappeningsRead = {
   /** The nodes and values in the result of a run that rests, if an action has changed it. */
   readonly result?: NoteArgs | undefined;
 };
-
-/** @param isEnough sees each event, and ends the reading by returning true */
-export function* readHappenings(
-  kernel: Kernel,
-  until: Nanoseconds,
-  isEnough: (event: TapeEvent, found: readonly Happening[]) => boolean,
-  findMore: (event: TapeEvent) => Happening[] = () => [],
-): Pausable<HappeningsRead> {
-  const happenings: Happening[] = [];
-  const isCutShort = yield* replayUntil(kernel, until, (event) => {
-    const found = happeningsOf(event, kernel);
-    happenings.push(...found, ...findMore(event));
-    return isEnough(event, found);
-  });
-  return { happenings, until: isCutShort ? kernel.world.time : until, rests: !isCutShort && kernel.nextTime === null };
-}

@@ -5,13 +5,13 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import type { FamilySteps, NamedStep } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { kernelBefore } from '../../core/tape/replay.ts';
+import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 import { leastFolds, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { FactWatch } from '../runs/facts.ts';
 import { deadlineAfter } from '../runs/run.ts';
-import { readHappenings, type Happening } from './happenings.ts';
+import { happeningsOf, type Happening } from './happenings.ts';
 import { makeSteps, type Chosen } from './step.ts';
 import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
 
@@ -82,7 +82,11 @@ export function* findNamed(
   const kernel = yield* kernelBefore(tape, Math.min(from, named[0]?.time ?? from), { folds });
   const search = new StepSearch(kernel, named, sentences);
   let end = kernel.world.event + EVENTS_MAX;
-  const { happenings } = yield* readHappenings(kernel, deadlineAfter(from, tape.setup.scenario), (event, found) => {
+  const notes = named.flatMap(({ note }) => note ?? []);
+  const happenings: Happening[] = [];
+  yield* replayUntil(kernel, deadlineAfter(from, tape.setup.scenario), (event) => {
+    const found = happeningsOf(event, kernel, notes);
+    happenings.push(...found);
     search.see(event, found);
     if (!search.sought) end = Math.min(end, event.event + EVENTS_AFTER);
     return event.event >= end;

@@ -6,7 +6,7 @@ import { hasOngoingWork } from '../../core/model/headline.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
-import { kernelBefore } from '../../core/tape/replay.ts';
+import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
@@ -26,7 +26,7 @@ import {
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
 import { asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
-import { readHappenings, type Happening, type HappeningsRead } from './happenings.ts';
+import { happeningsOf, type Happening, type HappeningsRead } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
 import { wordingOf, type Sentences } from './wording.ts';
@@ -49,14 +49,15 @@ export type Action = {
 type Readings = [HappeningsRead, ...HappeningsRead[]];
 
 /** A story ends where a rule is broken. */
-function read(kernel: Kernel, until: Nanoseconds, isOver = (): boolean => false): Pausable<HappeningsRead> {
+function* read(kernel: Kernel, until: Nanoseconds, isOver = (): boolean => false): Pausable<HappeningsRead> {
   const [start, broken] = [kernel.world.event, kernel.world.violations.length];
-  return readHappenings(
-    kernel,
-    until,
-    ({ event }) => event >= start + EVENTS_MAX || kernel.world.violations.length > broken || isOver(),
-    watchStuckWork(kernel),
-  );
+  const findStuck = watchStuckWork(kernel);
+  const happenings: Happening[] = [];
+  const isCutShort = yield* replayUntil(kernel, until, (event) => {
+    happenings.push(...happeningsOf(event, kernel), ...findStuck(event));
+    return event.event >= start + EVENTS_MAX || kernel.world.violations.length > broken || isOver();
+  });
+  return { happenings, until: isCutShort ? kernel.world.time : until, rests: !isCutShort && kernel.nextTime === null };
 }
 
 /** The protocol's own timeouts may outlast a short scenario. Like the answer, the steps wait for them. */
