@@ -31,10 +31,8 @@ function partWords({ nodes, nodeIndices }: World, part: number | string): DrawWo
  * draws, and mixes in each element of `of`.
  */
 export function drawWords(world: World, key: DrawWords, whose: DrawWords, of: DrawKey): DrawWords {
-  let words = whose;
-  for (const part of of) {
-    words = mixDrawWords(key, words, partWords(world, part));
-  }
+  const words: [number, number] = [whose[0], whose[1]];
+  for (const part of of) mixDrawWords(key, words, partWords(world, part));
   return words;
 }
 

@@ -59,8 +59,11 @@ describe('draws', () => {
   });
 
   test('several things in a row name a draw: each of them and their order count', () => {
-    const of = (...numbers: number[]) =>
-      numbers.reduce((words, number) => mixDrawWords(seedKey(1), words, numberWords(number)), nameWords('a')).join();
+    const of = (...numbers: number[]) => {
+      const words: [number, number] = [...nameWords('a')];
+      for (const number of numbers) mixDrawWords(seedKey(1), words, numberWords(number));
+      return words.join();
+    };
     const different = [of(1, 2, 3), of(3, 2, 1), of(1, 2), of(1, 2, 3, 0), of(1, 2, 4), of(1, 2, 3 + 0x100000000)];
     expect(new Set(different).size).toBe(different.length);
     expect(of(1, 2, 3)).toBe(of(1, 2, 3));

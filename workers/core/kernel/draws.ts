@@ -102,12 +102,13 @@ export function drawBelow(key: DrawWords, whose: DrawWords, which: number, purpo
 }
 
 /**
- * Combines two 64-bit hashes into one, using the random generator with `key`. Swapping `whose` and `follows` gives a
- * different result.
+ * Mixes the 64-bit hash `follows` into `whose`, in place, using the random generator with `key`. Swapping the two gives
+ * a different result.
  */
-export function mixDrawWords(key: DrawWords, whose: DrawWords, follows: DrawWords): DrawWords {
+export function mixDrawWords(key: DrawWords, whose: [number, number], follows: DrawWords): void {
   const next = philox(key, follows[0], follows[1], whose);
-  return [next[0]!, next[1]!];
+  whose[0] = next[0]!;
+  whose[1] = next[1]!;
 }
 
 /** Splits an integer of up to 53 bits into its low and high 32-bit words. */

@@ -71,7 +71,5 @@ export function isNote<Key extends NoteKey = NoteKey>(
   keys?: Key | readonly Key[],
 ): effect is Note<Key> {
   if (effect.kind !== 'note') return false;
-  return (
-    keys === undefined || (typeof keys === 'string' ? effect.key === keys : keys.some((key) => key === effect.key))
-  );
+  return keys === undefined || (typeof keys === 'string' ? effect.key === keys : keys.includes(effect.key as Key));
 }

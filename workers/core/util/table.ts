@@ -190,6 +190,7 @@ export function tableDifferences<Value>(
   after: Table<Value>,
   visit: (key: string, was: Value | undefined, is: Value | undefined) => void,
 ): void {
+  if (before === after) return;
   const [oldChunks, newChunks] = unsharedChunks(before.chunks, after.chunks);
   let [oldChunk, oldAt, newChunk, newAt] = [0, 0, 0, 0];
   for (;;) {

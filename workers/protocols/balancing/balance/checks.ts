@@ -32,6 +32,8 @@ const endsWithoutSuccess = ['balance.bad', 'balance.timeout', 'balance.abandoned
 /** The number of unanswered requests, by balancer and by server. */
 type Underway = Table<Table<number>>;
 
+const changesOfActive = ['balance.pick', 'balance.reply', ...endsWithoutSuccess] as const;
+
 /**
  * A balancer's count of active requests at each server equals the requests sent there, minus those answered or given
  * up.
@@ -39,14 +41,14 @@ type Underway = Table<Table<number>>;
 const activeCounts: Invariant<Underway> = {
   name: 'balance.active-counts',
   source: 'nginx, ngx_http_upstream_least_conn: conns goes up with each pick and down with each free',
-  on: ['start', 'balance.pick', 'balance.reply', ...endsWithoutSuccess],
+  on: ['start', ...changesOfActive],
   initial: emptyTable<Table<number>>(),
   step(value, event, worldView, broken) {
     const node = String(event.node);
     if (event.input.kind === 'start') return tableRemove(value, node);
     let counts = tableGet(value, node) ?? emptyTable<number>();
     let touched: { readonly server: number; readonly target: string } | null = null;
-    for (const { key, args } of notesIn(event, ['balance.pick', 'balance.reply', ...endsWithoutSuccess])) {
+    for (const { key, args } of notesIn(event, changesOfActive)) {
       if (key === 'balance.reply' && args.status !== 200) continue;
       const { server, target } = args;
       counts = tableSet(counts, target, (tableGet(counts, target) ?? 0) + (key === 'balance.pick' ? 1 : -1));

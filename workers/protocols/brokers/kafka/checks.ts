@@ -267,7 +267,7 @@ type Lag = { readonly group: string; readonly partition: string; readonly lag: n
  * a broker is down and a group has no coordinator: the group's offsets may be on that broker alone.
  */
 export function lagsIn(worldView: WorldView): readonly Lag[] | null {
-  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
+  const brokers = worldView.nodes.map((node) => brokerAt(worldView, node)).filter((broker) => broker !== undefined);
   const [any] = brokers;
   if (!any) return null;
   const groups = [...subscriptions(worldView, any.id)];

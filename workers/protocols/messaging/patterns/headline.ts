@@ -6,6 +6,7 @@ import type { Headline } from '../../../core/model/headline.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
+import { joinNames } from '../../../core/util/names.ts';
 import {
   emptyTable,
   tableDifferences,
@@ -19,7 +20,7 @@ import {
 import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
 import { keyOf, roundTripWith } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
-import { type MessageId, messageKey, numberKey } from '../../shared/streams/message-id.ts';
+import { KEY_SEPARATOR, type MessageId, messageKey, numberKey } from '../../shared/streams/message-id.ts';
 import { receiversOf, topicAt } from './next-hops.ts';
 import { patterns } from './protocol.ts';
 import { patternsSettings } from './settings.ts';
@@ -34,6 +35,8 @@ type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
 
 const messageIn = ({ topic, number }: Pick<MessageId, 'topic' | 'number'>, origin: string): string =>
   messageKey({ origin, topic, number });
+
+const copyKey = (message: string, receiver: NodeId): string => joinNames([message, receiver], KEY_SEPARATOR);
 
 export const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
   configOf(patterns, worldView, node)?.delivery === 'at-most-once';
@@ -50,11 +53,11 @@ export const patternsHeadline: Headline<Memory> = {
     let unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
     for (const { key, args } of notesIn(event)) {
       if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, args.origin));
-      else if (key === 'patterns.handled') work.deliver(keyOf(messageIn(args, args.origin), event.node));
+      else if (key === 'patterns.handled') work.deliver(copyKey(messageIn(args, args.origin), event.node!));
     }
     for (const effect of event.effects) {
       if (effect.kind !== 'node' || effect.up || !isForgetful(worldView, effect.node)) continue;
-      for (const id of listUnhandled(worldView, effect.node)) work.lose(keyOf(messageKey(id), effect.node));
+      for (const id of listUnhandled(worldView, effect.node)) work.lose(copyKey(messageKey(id), effect.node));
       failAll(work, tableGet(unsent, effect.node) ?? emptyTable());
       unsent = tableRemove(unsent, effect.node);
     }
@@ -113,7 +116,7 @@ function copiesOf(worldView: WorldView, id: NodeId, message: string, topic: stri
   const peers =
     config.pattern === 'broadcast' ? worldView.nodes.filter((node) => configOf(patterns, worldView, node)) : [];
   return receiversOf({ id, config, peers }, topic).map((receiver) => ({
-    key: keyOf(message, receiver),
+    key: copyKey(message, receiver),
     group: config.pattern === 'publish-subscribe' ? receiver : '',
   }));
 }
@@ -142,14 +145,14 @@ function loseCopy(work: AccountDraft, worldView: WorldView, tally: Tally, drop: 
   const key = tableGet(tally.packets, drop.packet) ?? '';
   const open = tableGet(tally.open, key);
   if (!open || open.got.includes(drop.to)) return;
-  if (isForgetful(worldView, open.origin) && isSubscriber(worldView, drop.to)) work.lose(keyOf(key, drop.to));
+  if (isForgetful(worldView, open.origin) && isSubscriber(worldView, drop.to)) work.lose(copyKey(key, drop.to));
 }
 
 /** Once a message has no packet left, the receivers that lack it have lost it. */
 function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: string): void {
   const open = tableGet(tally.open, key);
   if (open?.packets !== 0) return;
-  for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(keyOf(key, node));
+  for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(copyKey(key, node));
 }
 
 /** What a receiver that has just gone down had not handled. Under "at most once", it is lost. */

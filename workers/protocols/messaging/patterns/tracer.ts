@@ -3,7 +3,7 @@ import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { splitNames } from '../../../core/util/names.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { labelOf, messageIdIn } from '../../shared/streams/message-id.ts';
+import { KEY_SEPARATOR, labelOf, messageIdIn } from '../../shared/streams/message-id.ts';
 import { patterns } from './protocol.ts';
 import type { Config } from './state.ts';
 
@@ -35,7 +35,7 @@ function withHold(sender: string, sent?: Trace): Trace {
 
 /** The way of a message to one of its receivers. */
 function trace(key: string): Trace {
-  const [name = '', receiver] = splitNames(key);
+  const [name = '', receiver] = splitNames(key, KEY_SEPARATOR);
   if (name.startsWith('unsent ')) return withHold(splitNames(name)[1]!);
   const id = messageIdIn(name);
   const isOtherSubscriber = (node: string, worldView: WorldView): boolean => {
@@ -65,7 +65,7 @@ function trace(key: string): Trace {
 
 export const patternsTracer: Tracer<Config> = {
   trace,
-  nameOf: (key) => splitNames(key)[0]!,
+  nameOf: (key) => splitNames(key, KEY_SEPARATOR)[0]!,
   requests: (node, { senders }) => (senders.includes(node) ? [{ verb: 'publish', request: { kind: 'send' } }] : []),
   roles: {
     'message.unsent': 'hold',

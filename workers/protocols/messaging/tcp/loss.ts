@@ -77,8 +77,9 @@ function withFate({ seq, end, at, number, times }: Sent, fate: Sent['fate']): Se
 function mark(sending: Draft['sending'], ranges: readonly Range[]): readonly Sent[] {
   const { flight } = sending;
   const found: Sent[] = [];
+  const end = ranges.reduce((highest, range) => Math.max(highest, range[1]), 0);
   let marked: Sent[] | undefined;
-  for (let index = 0; index < flight.length; index++) {
+  for (let index = 0; index < flight.length && flight[index]!.end <= end; index++) {
     const sent = flight[index]!;
     if (sent.fate === 'arrived' || !isWithin(sent, ranges)) continue;
     if (sent.fate === 'lost') sending.lost--;

@@ -57,10 +57,10 @@ export class MessageRows {
   #change(name: RowName, change: (ranges: readonly MessageRange[]) => readonly MessageRange[]): void {
     const at = this.#find(name);
     if (at < 0 && this.rows.length >= ROWS_MAX) return;
-    // No spreads: this runs for every packet, and Node 20 spreads slowly.
+    // This runs for every packet, and Node 20 is slow at spreads and at `with`.
     const { origin, topic, holder, role } = name;
     const row = { origin, topic, holder, role, ranges: bounded(change(at < 0 ? [] : this.rows[at]!.ranges)) };
-    this.rows = at < 0 ? [...this.rows, row] : this.rows.with(at, row);
+    this.rows = at < 0 ? [...this.rows, row] : this.rows.toSpliced(at, 1, row);
   }
 
   #find({ origin, topic, holder, role }: RowName): number {
@@ -71,18 +71,20 @@ export class MessageRows {
 }
 
 function withChange(ranges: readonly MessageRange[], number: number, change: Change, presumed: MessageCell) {
-  const only = (cell: MessageCell): MessageRange => ({ from: number, to: number, cell });
-  const changed = (cell: MessageCell) => only(extended(cell, typeof change === 'function' ? change(cell) : change));
   const at = ranges.findLastIndex(({ to }) => to < number) + 1;
   const old = ranges[at];
-  if (!old || old.from > number) return replaced(ranges, at, 0, [changed(presumed)]);
+  const isKnown = old !== undefined && old.from <= number;
+  const cell = isKnown && old.cell.state !== 'folded' ? old.cell : presumed;
+  const fields = typeof change === 'function' ? change(cell) : change;
+  const changed = { from: number, to: number, cell: extended(cell, fields) };
+  if (!isKnown) return replaced(ranges, at, 0, [changed]);
   if (old.cell.state === 'folded') {
-    const counts = countMessages([old, changed(presumed)]);
-    const lost = counts.lost - countMessages([only(presumed)]).lost;
+    const counts = countMessages([old, changed]);
+    const lost = counts.lost - countMessages([{ ...changed, cell }]).lost;
     return ranges.with(at, { ...old, cell: { state: 'folded', ...counts, lost } });
   }
-  const { from, to, cell } = old;
-  return replaced(ranges, at, 1, [{ from, to: number - 1, cell }, changed(cell), { from: number + 1, to, cell }]);
+  const { from, to } = old;
+  return replaced(ranges, at, 1, [{ from, to: number - 1, cell }, changed, { from: number + 1, to, cell }]);
 }
 
 function isSameTrail(a: MessageCell['trail'], b: MessageCell['trail']): boolean {

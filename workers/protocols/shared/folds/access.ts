@@ -50,10 +50,12 @@ export function triedBy<Value extends Json>(
   return {
     ...check,
     initial: [false, check.initial],
-    step: ([isTried, value], event, worldView, broken) => [
-      isTried || isCase(event, worldView),
-      check.step(value, event, worldView, broken),
-    ],
+    // No destructuring: it walks an iterator, and this runs several times for each packet.
+    step(before, event, worldView, broken) {
+      const isTried = before[0] || isCase(event, worldView);
+      const value = check.step(before[1], event, worldView, broken);
+      return isTried === before[0] && value === before[1] ? before : [isTried, value];
+    },
     isUntried: ([isTried]) => !isTried,
   };
 }

@@ -21,6 +21,9 @@ export function messageKey({ origin, topic, number }: MessageId): string {
   return `${numberKey(number)} ${streamKey(origin, topic)}`;
 }
 
+/** Joins a message's key to a name. With a space, those in the key would have to be escaped, which is slow. */
+export const KEY_SEPARATOR = '\t';
+
 export function messageIdOf({ origin, topic, number }: MessageId): MessageId {
   return { origin, topic, number };
 }

@@ -1,5 +1,5 @@
 /** Committed offsets: the group coordinator writes them to `__consumer_offsets`, and its successor loads them. */
-import { tableForEach, tableGet, tableKeys, tableSet } from '../../../../core/util/table.ts';
+import { tableForEach, tableGet, tableKeys, tableKeysWhere, tableSet } from '../../../../core/util/table.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { allBatches, read, type Batch } from '../log.ts';
 import { coordinatorPartition, isOf, OFFSETS } from '../topics.ts';
@@ -22,7 +22,7 @@ export function offsetKey(group: string, partition: string): string {
  */
 export function replicatedOffset({ offsets, replicas }: BrokerState, key: string): number | undefined {
   const hasKey = (batch: Batch): boolean => batch.entries.some((entry) => entry.key === key);
-  const waiting = tableKeys(replicas)
+  const waiting = tableKeysWhere(replicas, ({ log, highWatermark }) => highWatermark < log.end)
     .filter((partition) => isOf(OFFSETS, partition))
     .map((partition) => tableGet(replicas, partition)!)
     .find(({ log, highWatermark }) =>

@@ -63,7 +63,7 @@ function trim(doings: Draft, nodes: number): void {
 function stop(doings: Draft, time: Nanoseconds): void {
   const last = doings.spans.at(-1);
   if (!last || last.until !== null) return;
-  doings.spans = doings.spans.with(doings.spans.length - 1, {
+  doings.spans = doings.spans.toSpliced(-1, 1, {
     kind: last.kind,
     from: last.from,
     until: time,

@@ -3,6 +3,7 @@ import type { LadderPacket } from '../../../../core/model/presentation/chart.ts'
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { PacketId, Flight } from '../../../../core/model/packet.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import { appended } from '../../../../core/util/list.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
 import type { Message } from '../state.ts';
@@ -42,7 +43,7 @@ export function ladderAfter(before: Ladder, event: TapeEvent): Ladder {
   if (!isEventOf(patterns, event)) return ladder;
   for (const effect of event.effects) {
     if (effect.kind !== 'send' || effect.flight === null) continue;
-    ladder = [...ladder.slice(1 - KEPT), rungOf(effect.packet, effect.message, effect.flight)];
+    ladder = appended(ladder.slice(1 - KEPT), rungOf(effect.packet, effect.message, effect.flight));
   }
   return ladder;
 }

@@ -8,7 +8,7 @@ import { emptyTable, tableGet, tableRemove, tableSet, tableValues, type Table } 
 import { MessageRows, type RowName } from '../../../shared/charts/message-rows.ts';
 import { configOf, isEventOf, stateOf, downedBy, type ProcessEvent } from '../../../shared/folds/access.ts';
 import { notesIn, notesOf } from '../../../shared/folds/notes.ts';
-import { messageIdOf, messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
+import { messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
 import { isForgetful, isSubscriber, listUnhandled } from '../headline.ts';
 import { receiversOf } from '../next-hops.ts';
 import { patterns } from '../protocol.ts';
@@ -20,6 +20,8 @@ type Flying = Table<MessageId & { readonly isAck: boolean; readonly to: NodeId }
 type Value = { readonly tally: Tally; readonly rows: readonly MessageRow[]; readonly flying: Flying };
 
 const LOST: MessageCell = { state: 'lost' };
+const DONE: MessageCell = { state: 'done' };
+const DONE_WITH_TRAIL: MessageCell = { state: 'done', trail: [] };
 const TRAIL_MAX = 12;
 
 type Stream = Omit<MessageId, 'number'>;
@@ -28,10 +30,11 @@ const receiver = ({ origin, topic }: Stream, holder: NodeId): RowName => ({ orig
 
 function recordSending(rows: MessageRows, event: TapeEvent, worldView: WorldView): void {
   for (const { node, topic, number } of notesOf(event, ['patterns.send', 'patterns.reply'])) {
-    const [stream, config] = [{ origin: node, topic }, configOf(patterns, worldView, node)!];
+    const stream = { origin: node, topic };
+    const config = configOf(patterns, worldView, node)!;
     const everyone = config.pattern === 'broadcast' ? worldView.nodes : [];
     const peers = everyone.filter((peer) => configOf(patterns, worldView, peer));
-    rows.set(senderOf(stream), number, { state: 'done', ...(config.pattern === 'point-to-point' && { trail: [] }) });
+    rows.set(senderOf(stream), number, config.pattern === 'point-to-point' ? DONE_WITH_TRAIL : DONE);
     for (const to of receiversOf({ id: node, config, peers }, topic)) rows.set(receiver(stream, to), number, LOST);
   }
 }
@@ -49,7 +52,7 @@ function recordArrival(rows: MessageRows, event: ProcessEvent<Message>, data: Da
   if (state === 'folded' ? isAgain : state === 'done') {
     return rows.set(row, number, ({ again = 0 }) => ({ again: again + 1 }));
   }
-  rows.set(row, number, { state: 'done' }, LOST);
+  rows.set(row, number, DONE, LOST);
   const lacksQuestion = data.re !== null && rows.get(receiver(data.re, event.node), data.re.number)?.state === 'lost';
   if (keys.includes('patterns.hold')) rows.set(row, number, { remark: 'held' });
   else if (lacksQuestion) rows.set(row, number, { remark: 'early' });
@@ -68,12 +71,13 @@ function recordCrash(rows: MessageRows, event: TapeEvent, worldView: WorldView):
 
 function recordPackets(rows: MessageRows, event: TapeEvent, before: Flying): Flying {
   let flying = before;
+  const hasArrived = event.input.kind === 'receive';
   const changeTrail = (id: MessageId, change: (trail: readonly Transmission[]) => readonly Transmission[]): void =>
     rows.set(senderOf(id), id.number, ({ trail }) => (trail ? { trail: change(trail).slice(-TRAIL_MAX) } : {}));
   for (const packet of endedBy(event)) {
     const id = tableGet(flying, packet);
-    const end = event.input.kind === 'receive' ? {} : ({ isLost: true } as const);
-    if (id) changeTrail(id, (trail) => trail.map((one) => (one.packet === packet ? { kind: one.kind, ...end } : one)));
+    const end = ({ kind }: Transmission): Transmission => (hasArrived ? { kind } : { kind, isLost: true });
+    if (id) changeTrail(id, (trail) => trail.map((one) => (one.packet === packet ? end(one) : one)));
     flying = tableRemove(flying, packet);
   }
   if (!isEventOf(patterns, event)) return flying;
@@ -85,10 +89,10 @@ function recordPackets(rows: MessageRows, event: TapeEvent, before: Flying): Fly
     if ((effect.kind !== 'send' && effect.kind !== 'flight') || effect.message.kind === 'Graft') continue;
     const { message, packet } = effect;
     const isAck = message.kind !== 'Message';
-    const id = messageIdOf(isAck ? message : originalOf(message));
+    const id = isAck ? message : originalOf(message);
     const kind = isAck ? 'ack' : effect.kind === 'flight' ? 'copy' : message.attempt > 1 ? 'again' : 'message';
     if (rows.get(senderOf(id), id.number)) changeTrail(id, (trail) => [...trail, { kind, packet }]);
-    flying = tableSet(flying, packet, { isAck, to: effect.to, ...id });
+    flying = tableSet(flying, packet, { isAck, to: effect.to, origin: id.origin, topic: id.topic, number: id.number });
   }
   return flying;
 }
@@ -144,7 +148,7 @@ export const patternsMessages: ChartFold<Value> = {
     }
     // A sequencer's own message does not cross the network.
     for (const args of notesOf(event, 'patterns.handled')) {
-      if (args.node === args.origin) rows.set(receiver(args, args.node), args.number, { state: 'done' });
+      if (args.node === args.origin) rows.set(receiver(args, args.node), args.number, DONE);
     }
     return { tally, rows: rows.rows, flying };
   },
