@@ -1,4 +1,5 @@
-import type { Json } from '../util/json.ts';
+import type { Json, JsonObject } from '../util/json.ts';
+import { getOrInsert } from '../util/map.ts';
 import type { Parameter, ProcessSpec } from './scenario.ts';
 import { defaultsOf, type Range, type Settings } from './setting.ts';
 import { DAY } from './time.ts';
@@ -54,19 +55,22 @@ export function rangeOfSetting(settings: Settings | undefined, name: string): Ra
  * Completes a parameter. Name, type and range default to those of the first setting in `sets`, and the value to the
  * process's configuration.
  * @param settings the declared settings, by protocol name
+ * @param defaults by protocol name, as far as earlier drafts have needed them
  * @returns null if neither the draft nor a setting gives the parameter's type
  */
 export function completeParameter(
   draft: ParameterDraft,
   processes: readonly ProcessSpec[],
   settings: ReadonlyMap<string, Settings>,
+  defaults = new Map<string, JsonObject>(),
 ): Parameter | null {
   const [goes] = draft.sets;
   const own: Settings | undefined = goes && (goes.protocol === LINKS ? linkSettings : settings.get(goes.protocol));
   const range = draft.type === undefined ? goes && rangeOfSetting(own, goes.config) : { type: draft.type };
   const given = processes.find(({ protocol }) => protocol === goes?.protocol)?.config ?? {};
+  const defaultsIn = (protocol: string) => getOrInsert(defaults, protocol, () => defaultsOf(own ?? {}, given));
   const value: Json | undefined =
-    draft.default ?? (goes && (given[goes.config] ?? defaultsOf(own ?? {}, given)[goes.config]));
+    draft.default ?? (goes && (given[goes.config] ?? defaultsIn(goes.protocol)[goes.config]));
   const name = draft.name ?? goes?.config;
   return range && value !== undefined && name !== undefined ? { ...range, ...draft, name, default: value } : null;
 }
@@ -77,5 +81,6 @@ export function completeParameters(
   processes: readonly ProcessSpec[],
   settings: ReadonlyMap<string, Settings>,
 ): readonly Parameter[] {
-  return drafts.map((draft) => completeParameter(draft, processes, settings)).filter((parameter) => parameter !== null);
+  const defaults = new Map<string, JsonObject>();
+  return drafts.flatMap((draft) => completeParameter(draft, processes, settings, defaults) ?? []);
 }
