@@ -143,6 +143,14 @@ describe('replay', () => {
     expect(tape.replayed - before).toBe(5);
   });
 
+  test('a reader that stops at a keyframe displaces no other', () => {
+    const tape = computed(Tape.start(chatter(), new KeyframeStore()), 100);
+    for (const event of [10, 20, 30, 40, 0]) tape.leave(finish(tape.kernelAt(event))!.world);
+    const before = tape.replayed;
+    finish(tape.kernelAt(10));
+    expect(tape.replayed).toBe(before);
+  });
+
   test('reading on where the tape has been computed to does nothing again', () => {
     const tape = Tape.start(chatter(), store());
     expect(finish(tape.kernelAt(333))!.step()).toEqual(all[333]);

@@ -183,6 +183,8 @@ export class Tape {
     const { world, folds } = head;
     this.#hadRested = this.#head.world.rested;
     this.#head = head;
+    // Sparklines are drawn only where charts are.
+    if (folds.charts.length === 0) return;
     const next = this.nextTime;
     // After the last event, the figures still change until the sliding window is empty.
     const due = next ?? world.time + 2 * folds.subject.window;
@@ -264,6 +266,7 @@ export class Tape {
    * Caches a simulation state as a temporary snapshot for later seeks. The caller must not change the state afterwards.
    */
   leave(world: World): void {
+    if (this.#strip.keyframes.some(({ event }) => event === world.event)) return;
     const others = this.#waypoints.filter((waypoint) => waypoint.event !== world.event);
     this.#waypoints = [
       ...others.slice(-WAYPOINTS_MAX + 1),
