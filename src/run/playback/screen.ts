@@ -59,12 +59,11 @@ export class Screen {
 
   /**
    * Draws the network in its initial state as a placeholder while the first seek is computed. Does nothing if that seek
-   * has finished by the time the initial state is loaded.
+   * has finished.
    */
-  async showBeginning(branch: BranchId): Promise<void> {
-    const chunk = await this.chunks.load(branch, -1);
+  showBeginning(chunk: EventChunk): void {
     if (this.shown) return;
-    this.beginning = { branch, playhead: this.playhead, chunk };
+    this.beginning = { branch: chunk.branch, playhead: this.playhead, chunk };
     this.draw();
   }
 

@@ -125,12 +125,15 @@ export class OpenSession implements Session {
     if (recorded) this.standWhereRecorded(recorded);
     else if (!waits && !lesson) this.playFromOpening(info.scenario);
     this.index.poll();
-    setTimeout(() => this.showBeginning(), FIRST_PICTURE);
+    // If the worker dies, the `onDeath` listener tells the user, so the error is ignored here.
+    setTimeout(() => void this.showBeginning().catch(() => {}), FIRST_PICTURE);
   }
 
-  private showBeginning(): void {
-    // If the worker dies, the `onDeath` listener tells the user, so the error is ignored here.
-    if (!this.closed && !this.player.frame()) this.player.screen.showBeginning(this.state.branch).catch(() => {});
+  private async showBeginning(): Promise<void> {
+    if (this.closed || this.player.frame()) return;
+    const request = { run: this.run, branch: this.state.branch, first: 0, length: 1, watch: null };
+    const chunk = await this.simulator.chunk(request, 'beginning');
+    if (chunk) this.player.screen.showBeginning(chunk);
   }
 
   private playFromOpening({ runs, opening: { time, paused = false } }: Scenario): void {

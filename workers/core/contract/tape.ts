@@ -101,10 +101,10 @@ export type ChunkRequest = {
 };
 
 /**
- * The purpose of a chunk request: the frame under the playhead, prefetching, a diagram over a longer period, the
- * view on the stage, or a search. A newer request with the same purpose cancels the older one.
+ * The purpose of a chunk request: the frame under the playhead, its placeholder, prefetching, a diagram over a longer
+ * period, the view on the stage, or a search. A newer request with the same purpose cancels the older one.
  */
-export type ChunkSlot = 'current' | 'ahead' | 'window' | 'view' | 'sought';
+export type ChunkSlot = 'current' | 'beginning' | 'ahead' | 'window' | 'view' | 'sought';
 
 /** A marker on the timeline. `routes` marks the first of a burst of route changes; `new-leader` a change of leader. */
 export type Mark = {

@@ -22,11 +22,8 @@ export function playingMethods(service: Service) {
       const isFar = slot === 'current' && request.first > tape.events;
       const steps = recordChunk(tape, request);
       const work = isFar ? tasks.reported('run', steps, () => progressInEvents(tape.events, request.first)) : steps;
-      const recorded = jobs.newest(
-        `${request.run}/chunk/${slot}`,
-        slot === 'current' ? Urgency.picture : Urgency.ahead,
-        work,
-      );
+      const urgency = slot === 'current' || slot === 'beginning' ? Urgency.picture : Urgency.ahead;
+      const recorded = jobs.newest(`${request.run}/chunk/${slot}`, urgency, work);
       if (isFar) runs.computeAhead(run, request.branch);
       const chunk = await recorded;
       if (!chunk || !port) return chunk;

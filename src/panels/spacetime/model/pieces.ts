@@ -80,7 +80,8 @@ class Pieces {
     const { chunkLength } = this.session;
     const before = this.pieces.get(key);
     if (before || chunk?.branch !== branch || chunk.opening.event + 1 !== number * chunkLength) return before;
-    return this.keep(key, pieceOf(chunk, chunkLength));
+    const isPlaceholder = chunk.events.length < chunkLength && chunk.nextTime !== null;
+    return isPlaceholder ? undefined : this.keep(key, pieceOf(chunk, chunkLength));
   }
 
   /** A piece, from the worker if need be; null beyond the end. */
