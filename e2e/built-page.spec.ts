@@ -74,6 +74,21 @@ for (const [name, address, limit] of [
   });
 }
 
+for (const [id, shown, unneeded] of [
+  ['system-checkout', '.addserver', /worker-paxos-/],
+  ['broker-static-membership', '.keystep', /\/scenarios-/],
+] as const) {
+  test(`${id} opens without the scripts of other families`, async ({ page, context }) => {
+    const asked: string[] = [];
+    // A prepared answer loads more, for the click.
+    await context.route(/worker-prepared-/, () => {});
+    context.on('request', (request) => asked.push(request.url()));
+    await page.goto(`#/${id}?paused`);
+    await expect(page.locator(shown).first()).toBeVisible(WORK);
+    expect(asked.filter((url) => unneeded.test(url))).toEqual([]);
+  });
+}
+
 test('no scenario asks for more script ahead of its first picture than its limit', () => {
   const totals = listScriptSizes();
   expect(totals.length).toBeGreaterThan(100);

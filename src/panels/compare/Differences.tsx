@@ -60,10 +60,10 @@ function DifferingParameters({ session, other }: Props): ReactNode {
   const name = useRunName(session);
   const { scenario } = session.store.getState().info;
   const own = currentValues(session);
-  const original = parameterValues(useOriginal(scenario));
   const differing = differingParameters(scenario, [own, currentValues(other)]);
   // Between two protocols, a setting that was changed for one of them may mean nothing to the other.
   const areUnlike = differing.some(({ exchanges }) => exchanges);
+  const original = parameterValues(useOriginal(scenario, areUnlike));
   return differing.map((parameter) => {
     if (areUnlike && JSON.stringify(own[parameter.name]) === JSON.stringify(original[parameter.name])) return null;
     const label = labelChange(scenario, parameter, own[parameter.name] ?? null);

@@ -2,11 +2,12 @@
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
 import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Simulator } from '../contract.ts';
 import { keptBy } from '../../core/contract/source-edits.ts';
-import { changesRun } from '../../core/model/presentation/suggestion.ts';
+import { beginsAgain, changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
 import { interventionsAfterEdit, Tape } from '../../core/tape/tape.ts';
 import { actionIdOf, inOrder } from '../../core/model/intervention.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
 import type { Branch, Run } from '../run.ts';
@@ -55,8 +56,8 @@ function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[])
     interventions = interventionsAfterEdit(interventions, edit, `i${count}`);
   }
   const setup = { ...tape.setup, scenario, seed: scenario.seed, interventions };
-  const beginsAgain = edits.some(({ kind }) => kind === 'draw');
-  return run.prepareTape((keyframes) => (beginsAgain ? Tape.start(setup, keyframes) : tape.fork(interventions)));
+  const isRedrawn = edits.some(({ kind }) => kind === 'draw');
+  return run.prepareTape((keyframes) => (isRedrawn ? Tape.start(setup, keyframes) : tape.fork(interventions)));
 }
 
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
@@ -102,6 +103,7 @@ export function answerMethods(service: Service, isLatest: () => boolean): Pick<S
     preparedAnswers.set(tape, prepared);
     const steps = prepared.prepare(tape, (changed, edits) => prepareTape(run, changed, edits));
     await jobs.newest(`${run.id}/answer`, Urgency.idle, steps);
+    if (beginsAgain(scenario.suggestion)) await registryFor(scenario, service.catalog);
   }
 
   return {

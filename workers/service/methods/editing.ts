@@ -9,7 +9,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { resultOf, type Service } from './service.ts';
-import { changesInstances } from '../../core/model/members.ts';
+import { changesInstances, isSystem } from '../../core/model/members.ts';
 
 const loadDrawn = () => import('../../io/scenarios/drawn.ts');
 const loadFiles = () => import('../files.ts');
@@ -90,9 +90,10 @@ export function editingMethods(service: Service) {
 
     async shortForm(run, branch, positions) {
       const found = runs.find(run, branch);
-      const { scenario } = found.branch.tape.setup;
+      const { scenario, registry: own } = found.branch.tape.setup;
       const { shortFormOf } = await import('../../io/scenarios/short/describe.ts');
-      const registry = await registryFor({ ...scenario, runs: {} }, service.catalog);
+      // The page asks for a system's form as it opens, when loading all protocols would hold up the run.
+      const registry = isSystem(scenario) ? own : await registryFor({ ...scenario, runs: {} }, service.catalog);
       return shortFormOf(scenario, registry, positions, found.run.lastSource(found.branch));
     },
 
