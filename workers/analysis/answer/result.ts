@@ -99,10 +99,11 @@ export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSe
 }
 
 /** A scenario's requests name their server, so they do not find a new leader as a client would. */
-export function tellFixedServer({ with: changed, from, until }: TwoRuns): AnswerSentence | null {
-  const { agreement } = changed.report(until).headline;
+export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
+  const { agreement, overdue } = changed.report(until).headline;
+  if (overdue + changed.workSince(until).failed <= 0) return null;
   const { workload } = changed.kernel.setup.scenario;
-  const [node, other] = new Set(workload.filter(({ time }) => time >= from).map((request) => request.node));
+  const [node, other] = new Set(workload.map((request) => request.node));
   const hasOtherLeader =
     changed.kernel.folds.subject.unit === 'entries' &&
     agreement &&

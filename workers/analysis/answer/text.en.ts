@@ -126,6 +126,7 @@ export const texts = {
   'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
   'answer.work.chance': 'The mean delay differs, but in so short a run that may be chance.',
   'answer.work.rest': 'Of the rest, {now} {now:waits|wait} too long.',
+  'answer.work.rest-before': 'In the original run, {before} {before:waits|wait} too long.',
   'answer.work.gone': '<b>No</b> {work} {harm}, instead of {before}.',
   'answer.work.offered': 'The number of new {work} goes from {before} to <b>{now}</b>.',
   'answer.work.more': '<b>{percent}% more</b> {work} are sent.',

@@ -120,6 +120,7 @@ export const texts = {
   'answer.work.pending': '{work}有 <b>{now}</b> 个仍在等待，原来是 {before} 个。',
   'answer.work.chance': '平均时延有变化，但运行太短，可能只是偶然。',
   'answer.work.rest': '另有 {now} 个等待过久。',
+  'answer.work.rest-before': '原来则有 {before} 个等待过久。',
   'answer.work.gone': '<b>不再有</b>{work}{harm}，原来有 {before} 个。',
   'answer.work.offered': '{work}数量从 {before} 变为 <b>{now}</b>。',
   'answer.work.more': '{work}数量<b>增加了 {percent}%</b>。',

@@ -220,9 +220,10 @@ function withNewOffers(finding: Finding, { underWay }: RunWatch): Finding {
 }
 
 /** A share of losses alone would suggest that all the rest is done. */
-function tellLate({ kind, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
-  const isHidden = kind === 'lost' && late > 0 && 'all' in args;
-  return isHidden ? [{ key: 'answer.work.rest', args: { now: formatCount(late) } }] : [];
+function tellLate({ kind, without, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
+  if (kind !== 'lost' || !('all' in args)) return [];
+  if (late > 0) return [{ key: 'answer.work.rest', args: { now: formatCount(late) } }];
+  return without.late > 0 ? [{ key: 'answer.work.rest-before', args: { before: formatCount(without.late) } }] : [];
 }
 
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {

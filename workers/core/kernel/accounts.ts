@@ -38,6 +38,7 @@ import { readAccount, type AccountReading, type GroupReading } from '../model/wo
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
 import type { ClusterEntry } from './clusters.ts';
+import { wasPostponed } from './pause.ts';
 import type { World } from './world.ts';
 
 /** Returns the simulation state just after the event that is being counted. */
@@ -110,8 +111,9 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
 }
 
 function requestsTo({ eventQueue, processes, nodes }: World, node: NodeId): readonly WorkloadRequest[] {
-  return eventQueue.entries().flatMap(({ time, work }) => {
-    if (work.kind !== 'request') return [];
+  return eventQueue.entries().flatMap((entry) => {
+    const { time, work } = entry;
+    if (work.kind !== 'request' || wasPostponed(entry)) return [];
     const process = processes[work.process]!;
     return nodes[process.node]!.spec.id === node ? [{ time, node, process: process.name, request: work.request }] : [];
   });

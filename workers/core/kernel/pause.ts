@@ -81,6 +81,8 @@ function moved({ processes }: World, entry: QueueEntry, next: QueueEntry): Queue
   return next;
 }
 
+export const wasPostponed = ({ sequence }: QueueEntry): boolean => sequence < 0;
+
 /** Ends a node's pause. The entries that have waited become due now, in their original order. */
 export function endPause(world: World, node: number, effects: Effect[]): void {
   const record = world.nodes[node]!;

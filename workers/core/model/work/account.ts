@@ -35,7 +35,7 @@ export const FURTHER_COPIES = ' ';
 /** The key of a request that is turned down before it has a name. */
 export const REFUSED = 'refused';
 
-/** The key for messages that are not routed yet, but known to be for these groups: they count towards no other. */
+/** The key for messages that are not routed yet, but known to be for these groups. Without any groups it is ''. */
 export const unroutedFor = (groups: readonly string[]): string => ['', ...groups].join('\n');
 
 export const destinationsOf = (group: string): string[] | null =>

@@ -37,8 +37,8 @@ type Leader = { readonly node: NodeId | null; readonly term: number };
 type Proposals = {
   /** The server that has accepted the last proposal; until one has, the first that has been asked in vain. */
   readonly proposer: NodeId | null;
-  /** The keys of the scheduled proposals that wait at that server because it has frozen, oldest first. */
-  readonly unread: readonly string[];
+  /** The scheduled proposals that wait at a frozen `node`, by their numbers. `end` is the number of the next. */
+  readonly unread: { readonly node: NodeId | null; readonly first: number; readonly end: number };
 };
 
 type Memory = Proposals & { readonly leader: Leader };
@@ -107,33 +107,53 @@ function loseAbandoned({ words, lastIndex }: Cluster, work: AccountDraft, { even
   for (const entry of work.openKeys(null)) if (entry > next) work.lose(entry);
 }
 
-/** The waiting proposal that an event takes up. A user's own request is not among them. */
-function findUnread(work: AccountDraft, { node, by }: TapeEvent, { proposer, unread }: Proposals): string | undefined {
-  return node === proposer && by === undefined ? unread.find((key) => work.isOpen(key)) : undefined;
+const unreadKey = (number: number): string => `${UNREAD} ${number}`;
+
+function addUnread(work: AccountDraft, node: NodeId, { unread }: Proposals): Proposals {
+  const { first, end } = unread;
+  work.request(unreadKey(end));
+  return { proposer: node, unread: { node, first: unread.node === node ? first : end, end: end + 1 } };
+}
+
+/** A user's own request is not among the unread proposals. */
+function takesUnread({ node, by }: TapeEvent, { unread }: Proposals): boolean {
+  return node === unread.node && by === undefined && unread.first < unread.end;
+}
+
+/** The oldest unread proposal becomes an `entry`, or else fails. One that has failed already is not counted again. */
+function takeUnread(work: AccountDraft, { proposer, unread }: Proposals, entry: string | null): Proposals {
+  const key = unreadKey(unread.first);
+  if (entry !== null && work.isOpen(key)) {
+    work.send(entry, 1, '', work.offeredAt(key));
+    work.passOn(key);
+  } else work.fail(key);
+  return { proposer, unread: { ...unread, first: unread.first + 1 } };
 }
 
 function accept(work: AccountDraft, event: TapeEvent, before: Proposals, entry: string): Proposals {
-  const waited = findUnread(work, event, before);
-  work.send(entry, 1, '', waited ? work.offeredAt(waited) : event.time);
-  if (waited) work.passOn(waited);
+  if (takesUnread(event, before)) return takeUnread(work, before, entry);
+  const { proposer, unread } = before;
+  work.send(entry);
+  // A user's write does not show the scenario's clients where the leader is.
+  if (event.by !== undefined) return before;
   // Clients that have found another server no longer wait for the frozen one.
-  if (event.node !== before.proposer) for (const key of before.unread) work.fail(key);
-  return { proposer: event.node, unread: before.unread.filter((key) => work.isOpen(key)) };
+  if (proposer !== null && proposer !== event.node) work.failAllOf(proposer);
+  return { proposer: event.node, unread };
 }
 
 function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Proposals {
-  const waited = findUnread(work, event, before);
-  if (waited) work.fail(waited);
+  if (takesUnread(event, before)) return takeUnread(work, before, null);
   // A user writes to one server, and tries no other.
   const isFinal = event.by !== undefined && event.effects.every(({ kind }) => kind !== 'send');
-  if (waited || failIfInVain(work, event.node, isFinal ? event.node : before.proposer)) return before;
+  if (failIfInVain(work, event.node, isFinal ? event.node : before.proposer)) return before;
   return { ...before, proposer: before.proposer ?? event.node };
 }
 
 /** An entry has failed when another one is applied at its index. */
 function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed, before: Proposals): Proposals {
   const { words, refuses, hasRisingTerms } = cluster;
-  let proposals = before;
+  const hasRestarted = event.input.kind === 'start' && event.node === before.unread.node;
+  let proposals = hasRestarted ? { ...before, unread: { ...before.unread, node: null } } : before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
   for (const effect of event.effects) {
     if (effect.kind !== 'note') continue;
@@ -178,7 +198,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       ...refuses,
       ...reconfigures,
     ],
-    initial: { leader: { node: null, term: 0 }, proposer: null, unread: [] },
+    initial: { leader: { node: null, term: 0 }, proposer: null, unread: { node: null, first: 0, end: 0 } },
     observe(work, observed, memory) {
       const { proposer, unread } = followEntries(cluster, work, observed, memory);
       const leader = followLeader(cluster, work, observed, memory.leader);
@@ -190,10 +210,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       if (!isProposal) return memory;
       const proposer = memory.proposer ?? node;
       if (!isFrozen) failIfInVain(work, node, proposer);
-      if (!isFrozen || node !== proposer) return memory;
-      const key = `${UNREAD} ${time} ${memory.unread.length}`;
-      work.request(key);
-      return { ...memory, proposer, unread: [...memory.unread, key] };
+      return isFrozen && node === proposer ? { ...memory, ...addUnread(work, node, memory) } : memory;
     },
   };
 }
