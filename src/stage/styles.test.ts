@@ -14,10 +14,22 @@ test('no rule asks for what lies deep in a stage', () => {
   expect(asking).toEqual([]);
 });
 
+/** Every selector of a sheet, preceded by those of the rules that it is nested in. */
+function selectorsIn(sheet: string): string[] {
+  const open: string[] = [];
+  const selectors: string[] = [];
+  for (const [, head = '', end] of sheet.replaceAll(/\/\*.*?\*\//gs, '').matchAll(/([^{};]*)([{};])/g)) {
+    if (end === '}') open.pop();
+    if (end !== '{') continue;
+    selectors.push(...head.split(',\n').map((own) => [...open, own.trim()].join(' ')));
+    open.push(head.trim());
+  }
+  return selectors;
+}
+
 // Chromium then styles the whole page anew after each element that is added anywhere: 12 ms instead of 0.1.
 test('no rule with :has() ends in a pseudo-element, or in an element without a class or a tag', () => {
-  const broad = sheets().flatMap(
-    (sheet) => sheet.match(/:has\([^{\n]*(::[\w-]+|[ >](\*|:not\([^)]*\)))(,| \{)$/gm) ?? [],
-  );
-  expect(broad).toEqual([]);
+  const broad = /:has\(.*(::[\w-]+|[^,] (\*|:not\([^)]*\)|:is\([^(]*, :has\([^)]*\)\)))$/;
+  const selectors = sheets().flatMap(selectorsIn);
+  expect(selectors.filter((selector) => broad.test(selector))).toEqual([]);
 });

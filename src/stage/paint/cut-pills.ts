@@ -29,7 +29,7 @@ function onCrack(crack: SheetCrack, size: Extent, near: Point): Form {
 }
 
 /**
- * The labels of the newest cuts, and of the selected link's. The shortest form is the button alone.
+ * The labels of the newest cuts, and of the selected link's. The shortest form is the button alone, and only that may lie on a link.
  * @param gaps where each link is cut
  */
 export function pillLabels(
@@ -47,11 +47,13 @@ export function pillLabels(
     const link = chosen ?? links[Math.floor(links.length / 2)];
     const gap = link && gaps.get(link);
     if (!gap) return [];
-    const forms = (isSmall || group.time === null ? [button] : [whole, button]).map((width) => {
+    const anywhere = (isSmall || group.time === null ? [button] : [whole, button]).map((width) => {
       const size = { halfWidth: width / 2, halfHeight: 13 };
       if (crack) return onCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
-      return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80]);
+      return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80, 120]);
     });
+    const clear = anywhere.map((form) => ({ ...form, mustClearLines: true }));
+    const forms = [...clear, anywhere.at(-1)!];
     const id = `cut ${group.key} ${link.spec.id}`;
     return [{ id, priority: 'cut', forms, on: group.key, group, link, pointsAt: crack ? null : gap }];
   });
@@ -65,13 +67,13 @@ export function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], he
       const pill = enter.append('div').attr('class', 'cutpill');
       const icon = pill
         .append('svg')
-        .attr('class', 'i')
+        .attr('class', 'i cutword')
         .attr('width', 14)
         .attr('height', 14)
         .attr('viewBox', '0 0 16 16')
         .attr('aria-hidden', 'true');
       icon.append('path').attr('d', SCISSORS);
-      pill.append('span');
+      pill.append('span').attr('class', 'cutword');
       pill.append('button').attr('type', 'button');
       return pill;
     });
@@ -79,7 +81,9 @@ export function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], he
     'transform',
     ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
   );
-  joined.select('span').text(({ forms, form }) => (form === forms.length - 1 ? '' : translate('stage.cut')));
+  joined
+    .select('span')
+    .text(({ forms, box }) => (box.halfWidth === forms.at(-1)!.halfWidth ? '' : translate('stage.cut')));
   joined
     .select('button')
     .text(translate('stage.heal'))

@@ -47,14 +47,16 @@ export function splitter(): (
   let seen: readonly unknown[] = [];
   let splits = none;
   return (frame, state, arranged, appearance) => {
-    const { scene, version, size, controls, queues } = arranged;
+    if (!appearance.apart) return none;
+    const { scene, version, size, controls, queues = [] } = arranged;
     const branch = state.branches.find((each) => each.branch === state.branch);
     // Compare by content: islands are computed again at each event, and are nearly always the same.
     const apart = appearance.islands?.list.map(({ voters }) => voters.join()).join(' ') ?? '';
-    const inputs = [frame.links, branch, scene, version, apart, size, controls, JSON.stringify(queues)];
+    const areas = queues.flatMap(({ x, y, halfWidth, halfHeight }) => [x, y, halfWidth, halfHeight]);
+    const inputs = [frame.links, branch, scene, version, apart, size, controls, areas.length, ...areas];
     if (inputs.every((input, at) => input === seen[at])) return splits;
     seen = inputs;
-    splits = appearance.apart ? splitsOf(cutGroups(frame, branch), frame, arranged, appearance.islands) : none;
+    splits = splitsOf(cutGroups(frame, branch), frame, arranged, appearance.islands);
     return splits;
   };
 }
