@@ -3,6 +3,7 @@ import type { ActivityRow } from '../../../workers/core/model/presentation/chart
 import { labelWidth } from '../charts/dimensions.ts';
 import type { Scale } from '../charts/scales.ts';
 import { useText } from '../../base/i18n/text.ts';
+import { translateWord } from '../../stage/scene/node-status.ts';
 import { Ladder } from './Ladder.tsx';
 import { heightOf, type Sizes } from './sizes.ts';
 import { linePath } from '../../base/ui/line-path.ts';
@@ -61,7 +62,7 @@ export function Row({
 }
 
 function Span({
-  span: { kind, from, until, text },
+  span: { kind, from, until, text: word },
   x,
   end,
   bar,
@@ -71,6 +72,7 @@ function Span({
   readonly end: number;
   readonly bar: number;
 }): ReactNode {
+  const text = translateWord(word);
   const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? end)];
   if (right < left || (kind !== 'works' && right === left)) return null;
   return (
@@ -116,7 +118,7 @@ function StepLine({
       <path className="filled" d={`${steps}V${bottom}H${x(points[0]![0]).toFixed(1)}z`} />
       <path className="steps" d={steps} />
       <path className="room" d={`M${x.range()[0]} ${y(room)}H${x.range()[1]}`} />
-      <text x={x.range()[0]! + 6} y={top + 13}>
+      <text className="halo" x={x.range()[0]! + 6} y={top + 13}>
         {text('activity.room', { room })}
       </text>
     </g>

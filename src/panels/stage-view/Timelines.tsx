@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3-scale';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { ActivityRow } from '../../../workers/core/model/presentation/chart.ts';
+import type { ActivityRow, Lane } from '../../../workers/core/model/presentation/chart.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
-import { useMeasures, useMeasuresOf } from '../../run/state/measures.ts';
+import { useMeasuresOf } from '../../run/state/measures.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -74,12 +74,22 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
   );
 }
 
+/** An axis does not follow the playhead beyond this time, where it would be empty. */
+function endOf(lane: Lane): number {
+  if (lane.kind === 'spans') return lane.spans.at(-1)?.until ?? Infinity;
+  return lane.kind === 'marks' ? (lane.marks.at(-1) ?? 0) : Infinity;
+}
+
 /** One track of the charts, such as who leads or which probes arrive. */
 export function StageTrack({ session, view, width }: StageViewProps): ReactNode {
-  const tracks = useMeasures(session, 'tracks')?.tracks ?? [];
-  const marks = useStore(session.store, ({ index }) => index?.marks) ?? [];
-  const x = useStoryAxis(session, session.player.playhead.time, [LANE_NAMES, width - RIGHT]);
+  const sessions = useRuns(session).map((run) => run.session);
+  const ofRuns = useMeasuresOf(sessions, 'tracks').map((measures) => measures?.tracks ?? []);
+  const tracks = ofRuns[sessions.indexOf(session)] ?? [];
   const track = tracks.find(({ id }) => id === (view.id ?? id));
+  const alike = ofRuns.flat().filter(({ id }) => id === track?.id);
+  const end = Math.max(0, ...alike.flatMap(({ lanes }) => lanes.map(endOf)));
+  const marks = useStore(session.store, ({ index }) => index?.marks) ?? [];
+  const x = useStoryAxis(session, Math.min(session.player.playhead.time, end), [LANE_NAMES, width - RIGHT]);
   if (!track) return <NothingYet session={session} view={view} ids={tracks.map(({ id }) => id)} />;
   return (
     <div className="tracks">

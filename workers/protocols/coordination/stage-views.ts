@@ -8,7 +8,7 @@ export const stageViews: FamilyViews = {
     'coordination-zookeeper-stop': { kind: 'activity' },
     'coordination-old-read': { kind: 'chart', id: 'values' },
     'coordination-old-leader': { kind: 'chart', id: 'values' },
-    'coordination-false-suspicion': { kind: 'chart', id: 'accusers', nodes: ['m4'] },
+    'coordination-false-suspicion': { kind: 'timeline', id: 'patience' },
     'coordination-leave-or-die': { kind: 'table', id: 'members', nodes: ['m1'], mark: 'm6' },
     'coordination-gossip-chaos': { kind: 'table', id: 'members', nodes: ['m1', 'm6'] },
     'coordination-lock-delay': { kind: 'chart', id: 'holders' },

@@ -3,10 +3,10 @@
  * accuse each other.
  */
 import { isNote } from '../../../core/model/note.ts';
-import type { ChartFold, Timed } from '../../../core/model/presentation/chart.ts';
+import type { ChartFold, Timed, Track } from '../../../core/model/presentation/chart.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
-import { lastValue, withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
 import { configOf } from '../../shared/folds/access.ts';
 import { isOwnVerdict } from './membership.ts';
@@ -14,7 +14,7 @@ import { gossipProtocol } from './protocol.ts';
 import type { Config } from './state.ts';
 import { expectedShare } from './timing.ts';
 import { membersOf } from './checks.ts';
-import { eachNote } from '../../shared/folds/notes.ts';
+import { durationInNote, eachNote, notesOf } from '../../shared/folds/notes.ts';
 
 type Rumour = { readonly event: string; readonly began: Nanoseconds; readonly heard: readonly Nanoseconds[] };
 
@@ -120,15 +120,53 @@ export const accusationChart: ChartFold<readonly Curve[]> = {
   },
 };
 
-/** The same suspicions, by the member that raised them. */
-export const accuserChart: ChartFold<readonly Curve[]> = {
-  name: 'gossip.accusers',
-  on: ['gossip.suspect'],
+type Wait = { readonly node: string; readonly from: Nanoseconds; readonly until: Nanoseconds };
+
+const WAITS_MAX = 128;
+
+/** How long a member has waited for each unanswered probe before it suspected the target. Lifeguard lengthens that. */
+function patienceTrack(node: string, waits: readonly Wait[]): Track {
+  const spans = waits.map(({ from, until }) => ({
+    from,
+    until,
+    look: 'tries' as const,
+    text: { key: 'gossip.track.wait', args: { seconds: Math.round(millisecondsOf(until - from)) / 1000 } },
+  }));
+  const longest = Math.max(...waits.map(({ from, until }) => until - from));
+  return {
+    id: 'patience',
+    finding: { key: 'gossip.track.patience', args: { node } },
+    sums: [],
+    lanes: [
+      { kind: 'spans', name: { key: 'gossip.lane.waits', args: { node } }, spans },
+      { kind: 'marks', name: { key: 'gossip.lane.suspects' }, look: 'lost', marks: waits.map(({ until }) => until) },
+    ],
+    figures: [{ name: { key: 'gossip.figure.wait' }, value: longest, unit: 'time' }],
+  };
+}
+
+/** Shows the member that has lately waited in vain for the longest time. A wait has no length until it ends in a suspicion. */
+export const patienceChart: ChartFold<readonly Wait[]> = {
+  name: 'gossip.patience',
+  tracks: true,
+  on: ['gossip.indirect', 'gossip.suspect'],
   initial: [],
-  step: eachNote('gossip.suspect', (curves, args, { node, time }) => {
-    if (!isOwnVerdict(args)) return curves;
-    const count = lastValue(curves, node!) ?? 0;
-    return withPoint(count === 0 ? withPoint(curves, node!, [0, 0]) : curves, node!, [time, count + 1]);
-  }),
-  read: (curves) => (curves.length === 0 ? noCharts : lineChart('accusers', 'gossip.chart.accusers', 'count', curves)),
+  step(waits, event) {
+    const node = event.node!;
+    const [late] = notesOf(event, 'gossip.indirect');
+    if (late) {
+      const from = event.time - durationInNote(Number(late.timeout));
+      return [...waits, { node, from, until: from }].slice(-WAITS_MAX);
+    }
+    if (!notesOf(event, 'gossip.suspect').some(isOwnVerdict)) return waits;
+    const last = waits.findLast((wait) => wait.node === node);
+    return waits.map((wait) => (wait === last ? { ...wait, until: event.time } : wait));
+  },
+  read(waits) {
+    const ofMember = (member: string) => waits.filter(({ node, from, until }) => node === member && until > from);
+    const total = (member: string): number => ofMember(member).reduce((sum, { from, until }) => sum + until - from, 0);
+    const members = [...new Set(waits.map(({ node }) => node))].filter((member) => total(member) > 0);
+    const [first] = members.toSorted((a, b) => total(b) - total(a));
+    return { tracks: first === undefined ? [] : [patienceTrack(first, ofMember(first))] };
+  },
 };

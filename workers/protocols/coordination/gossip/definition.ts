@@ -1,6 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { gossipBytes } from './bytes.ts';
-import { accusationChart, accuserChart, rumourCharts } from './charts.ts';
+import { accusationChart, patienceChart, rumourCharts } from './charts.ts';
 import { gossipBugs, gossipInvariants, declaredDead } from './checks.ts';
 import { gossipView } from './panels.ts';
 import { gossipProtocol } from './protocol.ts';
@@ -17,7 +17,7 @@ export const gossipDefinition = defineEntry({
   requests: gossipRequests,
   invariants: gossipInvariants,
   metrics: [declaredDead],
-  charts: [accusationChart, rumourCharts, accuserChart],
+  charts: [accusationChart, rumourCharts, patienceChart],
   keyMetric: 'declaredDead',
   result: gossipResult,
   bugs: gossipBugs,

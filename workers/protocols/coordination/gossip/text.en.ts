@@ -100,7 +100,11 @@ export const texts = {
   'gossip.chart.sum':
     'With n = {members} members and fan-out k = {fanout}, the model predicts that <b>{share}%</b> know it after round r = {round}.',
   'gossip.chart.accusations': 'Failure detection, totals so far (one member may be accused by several)',
-  'gossip.chart.accusers': 'Suspicions raised, by member',
+  'gossip.track.patience': 'How long {node} waits for an answer before it suspects a member',
+  'gossip.track.wait': '{seconds} s',
+  'gossip.lane.waits': '{node} waits',
+  'gossip.lane.suspects': 'suspects',
+  'gossip.figure.wait': 'Longest wait',
   'gossip.chart.suspect': 'suspicions raised',
   'gossip.chart.dead': 'declarations of death',
   'gossip.chart.totals': 'Suspicions: {suspicions}, declarations of death: {deaths}',

@@ -94,7 +94,11 @@ export const texts = {
   'gossip.chart.sum':
     '成员数 n = {members}，扇出 k = {fanout}，模型预计第 r = {round} 轮后有 <b>{share}%</b> 的成员收到。',
   'gossip.chart.accusations': '故障检测（累计，同一成员可能被多次判定）',
-  'gossip.chart.accusers': '各成员发起的怀疑',
+  'gossip.track.patience': '{node} 等多久没有应答才怀疑对方',
+  'gossip.track.wait': '{seconds} s',
+  'gossip.lane.waits': '{node} 等应答',
+  'gossip.lane.suspects': '发起怀疑',
+  'gossip.figure.wait': '最长等待',
   'gossip.chart.suspect': '发起怀疑',
   'gossip.chart.dead': '判定失效',
   'gossip.chart.totals': '发起怀疑 {suspicions} 次，判定失效 {deaths} 次',

@@ -128,6 +128,7 @@ export const texts = {
   'http.column.connection': 'connection',
   'http.column.read': 'readable',
   'http.column.of': 'bytes',
+  'word.window = 0': 'window = 0',
   'http.activity.waits': 'waits for a connection',
   'http.activity.pauses': 'waits for data',
   'http.activity.works': 'readable',

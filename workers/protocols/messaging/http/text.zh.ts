@@ -102,6 +102,7 @@ export const texts = {
   'http.column.connection': '连接',
   'http.column.read': '可读',
   'http.column.of': '字节',
+  'word.window = 0': '窗口 = 0',
   'http.activity.waits': '等待连接',
   'http.activity.pauses': '等待数据',
   'http.activity.works': '可读',
