@@ -231,6 +231,71 @@ test('five servers above a view on a phone leave room for a message between them
   expect(lower!.y - upper!.y - upper!.height).toBeGreaterThan(12);
 });
 
+/** The texts of those `labels` that one of the `lines` passes through. */
+function crossedLabels(page: Page, labels: string, lines: string): Promise<readonly string[]> {
+  return page.locator(labels).evaluateAll((all, selector) => {
+    const points = [...document.querySelectorAll<SVGGeometryElement>(selector)].flatMap((line) =>
+      Array.from({ length: line.getTotalLength() }, (_, at) =>
+        line.getPointAtLength(at).matrixTransform(line.getScreenCTM()!),
+      ),
+    );
+    const isCrossed = ({ left, top, right, bottom }: DOMRect): boolean =>
+      points.some(({ x, y }) => left < x && x < right && top + 2 < y && y < bottom - 2);
+    return all.filter((label) => isCrossed(label.getBoundingClientRect())).map((label) => label.textContent);
+  }, lines);
+}
+
+test.describe('no line passes through', () => {
+  for (const [id, time, labels, lines] of [
+    ['algorithm-crdt-set', '0.12 s', '.roleblock', '.net'],
+    ['coordination-lock', '11 s', '.mark > .halo', '.band .own'],
+  ] as const) {
+    test(`the words of ${id} on a phone`, async ({ page }) => {
+      await page.setViewportSize(sizes[2]);
+      await openScenario(page, id, time);
+      await expect(page.locator(labels).first()).toBeVisible();
+      await untilRedrawn(page);
+      expect(await crossedLabels(page, labels, lines)).toEqual([]);
+    });
+  }
+
+  test('the button that restores a link of a mesh', async ({ page }) => {
+    await page.setViewportSize(sizes[1]);
+    await openScenario(page, 'raft-chaos', '0.4 s');
+    await link(page, 'S1–S2').press('x');
+    await expect(page.locator('.cutpill')).toBeVisible();
+    await untilRedrawn(page);
+    expect(await crossedLabels(page, '.cutpill', '.net')).toEqual([]);
+  });
+});
+
+test('a drawn tree that balances load can be read', async ({ page }) => {
+  await page.setViewportSize(sizes[1]);
+  await openScenario(page, 'sheet-tree');
+  await button(page, 'Start from a shape').click();
+  await button(page, 'Tree').click();
+  await settle(page);
+  await page.keyboard.press('Escape');
+  await page.locator('.runsbutton').click();
+  await page.getByRole('button', { name: /^Load balancing/ }).click();
+  await expect(page.locator('.line .srv')).toHaveCount(4, WORK);
+  expect(await faultsNow(page, 'a drawn tree')).toEqual([]);
+});
+
+test('at the answer, the view still shows that Lifeguard waits longer before each suspicion', async ({ page }) => {
+  await open(page, 'coordination-false-suspicion');
+  await button(page, 'Show the answer').click();
+  await goToAnswer(page);
+  await expect(page.locator('.stageview').first()).toContainText(/4\ss.*7\ss/);
+  await expect(page.locator('.stageview .trackspan')).toHaveCount(3 + 7);
+});
+
+test('a pause of flow control is named in Chinese', async ({ page }) => {
+  await openScenario(page, 'message-flow-control', '2 s');
+  await switchLanguage(page);
+  await expect(page.locator('.stageview').first()).toContainText('窗口 = 0');
+});
+
 test('a view shows the chart that it names, also of a hidden layer', async ({ page }) => {
   await openScenario(page, 'application-fleet-broker', '18 s');
   await expect(page.locator('.stageview')).toContainText(/How long TCP waited.*broker → log/);

@@ -30,7 +30,7 @@ import { inSlices } from './layout/time-slices.ts';
 import type { SearchView } from './scene/search-view.ts';
 import type { LaneView } from './scene/lane-view.ts';
 import { project, identity, type Transform, svgTransform } from './layout/transform.ts';
-import { placeInGaps } from './layout/gap.ts';
+import type * as GapModule from './layout/gap.ts';
 import { meshLayout } from './layout/mesh.ts';
 
 /** Marks are added in batches of at least this size, so that a thousand nodes do not block the page. */
@@ -53,6 +53,13 @@ let layOut: typeof LayoutModule.layOut | undefined;
 
 async function loadForceLayout(): Promise<void> {
   ({ layOut } = await importWithRetry(() => import('./layout/layout.ts')));
+}
+
+/** Loaded when a node first joins a network. */
+let placeInGaps: typeof GapModule.placeInGaps | undefined;
+
+async function loadGaps(): Promise<void> {
+  ({ placeInGaps } = await importWithRetry(() => import('./layout/gap.ts')));
 }
 
 export type ArrangementParts = {
@@ -219,6 +226,10 @@ export class Arrangement {
       return;
     }
     if (unplaced > 0) {
+      if (!placeInGaps) {
+        this.rebuildAfter(loadGaps());
+        return;
+      }
       const regions = new Map(nodes.map(({ id, region }) => [id, region]));
       const inRegions = links.filter(({ ends }) => regions.get(ends[0]) === regions.get(ends[1]));
       placeInGaps(inRegions, sheet.positions, this.known, BESIDE);
@@ -379,7 +390,7 @@ export class Arrangement {
     const { scene, size } = this;
     const detail = detailFor(Math.max(seen, 1), size.width, size.height);
     const isTight = detail === 'full' && isCramped(size) && scene.nodes.some(({ kind }) => kind.outline === 'disc');
-    scene.detail = scene.lanes?.scaled(transform.k) ?? (isTight ? 'compact' : detail);
+    scene.detail = scene.lanes?.scaled(transform.k, scene.nodes) ?? (isTight ? 'compact' : detail);
     this.search?.resize(scene.nodes, transform.k, size);
     scene.faces = this.search;
     scene.place(transform);
@@ -388,7 +399,8 @@ export class Arrangement {
   /** The nodes are measured at the closest zoom, where they are largest. */
   private measureInsets(): Insets {
     this.placeMarks({ ...identity, k: CLOSEST.given }, this.scene.nodes.length);
-    return insetsOf(this.scene, this.size, this.bars);
+    const hasTables = this.parts.chunk()?.events.some(({ view }) => (view?.table?.length ?? 0) > 1);
+    return insetsOf(this.scene, this.size, this.bars, hasTables);
   }
 
   /** The network moves only when a control or the edge would cover a node; one that the user has arranged, only for a key step. */

@@ -289,7 +289,7 @@ export class StagePicture {
     cuts?.cracks.draw(this.splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
     if (state.litStep) this.keyStep.want();
     const layers = [search, this.keyStep, this.clients, this.groups, this.gossip, this.arrows, this.regions];
-    const submissions = layers.flatMap((layer) => layer?.draw(scene, frame) ?? []);
+    const submissions = layers.flatMap((layer) => layer?.draw(scene, frame, size) ?? []);
     return cuts ? [...submissions, cuts.submit(this.splits, frame, scene, appearance)] : submissions;
   }
 

@@ -210,8 +210,11 @@ describe.each(builtinScenarios.map((scenario) => [scenario.id, scenario] as cons
   });
 
   test('each region is an area of its own', () => {
-    const areas = pictures.flatMap(({ scene }) =>
-      findAreas(scene.nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }))),
+    const areas = pictures.flatMap(({ scene, size }) =>
+      findAreas(
+        scene.nodes.map(({ spec: { id, region }, box }) => ({ id, region, box })),
+        size,
+      ),
     );
     expect(areas.filter(({ box }) => box === null).map(({ region }) => region)).toEqual([]);
   });

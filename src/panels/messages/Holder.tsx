@@ -137,7 +137,7 @@ function Box({ look, name, label, width, height }: BoxProps): ReactNode {
   return (
     <g className={`numbered ${look}`}>
       <rect x={-width / 2} width={width} height={height - 2} rx={5} />
-      <FittedText y={middle - (hasLabel ? 6 : 0)} room={width - 4} size={Math.min(15, height / 2)} text={name} />
+      <FittedText y={middle - (hasLabel ? 6 : 0)} room={width - 8} size={Math.min(15, height / 2)} text={name} />
       {/removed|dropped/.test(look) ? <Cross x={width / 2 - 2} y={2} arm={3} /> : null}
       {hasLabel ? <FittedText className="owner" y={middle + 7} room={width + 4} size={SMALL} text={label} /> : null}
     </g>

@@ -119,7 +119,7 @@ function gridOf(
   const ranges = rows.flatMap((row) => row.ranges);
   const last = Math.max(10, ...ranges.map(({ to }) => to));
   const labels = [`${last}…${last}`, ...new Set(ranges.map(({ cell }) => cell.label?.slice(0, 12) ?? ''))];
-  const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 5)) + 6;
+  const pitch = Math.max(height, ...labels.map((label) => textWidth(label, SMALL, true) + 8)) + 6;
   const [focus = 0] = marked;
   const crossings = hasTrails ? (slotAt(rows[0]!, { from: focus, to: focus })?.cell.trail?.length ?? 0) : 0;
   // The frame around the marked message holds its words too.

@@ -71,8 +71,8 @@ export type Submission = {
   readonly draw?: (placement: Placement) => void;
 };
 
-/** Costs, in px of covered line: of each later place, of leaving the last one, and of each px² taken from another label. */
-const COST = { later: 1, moving: 30, displacing: 0.3 };
+/** The costs of each later place, of leaving the last one, of a px of covered line, and of a px² taken from another label. */
+const COST = { later: 1, moving: 30, line: 4, displacing: 0.3 };
 /** A label at the very edge would look cut off (px). */
 const EDGE = 3;
 
@@ -128,7 +128,7 @@ function findPlace(label: Label, room: Room, earlier: Placement, before: Placeme
       if (!shape.mayCoverBodies && !(clearsBodies(box, label, room) && isOnOwnSide(box, label, room))) continue;
       const covered = coveredLength(box, label, room);
       if (covered > 0 && shape.mustClearLines) continue;
-      const cost = base + covered + totalOverlap(box, waiting) * COST.displacing;
+      const cost = base + covered * COST.line + totalOverlap(box, waiting) * COST.displacing;
       if (cost < least) best = { box, form, place };
       least = Math.min(least, cost);
     }

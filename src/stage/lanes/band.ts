@@ -2,8 +2,10 @@
 import { select } from 'd3-selection';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
+import type { Body, Placement } from '../labels/place.ts';
 import { rimPoint, boxBetween, textWidth, type Box, type Point } from '../layout/geometry.ts';
-import type { Scene } from '../scene/scene.ts';
+import { labelIdOf } from '../paint/node-labels.ts';
+import type { NodeMark, Scene } from '../scene/scene.ts';
 import { LETTER } from './queue-cells.ts';
 import { ticketLineIn, type Card, type TicketLine } from './tickets.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -34,35 +36,49 @@ export function coveredByBand(scene: Scene): readonly Box[] {
   return frame ? [{ ...frame, y: frame.y - TITLE / 2, halfHeight: frame.halfHeight + TITLE / 2 }] : [];
 }
 
+/** The lines to a node end at its words if those stand in their way. */
+function endOf({ spec, box }: NodeMark, placement: Placement): Body {
+  const words = placement.get(labelIdOf(spec.id))?.box;
+  const isAbove = words && words.y < box.y - box.halfHeight;
+  return isAbove ? { box: { ...words, x: box.x }, round: false } : { box, round: true };
+}
+
 /** @returns a function that draws a frame's tickets */
-export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame) => void {
+export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame, placement: Placement) => void {
   // Insert below the nodes and their labels.
   const layer = select(svg).insert<SVGGElement>('g', 'g').attr('class', 'band').attr('aria-hidden', 'true');
   let seen: { readonly nodes: Frame['nodes']; readonly line: TicketLine | null } = { nodes: [], line: null };
   let written = '';
-  return (scene, { nodes }) => {
+  return (scene, { nodes }, placement) => {
     const frame = frameOf(scene);
     if (frame && seen.nodes !== nodes) seen = { nodes, line: ticketLineIn(nodes) };
     const line = frame && seen.line;
-    const key = frame ? JSON.stringify([frame, line, scene.nodes.map(({ box }) => box), currentLanguage()]) : '';
+    const owners = scene.nodes.filter(({ kind }) => kind.end);
+    const ends = new Map(owners.map((node) => [node.spec.id, endOf(node, placement)]));
+    const key = frame ? JSON.stringify([frame, line, [...ends], currentLanguage()]) : '';
     if (key !== written) {
       layer.selectChildren().remove();
       if (frame) drawBox(layer, 'frame', frame, 10);
-      if (line) drawLine(layer, line, frame, scene);
+      if (line) drawLine(layer, line, frame, ends);
     }
     written = key;
   };
 }
 
-function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Box, scene: Scene): void {
+function drawLine(
+  layer: Group,
+  { title, cards, watches }: TicketLine,
+  frame: Box,
+  ends: ReadonlyMap<string, Body>,
+): void {
   const heading = translate(runtimeKey(title.key), title.args);
   addText(layer, 'title', frame.x - frame.halfWidth + 2, frame.y - frame.halfHeight - 7, heading);
-  const pitch = (2 * frame.halfWidth) / scene.nodes.filter(({ kind }) => kind.end).length;
+  const pitch = (2 * frame.halfWidth) / ends.size;
   const boxes = new Map(
     cards.flatMap((card) => {
-      const owner = scene.node(card.owner)?.box;
+      const owner = ends.get(card.owner);
       return owner
-        ? [[card, { owner, box: boxOf(card, cards, { ...frame, x: owner.x, halfWidth: pitch / 2 }) }] as const]
+        ? [[card, { owner, box: boxOf(card, cards, { ...frame, x: owner.box.x, halfWidth: pitch / 2 }) }] as const]
         : [];
     }),
   );
@@ -73,7 +89,7 @@ function drawLine(layer: Group, { title, cards, watches }: TicketLine, frame: Bo
     drawCard(group, card, box);
   }
   for (const { node, card } of watches) {
-    const watcher = scene.node(node)?.box;
+    const watcher = ends.get(node);
     if (watcher) drawWatchMarker(layer, watcher, card && (boxes.get(card)?.box ?? null), frame, pitch);
   }
 }
@@ -94,7 +110,8 @@ function boxOf(card: Card, cards: readonly Card[], place: Box): Box {
 }
 
 /** @param card null if the whole queue is watched */
-function drawWatchMarker(layer: Group, watcher: Box, card: Box | null, frame: Box, pitch: number): void {
+function drawWatchMarker(layer: Group, end: Body, card: Box | null, frame: Box, pitch: number): void {
+  const watcher = end.box;
   const eye = card
     ? { x: card.x + 0.7 * card.halfWidth * Math.sign(watcher.x - card.x), y: card.y + card.halfHeight + EYE }
     : { x: watcher.x + pitch / 4, y: frame.y + frame.halfHeight + EYE };
@@ -105,7 +122,7 @@ function drawWatchMarker(layer: Group, watcher: Box, card: Box | null, frame: Bo
     'watch',
     eye,
     isLong ? { x: watcher.x + (Math.sign(eye.x - watcher.x) * pitch) / 4, y: eye.y + 2 * PAD } : eye,
-    watcher,
+    end,
   );
   layer.append('circle').attr('class', 'eye').attr('cx', eye.x).attr('cy', eye.y).attr('r', EYE);
 }
@@ -125,8 +142,8 @@ function drawBox(group: Group, className: string, { x, y, halfWidth, halfHeight 
   addRect(group, className, x - halfWidth, y - halfHeight, 2 * halfWidth, 2 * halfHeight).attr('rx', radius);
 }
 
-function drawWay(group: Group, className: string, from: Point, over: Point, node: Box): void {
-  const [first, middle, last] = [from, over, rimPoint(node, over, true)].map(
+function drawWay(group: Group, className: string, from: Point, over: Point, { box, round }: Body): void {
+  const [first, middle, last] = [from, over, rimPoint(box, over, round)].map(
     ({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`,
   );
   addPath(group, className, `M${first}Q${middle} ${last}`);

@@ -1,4 +1,4 @@
-import { laneCurve, straightCurve, textWidth, type Curve } from '../layout/geometry.ts';
+import { distance, lengthOf, straightCurve, textWidth, type Curve, type Point } from '../layout/geometry.ts';
 import type { LinkMark, MarkSize, NodeMark, Lanes } from '../scene/scene.ts';
 import { laneSizes, type LanePlan, type LaneSizes } from './plan.ts';
 
@@ -8,6 +8,8 @@ const ABREAST = 6;
 const LABEL = 11;
 /** Below this distance an S-curve would double back (px). */
 const NEAREST = 14;
+/** The width that a box keeps beside another, and the gap for its queue length (px). */
+const BOX = { least: 60, gap: 36 };
 
 /** Sizes and link paths of marks in lanes. */
 export function lanesOf(plan: LanePlan): Lanes {
@@ -16,13 +18,25 @@ export function lanesOf(plan: LanePlan): Lanes {
     get radius() {
       return sizes.radius;
     },
-    scaled(scale) {
-      sizes = laneSizes(plan, scale);
+    scaled(scale, nodes = []) {
+      sizes = narrowBoxes(laneSizes(plan, scale), nodes, scale);
       return sizes.detail;
     },
     sizeOf: (node) => frameOf(node, plan) ?? sizeOf(node, sizes),
     curveOf: plan.route ?? ((link) => curveOf(link, plan)),
   };
+}
+
+/** In a drawn network, boxes may stand side by side. */
+function narrowBoxes(sizes: LaneSizes, nodes: readonly NodeMark[], scale: number): LaneSizes {
+  const homes = nodes.filter(({ kind }) => kind.outline === 'box').map(({ home }) => home);
+  let pitch = Infinity;
+  for (const { x, y } of homes) {
+    const beside = homes.filter((other) => other.x > x && Math.abs(other.y - y) * scale < 2 * sizes.boxHalfHeight);
+    pitch = Math.min(pitch, ...beside.map((other) => (other.x - x) * scale));
+  }
+  const width = Math.max(BOX.least, pitch - BOX.gap);
+  return { ...sizes, boxHalfWidth: Math.min(sizes.boxHalfWidth, width / 2) };
 }
 
 /** A frame keeps its size when the camera zooms. */
@@ -136,4 +150,18 @@ function abreast(link: LinkMark, beside: readonly LinkMark[], box: NodeMark): nu
 /** The y position of a link's other end. */
 function heightOf({ ends: [a, b] }: LinkMark, node: NodeMark): number {
   return (a === node ? b : a).box.y;
+}
+
+/** A lane: leaves `from` horizontally, S-curves to the height of `to` within `reach` px, then runs straight. */
+export function laneCurve(from: Point, to: Point, reach: number): Curve {
+  const at = { x: from.x + reach, y: to.y };
+  const bent: Curve = {
+    from,
+    first: { x: from.x + reach * 0.54, y: from.y },
+    second: { x: from.x + reach * 0.44, y: to.y },
+    to: at,
+    straight: false,
+  };
+  const [before, after] = [lengthOf(bent), distance(at, to)];
+  return after < 1 ? bent : { ...bent, to, bend: { at, share: before / (before + after) } };
 }

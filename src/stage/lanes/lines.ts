@@ -118,7 +118,7 @@ function partsIn(element: SVGGElement): Parts {
     slots: make('g', 'slots'),
     more: make('path', 'more'),
     rate: make('text', 'rate'),
-    count: make('text', 'qn'),
+    count: make('text', 'qn halo'),
     out: make('text', 'out halo'),
     still: null,
     widths: [],

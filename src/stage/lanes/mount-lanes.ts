@@ -79,13 +79,20 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
     },
     draw(width) {
       if (!seen) return undefined;
-      lines.draw(seen.scene, seen.frame, waiting);
-      drawWeights(seen.scene, choices.weights);
+      const { scene, frame } = seen;
+      lines.draw(scene, frame, waiting);
+      drawWeights(scene, choices.weights);
       drawBand ??= band?.mountBand(svg);
-      drawBand?.(seen.scene, seen.frame);
-      const { taken = [], ...captions } = queues.draw(seen.scene, seen.frame, width);
-      const covered = taken.concat(band?.coveredByBand(seen.scene) ?? [], coveredByLines([...waiting.values()]));
-      return { ...captions, taken: covered };
+      const { taken = [], ...captions } = queues.draw(scene, frame, width);
+      const covered = taken.concat(band?.coveredByBand(scene) ?? [], coveredByLines([...waiting.values()]));
+      return {
+        ...captions,
+        taken: covered,
+        draw(placement) {
+          captions.draw?.(placement);
+          drawBand?.(scene, frame, placement);
+        },
+      };
     },
     get hasBand() {
       return seen?.scene.lanes?.band !== undefined;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { laneCurve } from '../lanes/lanes.ts';
 import {
   bowedCurve,
   crossing,
   crossSegments,
-  laneCurve,
   lengthInside,
   lengthOf,
   loopCurve,

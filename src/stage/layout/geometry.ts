@@ -63,20 +63,6 @@ export function bowedCurve(from: Point, to: Point, bow: number): Curve {
   return { from, first: aside(between(from, to, 1 / 4)), second: aside(between(from, to, 3 / 4)), to, straight: false };
 }
 
-/** A lane: leaves `from` horizontally, S-curves to the height of `to` within `reach` px, then runs straight. */
-export function laneCurve(from: Point, to: Point, reach: number): Curve {
-  const at = { x: from.x + reach, y: to.y };
-  const bent: Curve = {
-    from,
-    first: { x: from.x + reach * 0.54, y: from.y },
-    second: { x: from.x + reach * 0.44, y: to.y },
-    to: at,
-    straight: false,
-  };
-  const [before, after] = [lengthOf(bent), distance(at, to)];
-  return after < 1 ? bent : { ...bent, to, bend: { at, share: before / (before + after) } };
-}
-
 /** A loop above a node, from its rim back to it. `size` px wide and high. */
 export function loopCurve(middle: Point, halfHeight: number, size: number): Curve {
   const y = middle.y - halfHeight;
@@ -196,18 +182,6 @@ export function pathOf(curve: Curve): string {
   if (straight || points) return `M${(points ?? [from, to]).map(place).join('L')}`;
   const bent = `M${place(from)}C${place(first)} ${place(second)} ${place(bend?.at ?? to)}`;
   return bend ? `${bent}L${place(to)}` : bent;
-}
-
-/** Draws a curve on a canvas. */
-export function traceCurve(
-  pen: Pick<CanvasPath, 'moveTo' | 'lineTo' | 'bezierCurveTo'>,
-  { from, first, second, to, straight, bend, points }: Curve,
-): void {
-  const end = bend?.at ?? to;
-  pen.moveTo(from.x, from.y);
-  if (points) for (const { x, y } of points) pen.lineTo(x, y);
-  else if (!straight) pen.bezierCurveTo(first.x, first.y, second.x, second.y, end.x, end.y);
-  if (straight || bend) pen.lineTo(to.x, to.y);
 }
 
 /** The place on a curve nearest to a point, as a fraction of it, and how far away it is (px). */

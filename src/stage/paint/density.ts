@@ -6,7 +6,7 @@ import type { LinkId } from '../../../workers/core/model/topology.ts';
 import { glyphOf } from '../../base/protocols/appearance.ts';
 import type { Colours } from './colours.ts';
 import { snapshotterOf } from './canvas-snapshot.ts';
-import { lineOf, traceCurve, type Curve } from '../layout/geometry.ts';
+import { lineOf, type Curve } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 
 /** The traffic of one link; its width in px. */
@@ -146,4 +146,16 @@ function mountMovingBands(layer: SVGSVGElement): (bands: readonly DensityBand[],
       lines[at]?.setAttribute(attribute, value);
     });
   };
+}
+
+/** Draws a curve on a canvas. */
+function traceCurve(
+  pen: Pick<CanvasPath, 'moveTo' | 'lineTo' | 'bezierCurveTo'>,
+  { from, first, second, to, straight, bend, points }: Curve,
+): void {
+  const end = bend?.at ?? to;
+  pen.moveTo(from.x, from.y);
+  if (points) for (const { x, y } of points) pen.lineTo(x, y);
+  else if (!straight) pen.bezierCurveTo(first.x, first.y, second.x, second.y, end.x, end.y);
+  if (straight || bend) pen.lineTo(to.x, to.y);
 }

@@ -15,6 +15,9 @@ const WORDS = { room: 100, share: 0.18 };
 export const AROUND = { node: 6, region: 18 };
 /** From the middle of a small node, its name, the cracks of its links and a group's outline reach this far (px). */
 const REACH = 28;
+/** The room between the controls and the nodes, and the height that a network keeps before it gives any (px). */
+const AIR = { usual: 10, table: 66 };
+const HEIGHT_PER_NODE = 30;
 
 /** Whether a stage, such as half of one above a drawer, has no room for roles and logs beside its discs. */
 export function isCramped({ width, height }: Size): boolean {
@@ -52,19 +55,24 @@ export function roomAround({ box, round, disc }: NodeMark, { lanes }: Scene): Bo
 }
 
 /** The margins of a fitted network. Its nodes are whole and clear of the controls; words get what the stage can spare. */
-export function insetsOf(scene: Scene, size: Size, bars: Bars): Insets {
+export function insetsOf(scene: Scene, size: Size, bars: Bars, hasTables = false): Insets {
   const { nodes, lanes } = scene;
   const reach = (half: 'halfWidth' | 'halfHeight'): number =>
     Math.max(...nodes.map((node) => roomAround(node, scene)[half])) + (hasRegions(scene) ? AROUND.region : 1);
   const hasBlocks = nodes.some(({ outline }) => outline === 'disc');
   const share = size.width < ROOMY_WIDTH || isCramped(size) ? WORDS.share / 2 : WORDS.share;
   const side = Math.max(
-    reach('halfWidth') + AROUND.node,
+    // A server's queue length stands beside its box.
+    reach('halfWidth') + (nodes.some(({ outline }) => outline === 'box') ? REACH : AROUND.node),
     Math.min(hasBlocks ? BLOCK_ROOM : WORDS.room, share * size.width),
   );
+  // A narrow stage has no room for tables beside its nodes, so they go above and below.
+  const wanted = hasTables && size.width < 4 * BLOCK_ROOM ? AIR.table : AIR.usual;
+  const spare = size.height - bars.top - bars.bottom - 2 * reach('halfHeight') - nodes.length * HEIGHT_PER_NODE;
+  const air = Math.max(0, Math.min(wanted, spare / 2));
   const beyond = (bar: number): number =>
     Math.max(
-      bar + reach('halfHeight'),
+      bar + air + reach('halfHeight'),
       Math.min(WORDS.room, (isLowForDiscs(scene, size) ? 0 : WORDS.share) * (size.height - bars.top)),
     );
   const band = lanes?.band ? lanes.band.height + lanes.band.above : 0;

@@ -3,9 +3,10 @@ import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import type { Submission } from '../labels/place.ts';
+import type { Size } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 
-export type DrawnLayer = { draw(scene: Scene, frame: Frame): Submission | void };
+export type DrawnLayer = { draw(scene: Scene, frame: Frame, size: Size): Submission | void };
 
 export type Holds = (view: View, node: NodeSpec) => boolean;
 
@@ -26,13 +27,13 @@ export class LazyLayer {
     this.redraw = redraw;
   }
 
-  draw(scene: Scene, frame: Frame): Submission | void {
+  draw(scene: Scene, frame: Frame, size: Size): Submission | void {
     const { nodes: before, holds } = this;
     this.nodes = frame.nodes;
     const hasNews = (node: NodeAt, at: number): boolean =>
       node !== before[at] && node.processes.some(({ view }) => holds?.(view, node.spec));
     if (!this.wanted && holds && frame.nodes.some(hasNews)) this.want();
-    return this.layer?.draw(scene, frame);
+    return this.layer?.draw(scene, frame, size);
   }
 
   want(): void {

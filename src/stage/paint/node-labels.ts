@@ -11,7 +11,7 @@ import { around, measureText } from '../labels/forms.ts';
 import { withPlaces, type Form, type Label, type Placement } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
-const GAPS = { line: [7, 1, 13], block: [13, 1, 26] };
+const GAPS = { line: [7, 1, 13, 26], block: [13, 1, 26] };
 const HALO = 2;
 
 type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };
@@ -44,8 +44,8 @@ function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: 
     scene.nodes.every(({ box }) => distance(box, at) >= 0.9 * distance(node.box, at));
   const places = words.block?.table ? (earlier: Placement) => form.places(earlier).filter(isNear) : form.places;
   const shorter = shorten(node, words);
-  // A name is shortened rather than written across a link.
-  const mustClearLines = !words.block && shorter?.value === words.value;
+  // Rather than lie across a link, a name or a table is shortened, and a block gives up its spare room.
+  const mustClearLines = words.block ? !words.block.isTight : shorter?.value === words.value;
   return [{ ...size, places, words, lower, mustClearLines }, ...listForms(node, shorter, scene, side)];
 }
 

@@ -59,7 +59,9 @@ export function labelPlacer() {
       for (const { halfWidth, halfHeight } of forms) inputs.push(id, priority, halfWidth, halfHeight);
     }
     if (inputs.length !== seen.length || inputs.some((input, at) => input !== seen[at])) {
-      placement = labels.length > 0 ? placeLabels(labels, roomOf(scene, size, taken, lines), placement) : new Map();
+      // Places that were chosen on a stage of another size are not worth keeping.
+      const before = seen.includes(size) ? placement : undefined;
+      placement = labels.length > 0 ? placeLabels(labels, roomOf(scene, size, taken, lines), before) : new Map();
     }
     seen = inputs;
     return placement;

@@ -53,5 +53,6 @@ export function shortenBlock(text: string, block: Block, isNameInside: boolean):
     const [first = '', says = ''] = [text, ...lines].slice(-2);
     return { text: first, value: '', block: { ...block, table: null, says, isTight: true } };
   }
-  return text === '' ? null : { text, value: '', block: null };
+  const value = table ? block.says : '';
+  return text || value ? { text, value, block: null } : null;
 }

@@ -30,6 +30,7 @@ export type BlockSize = { readonly width: number; readonly halfHeight: number; r
 export const ROW = { words: 18, heading: 15, cell: 24 };
 /** The fixed size of a block without a table (px), which has room for a timer's countdown. */
 const USUAL: BlockSize = { width: 138, halfHeight: 25, lower: 3 };
+const ONE_LINE = { halfHeight: 8, lower: -15 };
 const TWO_LINES = { halfHeight: 17, lower: -6 };
 
 export function measureColumn({ heading, value }: TableColumn): number {
@@ -39,7 +40,8 @@ export function measureColumn({ heading, value }: TableColumn): number {
 export function measureBlock(role: string, { strip, table, says, isTight }: Block): BlockSize {
   const last = isTight && strip ? layOutStrip(strip).at(-1) : undefined;
   const least = Math.max(measureText(role, 13), last ? last.x + last.width : 0, isTight ? 0 : USUAL.width);
-  if (!table) return { ...USUAL, ...(!strip && TWO_LINES), width: Math.max(least, measureText(says, 12)) };
+  const words = isTight && says === '' ? ONE_LINE : TWO_LINES;
+  if (!table) return { ...USUAL, ...(!strip && words), width: Math.max(least, measureText(says, 12)) };
   const columns = table.reduce((sum, column) => sum + measureColumn(column), 0);
   const lines = [role, says].filter((line) => line !== '').length;
   const height = lines * ROW.words + (table.some(({ heading }) => heading !== '') ? ROW.heading : 0) + ROW.cell;

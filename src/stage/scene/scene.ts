@@ -81,7 +81,7 @@ export type MarkSize = {
 /** The sizes and link paths of marks in lanes. */
 export type Lanes = {
   /** Adopts the camera's scale. @returns the level of detail that fits */
-  scaled(scale: number): Detail;
+  scaled(scale: number, nodes?: readonly NodeMark[]): Detail;
   /** Null for a mark outside the lanes. */
   sizeOf(node: NodeMark): MarkSize | null;
   curveOf(link: LinkMark, nodes: readonly NodeMark[]): Curve | null;

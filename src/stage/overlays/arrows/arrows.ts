@@ -86,8 +86,8 @@ export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[
           .attr('class', `pointer kind${kind}`)
           .classed('faint', isCrowded && from !== chosen);
         arrow.append('path').attr('d', pathOf(curve));
-        if (!isCrowded && labelsAll(scene.detail)) {
-          lines.push(...linesThrough('pointer', chords(curve), 1, { isSolid: true }));
+        if (labelsAll(scene.detail)) {
+          lines.push(...linesThrough('pointer', chords(curve), 1, { isSolid: !isCrowded }));
         }
         addPath(arrow, 'head', head);
       }

@@ -116,13 +116,16 @@ function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): 
 }
 
 /** Packets pass behind labels. At a step they stand still, and labels keep off them. */
-function listPackets({ flights, playhead }: Frame, scene: Scene): Line[] {
-  return flights.slice(0, NAMED_MAX).flatMap(({ packet, flight }) => {
-    const link = scene.link(flight.link);
+function listPackets({ flights, torn, playhead }: Frame, scene: Scene): Line[] {
+  const flying = flights
+    .slice(0, NAMED_MAX)
+    .map(({ flight }) => ({ ...flight, position: positionAt(flight, playhead.time).head }));
+  return [...flying, ...torn.slice(0, NAMED_MAX)].flatMap((packet) => {
+    const link = scene.link(packet.link);
     if (!link) return [];
-    const { x, y } = placeOfHop(link, flight.from, positionAt(flight, playhead.time).head, scene.glyphRadius);
+    const { x, y } = placeOfHop(link, packet.from, packet.position, scene.glyphRadius);
     return linesThrough(
-      packet,
+      'packet',
       [-4, 4].map((dx) => ({ x: x + dx, y })),
       scene.glyphRadius,
     );

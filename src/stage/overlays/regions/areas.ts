@@ -1,6 +1,6 @@
 /** Computes each region's area, which holds its nodes and no others, with room for its name. */
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
-import { anyOverlap, textWidth, type Box, type Point } from '../../layout/geometry.ts';
+import { anyOverlap, textWidth, type Box, type Point, type Size } from '../../layout/geometry.ts';
 import { outlineAround } from '../../paint/groups.ts';
 
 export type Member = { readonly id: NodeId; readonly region: string | undefined; readonly box: Box };
@@ -39,14 +39,22 @@ export function placesOfName({ around: { x, y, halfWidth, halfHeight } }: Area, 
  * The areas are rectangles, which include their nodes' labels if there is room. If rectangles would overlap, as after a
  * node was dragged, each area closely follows its nodes instead.
  */
-export function findAreas(nodes: readonly Member[], wordsAt?: (node: NodeId) => Box | undefined): readonly Area[] {
+export function findAreas(
+  nodes: readonly Member[],
+  stage?: Size,
+  wordsAt?: (node: NodeId) => Box | undefined,
+): readonly Area[] {
   const regions = [...new Set(nodes.flatMap(({ region }) => region ?? []))];
   const members = regions.map((region) => nodes.filter((node) => node.region === region));
   const outside = nodes.filter(({ region }) => region === undefined).map(({ box }) => box);
+  const isOnStage = (box: Box): boolean =>
+    !stage || cornersOf(box).every(({ x, y }) => Math.min(x, y, stage.width - x, stage.height - y) > 0);
   for (const withWords of [true, false]) {
     for (const margin of MARGINS) {
       const held = members.map((own) => own.flatMap(({ id, box }) => [box, (withWords && wordsAt?.(id)) || box]));
       const boxes = held.map((own, at) => enclose(regions[at]!, own, margin));
+      const canShrink = withWords || margin !== MARGINS.at(-1);
+      if (canShrink && !boxes.every(isOnStage)) continue;
       if (anyOverlap(boxes) || outside.some((box) => anyOverlap([box, ...boxes]))) continue;
       return boxes.map((box, at) => ({
         region: regions[at]!,

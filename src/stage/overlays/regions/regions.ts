@@ -13,9 +13,9 @@ export function mountRegions(svg: SVGSVGElement): DrawnLayer {
   const names = select(svg).append('g').attr('aria-hidden', 'true');
   let drawn: Placement | undefined;
   return {
-    draw({ nodes }) {
+    draw({ nodes }, _frame, stage) {
       const members = nodes.map(({ spec: { id, region }, box }) => ({ id, region, box }));
-      const areasIn = (placement: Placement) => findAreas(members, (id) => placement.get(labelIdOf(id))?.box);
+      const areasIn = (placement: Placement) => findAreas(members, stage, (id) => placement.get(labelIdOf(id))?.box);
       const labels = [...new Set(members.flatMap(({ region }) => region ?? []))].map((text): TextLabel => {
         const size = measureLine(text, 12, true);
         const places = (earlier: Placement) =>
