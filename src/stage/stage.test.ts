@@ -6,7 +6,8 @@ import { costText } from './scene/link-appearance.ts';
 import { isCopy, nearestPlace } from './paint/packets.ts';
 import { Scene } from './scene/scene.ts';
 import { frameOf, grid, link, linkAt, node, nodeKnowing } from './testing/network.ts';
-import { readingOrder, walkFrom } from './input/focus-order.ts';
+import { walkFrom } from './input/focus-keys.ts';
+import { readingOrder } from './input/focus-order.ts';
 import type { BranchInfo } from '../../workers/service/contract.ts';
 
 describe('detail', () => {

@@ -1,8 +1,9 @@
 /** The keys that move the focus: Tab from node to node, ↓ and ↑ through a node's links and the packets on them. */
-import type { Selection } from '../../run/state/types.ts';
+import type { Frame, Selection } from '../../run/state/types.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Scene } from '../scene/scene.ts';
 import type { StageContext } from './context.ts';
-import { readingOrder, walkFrom } from './focus-order.ts';
+import { readingOrder } from './focus-order.ts';
 
 /** @returns a key handler that reports whether the focus moved within the stage */
 export function walkerOf(
@@ -72,4 +73,18 @@ function walk(context: StageContext, anchor: NodeId, focus: Selection, direction
   const next = path[Math.max(0, at + direction)];
   if (next) context.focusOn(next);
   return true;
+}
+
+/** The focus order for ↓ and ↑: a node, then each of its links with the packets on it. */
+export function walkFrom(node: NodeId, scene: Scene, frame: Frame): readonly Selection[] {
+  const links = scene.node(node)?.links ?? [];
+  return [
+    { kind: 'node', id: node },
+    ...links.flatMap((link): Selection[] => [
+      { kind: 'link', id: link.spec.id },
+      ...frame.flights
+        .filter(({ flight }) => flight.link === link.spec.id)
+        .map((flight): Selection => ({ kind: 'packet', id: flight.packet })),
+    ]),
+  ];
 }

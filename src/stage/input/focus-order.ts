@@ -1,5 +1,4 @@
-import type { Frame, Selection } from '../../run/state/types.ts';
-import type { NodeId } from '../../../workers/core/model/topology.ts';
+import type { Frame } from '../../run/state/types.ts';
 import { connectedComponents } from '../../run/frames/connection.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { centroid } from '../layout/geometry.ts';
@@ -28,18 +27,4 @@ function clockwise(nodes: readonly NodeMark[]): readonly NodeMark[] {
   const { x, y } = centroid(nodes.map(({ home }) => home));
   const turn = ({ home }: NodeMark): number => Math.atan2(home.y - y, home.x - x);
   return nodes.toSorted((a, b) => turn(a) - turn(b));
-}
-
-/** The focus order for ↓ and ↑: a node, then each of its links with the packets on it. */
-export function walkFrom(node: NodeId, scene: Scene, frame: Frame): readonly Selection[] {
-  const links = scene.node(node)?.links ?? [];
-  return [
-    { kind: 'node', id: node },
-    ...links.flatMap((link): Selection[] => [
-      { kind: 'link', id: link.spec.id },
-      ...frame.flights
-        .filter(({ flight }) => flight.link === link.spec.id)
-        .map((flight): Selection => ({ kind: 'packet', id: flight.packet })),
-    ]),
-  ];
 }
