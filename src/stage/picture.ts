@@ -286,7 +286,11 @@ export class StagePicture {
     // The first frame without cuts must still run, to erase the previous cuts.
     const cuts = appearance.apart || this.wasApart ? this.cuts : null;
     this.wasApart = appearance.apart;
-    cuts?.cracks.draw(this.splits.list, (list) => list.filter((link) => opening.delete(link)).length > 0);
+    cuts?.cracks.draw(this.splits.list, (list) => {
+      const isOpening = list.some((link) => opening.has(link));
+      for (const link of list) opening.delete(link);
+      return isOpening;
+    });
     if (state.litStep) this.keyStep.want();
     const layers = [search, this.keyStep, this.clients, this.groups, this.gossip, this.arrows, this.regions];
     const submissions = layers.flatMap((layer) => layer?.draw(scene, frame, size) ?? []);

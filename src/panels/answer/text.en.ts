@@ -28,7 +28,7 @@ export const texts = {
   'answer.until': 'Compared from {from} to {time}',
   'answer.none': 'none',
   'answer.whole-run': 'Whole run',
-  'answer.since': 'from {from} on',
+  'answer.since': 'From {from} on',
   'answer.up-to': 'Up to {time}',
   'answer.period': '{from} to {until}',
   'answer.figure.failed': 'Failed',

@@ -15,7 +15,9 @@ import { endsIn } from '../streams/strips.ts';
 import { useFrame } from '../../run/state/useFrame.ts';
 
 /** The heights of a title, of a connection's strips, and of the lowest chart (px). */
-const [TITLE, STRIPS, CHART_MIN] = [22, 150, 110];
+const TITLE = 22;
+const STRIPS = 150;
+const CHART_MIN = 110;
 
 function withLinesOf(chart: Chart, nodes: readonly string[] | undefined): Chart {
   return nodes && chart.kind === 'lines'

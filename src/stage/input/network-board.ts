@@ -100,7 +100,8 @@ function outlineOf({ box: { x, y, halfWidth, halfHeight } }: NodeMark) {
 /** Places the last action's copies. Lanes and clusters have places of their own for a member. */
 function placeCopies({ session, scene, camera, moveNodes }: StageContext, at?: Point): void {
   const state = session.store.getState();
-  const [edit, scenario] = [findBranch(state.branches, state.branch)?.edit, declaredScenarioOf(state)];
+  const edit = findBranch(state.branches, state.branch)?.edit;
+  const scenario = declaredScenarioOf(state);
   if (!edit || edit.kind === 'remove' || scene().lanes) return;
   const pairs = memberChangesIn(edit.do).flatMap(({ member, copy }) => {
     const original = scene().node(member);

@@ -18,7 +18,8 @@ const wide = { edge: 26, gap: 104, between: 44, right: 186, column: 76, most: 72
 const narrow = { edge: 12, gap: 22, between: 12, right: 52, column: 40, most: 240 };
 
 /** The width that a wide stage needs besides its frames, and the width of a frame with text plus its gap (px). */
-const [CRAMPED, WORDED] = [640, 160];
+const CRAMPED = 640;
+const WORDED = 160;
 
 /** The gap between two columns of several frames, whose links cross, and the least stage width for it (px). */
 const CROSSING = { gap: 150, stage: 1100 };

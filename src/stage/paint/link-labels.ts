@@ -86,7 +86,8 @@ function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Pr
 function latencyText(directions: readonly LinkDirection[], hasRegions: boolean): string {
   if (!hasRegions && directions.every(({ latency }) => latency === defaultDirection.latency)) return '';
   const spans = directions.map(({ latency, jitter }) => {
-    const [least, most] = [formatDuration(latency), formatDuration(latency + jitter)];
+    const least = formatDuration(latency);
+    const most = formatDuration(latency + jitter);
     // A common unit is written once.
     return least === most ? least : `${least}–${most}`.replace(/(\s\S+)(–.*\1)$/, '$2');
   });

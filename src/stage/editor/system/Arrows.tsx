@@ -35,7 +35,8 @@ function useArrows({ editing, form, frame, routes, system }: Props) {
     const { from, to, kind } = route;
     const key = arrowKey(route);
     const isOwn = (call: Pick<Route, 'from' | 'to'>): boolean => call.from === from && call.to === to;
-    const [links, flow] = [listLinks(editing.session, form, frame, route), flows.find(isOwn)];
+    const links = listLinks(editing.session, form, frame, route);
+    const flow = flows.find(isOwn);
     const states = {
       lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
       selected: key === selectedArrow,

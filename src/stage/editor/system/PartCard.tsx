@@ -71,7 +71,8 @@ export function PartCard(
   const { editing, card, form, frame, measures, isLit, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
-  const [instances, nodes] = [listInstances(form, card), listNodes(editing.session, form, frame, card)];
+  const instances = listInstances(form, card);
+  const nodes = listNodes(editing.session, form, frame, card);
   const { severity, figure, note } = marks?.ofPart(part, instances) ?? {};
   const { path = [], failed = [] } = marks ?? {};
   const crashed = nodes.filter(({ up, spec }) => !up && !isMonitor(form, spec.id)).length;

@@ -48,7 +48,8 @@ export function useCamera(
   cards: readonly Box[],
   subject: string,
 ): Camera {
-  const [width, height] = [useWidth(sheet), useHeight(sheet, 400)];
+  const width = useWidth(sheet);
+  const height = useHeight(sheet, 400);
   const padding = useMeasured(sheet, paddingOf, 0);
   const [chosen, choose] = useState<View | null>(null);
   const [drawn, setDrawn] = useState({ cards, bounds });
