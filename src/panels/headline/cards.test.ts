@@ -82,3 +82,12 @@ test('a reading in a healthy time waits only for the requests that are under way
   measureAt(tape, 1500);
   expect(tape.time).toBeLessThan(2 * SECOND);
 });
+
+test('the cause of a stall is the frozen database, and not an instance that has crashed before', () => {
+  const text = `parts:
+  users: { is: clients, rate: 50/s, calls: api }
+  api: { is: service, count: 3, calls: db }
+  db: { is: service, work: 1ms }
+events: [{ at: 1s, crash: api-1 }, { at: 2s, pause: db }]`;
+  expect(measureAt(tapeOf(text), 3500).system.cause?.name).toBe('db');
+});

@@ -238,3 +238,13 @@ test('the first failure of an outage is no reliability of 0%', () => {
   const { from } = tape.index(0, false).outages![0]!;
   expect(readStrip(tape, from)).toMatchObject({ reliability: '–', state: 'Failing, 1 failed' });
 });
+
+test('a dead subscriber’s losses do not give way to "Healthy" because the publishing ends', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-slow-subscriber')!;
+  const crash = {
+    id: 'own',
+    at: { time: 3 * SECOND, done: 0, order: 0 },
+    do: { kind: 'crash', node: 'phone' },
+  } as const;
+  expect(verdictAt({ ...scenario, interventions: [crash] }, 10.1, 20)).toMatch(/^\d+ of \d+ failed/);
+});

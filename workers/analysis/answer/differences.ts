@@ -75,12 +75,11 @@ export function tellDifferences(runs: TwoRuns): Told {
   // Nodes that seek agreement have a result without any work. Other results would seem to have been tried.
   const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
   const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
-  const results =
-    sender && OF_AMOUNT.includes(cost.sentences[0]?.key) ? [] : tellResults(runs, isUntried || isWorkChanged);
+  const isOfAmount = OF_AMOUNT.includes(cost.sentences[0]?.key);
+  const results = sender && isOfAmount ? [sender] : tellResults(runs, isUntried || isWorkChanged);
   const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
-  const found = [tellChecks(effect, runs), ...results, tellLostLeaders(runs), sender, fixed, ...cost.sentences].filter(
-    (each) => each !== null,
-  );
+  const told = [tellChecks(effect, runs), ...results, tellLostLeaders(runs), fixed, ...cost.sentences, sender];
+  const found = [...new Set(told)].filter((each) => each !== null);
   if (isIdle && (found.length === 0 || isUntried)) {
     found.push({ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } });
   }

@@ -132,7 +132,7 @@ function listFigures(finding: Finding, findings: readonly Finding[], showsDelay:
   ];
   // Where no more and no fewer go wrong, the number that is done differs only by those under way at the end.
   const isAlike = kind !== 'missing' && without.failed === now.failed && without.late === now.late;
-  const changed = counts.filter((figure) => !isAlike && figure.without !== figure.with);
+  const changed = counts.filter((figure) => !isAlike && (figure.without || figure.with));
   return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
 }
 

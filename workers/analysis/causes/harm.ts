@@ -104,7 +104,7 @@ const IS_CAUSE = /^answer\.(check\.fails|(?!work)\w+\.(none|down|paused|apart|du
 function tellsCause(sentences: RunDifference['sentences']): boolean {
   const keys = sentences.map(({ key }) => key);
   const isRerouted = keys.includes('answer.route.via') && !keys.includes('answer.route.kept');
-  return keys.some((key) => IS_CAUSE.test(key)) || (isRerouted && keys.at(-1) === 'answer.work.delay');
+  return IS_CAUSE.test(keys[0] ?? '') || (isRerouted && keys.at(-1) === 'answer.work.delay');
 }
 
 /** The first outage that the change has caused, if the run recovers. */

@@ -623,3 +623,9 @@ test('a second fault is compared until the system would have got over the first'
   await act(2000, isolate('broker-partitions', 'shop'));
   expect((await answer()).sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);
 });
+
+test('a new leader’s first commit fails no write that waits at the frozen one', async () => {
+  const { act, follow } = await open('raft-prevote');
+  await act(3290, { kind: 'pause', node: 'S1' });
+  expect(await follow({ example: 'failed', from: 0, to: 6 * SECOND })).toBeNull();
+});

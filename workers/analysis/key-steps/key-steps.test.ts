@@ -34,7 +34,7 @@ describe('the rule', () => {
       'Denver and Kansas City tell the neighbours that a link is dead.',
       'News of a dead link at Denver and Kansas City is flooded to all 11 nodes.',
       'All 11 nodes recompute routes with Dijkstra.',
-      'Probes reach New York again. It has missed 6 in the whole outage.',
+      'Probes reach New York again, after a gap of 6 in their numbers.',
     ]);
     expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到全部 11 个节点。');
     expect(steps[3]!.nodes).toHaveLength(11);

@@ -24,20 +24,25 @@ function* findStart(tape: Tape, from: Nanoseconds) {
   return starts.get(tape)!;
 }
 
-/** The last start or end of a period by a time; 0 if there is none. */
+/** The last start or end of a period by a time; 0 if there is none. Where only the work has ended, nothing got better. */
 function lastChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
-  const changes = periods.flatMap(({ from, to }) => [from, to ?? Infinity]);
+  const changes = periods.flatMap(({ from, to, hasStopped }) => (hasStopped ? [from] : [from, to ?? Infinity]));
   return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
 }
 
 /** An outage of the whole run, with the counts of an earlier report. */
 function outageSoFar(
-  { from, to, cause }: RunOutage,
+  { from, to, cause, hasStopped }: RunOutage,
   { headline, outages }: WorkReport,
   periods: readonly Period[],
 ): RunOutage {
   const lasts = periods.some((period) => period.from <= (to ?? Infinity) && covers(period, headline.time));
-  const begun = { from, to: lasts || (to ?? Infinity) > headline.time ? null : to, cause };
+  const begun = {
+    from,
+    to: lasts || (to ?? Infinity) > headline.time ? null : to,
+    cause,
+    ...(hasStopped && { hasStopped }),
+  };
   const known = outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
   return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: [] }, ...known]), ...begun };
 }

@@ -117,8 +117,8 @@ export const keySteps: FamilySteps = {
     'link-state.spf-lost': recomputed,
     'link-state.spf-gained': recomputed,
     'probe.gap': say(
-      'Probes reach {node} again. It has missed {skipped} in the whole outage.',
-      '探测包又能到达 {node} 了，整个中断期间它少收了 {skipped} 个。',
+      'Probes reach {node} again, after a gap of {skipped} in their numbers.',
+      '探测包又能到达 {node} 了，序号跳过了 {skipped} 个。',
     ),
     'dijkstra.find': say(
       '{to} is reached via {via}, at distance {distance}.',

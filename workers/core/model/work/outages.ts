@@ -37,6 +37,7 @@ export function periodsOf({ from, to, bad, failed, silence, hasStopped }: GroupO
     from,
     to: to && hasStopped ? to + 1 : to,
     state: failed >= bad / 2 ? 'failing' : 'falling-behind',
+    ...(hasStopped && { hasStopped }),
   };
   if (silence.to - silence.from <= ((to ?? now) - from) / 2) return [whole];
   const end = to === null && silence.to === now ? null : silence.to;

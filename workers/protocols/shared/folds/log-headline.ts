@@ -165,7 +165,8 @@ function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
-      const isOfEarlierTerm = (entry: string): boolean => Number(entry.slice(next.length)) < Number(args[words.tells]);
+      const isOfEarlierTerm = (entry: string): boolean =>
+        !entry.startsWith(UNREAD) && Number(entry.slice(next.length)) < Number(args[words.tells]);
       work.loseOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
     }
   }
