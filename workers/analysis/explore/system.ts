@@ -5,7 +5,6 @@ import type { Json } from '../../core/util/json.ts';
 import type { AnyProtocol, Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
-import { getOrInsert } from '../../core/util/map.ts';
 import { emptyTable } from '../../core/util/table.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { Catalogue, type Figure, type Pending } from './catalogue.ts';
@@ -91,7 +90,9 @@ export class System {
    */
   happen(figure: number, input: number | string): readonly Outcome[] {
     const known = (this.#known[figure] ??= new Map());
-    return getOrInsert(known, input, () => this.#outcomesOf(figure, input));
+    let outcomes = known.get(input);
+    if (outcomes === undefined) known.set(input, (outcomes = this.#outcomesOf(figure, input)));
+    return outcomes;
   }
 
   #outcomesOf(figure: number, input: number | string): readonly Outcome[] {
