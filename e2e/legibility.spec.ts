@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { Page, ViewportSize } from 'playwright/test';
 import { builtinScenarios } from './support/bundle.ts';
 import { countWordsAndNumbers, readScreen } from './support/legibility.ts';
-import { button, clickAt, keySteps, link, node, openScenario, settle, WORK } from './support/person.ts';
+import { button, clickAt, keySteps, link, node, openScenario, placeOfNode, settle, WORK } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -314,4 +314,15 @@ test('the reader finds a text that is cut off, one that is covered, and two that
     '"Above 3.5 S1" (): overlaps "Below"',
   ]);
   expect(countWordsAndNumbers(text)).toEqual({ words: 11, numbers: 1 });
+});
+
+test('a member that joins a pair on a phone has room in the run that was hidden', async ({ page }) => {
+  await page.setViewportSize(sizes[2]);
+  await openScenario(page, 'commit-three-phase');
+  await button(page, 'Add a server').click(WORK);
+  await expect(page.locator('.keystep').first()).toContainText('R4 added', WORK);
+  await page.locator('.keystep > button').nth(2).dispatchEvent('click');
+  await settle(page);
+  const [joined, lowest] = await Promise.all(['R4', 'R2'].map((id) => placeOfNode(node(page, id))));
+  expect(Math.hypot(joined!.x - lowest!.x, joined!.y - lowest!.y)).toBeGreaterThan(70);
 });

@@ -37,7 +37,7 @@ import { meshLayout } from './layout/mesh.ts';
 const PORTION = 60;
 /** Each batch revisits all earlier marks, so the number of batches is limited. */
 const PORTIONS_MAX = 40;
-/** Vertical stretch of a map on a phone in portrait mode, which keeps the nodes apart. */
+/** On a phone, close nodes of a map stand this much farther apart. In portrait mode the map is this much taller. */
 const STRETCH = 1.8;
 /** The distance of a new node from its neighbours (layout units). */
 const BESIDE = 60;
@@ -170,8 +170,9 @@ export class Arrangement {
     const began = this.search === null;
     this.search = this.drawSearch?.(found) ?? null;
     if (began === (this.search === null)) return;
+    const showedAll = this.showsAll;
     this.place();
-    if (this.parts.camera().fitted) this.fit();
+    if (this.parts.camera().fitted || (showedAll && !this.showsAll)) this.fit();
   }
 
   /** Whether a frame has the scene's topology. Topology numbers are comparable only within a chunk. */
@@ -211,21 +212,34 @@ export class Arrangement {
       unplaced > nodes.length / 2 ||
       (hasGrown && !sheet.places && !nodes[0]!.drawn && meshLayout(nodes, links, clients))
     ) {
+      const spread = this.size.width < ROOMY_WIDTH ? STRETCH : 1;
+      // Members that have joined a drawing get its gaps afterwards, as they do on a stage that has seen them join.
+      const drawn = nodes.filter((node) => node.drawn);
+      const first = drawn.length > nodes.length / 2 && nodes.length <= LABELLED_MAX ? drawn : nodes;
       this.stops.layout = layOut(
-        nodes,
+        first,
         links,
         ({ positions, places }) => {
-          sheet.stretch = places && this.size.height > this.size.width && this.size.width < ROOMY_WIDTH ? STRETCH : 1;
+          sheet.stretch = places && this.size.height > this.size.width ? spread : 1;
           for (const [id, { x, y }] of positions) sheet.positions.set(id, { x, y: y * sheet.stretch });
           sheet.restore();
           sheet.places = places;
-          this.takeUp(new Scene(nodes, links, sheet.positions), true);
+          this.placeJoined(frame, true);
         },
         clients,
+        spread,
       );
       return;
     }
-    if (unplaced > 0) {
+    this.placeJoined(frame, unplaced > 0 || (this.scene.nodes.length === 0 && this.parts.camera().fitted));
+  }
+
+  /** Finds a place for each node that has none yet, and draws the scene. */
+  private placeJoined(frame: Frame, fits: boolean): void {
+    const { sheet } = this.parts;
+    const nodes = frame.nodes.map((node) => node.spec);
+    const links = frame.links.map((link) => link.spec);
+    if (nodes.some(({ id }) => !sheet.positions.has(id))) {
       if (!placeInGaps) {
         this.rebuildAfter(loadGaps());
         return;
@@ -235,10 +249,7 @@ export class Arrangement {
       placeInGaps(inRegions, sheet.positions, this.known, BESIDE);
       placeBesideNeighbours(nodes, links, sheet.positions, BESIDE);
     }
-    this.takeUp(
-      new Scene(nodes, links, sheet.positions),
-      unplaced > 0 || (this.scene.nodes.length === 0 && this.parts.camera().fitted),
-    );
+    this.takeUp(new Scene(nodes, links, sheet.positions), fits);
   }
 
   /**

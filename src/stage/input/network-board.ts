@@ -93,7 +93,13 @@ async function duplicate(
 /** Slanted, so that the links of a copy do not run through its original (px). */
 const COPY_STEP = { x: 10, y: 6 };
 
-function outlineOf({ box: { x, y, halfWidth, halfHeight } }: NodeMark) {
+/** A small node grows to this size when it shows a value, such as its distance (px). */
+const GROWN = { halfWidth: 28, halfHeight: 16 };
+
+function outlineOf({ box }: NodeMark) {
+  const { x, y } = box;
+  const halfWidth = Math.max(box.halfWidth, GROWN.halfWidth);
+  const halfHeight = Math.max(box.halfHeight, GROWN.halfHeight);
   return { x: x - halfWidth, y: y - halfHeight, width: 2 * halfWidth, height: 2 * halfHeight };
 }
 

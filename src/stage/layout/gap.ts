@@ -6,14 +6,21 @@ import type { NodeKind } from '../../../workers/core/model/presentation/appearan
 const DIRECTIONS = 24;
 
 /** The place with the most room on a circle through a new node's neighbours, of at least the radius `least`. */
-function findGap(neighbours: readonly Point[], taken: readonly Point[], least: number): Point {
+function findGap(
+  neighbours: readonly Point[],
+  taken: readonly Point[],
+  middles: readonly Point[],
+  least: number,
+): Point {
   const centre = centroid(neighbours);
   const radius = Math.max(least, mean(neighbours.map((point) => distance(point, centre))));
   const places = Array.from({ length: DIRECTIONS }, (_item, at) => {
     const angle = (2 * Math.PI * at) / DIRECTIONS;
     return { x: centre.x + radius * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
   });
-  const rooms = places.map((place) => Math.min(...taken.map((other) => distance(place, other))));
+  const clearance = (place: Point, others: readonly Point[]) => Math.min(...others.map((at) => distance(place, at)));
+  // Two nodes need the room of two radii, and a node beside a link's middle that of one.
+  const rooms = places.map((place) => Math.min(clearance(place, taken) / 2, clearance(place, middles)));
   return places[rooms.indexOf(Math.max(...rooms))]!;
 }
 
@@ -36,9 +43,7 @@ export function placeInGaps(
       .flatMap(([a, b]) => (a && b ? { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 } : []));
     placed.set(
       id,
-      lowest
-        ? { x: lowest.x, y: lowest.y + step }
-        : findGap(placesOf(neighbours), [...placed.values(), ...middles], step),
+      lowest ? { x: lowest.x, y: lowest.y + step } : findGap(placesOf(neighbours), [...placed.values()], middles, step),
     );
   }
 }

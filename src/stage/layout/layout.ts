@@ -28,6 +28,7 @@ type Wire = { source: Body; target: Body };
  * forces. The layout is deterministic. Small networks are done before this returns; large ones are computed in time
  * slices.
  * @param clients nodes that are known not to be members of a cluster
+ * @param spread a factor for the least distance between nodes on a map
  * @returns a function that cancels the work
  */
 export function layOut(
@@ -35,6 +36,7 @@ export function layOut(
   links: readonly LinkSpec[],
   done: (layout: Layout) => void,
   clients: ReadonlySet<NodeId> = new Set(),
+  spread = 1,
 ): () => void {
   const places = mappable(nodes);
   const placed = places ? onMap(nodes, places) : positionsInFile(nodes);
@@ -44,7 +46,7 @@ export function layOut(
     return () => {};
   }
   const bodies = placed ? standing(nodes, links, placed) : startOf(nodes, links);
-  const simulation = placed ? apart(bodies) : forces(bodies, links);
+  const simulation = placed ? apart(bodies, places ? spread : 1) : forces(bodies, links);
   const ticks = placed ? 40 : nodes.length > 100 ? 140 : 300;
   simulation.alphaDecay(1 - 0.001 ** (1 / ticks));
   let ticked = 0;
@@ -86,10 +88,10 @@ function spacing(count: number): number {
 }
 
 /** Moves overlapping nodes slightly apart, and holds all others in place. */
-function apart(bodies: Body[]): Simulation<Body, undefined> {
+function apart(bodies: Body[], spread: number): Simulation<Body, undefined> {
   return forceSimulation(bodies)
     .stop()
-    .force('apart', forceCollide<Body>(spacing(bodies.length) / 2).iterations(2))
+    .force('apart', forceCollide<Body>((spread * spacing(bodies.length)) / 2).iterations(2))
     .force('x', forceX<Body>((body) => body.home?.x ?? 0).strength(0.15))
     .force('y', forceY<Body>((body) => body.home?.y ?? 0).strength(0.15));
 }

@@ -206,7 +206,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       loseAbandoned(cluster, work, observed);
       return { leader, proposer, unread };
     },
-    unheard(work, { node, process, request, time, isFrozen }, memory) {
+    unheard(work, { node, process, request, isFrozen }, memory) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
       if (!isProposal) return memory;
       const proposer = memory.proposer ?? node;
