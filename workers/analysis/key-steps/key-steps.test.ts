@@ -228,6 +228,7 @@ test('the search for the steps after a very late action holds up no chunk of eve
 test.each([
   ['broker-partitions', 'shop', 'hash(ada) mod 6 = 5'],
   ['balance-turns', 'LB', 'i = (0 + 1) mod 3 = 1 → S2'],
+  ['broker-mqtt-shutdown', 'broker', 'messages saved to disk: 13'],
   ['routing-leak', 'West', 'customer before peer'],
   ['algorithm-go-back-n', 'B', 'out of order: discarded'],
 ])('a step of %s labels %s with the cause: %s', async (id, at, cause) => {

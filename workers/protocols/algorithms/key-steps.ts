@@ -542,10 +542,13 @@ export const keySteps: FamilySteps = {
           '{from} 的旧计数把它抹掉了，n1 又回到 0。',
         ),
         ...countedApart.slice(1),
-        handler(
-          { form: 'receive', node: 'n1' },
-          'n1 overwrites its counts with the old copy of {from}, and loses its own changes.',
-          'n1 用 {from} 的旧计数覆盖了自己的，自己做的修改全丢了。',
+        labelled(
+          ['overwritten by an old copy', '被旧副本覆盖'],
+          handler(
+            { form: 'receive', node: 'n1' },
+            'n1 overwrites its counts with the old copy of {from}, and loses its own changes.',
+            'n1 用 {from} 的旧计数覆盖了自己的，自己做的修改全丢了。',
+          ),
         ),
       ],
     },
@@ -566,10 +569,13 @@ export const keySteps: FamilySteps = {
         step('own.note', { key: 'adds', node: 'n2', since: 0.2 }),
         step('own.note', { key: 'removes', node: 'n3', since: 0.88 }),
         'action.heal',
-        handler(
-          { form: 'receive', node: 'n1' },
-          'n1 merges the additions of {from}, but does not learn that tea was removed.',
-          'n1 只合并 {from} 的添加记录，不知道 tea 已被删除。',
+        labelled(
+          ['merges no removals', '不合并删除'],
+          handler(
+            { form: 'receive', node: 'n1' },
+            'n1 merges the additions of {from}, but does not learn that tea was removed.',
+            'n1 只合并 {from} 的添加记录，不知道 tea 已被删除。',
+          ),
         ),
       ],
     },

@@ -1,6 +1,6 @@
 import type { NoteArgs } from '../../core/model/event.ts';
 import { say, type FamilySteps, type StepLabel } from '../../core/model/presentation/key-steps.ts';
-import { completeSteps, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { completeSteps, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 import { balanceTracer } from './balance/tracer.ts';
 
 const nextThree = step(
@@ -47,6 +47,7 @@ export const keySteps: FamilySteps = {
     'balance.budget': ['retry budget used up', '重试预算用完'],
     'balance.fail_unanswered': ['timeout after {took} ms', '{took} ms 后超时'],
     'balance.scale': ['servers: {from} → {to}', '服务器：{from} → {to}'],
+    'balance.ready': ['{target} has finished starting', '{target} 启动完毕'],
   },
   sentences: {
     'balance.down': say(
@@ -289,11 +290,14 @@ export const keySteps: FamilySteps = {
     'balance-herd': {
       steps: [
         twoChoices,
-        inA(
-          'balance.pick',
-          { since: 1.51, notes: 8 },
-          'The balancers trust the same old counts: {target*}.',
-          '各均衡器依据同样过时的计数，选了 {target*}。',
+        labelled(
+          ['old counts → {target}', '过时的计数 → {target}'],
+          inA(
+            'balance.pick',
+            { since: 1.51, notes: 8 },
+            'The balancers trust the same old counts: {target*}.',
+            '各均衡器依据同样过时的计数，选了 {target*}。',
+          ),
         ),
         inA('balance.queue', { waiting: 60 }),
         inB(
@@ -357,7 +361,7 @@ export const keySteps: FamilySteps = {
       ],
     },
     'balance-slow-start': withAndWithout([
-      'action.restart',
+      labelled(['cold: 8 times slower', '尚未预热：耗时是 8 倍'], 'action.restart'),
       'balance.up',
       nextEight,
       step('balance.queue', { node: 'S2', since: 4.85 }),

@@ -4,6 +4,7 @@ import { completeSteps, inA, inB, step } from '../shared/scenarios/key-steps.ts'
 export const keySteps: FamilySteps = {
   labels: {
     'commit.abort-timeout': ['timeout: {heard} of {managers} votes', '超时：只有 {heard}/{managers} 票'],
+    'commit.commit': ['{heard} of {managers} agree', '{heard}/{managers} 同意'],
     'commit.commit_timeout': ['timeout: commits anyway', '超时：照样提交'],
     'commit.abort-recovered': ['no decision on disk', '磁盘上没有决定'],
     'commit.gone': ['no vote on disk', '磁盘上没有投票'],

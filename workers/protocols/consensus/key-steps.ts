@@ -43,6 +43,7 @@ export const keySteps: FamilySteps = {
       '条目 {prevLogIndex}：任期 {mine} ≠ {prevLogTerm}',
     ],
     'raft.append-refused-gap': ['has no entry {prevLogIndex}', '缺少条目 {prevLogIndex}'],
+    'raft.back-up': ['next for {from}: {was} → {nextIndex}', '{from} 的下一条：{was} → {nextIndex}'],
     'raft.truncate': ['overwritten from entry {first}', '从条目 {first} 起被覆盖'],
     'raft.step-down': ['term {term} > {was}: steps down', '任期 {term} > {was}：退位'],
     'raft.quorum-lost': ['hears {count} of {servers}: steps down', '只联系到 {count}/{servers} 台：退位'],
@@ -270,7 +271,7 @@ export const keySteps: FamilySteps = {
       steps: [
         reconnected,
         because(
-          'raft.concede',
+          labelled(['PreVote: term still {term}', 'PreVote：任期仍为 {term}'], 'raft.concede'),
           'While alone, S5 only asked whether it could win, and kept its term.',
           'S5 被隔离时只做预投票，任期没有增加。',
         ),
@@ -281,7 +282,7 @@ export const keySteps: FamilySteps = {
     'raft-prevote': {
       steps: [
         reconnected,
-        inA('raft.concede'),
+        labelled(['PreVote: term still {term}', 'PreVote：任期仍为 {term}'], inA('raft.concede')),
         inA('raft.append', { node: 'S5' }),
         inB('raft.append-refused-term'),
         inB('raft.step-down'),

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, completeSteps, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, completeSteps, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 import { zookeeperTracer } from './zookeeper/tracer.ts';
 
 const reachesObserver = step(
@@ -23,6 +23,7 @@ export const keySteps: FamilySteps = {
     'zookeeper.close': ['closes its session', '主动关闭会话'],
     'zookeeper.disconnected': ['connection to {server} lost', '与 {server} 的连接断开'],
     'zookeeper.connected_resumed': ['same session, at {server}', '在 {server} 延续原会话'],
+    'zookeeper.resume': ['unaware of its pause', '不知道自己暂停过'],
     'zookeeper.store_old': ['token {token} < {newest}, not checked', '令牌 {token} < {newest}，未检查'],
     'zookeeper.give-up_alone': ['no majority: steps down', '失去多数派：退位'],
     'zookeeper.refuse_idle': ['no quorum: refuses {client}', '不足法定人数：拒绝 {client}'],
@@ -260,7 +261,7 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         'action.partition',
-        'consul.timeout',
+        labelled(['thinks it still has the lock', '仍以为自己持有锁'], step('consul.timeout', { node: 'db2' })),
         step('gossip.dead', { form: 'own', member: 'db2' }),
         'consul.session-ended',
         'consul.delayed',

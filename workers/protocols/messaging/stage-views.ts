@@ -28,6 +28,7 @@ export const stageViews: FamilyViews = {
     'message-go-away': { kind: 'sequence', nodes: ['T', 'C', 'S'] },
     'message-over-udp': { kind: 'activity', mark: '/file-6' },
     'message-pipelining': { kind: 'activity', mark: '/file-2' },
+    'message-flow-control': { kind: 'activity', mark: '/file-1' },
     'message-raft-over-tcp': { kind: 'timeline', id: 'leader' },
   },
 };

@@ -1,5 +1,5 @@
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
-import { because, completeSteps, inA, inB, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
+import { because, completeSteps, inA, inB, labelled, step, withAndWithout } from '../shared/scenarios/key-steps.ts';
 import { paxosTracer } from './paxos/tracer.ts';
 import { multiPaxosTracer } from './multi-paxos/tracer.ts';
 import { viewstampedTracer } from './viewstamped/tracer.ts';
@@ -16,8 +16,11 @@ export const keySteps: FamilySteps = {
     'paxos.accept-refused': ['{ballot} < promised {promised}', '{ballot} < 已承诺的 {promised}'],
     'paxos.back-off': ['backs off for {pause} ms', '退避 {pause} ms'],
     'paxos.promise_unbound': ['records no promise', '不记录承诺'],
+    'paxos.tell': ['{value} is already chosen', '{value} 已被选定'],
+    'multi-paxos.campaign': ['needs {majority} of {servers} promises', '需 {majority}/{servers} 个承诺'],
     'multi-paxos.fetch': ['lacks slots {slot}–{chosen}', '缺少槽位 {slot}–{chosen}'],
     'viewstamped.recover': ['no state: needs {majority} answers', '状态全无，需 {majority} 个应答'],
+    'viewstamped.prepare': ['needs {majority} of {replicas} replicas', '需 {majority}/{replicas} 台保存'],
     'paxos.hand-on': ['only {to} may propose', '只有 {to} 能提议'],
     'viewstamped.view-change': ['view {view}: turn of {primary}', '视图 {view}：轮到 {primary}'],
   },
@@ -170,7 +173,14 @@ export const keySteps: FamilySteps = {
         'paxos.adopt',
         'paxos.chosen',
       ],
-      steps: ['action.crash', 'paxos.prepare', 'paxos.promise', 'paxos.ask', 'paxos.accept', 'check.paxos.agreement'],
+      steps: [
+        labelled(['disk lost: forgets tea', '磁盘丢失：忘了 tea'], 'action.crash'),
+        'paxos.prepare',
+        'paxos.promise',
+        'paxos.ask',
+        'paxos.accept',
+        'check.paxos.agreement',
+      ],
     },
     'paxos-learner': withAndWithout(['paxos.prepare', 'paxos.tell', 'paxos.learn']),
     'paxos-count': {

@@ -69,6 +69,7 @@ export const keySteps: FamilySteps = {
     'link-state.spf-lost': ['to {to}: {was} → ∞', '到 {to}：{was} → ∞'],
     'link-state.spf-gained': ['to {to}: ∞ → {distance}', '到 {to}：∞ → {distance}'],
     'link-state.dead': ['no Hello for {silence} s', '{silence} s 没收到 Hello'],
+    'link-state.cost-changed': ['cost to {neighbour}: {was} → {cost}', '到 {neighbour} 的代价：{was} → {cost}'],
     'link-state.withdrawn': ['advertises cost {cost}', '通告代价 {cost}'],
     'link-state.elected': ['designated router: {designated}', '指定路由器：{designated}'],
     'probe.gap': ['probes missed: {skipped}', '漏收 {skipped} 个探测包'],
@@ -158,8 +159,30 @@ export const keySteps: FamilySteps = {
     'routing-two-ways': { stepsBefore: startUp },
     'routing-grid': { stepsBefore: startUp },
     'routing-nsfnet': { stepsBefore: startUp },
-    'routing-europe': { stepsBefore: startUp, answerAt: 'end' },
-    'routing-equal-paths': { stepsBefore: startUp, answerAt: 'end' },
+    'routing-europe': {
+      stepsBefore: startUp,
+      answerAt: 'end',
+      steps: [
+        'action.cut',
+        'link-state.originate-lost',
+        'link-state.learn-lost',
+        step('link-state.spf-longer', { node: 'GVA' }),
+        labelled(['cost 3070 < 3110 via Paris', '代价 3070 < 经 Paris 的 3110'], step('probe.gap', { node: 'POZ' })),
+      ],
+    },
+    'routing-equal-paths': {
+      stepsBefore: startUp,
+      answerAt: 'end',
+      steps: [
+        'action.cut',
+        'link-state.originate-lost',
+        labelled(
+          ['M2 or M3: by hash, not load', '按哈希选 M2 或 M3，不看负载'],
+          step('link-state.spf-longer', { node: 'L' }),
+        ),
+        'probe.gap',
+      ],
+    },
     'routing-fat-tree': { stepsBefore: startUp, answerAt: 'end' },
     'routing-arpanet-1969': {
       stepsBefore: startUp,
@@ -228,7 +251,7 @@ export const keySteps: FamilySteps = {
       ],
       steps: [
         'action.restore',
-        'link-state.full',
+        labelled(['maps exchanged first', '先交换拓扑图'], 'link-state.full'),
         'link-state.originate-gained',
         'link-state.learn-gained',
         'link-state.spf-gained',
@@ -253,11 +276,14 @@ export const keySteps: FamilySteps = {
       steps: [
         'link-state.cost-changed',
         'link-state.learn-cost',
-        step(
-          'link-state.spf-longer',
-          { node: 'A' },
-          'A moves its traffic to the path via D.',
-          'A 把流量切到经过 D 的路径。',
+        labelled(
+          ['to B: 30 via D < 60 via C', '到 B：经 D 30 < 经 C 60'],
+          step(
+            'link-state.spf-longer',
+            { node: 'A' },
+            'A moves its traffic to the path via D.',
+            'A 把流量切到经过 D 的路径。',
+          ),
         ),
         'action.cut',
         arrived,
@@ -385,7 +411,12 @@ export const keySteps: FamilySteps = {
         'path-vector.choose-preferred',
         'path-vector.choose-only',
       ],
-      steps: ['action.cut', 'path-vector.lost', 'path-vector.choose-only', 'path-vector.choose-preferred'],
+      steps: [
+        'action.cut',
+        labelled(['policy rejects the other routes', '其余路由都被策略拒绝'], 'path-vector.lost'),
+        'path-vector.choose-only',
+        'path-vector.choose-preferred',
+      ],
     },
     'routing-policies-two-outcomes': {
       steps: [

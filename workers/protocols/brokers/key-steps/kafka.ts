@@ -55,8 +55,14 @@ export const kafkaSteps: StepDrafts = {
   'broker-dead-leader': {
     steps: [
       'action.partition',
-      inA('kafka.append', 'b1 confirms an order that no follower has.', '跟随者还没有副本，b1 就确认了订单。'),
-      inB('kafka.append', 'b1 waits for its followers, and confirms nothing.', 'b1 要等跟随者，暂不确认。'),
+      labelled(
+        ['confirms without a copy', '没有副本就确认'],
+        inA('kafka.append', 'b1 confirms an order that no follower has.', '跟随者还没有副本，b1 就确认了订单。'),
+      ),
+      labelled(
+        ['waits for the followers', '等待跟随者'],
+        inB('kafka.append', 'b1 waits for its followers, and confirms nothing.', 'b1 要等跟随者，暂不确认。'),
+      ),
       'action.crash',
       step('kafka.lead', { partition: 'orders-0' }),
       inB('kafka.send-again'),
@@ -117,7 +123,7 @@ export const kafkaSteps: StepDrafts = {
     'action.restart',
     'kafka.assigned',
     because(
-      'broker.work',
+      labelled(['reads the log from its start', '从头读取日志'], 'broker.work'),
       'It reads all that the log holds, and only compaction removes old temperatures.',
       '日志里有多少就得读多少，只有压缩才会清掉旧温度。',
     ),
@@ -176,6 +182,10 @@ export const kafkaSteps: StepDrafts = {
       step('action.crash', { node: 'b1' }),
       step('action.crash', { node: 'b2' }),
       labelled(
+        ['1 of 3 controllers: no majority', '控制器只剩 1/3：不过半'],
+        step('raft.pre-election', { node: 'k3' }),
+      ),
+      labelled(
         ['{to} has no leader', '{to} 没有领导者'],
         step(
           'broker.publish',
@@ -188,11 +198,14 @@ export const kafkaSteps: StepDrafts = {
   },
   'broker-pipeline': {
     steps: [
-      inA(
-        'kafka.commit',
-        { node: 'billing' },
-        'billing commits offsets while their bills are still unsent.',
-        '账单还没发出，billing 就提交了偏移量。',
+      labelled(
+        ['commits with bills unsent', '账单未发就提交'],
+        inA(
+          'kafka.commit',
+          { node: 'billing' },
+          'billing commits offsets while their bills are still unsent.',
+          '账单还没发出，billing 就提交了偏移量。',
+        ),
       ),
       inB(
         'kafka.commit',
@@ -217,7 +230,7 @@ export const kafkaSteps: StepDrafts = {
       inB('broker.handle', 'Orders go on almost without a pause.', '订单几乎没有中断。'),
       'action.restart',
       because(
-        inA('kafka.lead'),
+        labelled(['leads only after b3’s timeout', '等 b3 会话超时才接任'], inA('kafka.lead')),
         'b3 left without a word, so the partition had no working leader until now.',
         'b3 不告而别，这个分区直到现在才有可用的领导者。',
       ),

@@ -1,4 +1,4 @@
-import { because, step, type StepDrafts } from '../../shared/scenarios/key-steps.ts';
+import { because, labelled, step, type StepDrafts } from '../../shared/scenarios/key-steps.ts';
 
 const sharedOut = step(
   'broker.deliver',
@@ -12,6 +12,7 @@ const archived = step(
   'The archive gets the readings {number*}.',
   'archive 收到读数 {number*}。',
 );
+const unsavedLost = labelled(['loses all since the last save', '上次存盘后的消息丢失'], 'action.crash');
 
 export const mqttSteps: StepDrafts = {
   'broker-sensors': {
@@ -44,7 +45,7 @@ export const mqttSteps: StepDrafts = {
     steps: [
       'mqtt.connect',
       because(
-        'mqtt.subscribed',
+        labelled(['nothing retained to send', '没有保留消息可发'], 'mqtt.subscribed'),
         'The broker has kept no earlier report to give it.',
         '代理没有保留之前的上报，没东西可给。',
       ),
@@ -92,13 +93,13 @@ export const mqttSteps: StepDrafts = {
     ],
   },
   'broker-mqtt-shutdown': {
-    stepsBefore: ['mqtt.shutdown', 'action.restart', step('broker.store', { since: 7 }), 'action.crash', archived],
+    stepsBefore: ['mqtt.shutdown', 'action.restart', step('broker.store', { since: 7 }), unsavedLost, archived],
     steps: [
       'mqtt.shutdown',
       'action.restart',
       step('mqtt.save', { since: 7 }),
-      step('broker.store', { since: 7.7 }),
-      'action.crash',
+      labelled(['{number} is only in memory', '{number} 只在内存里'], step('broker.store', { since: 7.7 })),
+      unsavedLost,
       step(
         'broker.deliver',
         { number: 17 },

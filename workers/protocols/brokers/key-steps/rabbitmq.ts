@@ -19,6 +19,11 @@ const nextHandled = step(
   '{node} goes on with the messages {number*}.',
   '{node} 接着处理消息 {number*}。',
 );
+const sixthLeaves = because(
+  step('rabbitmq.dead-letter', { number: 6 }, 'Now message 6 is dead-lettered.', '这时消息 6 成为死信。'),
+  'Only the head of a queue is checked, so a message leaves on time unless one before it lives longer.',
+  '只检查队首，所以前面没有活得更久的消息，它才能按时离开。',
+);
 
 export const rabbitmqSteps: StepDrafts = {
   'broker-work-queue': {
@@ -81,7 +86,7 @@ export const rabbitmqSteps: StepDrafts = {
     steps: [
       step('broker.work', { number: 4 }),
       'broker.reject',
-      'broker.return',
+      labelled(['no delivery limit: requeued', '投递次数不限：重新入队'], 'broker.return'),
       step(
         'broker.reject',
         { notes: 20 },
@@ -123,15 +128,18 @@ export const rabbitmqSteps: StepDrafts = {
   'broker-unroutable': {
     steps: ['broker.publish', inA('broker.lose'), inB('broker.lose'), inB('rabbitmq.returned')],
   },
-  'broker-expiry': withAndWithout([
-    'broker.publish',
-    'rabbitmq.dead-letter',
-    because(
-      step('rabbitmq.dead-letter', { number: 6 }, 'Only now is message 6 dead-lettered.', '消息 6 到这时才成为死信。'),
-      'Only the head of a queue is checked, so a message leaves on time unless one before it lives longer.',
-      '只检查队首，所以前面没有活得更久的消息，它才能按时离开。',
-    ),
-  ]),
+  'broker-expiry': {
+    stepsBefore: [
+      labelled(['TTL: odd 3 s, even 300 ms', 'TTL：奇数号 3 s，偶数号 300 ms'], 'broker.publish'),
+      'rabbitmq.dead-letter',
+      sixthLeaves,
+    ],
+    steps: [
+      labelled(['TTL: 300 ms for all', 'TTL：一律 300 ms'], 'broker.publish'),
+      labelled(['checks only the head: {number} expires', '只检查队首：{number} 过期'], 'rabbitmq.dead-letter'),
+      labelled(['6 is at the head as it expires', '6 过期时已在队首'], sixthLeaves),
+    ],
+  },
   'broker-rabbitmq-pipeline': {
     steps: [
       step('broker.publish', { node: 'billing' }),

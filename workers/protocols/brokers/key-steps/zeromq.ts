@@ -1,4 +1,4 @@
-import { because, step, type StepDrafts } from '../../shared/scenarios/key-steps.ts';
+import { because, labelled, step, type StepDrafts } from '../../shared/scenarios/key-steps.ts';
 
 export const zeromqSteps: StepDrafts = {
   'broker-slow-subscriber': {
@@ -11,7 +11,7 @@ export const zeromqSteps: StepDrafts = {
     steps: [
       step('broker.publish', { to: 'recorder' }),
       because(
-        step('broker.publish', { to: 'phone' }),
+        labelled(['in turn: only to {to}', '轮流：只发给 {to}'], step('broker.publish', { to: 'phone' })),
         'PUSH gives each message to one receiver, in turn.',
         'PUSH 把每条消息轮流交给其中一个接收方。',
       ),
