@@ -225,7 +225,7 @@ export default defineConfig({
             // Nearly every protocol needs most of these, and each request costs a round trip.
             {
               name: 'shared',
-              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds[\\/](?!addresses)|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds[\\/](?!log-headline|quorum)|charts[\\/](curves|readings)|variates|streams[\\/]message-id|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|conflicts|givens|reachability)))/,
+              test: /workers[\\/](core[\\/](model[\\/]protocol|util[\\/]binary-search)\.|wire[\\/](kinds[\\/](?!addresses)|encoder|codec\.|wire\.)|protocols[\\/]shared[\\/](folds[\\/](?!log-headline|quorum)|charts[\\/](curves|readings)|variates|tables|streams[\\/]message-id|step-words|packets[\\/]json-size|layers[\\/](lower-layers|replicated-log|application)|scenarios[\\/](builder|topology|configs|conflicts|givens|question|reachability)))/,
             },
             // Small modules that load together compress better as one.
             ...Object.entries({

@@ -7,7 +7,8 @@ import { parseDuration, TIME_MAX, type Nanoseconds } from '../../core/model/time
 import type { Json } from '../../core/util/json.ts';
 import { generalParameters, knowsCapacity, loadParameter } from '../../io/scenarios/general-settings.ts';
 import { commonUnit, tidy } from '../../io/scenarios/setting-units.ts';
-import { applySettings, checkParameterNames, findParameter, readSetting } from '../../io/scenarios/settings.ts';
+import { applySettings, checkParameterNames, findParameter } from '../../io/scenarios/settings.ts';
+import { readSetting } from '../../io/scenarios/read-setting.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import { shown } from '../../io/text/input-error.ts';
 import { pointsOf } from './report/points.ts';

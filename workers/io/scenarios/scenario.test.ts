@@ -7,7 +7,8 @@ import { ringEntry, ringScenario } from '../../dev/testing/ring.ts';
 import { parseJson } from '../text/json-text.ts';
 import * as builtin from '../../protocols/registry.ts';
 import { readScenario } from './scenario.ts';
-import { applySettings, readSetting } from './settings.ts';
+import { applySettings } from './settings.ts';
+import { readSetting } from './read-setting.ts';
 import { complaint } from '../testing/read.ts';
 import { readInterventions } from './added-interventions.ts';
 

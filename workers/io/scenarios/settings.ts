@@ -3,12 +3,10 @@ import { LINKS } from '../../core/model/parameter.ts';
 import type { Registry } from '../../core/model/protocol.ts';
 import type { Parameter, ProcessSpec, Scenario } from '../../core/model/scenario.ts';
 import { defaultsOf } from '../../core/model/setting.ts';
-import { parseDuration } from '../../core/model/time.ts';
 import type { LinkDirection, LinkSpec, NodeId, Topology } from '../../core/model/topology.ts';
 import { checkConfiguration, checkSimulated } from './configuration.ts';
 import { exchanged } from './exchange.ts';
 import { generalParameters, loadParameter, showing, withLoad } from './general-settings.ts';
-import { readNumber } from './setting-units.ts';
 import { grown } from './grown.ts';
 import { InputError, shown } from '../text/input-error.ts';
 import { nearest } from '../text/nearest.ts';
@@ -49,31 +47,9 @@ export function checkParameterNames(
   );
 }
 
-/** Parses one typed value; anything but a number or a boolean stays text, and is rejected by its type. */
-function readOne(parameter: Parameter, text: string): Json {
-  if (parameter.type === 'integer' || parameter.type === 'number') return readNumber(parameter, text) ?? text;
-  if ((parameter.type === 'boolean' || parameter.orBoolean) && ['true', 'false'].includes(text)) return text === 'true';
-  return parameter.type === 'duration' ? (parseDuration(text, Infinity) ?? text) : text;
-}
-
 /** Whether a value may also come from a file. */
 export function isFromFile(scenario: Scenario, name: string): boolean {
   return findParameter(scenario, name).type === 'trace';
-}
-
-/**
- * A value as it is typed after `NAME=`; a comma makes a list.
- * @throws InputError for a name that the scenario does not declare
- */
-export function readSetting(scenario: Scenario, name: string, text: string): Json {
-  const parameter = findParameter(scenario, name);
-  if (scenario.source && parameter.type === 'duration' && Number(text) > 0) {
-    throw new InputError('short.no-unit', { path: name, found: text });
-  }
-  if (parameter.list && text.trim() === '') return [];
-  return parameter.list
-    ? text.split(',').map((item) => readOne(parameter, item.trim()))
-    : readOne(parameter, text.trim());
 }
 
 /** The processes with a parameter's value in the configurations that it goes to, and on the nodes that it names. */

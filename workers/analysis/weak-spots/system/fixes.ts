@@ -12,7 +12,8 @@ import type {
 import { objectIn } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { applySettings, readSetting } from '../../../io/scenarios/settings.ts';
+import { applySettings } from '../../../io/scenarios/settings.ts';
+import { readSetting } from '../../../io/scenarios/read-setting.ts';
 import { declaring, expansionOf } from '../../../io/scenarios/short/source.ts';
 import { normalised, writeShort } from '../../../io/scenarios/short/yaml.ts';
 import { InputError } from '../../../io/text/input-error.ts';

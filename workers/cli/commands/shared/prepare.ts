@@ -1,7 +1,8 @@
 import { decodeText } from '../../../io/text/decode.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import { applySettings, checkParameterNames, isFromFile, readSetting } from '../../../io/scenarios/settings.ts';
+import { applySettings, checkParameterNames, isFromFile } from '../../../io/scenarios/settings.ts';
+import { readSetting } from '../../../io/scenarios/read-setting.ts';
 import { withExpectations } from '../../../io/scenarios/expectations.ts';
 import { readTrace, traceWarnings } from '../../../io/scenarios/trace.ts';
 import type { Json } from '../../../core/util/json.ts';
