@@ -59,7 +59,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
 
 for (const [scenario, at, says] of [
   ['system-metastable', '12s', /none done.*Stalled\s*outage since 3/s],
-  ['paxos-two-proposers', '5s', /Outcome\s*none/],
+  ['paxos-two-proposers', '5s', /Outcome\s*not agreed/],
   ['raft-election', '2s', /State.*Idle/],
   ['routing-textbook', '1s', /Nodes settled in all\s*\d/],
 ] as const) {

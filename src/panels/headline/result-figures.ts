@@ -27,7 +27,7 @@ function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[],
   if (readings.some(({ agreement }) => agreement)) {
     const outcome = ({ agreement }: HeadlineReading) => {
       const { value = null } = agreement ?? {};
-      return word(value === null ? none : translateOr(`outcome.${value}`, value));
+      return word(value === null ? text('headline.result.open') : translateOr(`outcome.${value}`, value));
     };
     return plainFigure('result', text('headline.result.outcome'), outcome);
   }

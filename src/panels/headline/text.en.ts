@@ -68,6 +68,7 @@ export const texts = {
   'headline.result.time': 'Last arrival',
   'headline.result.messages': 'Messages received',
   'headline.result.none': 'none',
+  'headline.result.open': 'not agreed',
   'headline.leader.none': 'no leader with a majority',
   'headline.decision.none': 'no outcome yet',
   'headline.decision.failed': 'no outcome that all know',

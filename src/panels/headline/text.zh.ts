@@ -66,6 +66,7 @@ export const texts = {
   'headline.result.time': '最后一次到达',
   'headline.result.messages': '收到的消息',
   'headline.result.none': '暂无',
+  'headline.result.open': '未达成一致',
   'headline.leader.none': '没有获多数支持的领导者',
   'headline.decision.none': '还没有结果',
   'headline.decision.failed': '没有各方都知道的结果',
