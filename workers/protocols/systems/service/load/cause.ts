@@ -116,17 +116,12 @@ function nameHoldUp(
  */
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
-    rankPlaces(all)
-      .filter(({ charges }) => isNotable(charges, all, period))
-      .map((ranked) => nameHoldUp(ranked, parts, period, locator));
+    rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
   const ofRequests = chargesInPeriod(period);
   const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
-  const outages = period.query.report.ownPeriods.filter((own) => covers(own, period.last.time));
-  const ofClients = outages.length > 0 ? listNotable(ofRequests) : [];
-  // A part that has stopped as a whole explains a stall better than one instance's failures do.
-  const isStalled = outages.some(({ state }) => state === 'stalled');
-  const stopped = ofClients.filter(({ instance, reason }) => !instance && ['down', 'paused'].includes(reason));
-  return [...(isStalled ? stopped : []), ...ofClients, ...listNotable([...ofRequests, ...ofBacklogs])];
+  const isOwnOutage = period.query.report.ownPeriods.some((own) => covers(own, period.last.time));
+  const notable = [...(isOwnOutage ? listNotable(ofRequests) : []), ...listNotable([...ofRequests, ...ofBacklogs])];
+  return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
 /** A queue without failures or an outage has caused nothing. It only shows the limit. */
