@@ -125,6 +125,7 @@ test('a server is dragged without a change of the run', async ({ page }) => {
   expect(await now(page)).toEqual({ event, time });
   // It stays there when the stage gets another size.
   await page.setViewportSize({ width: 1500, height: 900 });
+  await expect.poll(() => placeOfNode(node(page, 'S1')), 'the stage is fitted anew').not.toEqual(to);
   const others = await Promise.all(['S2', 'S3', 'S4'].map((label) => placeOfNode(node(page, label))));
   expect((await placeOfNode(node(page, 'S1'))).x).toBeLessThan(Math.min(...others.map(({ x }) => x)) - 40);
 });
