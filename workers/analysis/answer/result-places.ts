@@ -16,10 +16,11 @@ export function findEnd(kernel: Kernel, until: Nanoseconds, beside = kernel): Ev
 }
 
 export function readResult({ without, with: changed, until }: TwoRuns) {
+  const { recent, overdue } = changed.report(until).headline;
   return {
     place: findEnd(changed.kernel, until),
-    results: listResults(changed.kernel, without.kernel, until),
-    hasTraffic: changed.report(until).headline.recent.offered > 0,
+    shows: { results: listResults(changed.kernel, without.kernel, until), hasOverdue: overdue > 0 },
+    hasTraffic: recent.offered > 0,
   };
 }
 
@@ -28,6 +29,6 @@ export function listResultPlaces(runs: TwoRuns, earlier: readonly ResultReading[
   const end = readResult(runs);
   if (end.hasTraffic || runs.with.kernel.nextTime === null) return [end.place];
   const { at } = findRecovery(runs.with.report(runs.until), runs.from);
-  const alike = earlier.filter(({ hasTraffic, results }) => hasTraffic && isSameJson(results, end.results));
+  const alike = earlier.filter(({ hasTraffic, shows }) => hasTraffic && isSameJson(shows, end.shows));
   return [...alike.map(({ place }) => place).filter(({ time }) => at === Infinity || time > at), end.place];
 }

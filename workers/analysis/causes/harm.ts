@@ -72,7 +72,10 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   const now = listOfGroup(changed, answer);
   if (harm === 'fails' || harm === 'waits') {
     const alike = now.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
-    return { units: findHarmed(before, alike, from), role: 'harmed' } as const;
+    // Beside units that miss their deadline, one that is only slower may be so by chance.
+    const late = alike.filter(({ isLate }) => isLate);
+    const units = findHarmed(before, harm === 'waits' ? late : alike, from);
+    return { units: units.length > 0 ? units : findHarmed(before, alike, from), role: 'harmed' } as const;
   }
   const units = harm ? findRemaining(now, answer) : [];
   if (units.length === 0 && harm === 'improves') {
@@ -84,12 +87,23 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   return { units, role: 'remaining' } as const;
 }
 
-function meetsTarget(followed: Followed | null, action: Intervention): boolean {
+function listTargets(action: Intervention): readonly string[] {
+  if (action.kind === 'partition') return action.cuts.map(({ link }) => link);
+  if (action.kind === 'heal') return action.links;
+  const target = 'link' in action ? action.link : 'node' in action && action.node;
+  return typeof target === 'string' ? [target] : [];
+}
+
+/** The nodes and links that a change acts on. An edit, or a setting of all nodes, has none. */
+function findTargets({ setup: before }: Tape, { setup: after }: Tape): readonly string[] | undefined {
+  const added = after.interventions.filter(({ id }) => before.interventions.every((each) => each.id !== id));
+  const targets = added.flatMap((each) => listTargets(each.do));
+  return targets.length > 0 ? targets : undefined;
+}
+
+function meetsTarget(followed: Followed | null, targets: readonly string[]): boolean {
   const { nodes = [], links = [] } = followed?.steps.at(-1) ?? {};
-  if (action.kind === 'partition') return action.cuts.some(({ link }) => links.includes(link));
-  return 'link' in action
-    ? links.some((link) => link === action.link)
-    : !('node' in action) || nodes.some((node) => node === action.node);
+  return [...nodes, ...links].some((id) => targets.includes(id));
 }
 
 /** What a unit has met before the change is not the change's doing. */
@@ -107,7 +121,7 @@ function tellsCause(sentences: RunDifference['sentences']): boolean {
   return IS_CAUSE.test(keys[0] ?? '') || (isRerouted && keys.at(-1) === 'answer.work.delay');
 }
 
-/** The first outage that the change has caused, if the run recovers. */
+/** The first outage that the change has caused, from where the run without it has none, if the run recovers. */
 function findOutage(usual: Kernel, changed: Kernel, { from, until }: RunDifference) {
   const reportOf = (kernel: Kernel) => kernel.folds.report(kernel.world, kernel.readingTime())!;
   const ends = outagesSince(reportOf(usual), from).map(({ to }) => to ?? Infinity);
@@ -115,7 +129,9 @@ function findOutage(usual: Kernel, changed: Kernel, { from, until }: RunDifferen
     ends.every((end) => isNotable(end - start, (to ?? Infinity) - start)),
   );
   const recovers = findRecovery(reportOf(changed), from).at < Infinity;
-  return recovers && outage?.to && outage.to <= until ? { from: Math.max(from, outage.from), to: outage.to } : null;
+  const to = outage?.to ?? Infinity;
+  if (!recovers || !outage || to > until) return null;
+  return { from: Math.max(from, outage.from, ...ends.filter((end) => end < to)), to };
 }
 
 export function* findCause(
@@ -127,12 +143,15 @@ export function* findCause(
   const { sentences, until } = answer;
   const { units, role } = findExamples(fates, answer);
   const source = role === 'spared' ? unchanged : tape;
-  const [action, ...earlier] = tape.setup.interventions.filter(({ at }) => at.time <= answer.from).reverse();
+  const targets = findTargets(unchanged, tape);
+  // A fault that both runs have explains only the harm that remains.
+  const suspects = role === 'remaining' ? undefined : targets;
+  const hasEarlierFault = unchanged.setup.interventions.some(({ at }) => at.time <= answer.from);
   let followed: Followed | null = null;
   // The change may also drive work into an earlier fault, which would then pass for the cause.
   for (const unit of units) {
-    followed = yield* follow(source, { unit, hasActed: false, isAboutDelay: true }, wording, until);
-    if (!action || earlier.length === 0 || meetsTarget(followed, action.do)) break;
+    followed = yield* follow(source, { unit, hasActed: false, suspects }, wording, until);
+    if (!targets || !hasEarlierFault || meetsTarget(followed, targets)) break;
   }
   const example = source === tape && followed?.steps.length ? followed.unit : undefined;
   if (tellsCause(sentences)) return { example };

@@ -629,3 +629,42 @@ test('a new leader’s first commit fails no write that waits at the frozen one'
   await act(3290, { kind: 'pause', node: 'S1' });
   expect(await follow({ example: 'failed', from: 0, to: 6 * SECOND })).toBeNull();
 });
+
+describe('a fault elsewhere is no part of an explanation', () => {
+  test('of a request that waits in a queue', async () => {
+    const { act, send } = await open('system-checkout');
+    await act(3000, { kind: 'crash', node: 'api-2' });
+    await act(6375, { kind: 'cut', link: 'cache-db' });
+    await act(22_375, { kind: 'restore', link: 'cache-db' });
+    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. It is still in the queue at db.');
+  });
+
+  test('of the harm that a later fault does', async () => {
+    const { act, cause } = await open('broker-work-queue');
+    await act(2500, { kind: 'pause', node: 'w2' });
+    expect(await cause()).toMatch(/in the queue at broker\.$/);
+  });
+
+  test('of a recovery, which has also waited for that fault’s timer', async () => {
+    const { act, cause } = await open('broker-partitions');
+    await act(300, { kind: 'crash', node: 'b3' });
+    await act(1000, isolate('broker-partitions', 'c1'));
+    expect(await cause()).toBe('The recovery waits for a consumer’s session timeout.');
+  });
+});
+
+test('the example of requests that wait too long is one of them, and none that is slower by chance', async () => {
+  const { act, cause } = await open('balance-black-hole');
+  await act(980, { kind: 'cut', link: 'LB-S1' });
+  await act(10_000, { kind: 'restore', link: 'LB-S1' });
+  await act(15_000, { kind: 'pause', node: 'C2' });
+  expect(await cause()).toContain('unread at the frozen C2');
+});
+
+test('an answer that calls a write overdue is not shown before the write’s deadline', async () => {
+  const { act, send, answer } = await open('raft-election');
+  await act(1000, isolate('raft-election', 'S4'));
+  await send(6000, 'S4');
+  await act(6003, { kind: 'crash', node: 'S1' });
+  expect((await answer()).shownAt[0]!.time).toBeGreaterThan(7 * SECOND);
+});

@@ -13,12 +13,12 @@ import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
+import { listFaults } from './faults.ts';
 import {
   explainDone,
   explainFailure,
   explainRetries,
   listChecks,
-  listFaults,
   listObstacles,
   nodesOf,
   type Reason,
@@ -49,6 +49,7 @@ import { formatDelay } from '../runs/effect/words.ts';
 type Run = TracedRun & {
   readonly wording: FamilySteps;
   readonly isAboutDelay: boolean;
+  readonly suspects: readonly string[] | undefined;
   readonly earlier: readonly AddressedIntervention[];
 };
 
@@ -124,10 +125,10 @@ function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how
 }
 
 /** A fault says nothing about a unit that it has not harmed. */
-function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trail) {
+function* listFaultsAtStart({ tape, isAboutDelay, suspects }: Run, fate: Fate, trail: Trail) {
   if (delayOf(fate) < DEADLINE_MIN && !isAboutDelay) return [];
   const start = yield* tape.kernelAt(trail.visits[0]?.event.event ?? 0);
-  return start ? listFaults(start, nodesOf(trail)) : [];
+  return start ? listFaults({ kernel: start, suspects }, nodesOf(trail)) : [];
 }
 
 /** A client tries one server after another, and none of those tries says why all of them fail. */
@@ -159,11 +160,12 @@ function* explainFate(
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
   const stated = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
+  const scope = { kernel, suspects: run.suspects };
   // A fault that outlasts a unit has not stopped it.
-  const lasting = listFaults(kernel, nodesOf(trail));
+  const lasting = listFaults(scope, nodesOf(trail));
   const faults = atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
   const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay };
-  const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
+  const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, scope, how === 'failed');
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
@@ -268,7 +270,9 @@ export function* follow(
   until: Nanoseconds,
   earlier = tape.setup.scenario.interventions,
 ): Pausable<Followed | null> {
-  const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {}, isAboutDelay: 'isAboutDelay' in query };
+  const isAboutDelay = 'suspects' in query;
+  const suspects = isAboutDelay ? query.suspects : undefined;
+  const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {}, isAboutDelay, suspects };
   if (!tracerOf(run, findRequestAccount(tape))) return null;
   if ('sent' in query) return yield* followSent(run, query.sent);
   if ('packet' in query) return yield* tell(run, yield* findCarried(run, query.packet, query.event));

@@ -1,15 +1,10 @@
 /** Finds the facts that explain a unit's fate. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
-import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { NoteArgs } from '../../core/model/event.ts';
-import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import type { Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
+import { listFaults, listFaultsNamed, type Fact, type FaultScope } from './faults.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type Visit } from './trail.ts';
-
-/** A sentence with the values of its slots. */
-type Fact = { readonly says: InEachLanguage; readonly args: NoteArgs };
 
 export type Reason = Fact | Happening;
 
@@ -99,36 +94,11 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
-/** The faults at some nodes, their links and their neighbours. */
-export function listFaults(kernel: Kernel, reached: readonly string[]): Fact[] {
-  const links = kernel.world.links.filter(
-    ({ spec, removed }) => !removed && spec.ends.some((end) => reached.includes(end)),
-  );
-  return listFaultsAt(kernel, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
-}
-
-/** The faults at a sender, its receiver and the link between them. */
-function listFaultsBetween(kernel: Kernel, { node, to }: NoteArgs): Fact[] {
-  const links = kernel.world.links.filter(({ spec }) => spec.ends.every((end) => end === node || end === to));
-  return listFaultsAt(kernel, [node, to], links);
-}
-
-function listFaultsAt({ worldView }: Kernel, nodes: readonly unknown[], links: Kernel['world']['links']): Fact[] {
-  const down = worldView.nodes.filter((node) => nodes.includes(node) && !worldView.isUp(node));
-  const paused = worldView.nodes.filter((node) => nodes.includes(node) && worldView.isPaused(node));
-  const cut = links.filter((link) => link.cut.some((place) => place !== null));
-  return [
-    ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
-    ...(paused.length > 0 ? [{ says: facts.paused, args: { node: paused } }] : []),
-    ...(cut.length > 0 ? [{ says: facts.cut, args: { link: cut.map(({ spec }) => spec.id) } }] : []),
-  ];
-}
-
 /**
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
  * good is no obstacle. Unless the unit has met a fault itself, the nearest faults are listed.
  */
-export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): Reason[] {
+export function explainFailure(trail: Trail, scope: FaultScope, hasEnded: boolean): Reason[] {
   const { visits } = trail;
   const received = visits.filter(
     ({ arrival, event, happenings, departures }) =>
@@ -160,15 +130,14 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
   if (obstacle && (isLost || obstacle.source !== 'action') && trail.roles[obstacle.key] !== 'obstacle') return own;
-  return withNearFaults(own, trail, kernel);
+  return withNearFaults(own, trail, scope);
 }
 
-function withNearFaults(own: readonly Reason[], trail: Trail, kernel: Kernel): Reason[] {
+function withNearFaults(own: readonly Reason[], trail: Trail, scope: FaultScope): Reason[] {
   const { visits } = trail;
   const held = own.length === 0 ? findHeld(trail) : undefined;
-  const places = [held ? [held.node] : [], nodesOf(trail), kernel.worldView.nodes];
-  const direct = listFaultsBetween(kernel, held ?? own[0]?.args ?? {});
-  const faults = [direct, ...places.map((nodes) => listFaults(kernel, nodes))].find((found) => found.length > 0) ?? [];
+  const place = held ?? own[0]?.args;
+  const faults = place ? listFaultsNamed(scope, place) : listFaults(scope, nodesOf(trail));
   if (held) return [{ says: facts.held, args: held }, ...faults];
   // Beside a fault, its last step would read as a reason too.
   const isTelling = ({ key }: Happening): boolean =>

@@ -24,8 +24,11 @@ export type FollowQuery =
   | { readonly sent: readonly string[] }
   /** If the user `hasActed` since choosing it: only if that action changes its story. */
   | { readonly unit: UnitName; readonly hasActed: boolean }
-  /** If it is done, its reasons say why that took so long, and not what the protocol has decided. */
-  | { readonly unit: UnitName; readonly hasActed: false; readonly isAboutDelay: true };
+  /**
+   * An answer's example. If it is done, its reasons say why that took so long, and not what the protocol has decided.
+   * With `suspects`, they name only the faults of these nodes and links.
+   */
+  | { readonly unit: UnitName; readonly hasActed: false; readonly suspects: readonly string[] | undefined };
 
 /** A part of a unit's delay. `where` is the name of a node, or `A → B`. */
 export type DelaySpan = {

@@ -1,0 +1,44 @@
+/** Finds the faults that may explain a unit's fate: those at the place where it is held, and none from elsewhere. */
+import type { Kernel } from '../../core/kernel/kernel.ts';
+import type { NoteArgs } from '../../core/model/event.ts';
+import type { InEachLanguage } from '../../core/model/presentation/language.ts';
+import { facts } from './sentences.ts';
+
+/** A sentence with the values of its slots. */
+export type Fact = { readonly says: InEachLanguage; readonly args: NoteArgs };
+
+/** A moment of a run. With `suspects`, only the faults of these nodes and links count. */
+export type FaultScope = { readonly kernel: Kernel; readonly suspects: readonly string[] | undefined };
+
+type Links = Kernel['world']['links'];
+
+const linksOf = ({ kernel }: FaultScope): Links => kernel.world.links.filter(({ removed }) => !removed);
+
+function listFaultsAt({ kernel: { worldView }, suspects }: FaultScope, nodes: readonly string[], links: Links): Fact[] {
+  const isSuspect = (id: string): boolean => suspects?.includes(id) ?? true;
+  const near = worldView.nodes.filter((node) => nodes.includes(node) && isSuspect(node));
+  const down = near.filter((node) => !worldView.isUp(node));
+  const paused = near.filter((node) => worldView.isPaused(node));
+  const cut = links.filter((link) => isSuspect(link.spec.id) && link.cut.some((place) => place !== null));
+  return [
+    ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
+    ...(paused.length > 0 ? [{ says: facts.paused, args: { node: paused } }] : []),
+    ...(cut.length > 0 ? [{ says: facts.cut, args: { link: cut.map(({ spec }) => spec.id) } }] : []),
+  ];
+}
+
+/** The faults at some nodes, their links and their neighbours. */
+export function listFaults(scope: FaultScope, reached: readonly string[]): Fact[] {
+  const links = linksOf(scope).filter(({ spec }) => spec.ends.some((end) => reached.includes(end)));
+  return listFaultsAt(scope, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
+}
+
+/** The faults around the node that a reason names, or between its nodes. Without a direct link, that may be anywhere. */
+export function listFaultsNamed(scope: FaultScope, args: NoteArgs): Fact[] {
+  const { nodes } = scope.kernel.worldView;
+  const values = Object.values(args).flat();
+  const named = nodes.filter((node) => values.includes(node));
+  if (named.length < 2) return listFaults(scope, named);
+  const links = linksOf(scope).filter(({ spec }) => spec.ends.every((end) => named.includes(end)));
+  return links.length > 0 ? listFaultsAt(scope, named, links) : listFaults(scope, nodes);
+}
