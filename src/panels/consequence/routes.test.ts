@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenTreeLinks, routeLooks } from './routes.ts';
+import { brokenTreeLinks, routeLooks, routingBadge } from './routes.ts';
 
 test('among paths of equal cost, a link beyond a cut is broken although another path reaches its far end', () => {
   const links = ['ab', 'ac', 'bd', 'cd'];
@@ -34,4 +34,11 @@ test('a route that is severed for good is an earlier one as soon as the routers 
     );
   expect(looksAt(11)).toEqual({ ab: 'taken', bc: 'broken' });
   expect(looksAt(12)).toEqual({ ab: 'old', bc: 'old' });
+});
+
+test('after a new cost, the badge speaks of broken routes only while a loop lasts', () => {
+  const rerouting = { example: null, carriesTraffic: false, neighbours: [], breaks: [{ from: 20, to: 30 }] };
+  const action = { kind: 'set-link', link: 'ab', set: { cost: 5000 } } as const;
+  const keys = [10, 25, 30].map((event) => routingBadge(rerouting, action, event)?.key);
+  expect(keys).toEqual([undefined, 'consequence.still-broken', undefined]);
 });

@@ -84,10 +84,11 @@ const NAMED_MAX = 3;
 
 /** The badge for the routing problem at an event; null if there is none. */
 export function routingBadge(rerouting: Rerouting, action: Intervention, event: number): Sentence | null {
-  const { neighbours, mendedAt, severed } = rerouting;
+  const { neighbours, breaks } = rerouting;
   const nodes = neighbours.flatMap(({ node, noticesAt }) => (event < (noticesAt ?? Infinity) ? [node] : []));
-  const isMending = event < (mendedAt?.event ?? -1);
-  if (severed === 0 && !isMending) return null;
+  const present = breaks.filter(({ from, to }) => from <= event && event < (to ?? Infinity));
+  if (present.length === 0) return null;
+  const isMending = present.some(({ to }) => to !== null);
   if (nodes.length === 0) return { key: isMending ? 'consequence.still-broken' : 'consequence.severed-now', args: {} };
   if (nodes.length > NAMED_MAX) return { key: 'consequence.unnoticed.many', args: { count: nodes.length } };
   const fault = 'node' in action ? 'crash' : 'cut';

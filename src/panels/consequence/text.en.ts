@@ -7,7 +7,7 @@ export const texts = {
   'consequence.unnoticed.crash.both': '{a} and {b} have not noticed the crash yet',
   'consequence.unnoticed.many': '{count} routers have not noticed the failure yet',
   'consequence.severed-now': 'Some destinations are unreachable',
-  'consequence.still-broken': 'Some routers still lack a working route',
+  'consequence.still-broken': 'Some routes do not work yet',
   'consequence.key.route': 'forwarding path from {from} to {to}',
   'consequence.key.broken': 'broken part of a route',
   'consequence.key.old': 'earlier forwarding path',

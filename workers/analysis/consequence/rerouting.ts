@@ -59,16 +59,12 @@ export class RouteFollower {
       .map((route) => tellStory(route, end))
       .filter((story) => story.before ?? pathNow(story));
     if (stories.length === 0) return null;
-    const mended = stories.filter((story) => pathNow(story) && story.lostFor > 0);
-    const mendings = mended.map(({ paths }) => paths[paths.findLastIndex(({ path }) => !path) + 1]!);
-    const last = mendings.toSorted((a, b) => b.event - a.event)[0];
     const own = stories.filter((story) => this.#carriesTraffic(story));
     const example = findWorst(own) ?? findWorst(stories);
     return {
       example,
       carriesTraffic: example !== null && this.#streams.length === 1 && this.#carriesTraffic(example),
-      severed: stories.filter((story) => !pathNow(story)).length,
-      mendedAt: last ? { event: last.event, time: last.time } : null,
+      breaks: stories.flatMap(listBreaks),
       neighbours: [...this.#noticed]
         .filter(([node]) => isRouter(this.#kernel, node))
         .map(([node, noticesAt]) => ({ node, noticesAt })),
@@ -89,6 +85,10 @@ export class RouteFollower {
   #isIntact({ id, ends }: LinkSpec): boolean {
     return ends.every((end) => this.#kernel.worldView.isLinkUsable(id, end));
   }
+}
+
+function listBreaks({ paths }: RouteStory): Rerouting['breaks'] {
+  return paths.flatMap(({ event, path }, at) => (path ? [] : { from: event, to: paths[at + 1]?.event ?? null }));
 }
 
 /** The changed route that was broken for longest. */

@@ -49,10 +49,8 @@ export type Rerouting = {
   readonly example: RouteStory | null;
   /** Whether the changed route that is shown as the `example` is that of the scenario's only stream. */
   readonly carriesTraffic: boolean;
-  /** How many of the examined routes between running routers are left without a path. */
-  readonly severed: number;
-  /** The event at which the last broken route starts working again; null if no route recovers. */
-  readonly mendedAt: TimedEvent | null;
+  /** The events between which each examined route of running routers is broken. `to` is null if it stays so. */
+  readonly breaks: readonly { readonly from: number; readonly to: number | null }[];
   /**
    * The nodes at the ends of the failed links, each with the event at which it detects the failure; null if it has not
    * detected it by the end of the analysed period.
