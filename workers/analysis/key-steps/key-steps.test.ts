@@ -103,6 +103,11 @@ describe('the rule', () => {
     expect(en.slice(-2)).toEqual(['A request has waited too long.', 'S1 runs again.']);
   });
 
+  test('does not join what happens seconds apart', async () => {
+    const { en } = await tell('coordination-lock', { at: 6 * SECOND, do: [{ kind: 'crash', node: 'A' }] });
+    expect(en).toContain('A watch wakes B.');
+  });
+
   test('tells what a crash only delays, with its time in the other run', async () => {
     const { en, steps } = await tell('coordination-session', { do: [{ kind: 'crash', node: 'S3' }] });
     const { reason, last } = steps[en.indexOf('A watch wakes B.')]!;

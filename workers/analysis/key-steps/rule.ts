@@ -35,6 +35,8 @@ import { wordingOf, type Sentences } from './wording.ts';
 const EVENTS_MAX = 30_000;
 /** A list with fewer steps is filled with ordinary events. */
 const STEPS_FEW = 5;
+/** A step has one picture, so what it lists reads as happening together. */
+const STEP_LENGTH_MAX = SECOND;
 
 /** An action in one run. */
 export type Action = {
@@ -204,7 +206,10 @@ export function* findByRule(
           ...(isActed && explainAction(happening, setup, isIdle)),
           ...(isActed && usualTime !== undefined && { why: usuallyAt(usualTime) }),
         },
-        isLike: (other: Happening) => kindOf(other, sentences) === kind && (isUsual(happening) || !isUsual(other)),
+        isLike: (other: Happening) =>
+          other.event.time - happening.event.time <= STEP_LENGTH_MAX &&
+          kindOf(other, sentences) === kind &&
+          (isUsual(happening) || !isUsual(other)),
       }));
       return makeSteps(chosen, run.happenings, setup, labels);
     });

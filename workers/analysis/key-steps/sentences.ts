@@ -86,7 +86,7 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
   'lost.paused': say(
     'A packet waits unread at the frozen {node}.',
-    '{node} 已暂停，发给它的数据包无人处理。',
+    '{node} 已暂停，有一个发给它的数据包无人读取。',
     'A frozen node refuses nothing, so others notice it only by a timeout.',
     '暂停的节点不会拒绝任何请求，别人只能靠超时发现它。',
   ),

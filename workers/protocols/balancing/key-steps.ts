@@ -241,8 +241,8 @@ export const keySteps: FamilySteps = {
         inB(
           'balance.queue',
           { node: 'S4', since: 8 },
-          'S4 is avoided while it is busy, so its queue stays short: {waiting}.',
-          'S4 一忙就会被避开，队列一直很短，现在只有 {waiting} 个。',
+          'S4 gets fewer requests, so its queue stays short: {waiting}.',
+          'S4 分到的请求更少，队列一直很短，现在只有 {waiting} 个。',
         ),
       ],
     },

@@ -44,7 +44,7 @@ export const keySteps: FamilySteps = {
     'kafka.seek': ['seeks offset {offset}', '跳到偏移量 {offset}'],
     'kafka.commit': ['commits offset {offsets}', '提交偏移量 {offsets}'],
     'kafka.decide_abort': ['transaction aborted', '事务中止'],
-    'kafka.fence': ['session times out after {silent} ms', '{silent} ms 后会话超时'],
+    'kafka.fence': ['silent for {silent} ms: timed out', '失联 {silent} ms，会话超时'],
     'kafka.lead': ['new leader of {partition}', '{partition} 的新领导者'],
     'kafka.lead_unclean': ['leads, though out of sync', '未同步却当选'],
     'kafka.send-again': ['unconfirmed: resends', '未获确认：重发'],

@@ -73,8 +73,8 @@ export const keySteps: FamilySteps = {
       '调用链上有连接被拒绝或重置，{node} 调用 {part} 失败。',
     ),
     'service.register': say(
-      'By now {instance+} {instance+:is|are} ready for calls.',
-      '{instance+} 已就绪，可以接收调用。',
+      '{node} adds {instance+} to the instances that get calls.',
+      '{node} 把 {instance+} 加入可调用的实例列表。',
     ),
     lost_service: say(
       'A caller waits until it gets an answer, a refusal or its timeout.',
