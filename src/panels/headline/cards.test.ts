@@ -91,3 +91,11 @@ test('the cause of a stall is the frozen database, and not an instance that has 
 events: [{ at: 1s, crash: api-1 }, { at: 2s, pause: db }]`;
   expect(measureAt(tapeOf(text), 3500).system.cause?.name).toBe('db');
 });
+
+test('a part whose only running instance has a queue is fully busy, beside a frozen one', () => {
+  const text = `parts:
+  users: { is: clients, rate: 100/s, calls: web }
+  web: { is: service, count: 2, workers: 1, work: 40ms }
+events: [{ at: 0.001s, pause: web-2 }]`;
+  expect(measureAt(tapeOf(text), 4000).system.parts[0]!.utilisation).toBeCloseTo(1);
+});

@@ -54,6 +54,12 @@ export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>)
   return charges;
 }
 
+/** In a stall, a request that waits through the whole period weighs at least as much as a failed one. */
+function chargesInStall(period: Period): readonly Charge[] {
+  const factor = Math.max(1, FAILURE_WEIGHT / Math.max(1, period.last.time - period.first.time));
+  return chargesInPeriod(period).map((charge) => ({ ...charge, time: factor * charge.time }));
+}
+
 /** A backlog of messages is at the consumers' workers or, if those are idle, at the broker. */
 export function locateBacklog(part: Part, locator: Locator): readonly RequestSite[] {
   const locateWorkers = (node: NodeId) =>
@@ -117,10 +123,14 @@ function nameHoldUp(
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
     rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
-  const ofRequests = chargesInPeriod(period);
+  const outages = period.query.report.ownPeriods.filter((own) => covers(own, period.last.time));
+  const isStalled = outages.some(({ state }) => state === 'stalled');
+  const ofRequests = isStalled ? chargesInStall(period) : chargesInPeriod(period);
   const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
-  const isOwnOutage = period.query.report.ownPeriods.some((own) => covers(own, period.last.time));
-  const notable = [...(isOwnOutage ? listNotable(ofRequests) : []), ...listNotable([...ofRequests, ...ofBacklogs])];
+  const notable = [
+    ...(outages.length > 0 ? listNotable(ofRequests) : []),
+    ...listNotable([...ofRequests, ...ofBacklogs]),
+  ];
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 

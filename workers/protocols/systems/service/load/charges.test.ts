@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Kernel } from '../../../../core/kernel/kernel.ts';
+import { copyWorld } from '../../../../core/kernel/world.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { systemWith } from '../../../../dev/testing/failing-parts.ts';
 import { catalog, registry } from '../../../registry.ts';
@@ -31,4 +32,17 @@ test('answers that wait at a frozen client are not blamed on its link', async ()
   const { folds, world } = kernel;
   const { bottleneck } = folds.system(world, 'whole', folds.report(world, 15 * SECOND)!)!;
   expect(bottleneck).toMatchObject({ name: 'users', reason: 'paused' });
+});
+
+test('the calls that a database reads after a pause wait in its queue, and not on the link to it', async () => {
+  const scenario = (await catalog.scenario('system-checkout'))!;
+  const at = { time: 4 * SECOND, done: 0, order: 0 };
+  const pause = { id: 'pause', at, do: { kind: 'pause', node: 'db', for: 3 * SECOND } } as const;
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [pause], folds: 'metrics' });
+  const { folds, world } = kernel;
+  while (kernel.step(7.2 * SECOND));
+  const start = { from: 7.2 * SECOND, world: copyWorld(world) };
+  while (kernel.step(8.2 * SECOND));
+  const { cause } = folds.system(world, start, folds.report(world, 8.2 * SECOND, start)!)!;
+  expect(cause).toMatchObject({ name: 'db', reason: 'waiting' });
 });

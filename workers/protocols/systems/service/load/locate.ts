@@ -164,22 +164,26 @@ export class Locator {
     return reachedFrom(from, this.#atCallee(from, to, sent));
   }
 
-  #atCallee(from: NodeId, to: NodeId, { client, request, at }: Sent): RequestSite {
+  #atCallee(from: NodeId, to: NodeId, sent: Sent): RequestSite {
+    const { client, request, at } = sent;
     const stopped = this.stopped(to);
     if (stopped) return stopped;
     const begun = this.contents(to).bySpan.get(spanOf(client, request));
     if (begun) return this.#ofBegun(to, begun);
-    if (this.#mayBeQueued(from, to, at)) return this.behindQueue(to, 'waiting', request);
+    if (this.#mayBeQueued(from, to, sent)) return this.behindQueue(to, 'waiting', request);
     // The answer may have arrived, and lie unread at a frozen caller.
     return this.stopped(from) ?? this.place(to, this.#judge(from, this.time - at), from);
   }
 
-  /** Avoids searching a long queue at each sample: it holds no request that was sent long before its head arrived. */
-  #mayBeQueued(from: NodeId, to: NodeId, sentAt: Nanoseconds): boolean {
+  /** A long queue is searched only for a request that was sent long before its head arrived, as after a pause. */
+  #mayBeQueued(from: NodeId, to: NodeId, { client, request, at }: Sent): boolean {
     const state = stateOf(service, this.worldView, to);
     if (state?.role === 'balancer') return state.waiting.size + state.backlogged > 0;
     const head = state && queuedJobs(state.waiting, 'FIFO', 1)[0];
-    return head !== undefined && this.#judge(from, head.arrivedAt - sentAt) === 'usual';
+    if (!head) return false;
+    if (this.#judge(from, head.arrivedAt - at) === 'usual') return true;
+    const span = spanOf(client, request);
+    return queuedJobs(state.waiting, 'FIFO').some(({ scope }) => scope.parent === span);
   }
 
   #ofBegun(node: NodeId, begun: Job | ForwardedRequest): RequestSite {

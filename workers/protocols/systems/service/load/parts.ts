@@ -125,7 +125,11 @@ export function measurePart(part: Part, period: Period): PartLoad {
   const { worldView } = period.query;
   const up = nodes.filter((node) => isWorking(stateOf(service, worldView, node)));
   const instances = workingInstances(worldView, up);
-  const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
+  // A frozen instance holds its requests, which says nothing of the part's load.
+  const running = up.filter((node) => !worldView.isPaused(node));
+  const busy = workingInstances(worldView, running).map((state, at) =>
+    utilisationInPeriod(period, running[at]!, state),
+  );
   // The work of an instance that has left still counts.
   const counted = tableKeys(period.last.nodes).filter((node) => partName(worldView, node) === name);
   const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
