@@ -21,8 +21,9 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
   const rate = numberIn(strip.throughput);
   const percent = numberIn(strip.reliability);
   const [, missed, all, more = '0'] =
-    /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue|backlogged)(?:, ([\d,]+) (?:overdue|backlogged))?/.exec(state) ??
-    [];
+    /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue|backlogged)(?:, ([\d,]+) newly (?:overdue|backlogged))?/.exec(
+      state,
+    ) ?? [];
   const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
   return [
     state === 'Healthy' && (percent !== 100 || rate === 0 || detail.startsWith('outage since')),

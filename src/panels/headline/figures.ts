@@ -143,10 +143,20 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   };
 }
 
+/** Beside the figures of the last moments, a protocol's metric says that it is a total, unless it has another scope. */
+function totalFigure(id: string, metric: string, text: Translate): Figure {
+  const figure = metricFigure(id, metric, text);
+  const shown = (reading: HeadlineReading): Amount | null => {
+    const amount = figure.shown(reading);
+    return amount && { ...amount, unit: `${amount.unit} ${text('headline.so-far')}`.trim() };
+  };
+  return figure.detail ? figure : { ...figure, shown };
+}
+
 /** The highest utilisation on the cards of a system. */
 function busiestPart(_reading: HeadlineReading, run?: RunHeadline): Amount | null {
-  const running = run?.system?.hasRates ? run.system.parts.filter(({ instances }) => instances > 0) : [];
-  const [busiest] = running.toSorted((a, b) => b.utilisation - a.utilisation);
+  const parts = run?.system?.hasRates ? run.system.parts : [];
+  const [busiest] = parts.toSorted((a, b) => b.utilisation - a.utilisation);
   const percent = Math.round(100 * (busiest?.utilisation ?? 0));
   return busiest && percent > 0 ? { number: `${percent}%`, unit: busiest.name } : null;
 }
@@ -167,9 +177,9 @@ export function figuresOf(
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? [delay, throughput, reliability].map((figure) => ({ ...figure(subject, period, text), detail: period }))
-      : idleMetrics.map((metric) => metricFigure(metric, metric, text));
+      : idleMetrics.map((metric) => totalFigure(metric, metric, text));
   if (keyMetric === null) return main;
-  const key = metricFigure('key', keyMetric, text);
+  const key = totalFigure('key', keyMetric, text);
   const detail = text('headline.mean', { period });
   const load = subject.showsLoad && { name: text('headline.busiest'), detail, series: [], shown: busiestPart };
   return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text), ...load }];

@@ -4,6 +4,8 @@ import { readShort } from '../../../workers/io/scenarios/short/yaml.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../../workers/protocols/registry.ts';
+import { reportLive } from '../../../workers/core/tape/live-report.ts';
+import { finish } from '../../../workers/dev/testing/small.ts';
 import { run } from '../../../workers/dev/testing/run.ts';
 import { happens } from '../../../workers/protocols/shared/scenarios/builder.ts';
 import { translate } from '../../base/i18n/text.ts';
@@ -247,4 +249,15 @@ test('a dead subscriber’s losses do not give way to "Healthy" because the publ
     do: { kind: 'crash', node: 'phone' },
   } as const;
   expect(verdictAt({ ...scenario, interventions: [crash] }, 10.1, 20)).toMatch(/^\d+ of \d+ failed/);
+});
+
+test('the delay is that of the work which the reliability counts, and not the wait of a client that has long hung', () => {
+  const lock = builtinScenarios.find(({ id }) => id === 'coordination-lock')!;
+  const frozen = { ...lock, interventions: [happens('pause', 7244e6, { kind: 'pause', node: 'B' })] };
+  const tape = computeTape(frozen, 60 * SECOND);
+  const { recent } = finish(
+    reportLive(tape, finish(tape.kernelAt(finish(tape.locate(60 * SECOND)) + 1))!, 60 * SECOND),
+  ).headline;
+  expect(recent.reliability).toBe(1);
+  expect(recent.delayP99Ms).toBeLessThan(1000);
 });

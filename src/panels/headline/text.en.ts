@@ -59,7 +59,7 @@ export const texts = {
   'headline.group.stalled': '{group} is stalled',
   'headline.group.failing': '{group} is failing',
   'headline.group.falling-behind': '{group} falls behind',
-  'headline.leader.word': 'No leader',
+  'headline.leader.word': 'No working leader',
   'headline.decision.word': 'No outcome',
   'headline.lock.word': 'No lock holder',
   'headline.result.outcome': 'Outcome',

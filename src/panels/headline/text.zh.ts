@@ -57,7 +57,7 @@ export const texts = {
   'headline.group.stalled': '{group} 中断',
   'headline.group.failing': '{group} 出现失败',
   'headline.group.falling-behind': '{group} 积压',
-  'headline.leader.word': '没有领导者',
+  'headline.leader.word': '没有可用的领导者',
   'headline.decision.word': '没有结果',
   'headline.lock.word': '没有持锁者',
   'headline.result.outcome': '结果',

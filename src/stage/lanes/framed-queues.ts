@@ -242,10 +242,13 @@ function drawWordsAbove(
   }
 }
 
-/** A queue's caption, or only its length if the caption does not fit into `room` (px) beside the name. */
-function captionOf({ name, says, length }: Queue, room: number): string {
-  const words = says ? translate(runtimeKey(says.key), says.args ?? {}) : '';
-  return words !== '' && (name ? name.length * LETTER + WORD : 0) + textWidth(words, SMALL) <= room
-    ? words
-    : String(length);
+/**
+ * A queue's caption, if it fits into `room` (px) beside the name. In its place, a bare length would be taken for the
+ * caption's number, so it stands there only if the cells do not show it.
+ */
+function captionOf({ name, says, length, cells }: Queue, room: number): string {
+  if (!says) return String(length);
+  const words = translate(runtimeKey(says.key), says.args ?? {});
+  if ((name ? name.length * LETTER + WORD : 0) + textWidth(words, SMALL) <= room) return words;
+  return length > cells.length ? String(length) : '';
 }

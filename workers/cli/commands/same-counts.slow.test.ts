@@ -138,3 +138,10 @@ test('a hang outlasts the deadline of slow work, and so misses the expectation',
   const { spots } = await ask('weak-spots', { parts, expect: ['onTime >= 99%'] }, '--faults', 'pause');
   expect(spots[0].missed).toEqual(['onTime >= 99%']);
 });
+
+test('messages for several queues are backlogged in the totals only if they are in those queues', async () => {
+  const crash = temporaryFile('crash.json', '[{ "at": "1340ms", "do": { "kind": "crash", "node": "broker" } }]');
+  const { out } = await say(['run', 'broker-topic-exchange', '--with', crash, '--until', '3340ms', '--json']);
+  const { headline, groups } = JSON.parse(out);
+  expect(headline.overdue).toBe(groups.audit.overdue + groups.invoices.overdue + groups['stock-eu'].overdue);
+});

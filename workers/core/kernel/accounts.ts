@@ -34,7 +34,7 @@ import {
 import { deadlineOf } from '../model/work/judge.ts';
 import { measureWork } from '../model/work/measure.ts';
 import { mergeOutages, type PartialOutage, type RunOutage } from '../model/work/outages.ts';
-import { readAccount, type AccountReading, type GroupReading } from '../model/work/reading.ts';
+import { listRecent, readAccount, type AccountReading, type GroupReading } from '../model/work/reading.ts';
 import { stateAt, worstOf, type Period, type WorkState } from '../model/work/state.ts';
 import type { Json } from '../util/json.ts';
 import type { ClusterEntry } from './clusters.ts';
@@ -156,7 +156,7 @@ export class AccountFold implements Fold<Kept> {
     // more, as a service does when it adds its processing time to a broker's delivery time. A message that is not
     // routed yet waits for no consumer, however slow its own will be.
     const needs = (group: string, statistic: Statistic): Nanoseconds => {
-      const name = destinationsOf(group) ? '' : this.#nameOf(group);
+      const name = isNamed(group) ? this.#nameOf(group) : '';
       const declared = entries.map((entry) => entry.headline?.needs?.(scenario, name, statistic) ?? 0);
       return Math.max(0, ...declared) || longestRoundTrip(scenario);
     };
@@ -336,7 +336,7 @@ export function reportWork(
   const elapsed = readings.some(({ groups }) => groups.some(({ open }) => open.length > 0)) ? time : endedAt;
   const summarise = (groups: readonly GroupReading[], state: WorkState) => {
     const whole = groups.map((group) => group.whole);
-    const recent = groups.map((group) => group.recent);
+    const recent = listRecent(groups);
     return { ...measureWork(whole, { from: 0, to: elapsed }), state, recent: measureWork(recent, own.recent) };
   };
   const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);

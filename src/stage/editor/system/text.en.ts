@@ -56,7 +56,7 @@ export const texts = {
   'system.waiting': 'queue {count}',
   'system.backlog': 'backlog {count}',
   'system.pending': '{count} {count:waits|wait} for {part}',
-  'system.failing': '{count} failed',
+  'system.failing': '{count} {count:call|calls} failed',
   'system.retries': '{count} {count:retry|retries}',
   'system.reconfigured': 'changed by an event',
   'system.paused': '{count} paused',

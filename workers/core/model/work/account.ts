@@ -28,7 +28,8 @@ export const STARTUP = 5 * SECOND;
 
 /**
  * A message that is not routed yet is in the group '', which counts towards every named group. If it has several
- * receivers, its copies after the first are in this group, which counts only towards the totals.
+ * receivers, its copies after the first count only towards the totals. Their group is this prefix and the
+ * first copy's group, so that they are judged as that copy is.
  */
 export const FURTHER_COPIES = ' ';
 
@@ -41,7 +42,8 @@ export const unroutedFor = (groups: readonly string[]): string => ['', ...groups
 export const destinationsOf = (group: string): string[] | null =>
   group.startsWith('\n') ? group.slice(1).split('\n') : null;
 
-export const isNamed = (group: string): boolean => group !== '' && group !== FURTHER_COPIES && !destinationsOf(group);
+export const isNamed = (group: string): boolean =>
+  group !== '' && !group.startsWith(FURTHER_COPIES) && !destinationsOf(group);
 
 /**
  * A request or message that has not finished. `client` is the node that waits for a request's answer; the request fails

@@ -22,7 +22,6 @@ import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } fr
 /**
  * One group of clients or consumers, over the `whole` run and the `recent` period. Of the overdue units, `recent` has
  * those that became overdue in it: a backlog of many seconds would outnumber its answers, and become their median.
- * A stalled group has no answers, so all its waits are its delays.
  */
 export type GroupReading = {
   readonly name: string;
@@ -115,9 +114,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
     return { offered, done, late, failed, delays, waits, overdue, pending: offered - done - failed - overdue };
   };
   const whole = withOverdueSince(0);
-  const inPeriod = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
-  const isStalled = outages.at(-1)?.to === null && inPeriod.done === 0;
-  const recent = isStalled ? { ...inPeriod, waits: whole.waits } : inPeriod;
+  const recent = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const reach = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
@@ -129,6 +126,14 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   });
   const hasBacklog = whole.waits.some((wait) => wait <= deadlineOf(history.terms));
   return { name, whole, recent, hasBacklog, otherwise, periods, outages: told, tally, open };
+}
+
+/** The recent work of groups that are measured together. In a stall there are no answers, so all waits are the delays. */
+export function listRecent(groups: readonly GroupReading[]): Outcomes[] {
+  const isSilent = groups.every(({ recent }) => recent.done === 0);
+  return groups.map(({ recent, whole, outages }) =>
+    isSilent && outages.at(-1)?.to === null ? { ...recent, waits: whole.waits } : recent,
+  );
 }
 
 /** For each time window from time 0 on: how many requests or messages began in it, and how they have turned out. */

@@ -81,8 +81,11 @@ function enterCopies(
     const [first, further] = keys;
     if (retried.includes(first!)) continue;
     const isNew = !was?.copies.some((copy) => copy.group === group) && !tableGet(dead, messageKey({ origin, number }));
-    if (isNew) work.send(first!, 1, group || countedIn({ origin, number, group }), publishedAt ?? undefined);
-    if (isNew && further) work.send(further, readers - 1, FURTHER_COPIES, publishedAt ?? undefined);
+    if (isNew) {
+      const counted = group || countedIn({ origin, number, group });
+      work.send(first!, 1, counted, publishedAt ?? undefined);
+      if (further) work.send(further, readers - 1, FURTHER_COPIES + counted, publishedAt ?? undefined);
+    }
     for (const key of keys) {
       if (end === 'superseded') work.passOn(key);
       else if (end !== null) work.lose(key);

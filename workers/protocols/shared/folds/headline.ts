@@ -11,7 +11,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { delayAt, meanDelayMs } from '../../../core/model/work/delays.ts';
 import { allDelays, measureWork, sumOutcomes, type Outcomes } from '../../../core/model/work/measure.ts';
-import type { AccountReading } from '../../../core/model/work/reading.ts';
+import { listRecent, type AccountReading } from '../../../core/model/work/reading.ts';
 import { joinNames } from '../../../core/util/names.ts';
 
 type Timed = Omit<Headline<null>, 'on' | 'initial' | 'observe'> & {
@@ -86,8 +86,5 @@ export function delayPercentileMetric(name: MetricName, percent: number): Metric
 
 /** A figure of the sliding window. */
 export function recentMetric(name: MetricName, read: (figures: HeadlineFigures) => number | null): Metric<null> {
-  return workMetric(name, (_outcomes, account) => {
-    const groups = account.groups.map(({ recent }) => recent);
-    return read(measureWork(groups, account.recent));
-  });
+  return workMetric(name, (_outcomes, account) => read(measureWork(listRecent(account.groups), account.recent)));
 }
