@@ -1,7 +1,7 @@
 // Settings before a run: by their names, from what is set now, and back to what the scenario has.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, openScenario, settle, WORK } from './support/person.ts';
+import { answerCard, button, goTo, node, openScenario, settle, undoButton, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 async function settings(page: Page): Promise<Locator> {
@@ -110,4 +110,17 @@ test('the description says which settings differ from those that it was written 
   await dialog.getByLabel(/^requests per second/).fill('61');
   await runAnew(page, dialog);
   await expect(page.locator('.caption')).toContainText('requests per second: 61');
+});
+
+test('a changed setting keeps the earlier faults, and can be undone', async ({ page }) => {
+  await openScenario(page, 'raft-election', '1 s');
+  await node(page, 'S4').press('k');
+  await settle(page);
+  const dialog = await settings(page);
+  await dialog.getByLabel(/^heartbeat interval/).fill('50ms');
+  await runAnew(page, dialog);
+  await expect(answerCard(page)).toContainText('4 of 5 servers', WORK);
+  await goTo(page, '2 s');
+  await expect(node(page, 'S4')).toHaveAccessibleName(/down/);
+  await expect(undoButton(page)).toHaveAccessibleName(/heartbeat/);
 });

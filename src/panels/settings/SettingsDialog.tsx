@@ -10,7 +10,7 @@ import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { setByHand } from './live-changes.ts';
+import { hasOwnActions, setByHand } from './live-changes.ts';
 import { groupsOf, meaningful, type ParameterSection, type DescribedParameter } from './groups.ts';
 import { isNamed, nameOf } from './names.ts';
 import { ResetButton, ParameterField } from './ParameterField.tsx';
@@ -20,6 +20,7 @@ import {
   isSame,
   misfitOf,
   defaultFormValues,
+  editOf,
   refusedBy,
   requestOf,
   formValuesOf,
@@ -54,6 +55,9 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const [refused, refuse] = useState<FormError | null>(null);
   const all = leadingFirst(groupsOf(scenario), scenario);
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
+  const request = { ...requestOf(scenario, seed, typed), bugs: off };
+  const edit = letter === null && hasOwnActions(session) ? editOf(scenario, request) : null;
+  const anewAlone = edit ? 'parameters.anew.kept' : 'parameters.anew';
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -64,11 +68,10 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
         shown.map((each) => [each.parameter.name, isNamed(each) ? capital(nameOf(each, text)) : each.parameter.name]),
       ),
     );
-    const request = { ...requestOf(scenario, seed, typed), bugs: off };
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
-    open(request);
+    return edit ? session.edit(edit) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);
@@ -130,7 +133,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
           {refused ? (
             <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
           ) : null}
-          <p className="muted">{text(letter === null ? 'parameters.anew' : anewInPair, { run: letter ?? '' })}</p>
+          <p className="muted">{text(letter === null ? anewAlone : anewInPair, { run: letter ?? '' })}</p>
           <div className="dialogacts">
             {differing.length > 1 ? (
               <button type="button" className="btn" onClick={() => setTyped(own)}>

@@ -1,5 +1,5 @@
 /** The values of the settings form, and the request made from them. Pure. */
-import type { OpenRequest, Problem } from '../../../workers/service/contract.ts';
+import type { BranchEdit, OpenRequest, Problem } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
@@ -42,6 +42,15 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
     seed: /^\d+$/.test(seed.trim()) ? Number(seed) : Number.NaN,
     set: changedValues(scenario, typed),
   };
+}
+
+/** A request as an edit of the open run, which keeps its actions. An edit can neither restore a rule nor read a trace. */
+export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRequest): BranchEdit | null {
+  const hasTrace = scenario.parameters.some(({ name, type }) => type === 'trace' && name in set);
+  if (hasTrace || scenario.bugs.some((bug) => !bugs.includes(bug))) return null;
+  const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
+  const reseeded = seed !== undefined && seed !== scenario.seed && { seed };
+  return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
 }
 
 /** The typed values that differ from the scenario as it was opened. */

@@ -51,3 +51,11 @@ export function setByHand({ store, player }: Session): JsonObject {
   const interventions = findBranch(branches, branch)?.interventions ?? [];
   return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.chunk())));
 }
+
+/** Whether the user has done more to the run than change its settings. */
+export function hasOwnActions({ store }: Session): boolean {
+  const { info, branches, branch } = store.getState();
+  const scripted = new Set(info.scenario.interventions.map(({ id }) => id));
+  const interventions = findBranch(branches, branch)?.interventions ?? [];
+  return interventions.some(({ id, do: action }) => action.kind !== 'configure' && !scripted.has(id));
+}

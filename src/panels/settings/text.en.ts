@@ -18,6 +18,7 @@ export const texts = {
   'parameters.differ.before': 'With the original settings:',
   'parameters.anew':
     'The scenario starts again from the beginning with these settings. Other changes that you made to this run are not carried over.',
+  'parameters.anew.kept': 'The run starts again with these settings, and repeats your actions.',
   'parameters.anew.both':
     'Both runs start again from the beginning. The settings under comparison apply only to run {run}; all others apply to both.',
   'parameters.anew.one':
