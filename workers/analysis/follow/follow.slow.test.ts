@@ -338,7 +338,7 @@ test('a ping in a routing loop names the loop, and goes round it once in its ste
 test('a client that tries all servers in vain is told that no leader has a majority', async () => {
   const { act, send } = await open('raft-lease');
   for (const node of ['S2', 'S3']) await act(6000, { kind: 'crash', node });
-  expect(answerOf(await send(7000, 'C1'))).toMatch(/No leader has a majority/);
+  expect(answerOf(await send(7000, 'C1'))).toMatch(/no leader has a majority/);
 });
 
 test('a quick message is not explained by a fault that the system has got over', async () => {
@@ -470,7 +470,7 @@ test('a request is followed although an earlier action lies later in the run', a
 test('a recovery that waits for a repair is not blamed on the elections that fail meanwhile', async () => {
   const { act, cause } = await open('paxos-failover');
   await act(1126, { kind: 'pause', node: 'S3' });
-  expect(await cause()).toMatch(/frozen S3. No leader has a majority.$/);
+  expect(await cause()).toMatch(/frozen S3. Meanwhile no leader has a majority.$/);
 });
 
 test('a try that is repeated is one step', async () => {
@@ -667,4 +667,19 @@ test('an answer that calls a write overdue is not shown before the write’s dea
   await send(6000, 'S4');
   await act(6003, { kind: 'crash', node: 'S1' });
   expect((await answer()).shownAt[0]!.time).toBeGreaterThan(7 * SECOND);
+});
+
+test('a crash that delays a message is one of its steps, although the message never comes near it', async () => {
+  const { act, send } = await open('broker-work-queue');
+  await send(1900, 'shop');
+  expect(stepsOf((await act(1905, { kind: 'crash', node: 'w2' })).followed)).toContain('w2 crashes.');
+});
+
+test('a proposal that is outbid again and again is not said to wait for a frozen acceptor', async () => {
+  const { act, send } = await open('paxos-round');
+  await act(9, { kind: 'crash', node: 'S3' });
+  await send(10, 'S2');
+  await act(50, { kind: 'pause', node: 'S4' });
+  const { followed } = await act(3000, { kind: 'restart', node: 'S3' });
+  expect(answerOf(followed)).toMatch(/^Still waiting after .* Acceptors refuse it for higher ballots\./);
 });

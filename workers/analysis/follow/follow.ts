@@ -12,6 +12,7 @@ import { isNamed, REFUSED } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
 import { listFaults } from './faults.ts';
 import {
@@ -232,25 +233,40 @@ function findLastAction({ tape: { setup }, earlier }: Run) {
 
 const wordsOf = ({ verdict, steps }: Followed) => [verdict, ...steps.map(({ sentence }) => sentence)];
 
+/** An action that changes a unit's story is one of its steps, even if the unit never comes near it. */
+function* withActionStep({ tape, wording }: Run, followed: Followed, actedAt: number): Pausable<Followed> {
+  const { steps } = followed;
+  const isTold = steps.some(({ first, last }) => first.event <= actedAt && actedAt <= last.event);
+  const at = steps.findLastIndex(({ last }) => last.event < actedAt);
+  const before = steps[at];
+  const kernel = before && !isTold ? yield* tape.kernelAt(actedAt) : null;
+  const event = kernel?.step();
+  const [action] = kernel && event ? happeningsOf(event, kernel) : [];
+  if (!before || action?.source !== 'action') return followed;
+  return { ...followed, steps: steps.toSpliced(at + 1, 0, { ...before, ...makeStep([action], tape.setup, wording) }) };
+}
+
 /** A unit's story is told if the last action changes it. Any other action has its own answer. */
-function* isChangedByAction(run: Run, followed: Followed | null): Pausable<boolean> {
+function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed | null> {
   const last = findLastAction(run);
-  if (!last || !followed) return followed !== null;
-  const actedAt = yield* run.tape.eventOf(last.id, run.until);
+  if (!last || !followed) return followed;
+  const actedAt = (yield* run.tape.eventOf(last.id, run.until)) ?? 0;
   const end = followed.outcome === 'waiting' ? followed.steps.at(-1)?.last : followed.answerAt;
-  if ((end?.event ?? -1) < (actedAt ?? 0)) return false;
+  if ((end?.event ?? -1) < actedAt) return null;
   const others = run.tape.setup.interventions.filter((each) => each !== last && !isSameAction(each, last));
   const unchanged = { ...run, tape: run.tape.fork(others) };
   const without = yield* tell(unchanged, yield* findFate(unchanged, followed.unit));
-  return !without || !isSameJson(wordsOf(followed), wordsOf(without));
+  if (without && isSameJson(wordsOf(followed), wordsOf(without))) return null;
+  return yield* withActionStep(run, followed, actedAt);
 }
 
 function* followSent(run: Run, ids: readonly string[]): Pausable<Followed | null> {
   const requests = run.tape.setup.interventions.filter(({ id }) => ids.includes(id));
   for (const sent of requests.slice(-SENT_MAX).reverse()) {
     const followed = yield* tell(run, yield* findSent(run, sent), sent);
-    const isCurrent = sent === findLastAction(run) || (yield* isChangedByAction(run, followed));
-    if (isCurrent) return followed;
+    if (sent === findLastAction(run)) return followed;
+    const changed = yield* tellIfChanged(run, followed);
+    if (changed) return changed;
   }
   return null;
 }
@@ -278,5 +294,5 @@ export function* follow(
   if ('packet' in query) return yield* tell(run, yield* findCarried(run, query.packet, query.event));
   if ('example' in query) return yield* tell(run, yield* findExample(run, query));
   const followed = yield* tell(run, yield* findFate(run, query.unit));
-  return !query.hasActed || (yield* isChangedByAction(run, followed)) ? followed : null;
+  return query.hasActed ? yield* tellIfChanged(run, followed) : followed;
 }

@@ -73,7 +73,7 @@ export const facts = {
   start: { en: 'When it was sent:', zh: '它发出时：' },
   down: { en: '{node} {node:is|are} down.', zh: '{node} 已宕机。' },
   paused: { en: '{node} {node:is|are} frozen.', zh: '{node} 已暂停。' },
-  leaderless: { en: 'No leader has a majority.', zh: '没有领导者得到多数派支持。' },
+  leaderless: { en: 'Meanwhile no leader has a majority.', zh: '其间没有领导者得到多数派支持。' },
   noConsumer: { en: 'It stays in a queue that has no consumer.', zh: '它留在一个没有消费者的队列里。' },
   cut: { en: 'The {link:link|links} {link} {link:is|are} cut.', zh: '链路 {link} 已断开。' },
 };

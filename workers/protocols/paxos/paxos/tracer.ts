@@ -4,12 +4,16 @@ import { findMissingAcceptors } from './result.ts';
 import type { Config } from './state.ts';
 
 const BEGINNINGS = ['paxos.prepare', 'paxos.prepare-again', 'paxos.prepare-given'];
+const REFUSALS = ['paxos.prepare-refused', 'paxos.accept-refused'];
 const ENDINGS = ['paxos.chosen', 'paxos.learn'];
+
+const OUTBID = { en: 'Acceptors refuse it for higher ballots.', zh: '接受者已承诺更高的轮次，拒绝了它。' };
 
 /** A proposal consists of its proposer's ballots, and ends when the proposer learns the chosen value. */
 function trace(proposer: string): Trace {
   const ballots = new Set<unknown>();
   let chosen = '';
+  let isOutbid = false;
   let proposed: unknown;
   const isOutvoted = (): boolean => proposed !== undefined && proposed !== chosen;
   return {
@@ -21,7 +25,9 @@ function trace(proposer: string): Trace {
         if (ENDINGS.includes(key)) chosen = String(args['value']);
       }
       const ends = own.filter(({ key }) => key === 'paxos.hand-on' || ENDINGS.includes(key));
-      return notes.filter((note) => ballots.has(note.args['ballot']) || ends.includes(note));
+      const told = notes.filter((note) => ballots.has(note.args['ballot']) || ends.includes(note));
+      isOutbid ||= told.some(({ key }) => REFUSALS.includes(key));
+      return told;
     },
     carries: ({ message }, { node }) =>
       isObject(message) && (ballots.has(message['ballot']) || (node === proposer && message['kind'] === 'Propose')),
@@ -35,7 +41,8 @@ function trace(proposer: string): Trace {
       }
       if (isDone) return { en: `The chosen value is ${chosen}.`, zh: `选定的值是 ${chosen}。` };
       const missing = findMissingAcceptors(worldView, proposer);
-      if (!missing) return null;
+      const isRunning = worldView.isUp(proposer) && !worldView.isPaused(proposer);
+      if (!missing) return isOutbid && isRunning ? OUTBID : null;
       const { count, all, needed } = missing;
       return {
         en: `It reaches at most ${count} of ${all} acceptors, and needs ${needed}.`,
