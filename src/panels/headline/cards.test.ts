@@ -99,3 +99,10 @@ test('a part whose only running instance has a queue is fully busy, beside a fro
 events: [{ at: 0.001s, pause: web-2 }]`;
   expect(measureAt(tapeOf(text), 4000).system.parts[0]!.utilisation).toBeCloseTo(1);
 });
+
+test('while the clients are served, the cause is that of the stalled consumer', () => {
+  const chains = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
+  const interventions = [at(2 * SECOND, { kind: 'crash', node: 'mail-b' }), ...chains.interventions];
+  const { recent, system } = measureAt(computeTape({ ...chains, interventions }, 12 * SECOND), 4000);
+  expect([recent.reliability, system.cause?.name]).toEqual([1, 'mail-b']);
+});

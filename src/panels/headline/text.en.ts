@@ -58,7 +58,7 @@ export const texts = {
   'headline.outage': 'Outage',
   'headline.group.stalled': '{group} is stalled',
   'headline.group.failing': '{group} is failing',
-  'headline.group.falling-behind': '{group} falls behind',
+  'headline.group.falling-behind': '{group} is behind',
   'headline.leader.word': 'No working leader',
   'headline.decision.word': 'No outcome',
   'headline.lock.word': 'No lock holder',

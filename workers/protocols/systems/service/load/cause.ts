@@ -2,6 +2,7 @@
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
+import type { MeasuredWork } from '../../../../core/model/work/measure.ts';
 import { sumOutages } from '../../../../core/model/work/outages.ts';
 import { covers, isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
@@ -116,9 +117,11 @@ function nameHoldUp(
   };
 }
 
+const isHarmed = ({ done, late, failed, overdue }: MeasuredWork): boolean => done === 0 || late + failed + overdue > 0;
+
 /**
  * The places at which a notable share of the work waited or failed, the worst first. The cause stands beside the clients'
- * figures, so in their outage their requests come before any backlog of messages.
+ * figures, so once those show an outage, their requests come before any backlog of messages.
  */
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
@@ -128,7 +131,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   const ofRequests = isStalled ? chargesInStall(period) : chargesInPeriod(period);
   const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
   const notable = [
-    ...(outages.length > 0 ? listNotable(ofRequests) : []),
+    ...(outages.length > 0 && isHarmed(period.query.report.headline.recent) ? listNotable(ofRequests) : []),
     ...listNotable([...ofRequests, ...ofBacklogs]),
   ];
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));

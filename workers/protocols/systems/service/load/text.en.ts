@@ -11,7 +11,7 @@ export const texts = {
   'service.cause.part.erring': 'Cause: <b>{part}</b> answered with errors',
   'service.cause.part.refusing': 'Cause: <b>{part}</b> refused requests',
   'service.cause.part.connections': 'Cause: <b>{part}</b> had too few connections for its callers’ pools',
-  'service.cause.part.waiting': 'Cause: <b>{part}</b> kept requests waiting in its queue',
+  'service.cause.part.waiting': 'Cause: <b>{part}</b> had a backlog',
   'service.cause.part.pool': 'Cause: <b>{part}</b> had no free connection in its pool',
   'service.cause.part.slow': 'Cause: <b>{part}</b> took too long',
   'service.cause.link.unreachable': 'Cause: the link <b>{link}</b> is cut',

@@ -10,7 +10,7 @@ export const texts = {
   'service.cause.part.erring': '原因：<b>{part}</b> 返回错误',
   'service.cause.part.refusing': '原因：<b>{part}</b> 拒绝请求',
   'service.cause.part.connections': '原因：<b>{part}</b> 的连接被调用方的连接池占满',
-  'service.cause.part.waiting': '原因：请求在 <b>{part}</b> 排队',
+  'service.cause.part.waiting': '原因：<b>{part}</b> 有积压',
   'service.cause.part.pool': '原因：<b>{part}</b> 的连接池没有空闲连接',
   'service.cause.part.slow': '原因：<b>{part}</b> 处理得太慢',
   'service.cause.link.unreachable': '原因：链路 <b>{link}</b> 已断开',
