@@ -19,7 +19,7 @@ import {
 } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-const REROUTED = /The route from .+ to .+ now goes through/;
+const REROUTED = /The route from .+ to .+ ends up going through/;
 
 async function cut(page: Page, ends: string): Promise<void> {
   await clickAt(page, await placeOnLink(link(page, ends), 0.4));

@@ -21,7 +21,7 @@ test('a ping is sent from a node’s menu, and is lost at a link that is cut ahe
   await link(page, 'C–B').press('x');
   await expect(answerCard(page)).toContainText(/Failed after.*lost at the cut link C–B/, WORK);
   await button(page, 'Stop following').click();
-  await expect(answerCard(page)).toContainText(/now goes through/, WORK);
+  await expect(answerCard(page)).toContainText(/ends up going through/, WORK);
 });
 
 test('the delay leads to its slowest request, and to the queue in which that has waited', async ({ page }) => {

@@ -28,11 +28,13 @@ function repairOf(action: Intervention): Repair | null {
   return action.kind === 'crash' || action.kind === 'stop' ? { kind: 'restart', node: action.node } : null;
 }
 
-/** An event of the scenario may have made the repair already. */
-function isMade(repair: Repair, { index, followed }: SessionState): boolean {
+const targetOf = ({ kind: _kind, ...target }: Intervention) => target;
+
+/** An event of the scenario may have made the repair already, or have crashed a frozen node. */
+function isNeeded(repair: Repair, { index, followed }: SessionState): boolean {
   const past = index?.marks.flatMap((mark) => (followed && mark.time <= followed.fault.time && mark.do) || []) ?? [];
-  const last = past.findLast((action) => isSameJson(repairOf(action) ?? action, repair));
-  return last?.kind === repair.kind;
+  const last = past.findLast((action) => isSameJson(targetOf(repairOf(action) ?? action), targetOf(repair)));
+  return !last || repairOf(last)?.kind === repair.kind;
 }
 
 /** Offered while the user's fault is the last one before the playhead. */
@@ -47,7 +49,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
     edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time
       ? listLastAction(state)
       : [followed.action];
-  const repairs = faults.flatMap((each) => repairOf(each) ?? []).filter((each) => !isMade(each, state));
+  const repairs = faults.flatMap((each) => repairOf(each) ?? []).filter((each) => isNeeded(each, state));
   const [repair] = repairs;
   if (!repair) return null;
   return (

@@ -36,7 +36,7 @@ export const texts = {
   'answer.figure.done': 'Done',
   'answer.figure.doneInTime': 'Done in time',
   'answer.figure.delayMeanMs': 'Mean delay',
-  'answer.figure.lastArrivalMs': 'All work done at',
+  'answer.figure.lastArrivalMs': 'Last one done at',
   'answer.repair.restore': 'Restore the link',
   'answer.repair.heal': 'Restore the links',
   'answer.repair.resume': 'Resume the node',

@@ -27,18 +27,22 @@ function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRun
 function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   const [usual, now] = [without.report(until).headline, changed.report(until).headline];
   const [before, after] = [usual.lastDoneAt, now.lastDoneAt ?? 0];
+  const { unit } = changed.kernel.folds.subject;
   if (!before || !isNotable(before, after)) return nothing;
   // A job that only the change lets finish had no end to compare with.
   if (usual.pending + usual.overdue > now.pending + now.overdue) return nothing;
   // A job that breaks off is no quicker.
   if (after < before && now.done < usual.done) {
     const early: AnswerSentence = { key: 'answer.ends-early', args: { now: now.done, before: usual.done } };
-    return changed.kernel.folds.subject.unit === 'packets' ? { ...nothing, sentences: [early] } : nothing;
+    return unit === 'packets' ? { ...nothing, sentences: [early] } : nothing;
   }
+  // Periodic packets have no end.
+  if (unit === 'packets' && changed.kernel.nextTime !== null) return nothing;
+  const work = nameWork({ name: '', kind: 'headline', unit, isCallee: false }, []);
   const figure = { name: 'lastArrivalMs', without: before / MILLISECOND, with: after / MILLISECOND };
   const args = { now: formatFigure('Ms', figure.with), before: formatFigure('Ms', figure.without) };
   return {
-    sentences: [{ key: 'answer.lastArrivalMs', args }],
+    sentences: [{ key: 'answer.lastArrivalMs', args, words: { work } }],
     figures: [figure],
     harm: after > before ? 'waits' : undefined,
   };

@@ -22,9 +22,8 @@ function nodesAtChange({ worldView: before }: Kernel, { worldView: now }: Kernel
   return now.links.filter(differs).flatMap(({ ends }) => ends);
 }
 
-/** The routes that carry the scenario's traffic, and those between the routers that run in both runs. */
+/** The routes that carry the scenario's traffic, and those between the routers that run after the change. */
 function listRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns) {
-  const runsInBoth = (node: NodeId): boolean => isRouter(kernel, node) && isRouter(unchanged, node);
   const pairs = samplePairs(kernel, nodesAtChange(unchanged, kernel));
   const compare = ({ from, to }: Pick<Route, 'from' | 'to'>): Route => ({
     from,
@@ -35,7 +34,7 @@ function listRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRun
   });
   return {
     ofTraffic: listStreams(kernel).map(compare),
-    others: pairs.filter(({ from, to }) => runsInBoth(from) && runsInBoth(to)).map(compare),
+    others: pairs.filter(({ from, to }) => isRouter(kernel, from) && isRouter(kernel, to)).map(compare),
   };
 }
 

@@ -113,7 +113,7 @@ export const texts = {
   'answer.route.kept': 'The route from <n>{from}</n> to <n>{to}</n> stays the same.',
   'answer.route.none': 'There is <b>no working route</b> from <n>{from}</n> to <n>{to}</n>.',
   'answer.route.back': '<n>{from}</n> can reach <n>{to}</n>.',
-  'answer.route.via': 'The route from <n>{from}</n> to <n>{to}</n> now goes through <n>{via}</n>.',
+  'answer.route.via': 'The route from <n>{from}</n> to <n>{to}</n> ends up going through <n>{via}</n>.',
   'answer.route.other': 'The route from <n>{from}</n> to <n>{to}</n> takes other links: <n>{path}</n>.',
   'answer.work.worse': '<b>{now} of {all}</b> {work} {harm}, instead of {before} of {allBefore}.',
   'answer.work.better': 'Now fewer {work} {harm}: <b>{now} of {all}</b> instead of {before} of {allBefore}.',
@@ -136,7 +136,7 @@ export const texts = {
   'answer.outage.ends': 'The system recovers after {count:an outage of|several outages totalling} <b>{time}</b>.',
   'answer.outage.ends-at': 'The system recovers at <b>{time}</b>.',
   'answer.outage.lasts': 'At {time} the system has not recovered.',
-  'answer.lastArrivalMs': 'The last of the work is done at <b>{now}</b> instead of {before}.',
+  'answer.lastArrivalMs': 'The last of the {work} is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',
   'answer.nothing': 'No check and no result differs.',
 } as const;

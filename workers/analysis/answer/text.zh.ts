@@ -8,7 +8,7 @@ export const texts = {
     '<b>没有领导者</b>得到多数派的支持：{all} 台服务器中只有 {count} 台在运行，至少需要 {needed} 台。',
   'answer.majority.apart':
     '<b>没有领导者</b>得到多数派的支持：{all} 台服务器中最多 {count} 台连通，至少需要 {needed} 台。',
-  'answer.majority.first': '<n>{node}</n> 成为领导者，{all} 台服务器中能联系上 {count} 台，已过半数。',
+  'answer.majority.first': '<n>{node}</n> 是领导者，{all} 台服务器中能联系上 {count} 台，已过半数。',
   'answer.majority.same': '最终的领导者是 <n>{node}</n>，{all} 台服务器中能联系上 {count} 台，已过半数。',
   'answer.majority.new':
     '最终的领导者是 <n>{node}</n>，{all} 台服务器中能联系上 {count} 台。不做改动的话会是 <n>{before}</n>。',
@@ -107,7 +107,7 @@ export const texts = {
   'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的路由不变。',
   'answer.route.none': '从 <n>{from}</n> 到 <n>{to}</n> <b>没有可用的路由</b>。',
   'answer.route.back': '<n>{from}</n> 可以到达 <n>{to}</n> 了。',
-  'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由改为经过 <n>{via}</n>。',
+  'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终改为经过 <n>{via}</n>。',
   'answer.route.other': '从 <n>{from}</n> 到 <n>{to}</n> 的路由改走别的链路：<n>{path}</n>。',
   'answer.work.worse': '{work}有 <b>{now}/{all}</b> {harm}，原来是 {before}/{allBefore}。',
   'answer.work.better': '{work}{harm}的情况减少了：从 {before}/{allBefore} 降到 <b>{now}/{all}</b>。',
@@ -130,7 +130,7 @@ export const texts = {
   'answer.outage.ends': '经过 {count} 次中断（共 <b>{time}</b>），服务恢复正常。',
   'answer.outage.ends-at': '到 <b>{time}</b> 时恢复正常。',
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
-  'answer.lastArrivalMs': '全部完成的时刻从 {before} 变为 <b>{now}</b>。',
+  'answer.lastArrivalMs': '{work}全部完成的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',
   'answer.nothing': '各项检查和结果都没有变化。',
 } as const;

@@ -79,7 +79,10 @@ export const keySteps: FamilySteps = {
       'While a silent broker counts as in sync, even partitions that others lead wait for its copy.',
       '失联的 broker 只要还算同步副本，由其他 broker 领导的分区也得等它复制。',
     ),
-    'kafka.assigned': say('{node} now reads {partitions}.', '{node} 现在负责读取 {partitions}。'),
+    'kafka.assigned': say(
+      'The new assignment gives {node} {partitions}.',
+      '按新的分配，{node} 负责读取 {partitions}。',
+    ),
     stuck_kafka: say(
       'A partition has one leader, and one reader in a group. It waits for a slow one, and a silent one is replaced only after a timeout.',
       '每个分区只有一个领导者，在一个组里也只有一个消费者。它们慢了只能等，失联了也要超时后才换人。',

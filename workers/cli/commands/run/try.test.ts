@@ -119,12 +119,12 @@ test('the example of a cut is a lost request, not the one response that was unde
 
 test('a cut beside the route of the traffic says that this route stays', async () => {
   expect(await answerTo('routing-abilene', ['10.3s cut HSTN-LOSA'])).toMatch(
-    /^The route from Seattle to New York stays the same\. The route from .* now goes through/,
+    /^The route from Seattle to New York stays the same\. The route from .* ends up going through/,
   );
 });
 
 test('without a route for the traffic, a cut is told by another route that it moves', async () => {
-  expect(await answerTo('routing-abilene', ['5s crash NYCM', '10.3s cut HSTN-LOSA'])).toMatch(/now goes through/);
+  expect(await answerTo('routing-abilene', ['5s crash NYCM', '10.3s cut HSTN-LOSA'])).toMatch(/ends up going through/);
 });
 
 test('the cause of messages that cannot reach their broker is the cut link, not its empty queue', async () => {
@@ -139,7 +139,7 @@ test('where a request fails, the example is that request, and none of the many t
 
 test('an action that changes nothing in an outage says why requests still fail', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
-  expect(answer).toMatch(/still go wrong, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/go wrong even so, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
 test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
@@ -282,4 +282,9 @@ test('a duplicate is not blamed on another message that is handled at the same i
   const file = temporaryFile('resumed.json', JSON.stringify(actions));
   const { out } = await say(['run', 'broker-work-queue', '--with', file, '--until', '22s', '--json']);
   expect(JSON.parse(out)).toMatchObject({ violations: [], metrics: { messagesHandledAgain: 2 } });
+});
+
+test('a restarted router is said to be reached again, and its periodic updates are no work with an end', async () => {
+  const answer = await answerTo('routing-count-to-infinity', ['59873ms crash B', '480s restart B']);
+  expect(answer).toMatch(/^[AB] can reach [AB]\.$/);
 });

@@ -72,7 +72,7 @@ export const texts = {
   'invariant.bittorrent.choked.violated': 'A choked peer was sent a piece',
   'invariant.bittorrent.choked.broken': '<n>{node}</n> sends piece {piece} to <n>{to}</n>, which it has choked.',
   'invariant.bittorrent.available': 'Every piece has an intact copy',
-  'invariant.bittorrent.available.violated': 'A piece has no intact copy left',
+  'invariant.bittorrent.available.violated': 'Pieces have no intact copy left',
   'invariant.bittorrent.available.broken': 'Piece {piece} has no intact copy left on any running peer.',
   'invariant.bittorrent.available.lost': '{count} {count:piece|pieces} had no intact copy',
   'invariant.bittorrent.told': 'A peer announces each new piece to all its peers',

@@ -51,7 +51,7 @@ export const texts = {
   'fleet.chart.alarms': 'Delivery time of the last alarm that arrived',
   'fleet.chart.deadline': 'deadline',
   'invariant.fleet.in-time': 'No alarm has arrived late',
-  'invariant.fleet.in-time.violated': 'An alarm was late',
+  'invariant.fleet.in-time.violated': 'Alarms were late',
   'invariant.fleet.in-time.broken':
     'The alarm from sensor {device} at gateway <n>{from}</n> took {took} ms; the deadline is {deadline} ms.',
   'invariant.fleet.in-time.lost': '{count} {count:alarm|alarms} arrived late',

@@ -129,7 +129,7 @@ export const texts = {
   'replication.chart.slowest-read': 'The slowest read took {slowest} ms',
   'replication.chart.stale': 'Stale reads: {stale} of {reads}',
   'invariant.replication.kept': 'What was saved stays saved',
-  'invariant.replication.kept.violated': 'A saved write was lost',
+  'invariant.replication.kept.violated': 'Saved data was lost',
   'invariant.replication.kept.broken':
     'Write {number} from <n>{client}</n> is lost: <n>{client}</n> was told that it was saved, but the new primary <n>{node}</n> does not have it.',
   'invariant.replication.kept.lost_one': '{count} saved write lost',
@@ -144,7 +144,7 @@ export const texts = {
   'invariant.replication.own-writes.lost_one': '{count} old value read',
   'invariant.replication.own-writes.lost_other': '{count} old values read',
   'invariant.replication.in-time': 'No write has been confirmed after its deadline, if one is set',
-  'invariant.replication.in-time.violated': 'A write was late',
+  'invariant.replication.in-time.violated': 'Writes were late',
   'invariant.replication.in-time.broken':
     'Write {number} of <n>{node}</n> took {took} ms to confirm; the deadline is {deadline} ms.',
   'invariant.replication.in-time.lost_one': '{count} write confirmed late',
