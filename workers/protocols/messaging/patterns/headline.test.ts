@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { AddressedIntervention, Intervention } from '../../../core/model/intervention.ts';
+import { countMessages } from '../../../core/model/presentation/messages.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { isObject, type JsonObject } from '../../../core/util/json.ts';
+import { builtinScenarios } from '../../registry.ts';
 import { network, runTo } from './testing/network.ts';
 
 function reportOf(links: readonly string[], config: JsonObject, interventions: AddressedIntervention[] = []) {
@@ -70,4 +72,14 @@ test.each([
   });
   expect(groups.map((group) => group.state)).toEqual(['healthy', 'healthy', state]);
   expect(headline.state).toBe(state);
+});
+
+test('a message that was given up is lost with its last packet, and its sender’s row says so', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'message-delivery')!;
+  const faults = [at(140, { kind: 'pause', node: 'bank' }), at(1140, { kind: 'resume', node: 'bank' })];
+  const { folds, world, worldView } = runTo(scenario, 4 * SECOND, faults).kernel;
+  const [sent, received] = folds.chartReading(world, worldView).messages!;
+  expect(folds.report(world)!.headline.failed).toBe(countMessages(received!.ranges).lost);
+  const lost = received!.ranges.find(({ cell }) => cell.state === 'lost')!;
+  expect(sent!.ranges.find(({ to }) => to >= lost.from)!.cell.reason).toBe('abandoned');
 });

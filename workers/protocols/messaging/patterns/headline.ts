@@ -67,7 +67,8 @@ export const patternsHeadline: Headline<Memory> = {
       loseCopy(work, worldView, before.tally, { packet: input.packet, to: node });
     }
     tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
-      if (is && isForgetful(worldView, is.origin)) loseRest(work, worldView, tally, key);
+      if (is?.packets !== 0) return;
+      if (!listRepeated(worldView).some((id) => messageKey(id) === key)) loseRest(work, worldView, tally, key);
     });
     return { tally, unsent };
   },
@@ -153,6 +154,16 @@ function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: s
   const open = tableGet(tally.open, key);
   if (open?.packets !== 0) return;
   for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(copyKey(key, node));
+}
+
+/** The messages that some node will send again. A node that is down will do so after its restart. */
+export function listRepeated(worldView: WorldView): MessageId[] {
+  return worldView.nodes.flatMap((node) => {
+    const state = worldView.disk(node, patterns.name) as State | undefined;
+    return state && !isForgetful(worldView, node)
+      ? tableValues(state.underway).map(({ data }) => originalOf(data))
+      : [];
+  });
 }
 
 /** What a receiver that has just gone down had not handled. Under "at most once", it is lost. */

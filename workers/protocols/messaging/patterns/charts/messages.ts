@@ -9,7 +9,7 @@ import { MessageRows, type RowName } from '../../../shared/charts/message-rows.t
 import { configOf, isEventOf, stateOf, downedBy, type ProcessEvent } from '../../../shared/folds/access.ts';
 import { notesIn, notesOf } from '../../../shared/folds/notes.ts';
 import { messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
-import { isForgetful, isSubscriber, listUnhandled } from '../headline.ts';
+import { isForgetful, isSubscriber, listRepeated, listUnhandled } from '../headline.ts';
 import { receiversOf } from '../next-hops.ts';
 import { patterns } from '../protocol.ts';
 import type { Data, Message, State } from '../state.ts';
@@ -22,6 +22,7 @@ type Value = { readonly tally: Tally; readonly rows: readonly MessageRow[]; read
 const LOST: MessageCell = { state: 'lost' };
 const DONE: MessageCell = { state: 'done' };
 const DONE_WITH_TRAIL: MessageCell = { state: 'done', trail: [] };
+const GIVEN_UP: MessageCell = { state: 'removed', reason: 'abandoned' };
 const TRAIL_MAX = 12;
 
 type Stream = Omit<MessageId, 'number'>;
@@ -36,6 +37,9 @@ function recordSending(rows: MessageRows, event: TapeEvent, worldView: WorldView
     const peers = everyone.filter((peer) => configOf(patterns, worldView, peer));
     rows.set(senderOf(stream), number, config.pattern === 'point-to-point' ? DONE_WITH_TRAIL : DONE);
     for (const to of receiversOf({ id: node, config, peers }, topic)) rows.set(receiver(stream, to), number, LOST);
+  }
+  for (const id of notesOf(event, 'patterns.lost')) {
+    if (id.node === id.origin && rows.get(senderOf(id), id.number)) rows.set(senderOf(id), id.number, GIVEN_UP);
   }
 }
 
@@ -114,9 +118,7 @@ function showState(rows: MessageRows, node: NodeId, state: State, topics: readon
 
 /** A message that is in flight, or that a sender will repeat, is not lost yet. */
 function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: WorldView): void {
-  const repeating = worldView.nodes.filter((node) => !isForgetful(worldView, node));
-  const states = repeating.flatMap((node) => stateOf(patterns, worldView, node) ?? []);
-  const repeated = states.flatMap(({ underway }) => tableValues(underway).map(({ data }) => originalOf(data)));
+  const repeated = listRepeated(worldView);
   const copies = [...tableValues(flying).filter(({ isAck }) => !isAck), ...repeated.map((id) => ({ ...id, to: '' }))];
   const aimed = copies.map((copy) => ({ ...copy, only: isSubscriber(worldView, copy.to) ? copy.to : '' }));
   for (const copy of new Map(aimed.map((each) => [messageKey(each) + each.only, each])).values()) {
