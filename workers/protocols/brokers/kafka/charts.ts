@@ -39,10 +39,12 @@ function offsetsOf(worldView: WorldView): Chart {
   const lags = lagsIn(worldView);
   const logs = [...names].map((name) => {
     const holders = brokers.filter(({ replicas }) => tableGet(replicas, name));
-    const leader = leaderAmong(holders.filter(isRegistered), name);
+    const serving = holders.filter(isRegistered);
+    const leader = leaderAmong(serving, name);
     const holder = leader ?? holders[0]!;
     const { log } = tableGet(holder.replicas, name)!;
     const { replicas = [], isr } = tableGet(holder.metadata.partitions, name) ?? {};
+    const isInSync = (node: string) => isr?.includes(node) && serving.some(({ id }) => id === node);
     const followers = replicas.filter((node) => node !== leader?.id);
     const newest = read(log, Math.max(log.start, log.end - NEWEST), log.end, Infinity);
     return {
@@ -52,7 +54,7 @@ function offsetsOf(worldView: WorldView): Chart {
       end: log.end,
       read: readers.map((reader) => committedOffset(brokers, reader, name)),
       leader: leader?.id ?? null,
-      followers: followers.map((node) => ({ node, isBehind: !isr?.includes(node) || !worldView.isUp(node) })),
+      followers: followers.map((node) => ({ node, isBehind: !isInSync(node) })),
       consumers: consumersOf(worldView, name),
       lag: lags && lags.reduce((sum, { partition, lag }) => sum + (partition === name ? lag : 0), 0),
       keys: newest.flatMap(({ entries }) => entries.map(({ key }) => key)),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../core/model/time.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
-import { notes, run } from '../../../dev/testing/run.ts';
+import { at, notes, run } from '../../../dev/testing/run.ts';
 import { deadLeader } from '../scenarios/kafka/dead-leader.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { lagsIn } from './checks.ts';
@@ -52,18 +52,29 @@ test('records that the log has lost no longer wait for a commit', () => {
 test('offsets that a transaction has committed are not said to await a confirmation', () => {
   const transactional = applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry);
   const commits = notes(run(transactional, 2.5 * SECOND), 'kafka.commit');
-  const formsOf = (at: string) => new Set(commits.flatMap(({ node, args }) => (node === at ? [args['form']] : [])));
+  const formsOf = (id: string) => new Set(commits.flatMap(({ node, args }) => (node === id ? [args['form']] : [])));
   expect([formsOf('billing'), formsOf('books')]).toEqual([new Set(['transaction']), new Set([undefined])]);
 });
 
-test('before a group’s first commit, the lags in the picture add up to its lag', () => {
-  const { worldView } = run(
-    builtinScenarios.find(({ id }) => id === 'broker-partitions')!,
-    SECOND,
-  ).kernel;
+test.each([
+  ['before a group’s first commit', 'broker-partitions', 1, []],
+  ['once a group has no members', 'broker-dead-consumer', 40, [at(2 * SECOND, { kind: 'pause', node: 'c2' })]],
+])('%s, the lags in the picture add up to its lag', (_when, wanted, seconds, faults) => {
+  const scenario = builtinScenarios.find(({ id }) => id === wanted)!;
+  const interventions = [...faults, ...scenario.interventions];
+  const { worldView } = run({ ...scenario, interventions }, seconds * SECOND).kernel;
   const views = ['b1', 'b2', 'b3'].map((node) => kafkaView.project(worldView.state(node, 'kafka') as State));
   const led = views.flatMap(({ queues = [] }) => queues).filter(({ look }) => look === 'solid');
   const marks = views.flatMap(({ committed = [] }) => committed);
   const drawn = marks.map(({ log, offset }) => led.find(({ name }) => name === log)!.readable! - offset);
   expect(drawn).toEqual(lagsIn(worldView)!.map(({ lag }) => lag));
+});
+
+test('the table has a restarted broker out of sync until it is registered, as the stage does', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'broker-partitions')!;
+  const faults = [at(2 * SECOND, { kind: 'crash', node: 'b2' }), at(4 * SECOND, { kind: 'restart', node: 'b2' })];
+  const { folds, world, worldView } = run(scenario, 5 * SECOND, faults).kernel;
+  const { charts } = folds.chartReading(world, worldView);
+  const followers = charts.find((chart) => chart.kind === 'readers')!.logs.flatMap((log) => log.followers ?? []);
+  expect(followers.filter(({ isBehind }) => isBehind).map(({ node }) => node)).toEqual(['b2', 'b2', 'b2']);
 });

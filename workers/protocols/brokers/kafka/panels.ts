@@ -97,18 +97,22 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       }));
 }
 
-/** The committed offsets of the groups that this broker coordinates. Before a first commit, all is lag. */
+/**
+ * The committed offsets of the groups that this broker coordinates, in the topics of their members and of their
+ * commits. Before a partition's first commit, all is lag.
+ */
 function committedAt(broker: BrokerState): NonNullable<View['committed']> {
   const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
-  const isWhole = hasSeveralTopics(partitions);
-  return tableKeys(groups).flatMap((group) =>
-    partitions.flatMap((partition) => {
-      const isRead = tableGet(groups, group)!.members.some(({ topics }) => topics.includes(topicOf(partition)));
-      const offset = replicatedOffset(broker, offsetKey(group, partition)) ?? (isRead ? 0 : undefined);
-      return offset === undefined ? [] : [{ log: isWhole ? partition : shortName(partition), offset }];
-    }),
-  );
+  const nameOf = hasSeveralTopics(partitions) ? (partition: string) => partition : shortName;
+  return tableEntries(groups).flatMap(([group, { members }]) => {
+    const offsets = partitions.map((partition) => replicatedOffset(broker, offsetKey(group, partition)));
+    const begun = partitions.filter((_partition, at) => offsets[at] !== undefined);
+    const read = [...members.flatMap(({ topics }) => topics), ...begun.map(topicOf)];
+    return partitions.flatMap((partition, at) =>
+      read.includes(topicOf(partition)) ? { log: nameOf(partition), offset: offsets[at] ?? 0 } : [],
+    );
+  });
 }
 
 /** Each partition's replicas, and this broker's offsets in it: two tables, as one would be too wide. */
