@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { run } from '../../../dev/testing/run.ts';
+import { builtinScenarios } from '../../registry.ts';
 import { emptyQueue } from '../../shared/requests/queue.ts';
 import { balanceView } from './panels.ts';
-import type { Job, ServerState } from './state.ts';
+import type { BalancerState, Job, ServerState } from './state.ts';
 
 test.each([
   ['a request', { check: 0, client: 'C1', request: 7, attempt: 1 }, ['C1', 7, 1]],
@@ -10,4 +12,11 @@ test.each([
   const serving: readonly { job: Partial<Job> }[] = [{ job }];
   const [panel] = balanceView.panels({ role: 'server', waiting: emptyQueue<Job>(), serving } as ServerState);
   expect(panel?.kind === 'table' && panel.rows[0]!.cells.slice(1, 4).map(({ value }) => value)).toEqual(values);
+});
+
+test('a balancer shows its own queue while it has one', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-two-choices')!;
+  const state = run(scenario, 0).kernel.worldView.state('LB', 'balance') as BalancerState;
+  const said = [0, 3].map((backlogged) => balanceView.project({ ...state, backlogged }).says);
+  expect(said).toEqual([undefined, { key: 'balance.says.waiting', args: { waiting: 3 } }]);
 });

@@ -110,14 +110,16 @@ function weightsOf({ policy, servers, eased }: BalancerState): Pick<LaneChoice, 
 }
 
 export function balancerView(state: BalancerState): View {
+  const waiting = state.waiting.size + state.backlogged;
   return {
     glyph: 'balancer',
     choice: { ...state.chosen, out: state.out, ...weightsOf(state) },
     ...(state.panic && { says: { key: 'balance.says.panic' } }),
+    ...(waiting > 0 && { says: { key: 'balance.says.waiting', args: { waiting } } }),
     numbers: {
       underway: state.underway.size + state.connecting.size,
       up: state.open.length,
-      waiting: state.waiting.size + state.backlogged,
+      waiting,
     },
   };
 }

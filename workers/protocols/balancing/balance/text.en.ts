@@ -179,6 +179,7 @@ export const texts = {
   'balance.timer.done.sentence': '<n>{node}</n> answers a health check.',
   'balance.says.failing': 'fails',
   'balance.says.panic': 'panic mode',
+  'balance.says.waiting': '{waiting} waiting',
   'balance.panel.servers': 'Servers',
   'balance.panel.underway': 'In flight',
   'balance.panel.line': 'Queue',
