@@ -1,16 +1,25 @@
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
-import { withPoint, type Curve } from '../../shared/charts/curves.ts';
+import { lastValue, withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { configOf, downedBy } from '../../shared/folds/access.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
+import { distanceVector } from './protocol.ts';
 
 /** Each router's distance to the followed destination. The lines climb while routers count to infinity. */
 export const distanceCharts: ChartFold<readonly Curve[]> = {
   name: 'distance-vector.distances',
-  on: ['distance-vector.distance'],
+  on: ['distance-vector.distance', 'intervention'],
   initial: [],
-  step(curves, event) {
-    const { node, metric } = notesOf(event, 'distance-vector.distance')[0]!;
-    return withPoint(curves, node, [event.time, metric]);
+  step(curves, event, worldView) {
+    // A router that goes down loses its table.
+    const lost = downedBy(event)
+      .filter((node) => lastValue(curves, node) !== undefined)
+      .flatMap((node) => {
+        const config = configOf(distanceVector, worldView, node);
+        return config ? { node, metric: config.infinity } : [];
+      });
+    const distances = [...lost, ...notesOf(event, 'distance-vector.distance')];
+    return distances.reduce((all, { node, metric }) => withPoint(all, node, [event.time, metric]), curves);
   },
   read(lines) {
     if (lines.length === 0) return noCharts;

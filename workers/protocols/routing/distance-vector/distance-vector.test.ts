@@ -293,6 +293,13 @@ describe('scenarios', () => {
     expect(believed(run(withHorizon(splitHorizon), countToInfinity.horizon), 'A')).toEqual([16]);
   });
 
+  test('in the chart, a router loses its distance with its table', () => {
+    const crash = at(30 * SECOND, { kind: 'crash', node: 'B' });
+    const { folds, world, worldView } = run({ ...countToInfinity, interventions: [crash] }, 31 * SECOND).kernel;
+    const chart = folds.chartReading(world, worldView).charts.find((each) => each.kind === 'lines')!;
+    expect(chart.lines.find(({ name }) => name === 'B')!.points.at(-1)).toEqual([30 * SECOND, 16]);
+  });
+
   test('three routers count, although the reverse is poisoned', () => {
     const counted = believed(run(loopOfThree, loopOfThree.horizon), 'A');
     expect(counted.at(-1)).toBe(16);
