@@ -78,7 +78,7 @@ export const texts = {
   'invariant.multi-primary.removed.violated': 'A removed item came back',
   'invariant.multi-primary.removed.broken':
     'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
-  'invariant.multi-primary.removed.lost': '{count} removed {count:item|items} came back',
+  'invariant.multi-primary.removed.lost': '{count} {count:removal|removals} undone',
   'invariant.multi-primary.same-state': 'Databases that know the same changes have the same cart',
   'invariant.multi-primary.same-state.violated': 'The same changes gave different carts',
   'invariant.multi-primary.same-state.broken':

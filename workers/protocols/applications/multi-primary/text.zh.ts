@@ -74,7 +74,7 @@ export const texts = {
   'invariant.multi-primary.removed.violated': '删掉的商品又回来了',
   'invariant.multi-primary.removed.broken':
     '商品 {item} 又出现了：<n>{client}</n> 已收到删除成功的确认，但在 <n>{by}</n> 上写入的购物车里还有它。',
-  'invariant.multi-primary.removed.lost': '{count} 件删掉的商品又出现',
+  'invariant.multi-primary.removed.lost': '{count} 次删除失效',
   'invariant.multi-primary.same-state': '知道同样修改的数据库，购物车也相同',
   'invariant.multi-primary.same-state.violated': '同样的修改得出了不同的购物车',
   'invariant.multi-primary.same-state.broken': '<n>{node}</n> 和 <n>{other}</n> 收到的修改相同，购物车却不一致。',
