@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND } from '../../../workers/core/model/time.ts';
 import type { NodeKind } from '../../../workers/core/model/presentation/appearance.ts';
 import type { LaneChoice, View } from '../../../workers/core/model/presentation/view.ts';
-import type { NodeAt } from '../../run/state/types.ts';
+import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { pointAt } from '../layout/geometry.ts';
 import { balanceAppearance } from '../../../workers/protocols/balancing/balance/view.ts';
 import { Scene } from '../scene/scene.ts';
 import { link, mesh, node } from '../testing/network.ts';
 import { choicesOf, laneRole, outText } from './choices.ts';
 import { lanesOf } from './lanes.ts';
-import { isLong } from './lines.ts';
+import { isLong, lineOf } from './lines.ts';
 import { laneSizes, planLanes } from './plan.ts';
 import { firstVisibleCell } from './queue-places.ts';
 import { fitCells, GAP, fitName } from './queue-cells.ts';
@@ -319,4 +319,12 @@ test('a worker with more messages than places still shows the one that it works 
   expect([firstVisibleCell(waiting, 5), firstVisibleCell([{ text: '', state: 'works' }, ...waiting], 5)]).toEqual([
     3, 0,
   ]);
+});
+
+test('the queue of a paused server includes what has reached it unread', () => {
+  const line = { waiting: [1], length: 1, serving: [], workers: 1, rate: 50 };
+  const server = { spec: { id: 'S1' }, up: true, paused: true, processes: [{ view: { line } }] } as never;
+  const held = (to: string, at: number) => ({ to, flight: { to, arrive: 5, held: { at, for: null } } });
+  const flights: Frame['flights'] = [held('S1', 5), held('S1', 3), held('S2', 5)] as never;
+  expect(lineOf(server, flights)).toMatchObject({ waiting: [1, 5], length: 2 });
 });

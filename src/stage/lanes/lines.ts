@@ -12,8 +12,10 @@ import { shadeOf, type Slots } from './slots.ts';
 
 /** The layer of the servers' request queues and of the requests in service. It lies below the nodes. */
 export type LineLayer = {
-  draw(scene: Scene, frame: Frame, waiting: ReadonlyMap<NodeId, { readonly slots: Slots }>): void;
+  draw(scene: Scene, frame: Frame, waiting: ReadonlyMap<NodeId, PlacedLine>): void;
 };
+
+type PlacedLine = { readonly slots: Slots; readonly line: RequestQueue | null };
 
 /** Gap between a box and its queue length (px). */
 const COUNT_GAP = 14;
@@ -75,8 +77,8 @@ export function mountLines(svg: SVGSVGElement): LineLayer {
         )
         .each(function drawLine(server) {
           const own = getOrInsert(parts, this, () => partsIn(this));
-          const slots = waiting.get(server.spec.id)?.slots;
-          if (slots) drawServer(this, own, server, slots, nodes.get(server.spec.id), frame);
+          const placed = waiting.get(server.spec.id);
+          if (placed) drawServer(this, own, server, placed, nodes.get(server.spec.id), frame);
         });
     },
   };
@@ -144,12 +146,10 @@ function drawServer(
   element: SVGGElement,
   parts: Parts,
   server: NodeMark,
-  slots: Slots,
+  { slots, line }: PlacedLine,
   at: NodeAt | undefined,
   frame: Frame,
 ): void {
-  // A paused server has not read its requests, so its queue would look empty.
-  const line = at?.up && !at.paused ? lineOf(at) : null;
   const language = currentLanguage();
   const { still } = parts;
   if (still?.slots !== slots || still.box !== server.box || still.line !== line || still.language !== language) {
@@ -203,8 +203,17 @@ function rateText(rate: number, label: string, width: number): string {
   return fits ? whole : String(Math.round(rate));
 }
 
-export function lineOf({ processes }: NodeAt): RequestQueue | null {
-  return processes.findLast(({ view }) => view.line !== undefined)?.view.line ?? null;
+/** A server's queue. A paused server serves nothing, and what reaches it waits unread at the end of its link. */
+export function lineOf(
+  { spec, paused, clock, processes }: NodeAt,
+  flights: Frame['flights'] = [],
+): RequestQueue | null {
+  const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line ?? null;
+  if (!line || !paused) return line;
+  const unread = flights
+    .filter(({ flight: { to, held, arrive } }) => to === spec.id && held && held.at >= arrive)
+    .map(({ flight: { arrive } }) => (clock ? ownTime(clock, arrive) : arrive));
+  return { ...line, waiting: [...line.waiting, ...unread], length: line.length + unread.length, serving: [] };
 }
 
 /** Whether the last request in the queue can expect to wait a second or more. */

@@ -115,14 +115,15 @@ export function mountLanes(svg: SVGSVGElement): LaneView {
  */
 export function putLines(
   scene: Scene,
-  { nodes, links }: Pick<Frame, 'nodes' | 'links'>,
+  { nodes, links, flights }: Pick<Frame, 'nodes' | 'links'> & Partial<Frame>,
   status: (server: NodeAt) => string,
   before: WaitingLines = new Map(),
 ): WaitingLines {
   const lines = new Map(
     nodes.flatMap((at): [NodeId, Waiting][] => {
       const mark = scene.node(at.spec.id);
-      return mark?.outline === 'box' ? [[at.spec.id, waitingAt(mark, at, status(at), before.get(at.spec.id))]] : [];
+      const line = at.up ? lineOf(at, flights) : null;
+      return mark?.outline === 'box' ? [[at.spec.id, waitingAt(mark, line, status(at), before.get(at.spec.id))]] : [];
     }),
   );
   const states = new Map(links.map((link) => [link.spec.id, link]));
@@ -142,8 +143,7 @@ type Waiting = {
 };
 export type WaitingLines = ReadonlyMap<NodeId, Waiting>;
 
-function waitingAt(mark: NodeMark, at: NodeAt, label: string, before: Waiting | undefined): Waiting {
-  const line = at.up ? lineOf(at) : null;
+function waitingAt(mark: NodeMark, line: Waiting['line'], label: string, before: Waiting | undefined): Waiting {
   const { box } = mark;
   const lane = mark.links[0]?.curve;
   if (before && before.line === line && before.label === label && before.box === box && before.lane === lane) {
