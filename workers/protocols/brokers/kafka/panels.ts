@@ -97,10 +97,7 @@ function partitionsOf(state: BrokerState): readonly Queue[] {
       }));
 }
 
-/**
- * The committed offsets of the groups that this broker coordinates, in the topics of their members and of their
- * commits. Before a partition's first commit, all is lag.
- */
+/** The committed offsets of the groups that this broker coordinates. Before a first commit, all is lag. */
 function committedAt(broker: BrokerState): NonNullable<View['committed']> {
   const { groups, metadata } = broker;
   const partitions = tableKeys(metadata.partitions);
