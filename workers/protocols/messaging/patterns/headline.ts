@@ -30,8 +30,8 @@ import { originalOf, takenIn, tallied, type Tally } from './tally.ts';
 /** The keys of a message that its sender may not send yet, and that has no name so far: one for each receiver. */
 type Unsent = readonly string[];
 
-/** `unsent`: by sender, and by the place in its workload. */
-type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>> };
+/** `unsent`: by sender, and by the place in its workload. A message that is `givenUp` is lost with its last packet. */
+type Memory = { readonly tally: Tally; readonly unsent: Table<Table<Unsent>>; readonly givenUp: Table<true> };
 
 const messageIn = ({ topic, number }: Pick<MessageId, 'topic' | 'number'>, origin: string): string =>
   messageKey({ origin, topic, number });
@@ -47,13 +47,16 @@ export const patternsHeadline: Headline<Memory> = {
     processes.some(({ config }) => config['pattern'] === 'broadcast' || config['pattern'] === 'publish-subscribe'),
   needs: roundTripWith('patterns', patternsSettings, 'handling'),
   on: [...tallied.on, 'start', 'told'],
-  initial: { tally: tallied.initial, unsent: emptyTable() },
+  initial: { tally: tallied.initial, unsent: emptyTable(), givenUp: emptyTable() },
   observe(work, { event, worldView }, before) {
     const tally = tallied.step(before.tally, event);
     let unsent = isEventOf(patterns, event) ? followSender(work, event, worldView, before.unsent) : before.unsent;
+    let { givenUp } = before;
     for (const { key, args } of notesIn(event)) {
-      if (key === 'patterns.lost') loseRest(work, worldView, tally, messageIn(args, args.origin));
-      else if (key === 'patterns.handled') work.deliver(copyKey(messageIn(args, args.origin), event.node!));
+      if (key === 'patterns.lost') {
+        givenUp = tableSet(givenUp, messageIn(args, args.origin), true);
+        loseRest(work, worldView, tally, messageIn(args, args.origin));
+      } else if (key === 'patterns.handled') work.deliver(copyKey(messageIn(args, args.origin), event.node!));
     }
     for (const effect of event.effects) {
       if (effect.kind !== 'node' || effect.up || !isForgetful(worldView, effect.node)) continue;
@@ -67,10 +70,10 @@ export const patternsHeadline: Headline<Memory> = {
       loseCopy(work, worldView, before.tally, { packet: input.packet, to: node });
     }
     tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
-      if (is?.packets !== 0) return;
-      if (!listRepeated(worldView).some((id) => messageKey(id) === key)) loseRest(work, worldView, tally, key);
+      if (!is) givenUp = tableRemove(givenUp, key);
+      else if (isForgetful(worldView, is.origin) || tableGet(givenUp, key)) loseRest(work, worldView, tally, key);
     });
-    return { tally, unsent };
+    return { tally, unsent, givenUp };
   },
 };
 
@@ -154,16 +157,6 @@ function loseRest(work: AccountDraft, worldView: WorldView, tally: Tally, key: s
   const open = tableGet(tally.open, key);
   if (open?.packets !== 0) return;
   for (const node of worldView.nodes) if (!open.got.includes(node)) work.lose(copyKey(key, node));
-}
-
-/** The messages that some node will send again. A node that is down will do so after its restart. */
-export function listRepeated(worldView: WorldView): MessageId[] {
-  return worldView.nodes.flatMap((node) => {
-    const state = worldView.disk(node, patterns.name) as State | undefined;
-    return state && !isForgetful(worldView, node)
-      ? tableValues(state.underway).map(({ data }) => originalOf(data))
-      : [];
-  });
 }
 
 /** What a receiver that has just gone down had not handled. Under "at most once", it is lost. */

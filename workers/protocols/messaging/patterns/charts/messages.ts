@@ -9,7 +9,7 @@ import { MessageRows, type RowName } from '../../../shared/charts/message-rows.t
 import { configOf, isEventOf, stateOf, downedBy, type ProcessEvent } from '../../../shared/folds/access.ts';
 import { notesIn, notesOf } from '../../../shared/folds/notes.ts';
 import { messageKey, type MessageId } from '../../../shared/streams/message-id.ts';
-import { isForgetful, isSubscriber, listRepeated, listUnhandled } from '../headline.ts';
+import { isForgetful, isSubscriber, listUnhandled } from '../headline.ts';
 import { receiversOf } from '../next-hops.ts';
 import { patterns } from '../protocol.ts';
 import type { Data, Message, State } from '../state.ts';
@@ -118,7 +118,9 @@ function showState(rows: MessageRows, node: NodeId, state: State, topics: readon
 
 /** A message that is in flight, or that a sender will repeat, is not lost yet. */
 function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: WorldView): void {
-  const repeated = listRepeated(worldView);
+  const repeating = worldView.nodes.filter((node) => !isForgetful(worldView, node));
+  const states = repeating.flatMap((node) => stateOf(patterns, worldView, node) ?? []);
+  const repeated = states.flatMap(({ underway }) => tableValues(underway).map(({ data }) => originalOf(data)));
   const copies = [...tableValues(flying).filter(({ isAck }) => !isAck), ...repeated.map((id) => ({ ...id, to: '' }))];
   const aimed = copies.map((copy) => ({ ...copy, only: isSubscriber(worldView, copy.to) ? copy.to : '' }));
   for (const copy of new Map(aimed.map((each) => [messageKey(each) + each.only, each])).values()) {
