@@ -666,7 +666,7 @@ test('an answer that calls a write overdue is not shown before the write’s dea
   await act(1000, isolate('raft-election', 'S4'));
   await send(6000, 'S4');
   await act(6003, { kind: 'crash', node: 'S1' });
-  expect((await answer()).shownAt[0]!.time).toBeGreaterThan(7 * SECOND);
+  expect((await answer()).shownAt![0]!.time).toBeGreaterThan(7 * SECOND);
 });
 
 test('a crash that delays a message is one of its steps, although the message never comes near it', async () => {

@@ -195,6 +195,7 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
     const step = steps.find(({ first }) => reason.source === 'lost' && first.event === reason.event.event);
     return (step ?? makeStep([reason], setup, run.wording)).sentence;
   };
+  const texts = [...reasons, ...explainRetries(trail), ...explainStart(fate, sent)].map(textOf);
   const isTimed = verdict === verdicts.partly || verdict.en.includes('{delay}');
   const event = (how === 'waiting' ? null : fate.event) ?? (isTimed ? yield* run.tape.locate(fate.time) : -1);
   return {
@@ -203,7 +204,8 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
     outcome: how,
     delay: delayOf(fate),
     verdict: fillIn(verdict, [{ args: { ...fate.receivers, delay: formatDelay(delayOf(fate)) } }], topology),
-    reasons: [...reasons, ...explainRetries(trail), ...explainStart(fate, sent)].map(textOf),
+    // The first and the last copy of a message may meet the same obstacle.
+    reasons: texts.filter((text, at) => !isSameJson(text, texts[at - 1] ?? null)),
     spans,
     isTimed,
     steps,

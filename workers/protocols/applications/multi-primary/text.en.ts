@@ -70,12 +70,12 @@ export const texts = {
   'multi-primary.field.server': 'changes the cart on',
   'multi-primary.chart.apart': 'Changes not yet known to be replicated',
   'invariant.multi-primary.kept': 'What was put into the cart stays there',
-  'invariant.multi-primary.kept.violated': 'A saved item was lost',
+  'invariant.multi-primary.kept.violated': 'Saved items were lost',
   'invariant.multi-primary.kept.broken':
     'Item {item} is lost: <n>{client}</n> was told that it was saved and nobody removed it, but the cart written on <n>{by}</n> lacks it.',
   'invariant.multi-primary.kept.lost': '{count} saved {count:item|items} lost',
   'invariant.multi-primary.removed': 'A removed item stays removed',
-  'invariant.multi-primary.removed.violated': 'A removed item came back',
+  'invariant.multi-primary.removed.violated': 'Removed items came back',
   'invariant.multi-primary.removed.broken':
     'Item {item} is back: <n>{client}</n> was told that it was removed, but the cart written on <n>{by}</n> still has it.',
   'invariant.multi-primary.removed.lost': '{count} {count:removal|removals} undone',
