@@ -1,7 +1,7 @@
 /** Bytes and texts. */
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { bytesOfHex, hexOf, isHex } from './hex.ts';
-import type { Kind } from './kind.ts';
+import type { Input, Kind } from './kind.ts';
 import { encodeUtf8, decodeUtf8 } from './utf8.ts';
 
 /** Bytes in JSON: a string if they are readable text, and hexadecimal digits otherwise. */
@@ -80,6 +80,17 @@ export function prefixed(length: Kind<number>, content: Kind<Octets> = text, apa
   };
 }
 
+/** How many bytes precede a mark. Without one, more than are left. */
+function lengthBefore(mark: Uint8Array, input: Input): number {
+  let length = 0;
+  for (; input.peek(length) !== undefined; length++) {
+    let matched = 0;
+    while (matched < mark.length && input.peek(length + matched) === mark[matched]) matched++;
+    if (matched === mark.length) return length;
+  }
+  return length + mark.length;
+}
+
 /** Text up to a mark, such as a line end, which is not part of it. */
 export function upTo(mark: string): Kind<Octets> {
   const end = encodeUtf8(mark);
@@ -87,10 +98,7 @@ export function upTo(mark: string): Kind<Octets> {
   return {
     expected: `"…${JSON.stringify(mark).slice(1)}`,
     read(input) {
-      const { ahead } = input;
-      let length = ahead.indexOf(end[0]!);
-      while (length >= 0 && !starts(ahead, length)) length = ahead.indexOf(end[0]!, length + 1);
-      const found = input.take(length < 0 ? ahead.length + end.length : length);
+      const found = input.take(lengthBefore(end, input));
       input.skip(end.length);
       return octetsOf(found, () => true);
     },
