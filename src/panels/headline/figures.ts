@@ -143,20 +143,22 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   };
 }
 
-/** Beside the figures of the last moments, a protocol's metric says that it is a total, unless it has another scope. */
+/** Beside the figures of the last moments, a protocol's count says that it is a total, unless it has another scope. */
 function totalFigure(id: string, metric: string, text: Translate): Figure {
   const figure = metricFigure(id, metric, text);
   const shown = (reading: HeadlineReading): Amount | null => {
     const amount = figure.shown(reading);
-    return amount && { ...amount, unit: `${amount.unit} ${text('headline.so-far')}`.trim() };
+    return amount && { ...amount, unit: amount.unit || text('headline.so-far') };
   };
   return figure.detail ? figure : { ...figure, shown };
 }
 
 /** The highest utilisation on the cards of a system. */
 function busiestPart(_reading: HeadlineReading, run?: RunHeadline): Amount | null {
-  const parts = run?.system?.hasRates ? run.system.parts : [];
-  const [busiest] = parts.toSorted((a, b) => b.utilisation - a.utilisation);
+  const { parts = [], saturations = [] } = run?.system?.hasRates ? run.system : {};
+  // A part that is down or frozen is not busy, whatever it holds.
+  const running = parts.filter(({ name }) => saturations.some((each) => each.name === name && each.utilisation > 0));
+  const [busiest] = running.toSorted((a, b) => b.utilisation - a.utilisation);
   const percent = Math.round(100 * (busiest?.utilisation ?? 0));
   return busiest && percent > 0 ? { number: `${percent}%`, unit: busiest.name } : null;
 }

@@ -37,7 +37,7 @@ export const texts = {
   'headline.state.wrong': '违反规则',
   'headline.overall': '全程：{name}',
   'headline.original': '原来：{value}',
-  'headline.so-far': '截至目前',
+  'headline.so-far': '（至今）',
   'headline.lasting': '{time} 起服务中断',
   'headline.ended': '中断持续到 {time}',
   'headline.waiting': '{count} 个未完成',

@@ -10,7 +10,7 @@ import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { hasOwnActions, setByHand } from './live-changes.ts';
+import { hasActionsToKeep, setByHand } from './live-changes.ts';
 import { groupsOf, meaningful, type ParameterSection, type DescribedParameter } from './groups.ts';
 import { isNamed, nameOf } from './names.ts';
 import { ResetButton, ParameterField } from './ParameterField.tsx';
@@ -56,7 +56,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const all = leadingFirst(groupsOf(scenario), scenario);
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
   const request = { ...requestOf(scenario, seed, typed), bugs: off };
-  const edit = letter === null && hasOwnActions(session) ? editOf(scenario, request) : null;
+  const edit = letter === null && hasActionsToKeep(session) ? editOf(scenario, request) : null;
   const anewAlone = edit ? 'parameters.anew.kept' : 'parameters.anew';
   const id = useId();
   const form = useRef<HTMLFormElement>(null);

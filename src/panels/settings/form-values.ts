@@ -49,7 +49,9 @@ export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRe
   const hasTrace = scenario.parameters.some(({ name, type }) => type === 'trace' && name in set);
   if (hasTrace || scenario.bugs.some((bug) => !bugs.includes(bug))) return null;
   const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
-  const reseeded = seed !== undefined && seed !== scenario.seed && { seed };
+  // An edit is named by what it sets.
+  const isEmpty = Object.keys(set).length + added.length === 0;
+  const reseeded = seed !== undefined && (isEmpty || seed !== scenario.seed) && { seed };
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
 }
 

@@ -52,10 +52,10 @@ export function setByHand({ store, player }: Session): JsonObject {
   return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.chunk())));
 }
 
-/** Whether the user has done more to the run than change its settings. */
-export function hasOwnActions({ store }: Session): boolean {
+/** Whether the user's actions can be repeated under other settings. A change of a setting would override those. */
+export function hasActionsToKeep({ store }: Session): boolean {
   const { info, branches, branch } = store.getState();
   const scripted = new Set(info.scenario.interventions.map(({ id }) => id));
-  const interventions = findBranch(branches, branch)?.interventions ?? [];
-  return interventions.some(({ id, do: action }) => action.kind !== 'configure' && !scripted.has(id));
+  const own = findBranch(branches, branch)?.interventions.filter(({ id }) => !scripted.has(id)) ?? [];
+  return own.length > 0 && own.every((each) => each.do.kind !== 'configure');
 }

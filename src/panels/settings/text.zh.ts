@@ -17,7 +17,7 @@ export const texts = {
   'parameters.differ.of': '运行 {run} 的设置已修改（{changes}）。',
   'parameters.differ.before': '以下说的是原始设置：',
   'parameters.anew': '场景会按这里的设置从头运行，你对这次运行所做的其他改动不会保留。',
-  'parameters.anew.kept': '按这里的设置从头运行，你做过的操作会照样重做。',
+  'parameters.anew.kept': '按这里的设置从头运行，并保留你做过的操作。',
   'parameters.anew.both': '两次运行都会从头开始。用来比较两次运行的设置只影响运行 {run}，其余设置对两次运行都生效。',
   'parameters.anew.one': '两次运行都会从头开始。这些设置只影响运行 {run}，种子和规则对两次运行都生效。',
   'parameters.run': '应用并重新运行',

@@ -203,6 +203,9 @@ function rateText(rate: number, label: string, width: number): string {
   return fits ? whole : String(Math.round(rate));
 }
 
+/** A queue is drawn again only when it is another object. */
+const pausedLines = new WeakMap<RequestQueue, RequestQueue>();
+
 /** A server's queue. A paused server serves nothing, and what reaches it waits unread at the end of its link. */
 export function lineOf(
   { spec, paused, clock, processes }: NodeAt,
@@ -210,10 +213,14 @@ export function lineOf(
 ): RequestQueue | null {
   const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line ?? null;
   if (!line || !paused) return line;
-  const unread = flights
-    .filter(({ flight: { to, held, arrive } }) => to === spec.id && held && held.at >= arrive)
-    .map(({ flight: { arrive } }) => (clock ? ownTime(clock, arrive) : arrive));
-  return { ...line, waiting: [...line.waiting, ...unread], length: line.length + unread.length, serving: [] };
+  const unread = flights.filter(({ flight: { to, held, arrive } }) => to === spec.id && held && held.at >= arrive);
+  const length = line.length + unread.length;
+  const known = pausedLines.get(line);
+  if (known?.length === length) return known;
+  const arrivals = unread.map(({ flight: { arrive } }) => (clock ? ownTime(clock, arrive) : arrive));
+  const longer = { ...line, waiting: [...line.waiting, ...arrivals], length, serving: [] };
+  pausedLines.set(line, longer);
+  return longer;
 }
 
 /** Whether the last request in the queue can expect to wait a second or more. */

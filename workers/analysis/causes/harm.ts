@@ -144,7 +144,7 @@ export function* findCause(
   const { units, role } = findExamples(fates, answer);
   const source = role === 'spared' ? unchanged : tape;
   const targets = findTargets(unchanged, tape);
-  // A fault that both runs have explains only the harm that remains.
+  // A wait for a fault that both runs have is no harm of the change.
   const suspects = role === 'remaining' ? undefined : targets;
   const hasEarlierFault = unchanged.setup.interventions.some(({ at }) => at.time <= answer.from);
   let followed: Followed | null = null;

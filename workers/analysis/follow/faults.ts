@@ -7,19 +7,15 @@ import { facts } from './sentences.ts';
 /** A sentence with the values of its slots. */
 export type Fact = { readonly says: InEachLanguage; readonly args: NoteArgs };
 
-/** A moment of a run. With `suspects`, only the faults of these nodes and links count. */
-export type FaultScope = { readonly kernel: Kernel; readonly suspects: readonly string[] | undefined };
-
 type Links = Kernel['world']['links'];
 
-const linksOf = ({ kernel }: FaultScope): Links => kernel.world.links.filter(({ removed }) => !removed);
+const linksOf = ({ world }: Kernel): Links => world.links.filter(({ removed }) => !removed);
 
-function listFaultsAt({ kernel: { worldView }, suspects }: FaultScope, nodes: readonly string[], links: Links): Fact[] {
-  const isSuspect = (id: string): boolean => suspects?.includes(id) ?? true;
-  const near = worldView.nodes.filter((node) => nodes.includes(node) && isSuspect(node));
+function listFaultsAt({ worldView }: Kernel, nodes: readonly string[], links: Links): Fact[] {
+  const near = worldView.nodes.filter((node) => nodes.includes(node));
   const down = near.filter((node) => !worldView.isUp(node));
   const paused = near.filter((node) => worldView.isPaused(node));
-  const cut = links.filter((link) => isSuspect(link.spec.id) && link.cut.some((place) => place !== null));
+  const cut = links.filter((link) => link.cut.some((place) => place !== null));
   return [
     ...(down.length > 0 ? [{ says: facts.down, args: { node: down } }] : []),
     ...(paused.length > 0 ? [{ says: facts.paused, args: { node: paused } }] : []),
@@ -28,17 +24,17 @@ function listFaultsAt({ kernel: { worldView }, suspects }: FaultScope, nodes: re
 }
 
 /** The faults at some nodes, their links and their neighbours. */
-export function listFaults(scope: FaultScope, reached: readonly string[]): Fact[] {
-  const links = linksOf(scope).filter(({ spec }) => spec.ends.some((end) => reached.includes(end)));
-  return listFaultsAt(scope, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
+export function listFaults(kernel: Kernel, reached: readonly string[]): Fact[] {
+  const links = linksOf(kernel).filter(({ spec }) => spec.ends.some((end) => reached.includes(end)));
+  return listFaultsAt(kernel, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
 }
 
 /** The faults around the node that a reason names, or between its nodes. Without a direct link, that may be anywhere. */
-export function listFaultsNamed(scope: FaultScope, args: NoteArgs): Fact[] {
-  const { nodes } = scope.kernel.worldView;
+export function listFaultsNamed(kernel: Kernel, args: NoteArgs): Fact[] {
+  const { nodes } = kernel.worldView;
   const values = Object.values(args).flat();
   const named = nodes.filter((node) => values.includes(node));
-  if (named.length < 2) return listFaults(scope, named);
-  const links = linksOf(scope).filter(({ spec }) => spec.ends.every((end) => named.includes(end)));
-  return links.length > 0 ? listFaultsAt(scope, named, links) : listFaults(scope, nodes);
+  if (named.length < 2) return listFaults(kernel, named);
+  const links = linksOf(kernel).filter(({ spec }) => spec.ends.every((end) => named.includes(end)));
+  return links.length > 0 ? listFaultsAt(kernel, named, links) : listFaults(kernel, nodes);
 }

@@ -642,7 +642,7 @@ describe('a fault elsewhere is no part of an explanation', () => {
   test('of the harm that a later fault does', async () => {
     const { act, cause } = await open('broker-work-queue');
     await act(2500, { kind: 'pause', node: 'w2' });
-    expect(await cause()).toMatch(/in the queue at broker\.$/);
+    expect(await cause()).toMatch(/in the queue at broker\. When it was sent: w2 is frozen\.$/);
   });
 
   test('of a recovery, which has also waited for that fault’s timer', async () => {

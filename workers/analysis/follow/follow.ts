@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { listFaults } from './faults.ts';
+import { listFaults, type Fact } from './faults.ts';
 import {
   explainDone,
   explainFailure,
@@ -126,10 +126,17 @@ function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how
 }
 
 /** A fault says nothing about a unit that it has not harmed. */
-function* listFaultsAtStart({ tape, isAboutDelay, suspects }: Run, fate: Fate, trail: Trail) {
+function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trail) {
   if (delayOf(fate) < DEADLINE_MIN && !isAboutDelay) return [];
   const start = yield* tape.kernelAt(trail.visits[0]?.event.event ?? 0);
-  return start ? listFaults({ kernel: start, suspects }, nodesOf(trail)) : [];
+  return start ? listFaults(start, nodesOf(trail)) : [];
+}
+
+/** Of the faults at a unit's start, those of the suspects, or else those that end before it does. */
+function chooseFaults({ suspects }: Run, atStart: readonly Fact[], lasting: readonly Fact[]): Fact[] {
+  if (!suspects) return atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
+  const idsIn = ({ args }: Fact): unknown[] => Object.values(args).flat();
+  return atStart.filter((fault) => suspects.some((id) => idsIn(fault).includes(id)));
 }
 
 /** A client tries one server after another, and none of those tries says why all of them fail. */
@@ -161,12 +168,9 @@ function* explainFate(
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
   const stated = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
-  const scope = { kernel, suspects: run.suspects };
-  // A fault that outlasts a unit has not stopped it.
-  const lasting = listFaults(scope, nodesOf(trail));
-  const faults = atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
+  const faults = chooseFaults(run, atStart, listFaults(kernel, nodesOf(trail)));
   const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay };
-  const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, scope, how === 'failed');
+  const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;

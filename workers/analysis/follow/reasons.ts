@@ -1,8 +1,9 @@
 /** Finds the facts that explain a unit's fate. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
+import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { listFaults, listFaultsNamed, type Fact, type FaultScope } from './faults.ts';
+import { listFaults, listFaultsNamed, type Fact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type Visit } from './trail.ts';
 
@@ -98,7 +99,7 @@ function findHeld({ visits, roles }: Trail) {
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
  * good is no obstacle. Unless the unit has met a fault itself, the nearest faults are listed.
  */
-export function explainFailure(trail: Trail, scope: FaultScope, hasEnded: boolean): Reason[] {
+export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): Reason[] {
   const { visits } = trail;
   const received = visits.filter(
     ({ arrival, event, happenings, departures }) =>
@@ -130,14 +131,14 @@ export function explainFailure(trail: Trail, scope: FaultScope, hasEnded: boolea
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
   if (obstacle && (isLost || obstacle.source !== 'action') && trail.roles[obstacle.key] !== 'obstacle') return own;
-  return withNearFaults(own, trail, scope);
+  return withNearFaults(own, trail, kernel);
 }
 
-function withNearFaults(own: readonly Reason[], trail: Trail, scope: FaultScope): Reason[] {
+function withNearFaults(own: readonly Reason[], trail: Trail, kernel: Kernel): Reason[] {
   const { visits } = trail;
   const held = own.length === 0 ? findHeld(trail) : undefined;
   const place = held ?? own[0]?.args;
-  const faults = place ? listFaultsNamed(scope, place) : listFaults(scope, nodesOf(trail));
+  const faults = place ? listFaultsNamed(kernel, place) : listFaults(kernel, nodesOf(trail));
   if (held) return [{ says: facts.held, args: held }, ...faults];
   // Beside a fault, its last step would read as a reason too.
   const isTelling = ({ key }: Happening): boolean =>

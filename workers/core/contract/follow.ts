@@ -26,7 +26,7 @@ export type FollowQuery =
   | { readonly unit: UnitName; readonly hasActed: boolean }
   /**
    * An answer's example. If it is done, its reasons say why that took so long, and not what the protocol has decided.
-   * With `suspects`, they name only the faults of these nodes and links.
+   * `suspects` are the nodes and links whose faults may explain a long wait.
    */
   | { readonly unit: UnitName; readonly hasActed: false; readonly suspects: readonly string[] | undefined };
 

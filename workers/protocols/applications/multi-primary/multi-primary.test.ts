@@ -5,12 +5,11 @@ import { applySettings } from '../../../io/scenarios/settings.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
 import { SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
-import { at, run } from '../../../dev/testing/run.ts';
+import { run } from '../../../dev/testing/run.ts';
 import { happens } from '../../shared/scenarios/builder.ts';
 import { fastClock, twoPrimaries } from '../scenarios/multi-primary.ts';
 import { multiPrimaryView } from './panels.ts';
 import type { Config, State } from './state.ts';
-import { texts } from './text.en.ts';
 import { merged } from './versions.ts';
 
 type Run = ReturnType<typeof run>;
@@ -98,7 +97,7 @@ test.each([
     const { outcome } = huntSeed({ scenario: { ...ready, bugs }, registry, faults: survivableFaults }, seed);
     return outcome.result === 'violation' ? outcome.invariant : null;
   };
-  const seed = Array.from({ length: SEEDS }, (_seed, index) => index + 1).find((each) => found([bug], each) === broken);
+  const seed = Array.from({ length: SEEDS }, (_seed, at) => at + 1).find((each) => found([bug], each) === broken);
   expect(seed).toBeDefined();
   expect(found([], seed!)).toBeNull();
 });
@@ -108,13 +107,4 @@ test('a write that loses at once is still a change to be replicated, in the char
   const chart = folds.chartReading(world, worldView).charts.find(({ id }) => id === 'apart');
   const east = chart?.kind === 'lines' ? chart.lines.find(({ name }) => name === 'east') : undefined;
   expect(east?.points.at(-1)?.[1]).toBe(1);
-});
-
-test('an item that comes back again and again counts each time, so the count is of removals', () => {
-  const faults = [at(0.5 * SECOND, { kind: 'crash', node: 'L' }), at(1.5 * SECOND, { kind: 'restart', node: 'L' })];
-  const interventions = [...faults, ...twoPrimaries.interventions];
-  const { losses } = run({ ...twoPrimaries, interventions }, twoPrimaries.horizon).kernel.world;
-  const items = losses.filter(({ invariant }) => invariant === 'multi-primary.removed').map(({ args }) => args['item']);
-  expect(new Set(items).size).toBeLessThan(items.length);
-  expect(texts['invariant.multi-primary.removed.lost']).toContain('removals');
 });

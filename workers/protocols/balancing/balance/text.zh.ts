@@ -159,7 +159,7 @@ export const texts = {
   'balance.timer.done.sentence': '<n>{node}</n> 应答一次健康检查。',
   'balance.says.failing': '总是出错',
   'balance.says.panic': '恐慌模式',
-  'balance.says.waiting': '{waiting} 个排队',
+  'balance.says.waiting': '排队 {waiting}',
   'balance.panel.servers': '服务器',
   'balance.panel.underway': '进行中',
   'balance.panel.line': '队列',

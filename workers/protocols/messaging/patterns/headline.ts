@@ -54,8 +54,9 @@ export const patternsHeadline: Headline<Memory> = {
     let { givenUp } = before;
     for (const { key, args } of notesIn(event)) {
       if (key === 'patterns.lost') {
-        givenUp = tableSet(givenUp, messageIn(args, args.origin), true);
-        loseRest(work, worldView, tally, messageIn(args, args.origin));
+        const message = messageIn(args, args.origin);
+        if (tableGet(tally.open, message)?.packets) givenUp = tableSet(givenUp, message, true);
+        loseRest(work, worldView, tally, message);
       } else if (key === 'patterns.handled') work.deliver(copyKey(messageIn(args, args.origin), event.node!));
     }
     for (const effect of event.effects) {
@@ -70,8 +71,8 @@ export const patternsHeadline: Headline<Memory> = {
       loseCopy(work, worldView, before.tally, { packet: input.packet, to: node });
     }
     tableDifferences(before.tally.open, tally.open, (key, _was, is) => {
-      if (!is) givenUp = tableRemove(givenUp, key);
-      else if (isForgetful(worldView, is.origin) || tableGet(givenUp, key)) loseRest(work, worldView, tally, key);
+      if (is && (isForgetful(worldView, is.origin) || tableGet(givenUp, key))) loseRest(work, worldView, tally, key);
+      if (!is?.packets) givenUp = tableRemove(givenUp, key);
     });
     return { tally, unsent, givenUp };
   },

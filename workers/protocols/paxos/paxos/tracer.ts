@@ -13,7 +13,7 @@ const OUTBID = { en: 'Acceptors refuse it for higher ballots.', zh: '接受者�
 function trace(proposer: string): Trace {
   const ballots = new Set<unknown>();
   let chosen = '';
-  let isOutbid = false;
+  let refused: unknown;
   let proposed: unknown;
   const isOutvoted = (): boolean => proposed !== undefined && proposed !== chosen;
   return {
@@ -26,7 +26,7 @@ function trace(proposer: string): Trace {
       }
       const ends = own.filter(({ key }) => key === 'paxos.hand-on' || ENDINGS.includes(key));
       const told = notes.filter((note) => ballots.has(note.args['ballot']) || ends.includes(note));
-      isOutbid ||= told.some(({ key }) => REFUSALS.includes(key));
+      refused = told.findLast(({ key }) => REFUSALS.includes(key))?.args['ballot'] ?? refused;
       return told;
     },
     carries: ({ message }, { node }) =>
@@ -42,6 +42,8 @@ function trace(proposer: string): Trace {
       if (isDone) return { en: `The chosen value is ${chosen}.`, zh: `选定的值是 ${chosen}。` };
       const missing = findMissingAcceptors(worldView, proposer);
       const isRunning = worldView.isUp(proposer) && !worldView.isPaused(proposer);
+      // The latest ballot may not have been answered yet.
+      const isOutbid = [...ballots].slice(-2).includes(refused);
       if (!missing) return isOutbid && isRunning ? OUTBID : null;
       const { count, all, needed } = missing;
       return {

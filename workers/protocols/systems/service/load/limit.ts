@@ -23,7 +23,7 @@ export function saturationOfPart({ name, nodes, config }: Part, counts: PartLoad
   const highest = Math.max(0, ...shares) * (1 - Math.sqrt((2 * shares.length) / requests));
   const rate = (counts.done * SECOND) / Math.max(1, last.time - first.time);
   const share = Math.max(mean, highest, config.rateLimit && rate / nodes.length / config.rateLimit);
-  const utilisation = Math.min(1, Math.max(share, counts.utilisationMax));
+  const utilisation = Math.min(1, Math.max(share, running.length < nodes.length ? 0 : counts.utilisationMax));
   return { name, kind: 'part', requests, utilisation, load: share * (1 + counts.waiting / requests) };
 }
 

@@ -125,11 +125,10 @@ export function measurePart(part: Part, period: Period): PartLoad {
   const { worldView } = period.query;
   const up = nodes.filter((node) => isWorking(stateOf(service, worldView, node)));
   const instances = workingInstances(worldView, up);
-  // A frozen instance holds its requests, which says nothing of the part's load.
-  const running = up.filter((node) => !worldView.isPaused(node));
-  const busy = workingInstances(worldView, running).map((state, at) =>
-    utilisationInPeriod(period, running[at]!, state),
-  );
+  const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
+  // A frozen instance would hide how busy the others are.
+  const ofRunning = busy.filter((_share, at) => !worldView.isPaused(up[at]!));
+  const averaged = ofRunning.length > 0 ? ofRunning : busy;
   // The work of an instance that has left still counts.
   const counted = tableKeys(period.last.nodes).filter((node) => partName(worldView, node) === name);
   const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
@@ -137,7 +136,7 @@ export function measurePart(part: Part, period: Period): PartLoad {
     name,
     instances: instances.length,
     workers: instances.reduce((sum, { workers }) => sum + workers, 0),
-    utilisation: busy.reduce((sum, share) => sum + share, 0) / Math.max(1, busy.length),
+    utilisation: averaged.reduce((sum, share) => sum + share, 0) / Math.max(1, averaged.length),
     utilisationMax: Math.max(0, ...busy),
     utilisationPeak: Math.max(0, ...busy, ...nodes.map((node) => tableGet(period.last.nodes, node)?.peak ?? 0)),
     waiting: Math.max(queued, backlogOf(part, instances, period.query)),
