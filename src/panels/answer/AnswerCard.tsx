@@ -74,7 +74,11 @@ const hasNoChange = (asked: Asked): boolean => asked.actedIn.length === 0 && val
 function Heading({ asked, question }: { readonly asked: Asked; readonly question: string }): ReactNode {
   const text = useText();
   if (hasNoChange(asked) && question === '') return <Hint session={asked.session} />;
-  const isOther = asked.actedIn.length > 0 || question === '' || valueOf(asked)?.isSuggested === false;
+  const answer = valueOf(asked);
+  const { suggestion } = asked.session.store.getState().info.scenario;
+  // The same action at another moment may not be what the question is about.
+  const isUnanswered = answer && (!answer.isSuggested || (suggestion?.answer !== undefined && !answer.written));
+  const isOther = asked.actedIn.length > 0 || question === '' || isUnanswered;
   return <h2>{keepUnits(isOther ? text('answer.question') : question)}</h2>;
 }
 

@@ -154,7 +154,8 @@ export function* findCause(
     if (!targets || !hasEarlierFault || meetsTarget(followed, targets)) break;
   }
   const example = source === tape && followed?.steps.length ? followed.unit : undefined;
-  if (tellsCause(sentences)) return { example };
+  // The harm that both runs have is not that result's doing.
+  if (answer.harm !== 'remains' && tellsCause(sentences)) return { example };
   const tellsOutage = sentences.some(({ key }) => key.startsWith('answer.outage'));
   const outage = tellsOutage && findOutage(fates[0].kernel, fates[1].kernel, answer);
   const timers = outage && (yield* tellTimers(tape, outage, wording));

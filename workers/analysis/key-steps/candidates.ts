@@ -6,6 +6,7 @@ import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
+import { covers } from '../../core/model/work/state.ts';
 import type { Happening, HappeningsRead } from './happenings.ts';
 import { slotsOf, valuesIn, wordingOf, type Sentences } from './wording.ts';
 
@@ -196,6 +197,7 @@ export function listCandidates(
     const weight = weigh(happening, note, sentences);
     if (weight <= 0 || (note?.isTransport && !isNearAction(happening))) continue;
     const { source, event } = happening;
+    if (note && run.calm && covers(run.calm, event.time)) continue;
     const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
     const news =
       source === 'action' || usualTime !== undefined

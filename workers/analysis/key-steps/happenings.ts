@@ -8,6 +8,7 @@ import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { writeSettings } from '../runs/changed-settings.ts';
+import type { Period } from '../runs/recorder.ts';
 
 const NAME_MAX = 40;
 
@@ -111,6 +112,8 @@ export type HappeningsRead = {
   readonly happenings: readonly Happening[];
   readonly until: Nanoseconds;
   readonly rests: boolean;
+  /** The notes of this period are no effects of the action. */
+  readonly calm?: Period | undefined;
   /** The nodes and values in the result of a run that rests, if an action has changed it. */
   readonly result?: NoteArgs | undefined;
 };

@@ -6,6 +6,7 @@ import { hasOngoingWork } from '../../core/model/headline.ts';
 import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { CALM, findRecovery } from '../../core/model/work/recovery.ts';
 import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
@@ -76,6 +77,14 @@ function readToRecovery(kernel: Kernel, { from, to }: Period): Pausable<Happenin
   });
 }
 
+/** The time from after a recovery until the next action, in which two runs differ only by chance. */
+function findCalm({ happenings }: HappeningsRead, { folds, world }: Kernel, from: Nanoseconds): Period | undefined {
+  const report = folds.report(world, world.time);
+  const recoveredAt = report ? findRecovery(report, from).at : from;
+  const next = happenings.find(({ source, event }) => source === 'action' && event.time > recoveredAt);
+  return recoveredAt > from ? { from: recoveredAt + CALM, to: next?.event.time ?? Infinity } : undefined;
+}
+
 /** Reads a run from a time on, and the same run without the user's action, or else without the scenario's own. */
 function* readWithAndWithout(tape: Tape, { from, to }: Period, action: Action | undefined): Pausable<Readings> {
   const at = action?.at ?? { ...BEGINNING, time: from };
@@ -89,7 +98,8 @@ function* readWithAndWithout(tape: Tape, { from, to }: Period, action: Action | 
   }
   const changed = yield* start(tape, setup.interventions);
   const end = Math.min(to, deadlineAfter(from, setup.scenario));
-  const run = yield* action ? readToRecovery(changed, { from, to }) : read(changed, end);
+  const whole = yield* action ? readToRecovery(changed, { from, to }) : read(changed, end);
+  const run = action ? { ...whole, calm: findCalm(whole, changed, from) } : whole;
   if (!action && run.happenings.every(({ source }) => source !== 'action')) return [run];
   const earlier = action?.without ?? setup.interventions.filter((each) => each.at.time < from);
   const unchanged = yield* start(action?.unedited ?? tape, earlier);

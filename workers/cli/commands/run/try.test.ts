@@ -288,3 +288,7 @@ test('a restarted router is said to be reached again, and its periodic updates a
   const answer = await answerTo('routing-count-to-infinity', ['59873ms crash B', '480s restart B']);
   expect(answer).toMatch(/^[AB] can reach [AB]\.$/);
 });
+
+test('a fault that no request reaches is not taken for the cause of their failures', async () => {
+  expect(await answerTo('system-checkout', ['3s crash cache', '4125ms pause db'])).toMatch(/even so.*cache is down/);
+});
