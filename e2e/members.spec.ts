@@ -67,7 +67,7 @@ test('a fourth server relieves an overloaded balancer, and one undo takes it bac
   await press(page, 'Add a server');
   await expect(node(page, 'S4')).toBeInViewport();
   await expect(answerCard(page)).toContainText('4 of 4 servers in rotation');
-  await expect(answerCard(page)).toContainText('Now fewer requests');
+  await expect(answerCard(page)).toContainText('A smaller share of requests');
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Overall: Mean wait');
   await undoButton(page).click();
   await expect(node(page, 'S4')).toHaveCount(0);

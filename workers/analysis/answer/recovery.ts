@@ -10,7 +10,9 @@ import type { TwoRuns } from './two-runs.ts';
 /** Work that still waits, fails or stays away would deny a recovery, even where it makes no outage. */
 function leavesHarm({ without, with: changed, from, until }: TwoRuns, findings: readonly Finding[]): boolean {
   const report = changed.report(until);
+  const { done, failed } = changed.workSince(until);
   return (
+    (failed > 0 && done === 0) ||
     outagesSince(report, from).some(({ overdue }) => overdue > 0) ||
     report.headline.recent.failed > without.report(until).headline.recent.failed ||
     findings.some((each) => each.kind === 'missing' && each.with.offered === 0)

@@ -116,7 +116,7 @@ export const texts = {
   'answer.route.via': 'The route from <n>{from}</n> to <n>{to}</n> ends up going through <n>{via}</n>.',
   'answer.route.other': 'The route from <n>{from}</n> to <n>{to}</n> takes other links: <n>{path}</n>.',
   'answer.work.worse': '<b>{now} of {all}</b> {work} {harm}, instead of {before} of {allBefore}.',
-  'answer.work.better': 'Now fewer {work} {harm}: <b>{now} of {all}</b> instead of {before} of {allBefore}.',
+  'answer.work.better': 'A smaller share of {work} {harm}: <b>{now} of {all}</b> instead of {before} of {allBefore}.',
   'answer.work.none': 'No clear difference in how many {work} {harm}: {now} of {all}, against {before} of {allBefore}.',
   'answer.work.same': '{now} of {all} {work} {harm}, with or without the change.',
   'answer.work.counts': '{now} of {all} {work} {harm}, against {before} without the change.',

@@ -110,7 +110,7 @@ export const texts = {
   'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终改为经过 <n>{via}</n>。',
   'answer.route.other': '从 <n>{from}</n> 到 <n>{to}</n> 的路由改走别的链路：<n>{path}</n>。',
   'answer.work.worse': '{work}有 <b>{now}/{all}</b> {harm}，原来是 {before}/{allBefore}。',
-  'answer.work.better': '{work}{harm}的情况减少了：从 {before}/{allBefore} 降到 <b>{now}/{all}</b>。',
+  'answer.work.better': '{work}{harm}的比例下降了：从 {before}/{allBefore} 降到 <b>{now}/{all}</b>。',
   'answer.work.none': '{work}{harm}的比例没有明显差别：现在是 {now}/{all}，原来是 {before}/{allBefore}。',
   'answer.work.same': '无论是否改动，{work}都有 {now}/{all} {harm}。',
   'answer.work.counts': '{work}有 {now}/{all} {harm}，原来有 {before} 个。',

@@ -683,3 +683,9 @@ test('a proposal that is outbid again and again is not said to wait for a frozen
   const { followed } = await act(3000, { kind: 'restart', node: 'S3' });
   expect(answerOf(followed)).toMatch(/^Still waiting after .* Acceptors refuse it for higher ballots\./);
 });
+
+test('a new leader is no recovery where every write since the fault has failed', async () => {
+  const { act, answer } = await open('paxos-multi');
+  await act(1000, isolate('paxos-multi', 'S1'));
+  expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
+});

@@ -129,8 +129,9 @@ function listNotes({ scenario, registry }: Setup, followed: readonly NodeId[] = 
   const told = entries.filter(({ protocol }) => !hasLeadersAbove(scenario, protocol.name, appearanceOf));
   return new Map(
     told.flatMap(({ family, view, protocol }) => {
-      const isBelow = !subjects.includes(family);
-      return Object.entries(view.notes).map(([key, { weight }]) => {
+      return Object.entries(view.notes).map(([key, { weight, leads }]) => {
+        // An answer tells who leads in any layer.
+        const isBelow = !subjects.includes(family) && !leads;
         // Without TCP, the kernel's own connections carry the messages.
         const isTransport = (isBelow && !!protocol.isOperatingSystem) || key.startsWith('connection.');
         return [key, { weight, isBelow, isTransport }] as const;

@@ -144,7 +144,7 @@ test('an action that changes nothing in an outage says why requests still fail',
 
 test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s restore C1-LB']);
-  expect(answer).toMatch(/^Now fewer requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/^A smaller share of requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
 });
 
 test('a balancer without health checks is said to have none', async () => {

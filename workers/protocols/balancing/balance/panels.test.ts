@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { run } from '../../../dev/testing/run.ts';
+import { SECOND } from '../../../core/model/time.ts';
+import { at, run } from '../../../dev/testing/run.ts';
 import { builtinScenarios } from '../../registry.ts';
 import { emptyQueue } from '../../shared/requests/queue.ts';
 import { balanceView } from './panels.ts';
@@ -19,4 +20,14 @@ test('a balancer shows its own queue while it has one', () => {
   const state = run(scenario, 0).kernel.worldView.state('LB', 'balance') as BalancerState;
   const said = [0, 3].map((backlogged) => balanceView.project({ ...state, backlogged }).says);
   expect(said).toEqual([undefined, { key: 'balance.says.waiting', args: { waiting: 3 } }]);
+});
+
+test('the chart of waiting requests has those that a paused server has not read', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-round-robin')!;
+  const interventions = [at(3 * SECOND, { kind: 'pause', node: 'S2' })];
+  const { folds, world, worldView } = run({ ...scenario, interventions }, 6 * SECOND).kernel;
+  const chart = folds.chartReading(world, worldView).charts.find(({ id }) => id === 'waiting');
+  const line = chart?.kind === 'lines' ? chart.lines.find(({ name }) => name === 'S2') : undefined;
+  // A third of 100 requests a second, for 3 s.
+  expect(line?.points.at(-1)?.[1]).toBe(100);
 });

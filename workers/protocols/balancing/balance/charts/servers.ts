@@ -57,6 +57,7 @@ function slicesNow({ names, waiting, slices }: Seen, time: Nanoseconds): Slices<
 
 function see(value: Seen, event: TapeEvent): Seen {
   let seen = event.input.kind === 'intervention' ? { ...value, changedAt: event.time } : value;
+  if (event.input.kind === 'wait' && event.input.what === 'message') seen = withUnread(seen, event);
   for (const effect of event.effects) {
     if (isNote(effect)) seen = noted(seen, event.time, effect);
     else if (effect.kind === 'node' && !effect.up) seen = emptied(seen, event.time, effect.node);
@@ -119,6 +120,12 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
     slices: { step, past, current: after },
     changedAt: seen.changedAt,
   };
+}
+
+/** A paused server writes no note, while what reaches it waits unread. */
+function withUnread(seen: Seen, { time, node }: TapeEvent): Seen {
+  const index = node === null ? -1 : seen.names.indexOf(node);
+  return index < 0 ? seen : waitingAt(seen, time, index, countAt(seen.waiting, index) + 1);
 }
 
 /** Records a queue length of 0 for a server that has gone down. */
@@ -216,7 +223,7 @@ function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly
 }
 
 const record: Fold<Seen> = {
-  on: ['balance.pick', 'balance.queue', 'balance.serve', 'balance.check', 'balance.checked', 'intervention'],
+  on: ['balance.pick', 'balance.queue', 'balance.serve', 'balance.check', 'balance.checked', 'intervention', 'wait'],
   initial: nothing,
   step: see,
 };
