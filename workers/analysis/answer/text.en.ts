@@ -122,7 +122,7 @@ export const texts = {
   'answer.work.counts': '{now} of {all} {work} {harm}, against {before} without the change.',
   'answer.work.unharmed': 'From then on no {work} {harm}, with or without the change.',
   'answer.work.new': '<b>{now} of {all}</b> {work} are done in time.',
-  'answer.work.idle': 'No {work} are sent from then on.',
+  'answer.work.idle': 'No {work} are sent from then on, with or without the change.',
   'answer.work.pending': 'The number of {work} still waiting is <b>{now}</b> instead of {before}.',
   'answer.work.chance': 'The mean delay differs, but in so short a run that may be chance.',
   'answer.work.rest': 'Of the rest, {now} {now:waits|wait} too long.',

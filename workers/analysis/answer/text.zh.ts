@@ -116,7 +116,7 @@ export const texts = {
   'answer.work.counts': '{work}有 {now}/{all} {harm}，原来有 {before} 个。',
   'answer.work.unharmed': '无论是否改动，此后都没有{work}{harm}。',
   'answer.work.new': '{work}有 <b>{now}/{all}</b> 按时完成。',
-  'answer.work.idle': '此后没有新的{work}。',
+  'answer.work.idle': '无论是否改动，此后都没有新的{work}。',
   'answer.work.pending': '{work}有 <b>{now}</b> 个仍在等待，原来是 {before} 个。',
   'answer.work.chance': '平均时延有变化，但运行太短，可能只是偶然。',
   'answer.work.rest': '另有 {now} 个等待过久。',

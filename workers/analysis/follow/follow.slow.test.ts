@@ -689,3 +689,11 @@ test('a new leader is no recovery where every write since the fault has failed',
   await act(1000, isolate('paxos-multi', 'S1'));
   expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
 });
+
+test('a recovery that waits for an LSA to be sent again says so', async () => {
+  const { act, cause } = await open('routing-abilene');
+  await act(10_300, { kind: 'cut', link: 'DNVR-KSCY' });
+  await act(60_000, { kind: 'crash', node: 'HSTN' });
+  await act(90_000, { kind: 'restart', node: 'HSTN' });
+  expect(await cause()).toMatch(/SPF delay.*RxmtInterval/);
+});

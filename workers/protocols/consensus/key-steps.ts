@@ -113,8 +113,8 @@ export const keySteps: FamilySteps = {
     ),
     'raft.step-down': say('{node} hears of term {term}, and steps down.', '{node} 得知已到任期 {term}，随即退位。'),
     'raft.catch-up': say(
-      '{node} sends its log to {server+}.',
-      '{node} 把日志发给 {server+}。',
+      '{node} begins to bring {server+} up to date.',
+      '{node} 开始帮 {server+} 补齐日志。',
       'A new server gets no vote until it has caught up, so that it cannot hold up commits.',
       '新服务器追上日志之前没有投票权，以免拖住提交。',
     ),

@@ -55,6 +55,7 @@ export const keySteps: FamilySteps = {
       en: 'the pause between two LSAs (MinLSInterval)',
       zh: '两次 LSA 的最小间隔（MinLSInterval）',
     },
+    'link-state.timer.resend': { en: 'an LSA to be sent again (RxmtInterval)', zh: '重传 LSA（RxmtInterval）' },
     'link-state.timer.spf': { en: 'the SPF delay', zh: ' SPF 延迟' },
     'link-state.carrier-lost': { en: 'the detection of the dead link', zh: '发现链路故障' },
     'distance-vector.timeout': { en: 'a route’s timeout', zh: '路由超时' },
@@ -94,9 +95,9 @@ export const keySteps: FamilySteps = {
       '整个失效间隔内都没有收到 Hello。',
     ),
     'link-state.originate-lost': say(
-      '{node+} {node+:tells|tell} the neighbours that a link is dead.',
-      '{node+} 向邻居通告链路失效。',
-      'The message, an LSA, lists the links that a router still has.',
+      '{node+} {node+:writes|write} a new announcement, without the dead link.',
+      '{node+} 生成新的通告，其中不再有失效的链路。',
+      'The announcement, an LSA, lists the links that a router still has.',
       '这条通告叫 LSA，列出路由器现有的链路。',
     ),
     'link-state.learn-lost': say(

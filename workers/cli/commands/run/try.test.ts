@@ -155,7 +155,7 @@ test.each([
   ['broker-poison', '5s crash shop'],
   ['broker-topic-exchange', '9s pause w1'],
 ])('in %s, an action after the last message says that none is sent', async (id, action) => {
-  expect(await answerTo(id, [action])).toBe('No messages are sent from then on.');
+  expect(await answerTo(id, [action])).toBe('No messages are sent from then on, with or without the change.');
 });
 
 test('a check that failed before an action is no part of its answer', async () => {

@@ -159,13 +159,13 @@ export const texts = {
     '<v>term at {first}</v>= <b>{mine}</b>, the leader sent <b>{term}</b>; deleted <b>{deleted}</b>, appended <b>{count}</b>',
   'raft.truncate.why_stale': '<v>deleted</v>= <b>{deleted}</b>, from {first} on; only entries that conflict should be',
   'raft.append-refused-term.sentence':
-    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: the message is from an earlier term.',
+    '<n>{node}</n> rejected the AppendEntries from <n>{leader}</n>: the message is from an earlier term.',
   'raft.append-refused-term.why': '<v>term</v>= <b>{term}</b> < own term = <b>{currentTerm}</b>',
   'raft.append-refused-gap.sentence':
-    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: its own log has no entry {prevLogIndex} yet.',
+    '<n>{node}</n> rejected the AppendEntries from <n>{leader}</n>: its own log has no entry {prevLogIndex} yet.',
   'raft.append-refused-gap.why': '<v>entry before</v>= <b>{prevLogIndex}</b> > last index = <b>{lastIndex}</b>',
   'raft.append-refused-term-differs.sentence':
-    '<n>{node}</n> rejected the log entries from <n>{leader}</n>: its own entry {prevLogIndex} has a different term.',
+    '<n>{node}</n> rejected the AppendEntries from <n>{leader}</n>: its own entry {prevLogIndex} has a different term.',
   'raft.append-refused-term-differs.why':
     '<v>term at {prevLogIndex}</v>= <b>{mine}</b> ≠ leader’s = <b>{prevLogTerm}</b>; the leader can go back to <b>{conflictIndex}</b>',
   'raft.back-up.sentence':

@@ -127,13 +127,14 @@ export const texts = {
   'raft.truncate.why':
     '<v>{first} 处的任期</v>= <b>{mine}</b>，领导者发来的是 <b>{term}</b>；删除 <b>{deleted}</b> 条，追加 <b>{count}</b> 条',
   'raft.truncate.why_stale': '<v>删除</v>= <b>{deleted}</b> 条，从 {first} 开始；本来只应删除冲突的条目',
-  'raft.append-refused-term.sentence': '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：消息中的任期已过期。',
+  'raft.append-refused-term.sentence':
+    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的 AppendEntries：消息中的任期已过期。',
   'raft.append-refused-term.why': '<v>任期</v>= <b>{term}</b> < 当前任期 = <b>{currentTerm}</b>，所以拒绝',
   'raft.append-refused-gap.sentence':
-    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：自己还没有条目 {prevLogIndex}。',
+    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的 AppendEntries：自己还没有条目 {prevLogIndex}。',
   'raft.append-refused-gap.why': '<v>前一条</v>= <b>{prevLogIndex}</b> > 最后一条 = <b>{lastIndex}</b>',
   'raft.append-refused-term-differs.sentence':
-    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的日志条目：自己的条目 {prevLogIndex} 属于另一个任期。',
+    '<n>{node}</n> 拒绝了 <n>{leader}</n> 发来的 AppendEntries：自己的条目 {prevLogIndex} 属于另一个任期。',
   'raft.append-refused-term-differs.why':
     '<v>{prevLogIndex} 处的任期</v>= <b>{mine}</b> ≠ 领导者的 = <b>{prevLogTerm}</b>；领导者可以退到 <b>{conflictIndex}</b>',
   'raft.back-up.sentence': '<n>{from}</n> 拒绝了日志条目，<n>{node}</n> 改从条目 {nextIndex} 开始重试。',

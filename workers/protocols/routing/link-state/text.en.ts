@@ -126,7 +126,7 @@ export const texts = {
   'link-state.originate.why':
     '<v>sequence</v>= <b>{sequence}</b>; links: <b>{links}</b>; interfaces: <b>{interfaces}</b>',
   'link-state.originate-lost.sentence':
-    '<n>{node}</n> tells its neighbours that its link to <n>{neighbour}</n> is gone.',
+    '<n>{node}</n> writes a new LSA, in which its link to <n>{neighbour}</n> is gone.',
   'link-state.originate-lost.why':
     '<v>sequence</v>= <b>{sequence}</b> > <b>{was}</b>; links left: <b>{links}</b>; neighbours told: <b>{interfaces}</b>',
   'link-state.originate-gained.sentence': '<n>{node}</n> announced its new link to <n>{neighbour}</n>.',

@@ -103,7 +103,7 @@ export const texts = {
   'link-state.originate.sentence': '<n>{node}</n> 生成了第一个 LSA，列出自己的链路，并开始泛洪。',
   'link-state.originate.why':
     '<v>序列号</v>= <b>{sequence}</b>；链路 <b>{links}</b> 条；从 <b>{interfaces}</b> 个接口发出',
-  'link-state.originate-lost.sentence': '<n>{node}</n> 告诉邻居：它到 <n>{neighbour}</n> 的链路断了。',
+  'link-state.originate-lost.sentence': '<n>{node}</n> 生成新的 LSA，其中不再有到 <n>{neighbour}</n> 的链路。',
   'link-state.originate-lost.why':
     '<v>序列号</v>= <b>{sequence}</b> > <b>{was}</b>；还剩链路 <b>{links}</b> 条；发给 <b>{interfaces}</b> 个邻居',
   'link-state.originate-gained.sentence': '<n>{node}</n> 泛洪了新的 LSA：新增到 <n>{neighbour}</n> 的链路。',
