@@ -64,7 +64,7 @@ test('a person without a mouse cuts a link, watches, steps back, cuts another, a
   // What was acted upon keeps the focus, so that one can go on.
   await expect(link(page, 'DNVR–KSCY')).toBeFocused();
 
-  await stepUntil(page, /tells its neighbours that its link to .+ is gone/, () => page.keyboard.press('ArrowRight'));
+  await stepUntil(page, /a new LSA, in which its link to .+ is gone/, () => page.keyboard.press('ArrowRight'));
   await stepUntil(page, /learned from .* has lost its link/, () => page.keyboard.press('ArrowRight'));
   await stepUntil(page, /reran Dijkstra/, () => page.keyboard.press('ArrowRight'));
 

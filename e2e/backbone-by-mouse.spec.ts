@@ -90,7 +90,7 @@ test('a person cuts a link, watches, steps back, cuts another, and has both bran
       await expect(events.locator('.eventrow.now')).toHaveAttribute('data-step', String((await now(page)).event));
       await button(page, 'Step forward').click();
     };
-    await stepUntil(page, /tells its neighbours that its link to .+ is gone/, forward);
+    await stepUntil(page, /a new LSA, in which its link to .+ is gone/, forward);
     await expect(current).toContainText('is gone');
     await stepUntil(page, /learned from .+ has lost its link/, forward);
     await expect(caption(page)).toContainText('so it is newer');

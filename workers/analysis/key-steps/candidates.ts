@@ -179,6 +179,10 @@ function nearTo(action: Happening | undefined, { scenario }: Setup): (happening:
   return ({ args }) => nodes.length === 0 || Object.values(args).some((value) => nodes.includes(value));
 }
 
+function withoutCalm({ happenings, calm }: HappeningsRead): readonly Happening[] {
+  return happenings.filter(({ source, event }) => !calm || source !== 'note' || !covers(calm, event.time));
+}
+
 /** One happening of each kind: the first that leads to the result, or else that is news, or else that follows the action. */
 export function listCandidates(
   run: HappeningsRead,
@@ -193,12 +197,11 @@ export function listCandidates(
   const action = run.happenings.find(({ source }) => source === 'action');
   const isNearAction = nearTo(action, setup);
   const best = new Map<string, Candidate & { readonly rank: number }>();
-  for (const happening of run.happenings) {
+  for (const happening of withoutCalm(run)) {
     const note = notes.get(happening.key);
     const weight = weigh(happening, note, sentences);
     if (weight <= 0 || (note?.isTransport && !isNearAction(happening))) continue;
     const { source, event } = happening;
-    if (note && run.calm && covers(run.calm, event.time)) continue;
     const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
     const news =
       source === 'action' || usualTime !== undefined

@@ -276,6 +276,6 @@ test('a step of a crash leaves out the router that reports an earlier fault mean
   const tapes = finish(startSuggested({ scenario, registry }, crash));
   const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
   const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en')).join('\n');
-  expect(told).toContain('Atlanta and New York tell the neighbours');
+  expect(told).toContain('Atlanta and New York write a new announcement');
   expect(told).not.toMatch(/(Denver|Sunnyvale).* (tells? the neighbours|is flooded)/);
 });
