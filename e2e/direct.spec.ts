@@ -71,7 +71,7 @@ test('the arrow into a dead database is red, and ten seeds say what the crash co
   await settle(page);
   await goTo(page, '6 s');
   await button(page, 'Parts').click();
-  await expect(page.locator('.arrows .failing').last()).toContainText(/\d failed/, WORK);
+  await expect(page.locator('.arrows .failing').last()).toContainText(/\d calls? failed/, WORK);
 
   const branches = await drawer(page, 'Branches');
   await branches.getByRole('button', { name: 'Compare', exact: true }).click();
