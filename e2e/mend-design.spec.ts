@@ -40,7 +40,7 @@ test('a weak spot stays through a useless edit and a useful one, and both design
 
   await set(page, 'Instances', '3');
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);
-  await expect(sentences(page)).toContainText('fewer', WORK);
+  await expect(sentences(page)).toContainText('A smaller share of requests fail', WORK);
 
   await pause(page);
   await button(page, 'See both side by side').click();
