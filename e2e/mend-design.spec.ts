@@ -45,7 +45,7 @@ test('a weak spot stays through a useless edit and a useful one, and both design
   await pause(page);
   await button(page, 'See both side by side').click();
   await expect(nodeIn(page, 'B', 'api-3')).toBeVisible(WORK);
-  await expect(sentences(page)).toContainText('fewer', WORK);
+  await expect(sentences(page)).toContainText('A smaller share', WORK);
   await goTo(page, '2 s');
   await nodeIn(page, 'B', 'api-2').press('k');
   await expect(label(page)).toHaveText(/Crash .?api-2/, WORK);
@@ -57,7 +57,7 @@ test('a weak spot stays through a useless edit and a useful one, and both design
 
   await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect(sentences(page)).toContainText(['fewer'], WORK);
+  await expect(sentences(page)).toContainText(['A smaller share'], WORK);
   await reload(page);
   await button(page, 'See one run').click();
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);
