@@ -48,14 +48,15 @@ export function slotsOf(server: NodeMark, listed: number, length: number, words:
   const { box } = server;
   const room = roomOf(server) - 2 * GAP;
   const pitch = Math.min(PITCH_MAX, Math.max(PITCH_MIN, room / ROOM_FOR));
-  const fitting = Math.max(0, Math.floor(room / pitch));
+  // A short box gets no status text.
+  const said = 2 * box.halfHeight >= LINE_HEIGHT ? words : '';
+  const forWords = said === '' ? 0 : textWidth(said, LETTERS) + GAP;
+  const fitting = Math.max(0, Math.floor((room - forWords) / pitch));
   const shown = Math.min(listed, length > fitting ? Math.max(0, fitting - Math.ceil(DOTS / pitch)) : fitting);
   const width = pitch * FILLED;
   const first = -box.halfWidth - GAP - width;
   const beyond = length > shown ? DOTS : 0;
   const end = first - Math.max(0, shown - 1) * pitch - beyond + (shown === 0 ? width : 0);
-  // A short box gets no status text.
-  const said = 2 * box.halfHeight >= LINE_HEIGHT ? words : '';
   const wordsEnd = end - (shown === 0 ? 0 : GAP);
   return {
     shown,
@@ -65,7 +66,7 @@ export function slotsOf(server: NodeMark, listed: number, length: number, words:
     height: Math.min(16, Math.max(box.halfHeight * 1.06, Math.min(10, box.halfHeight * 1.6))),
     words: said,
     wordsEnd,
-    tail: box.x + (said === '' ? wordsEnd : wordsEnd - textWidth(said, LETTERS) - GAP),
+    tail: box.x + wordsEnd - forWords,
   };
 }
 
