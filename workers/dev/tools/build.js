@@ -22,21 +22,26 @@ const bundles = {
 export const libraryEntries = ['index', 'protocols', 'wire'];
 
 /**
- * What every command needs is two chunks, because Node takes a millisecond for each file: the part that needs Node, and
- * the part that the library may load in a browser too.
+ * Joins a module's imports, less those of an earlier group, into one chunk for each layer. Node takes half a
+ * millisecond for each file, but parsing them as one would take several megabytes more. Only the chunk `cli` needs
+ * Node: the library may load the others in a browser too.
+ * @param {string} name
+ * @param {string} file
  * @returns {import('vite').Rolldown.CodeSplittingGroup}
  */
-function startChunks() {
-  const main = path.join(root, bundles.netsplit.entry).replaceAll(path.sep, '/');
-  const imported = new Set([main]);
+function joinImports(name, file) {
+  const first = path.join(root, file).replaceAll(path.sep, '/');
+  const imported = new Set([first]);
   return {
     includeDependenciesRecursively: false,
     name(id, graph) {
       if (imported.size === 1) {
         for (const known of imported) graph.getModuleInfo(known)?.importedIds.forEach((next) => imported.add(next));
       }
-      if (id === main || !imported.has(id)) return null;
-      return /\/workers\/cli\/|\/commander\/|node:/.test(id) ? 'start' : 'base';
+      if (id === first || !imported.has(id)) return null;
+      if (/\/commander\/|node:/.test(id)) return `${name}-cli`;
+      const [folder, layer] = path.relative(root, id).split(path.sep);
+      return `${name}-${folder === 'workers' ? layer : 'packages'}`;
     },
   };
 }
@@ -74,8 +79,12 @@ export async function bundled(name) {
         input: Object.fromEntries([[name, entry], ...library]),
         output: {
           // Parsing all of the command line would take several times as long as starting Node.
-          codeSplitting: isPublished && { groups: [startChunks()] },
+          codeSplitting: isPublished && {
+            groups: [joinImports('start', entry), joinImports('run', 'workers/cli/commands/run/run.ts')],
+          },
           comments: false,
+          // With one character beyond Latin-1, V8 keeps a chunk's whole source at two bytes a character.
+          minify: isPublished && { codegen: { asciiOnly: true } },
           entryFileNames: '[name].js',
           chunkFileNames: `${name}.[name].[hash].js`,
         },
