@@ -126,6 +126,7 @@ const isRefusal = ({ sender, header, format, messages }: Passing): boolean =>
   sender === 'server' && (header.tcp?.flags.reset || (isHttp(format) && Number(messages[0]?.fields?.['code']) >= 500));
 
 const noHeaders: readonly HttpHeader[] = [];
+const namesHost = ({ name }: HttpHeader): boolean => /^(host|:authority)$/i.test(name);
 
 export class Exchanges {
   readonly all: Exchange[] = [];
@@ -137,7 +138,7 @@ export class Exchanges {
   readonly #streaming = new Set<Exchange>();
   readonly #isBrief: boolean;
 
-  /** @param detail `brief` keeps no bodies, and headers only of a request for the root, which is named after its host */
+  /** @param detail `brief` keeps no bodies, and no header but the host of a request for the root, which names it */
   constructor(detail: 'whole' | 'brief' = 'whole') {
     this.#isBrief = detail === 'brief';
   }
@@ -145,7 +146,7 @@ export class Exchanges {
   #kept(message: HttpMessage): HttpMessage {
     if (!this.#isBrief) return message;
     const { method, path, status, bytes } = message;
-    const headers = method !== '' && /^\/*(\?|$)/.test(path) ? message.headers : noHeaders;
+    const headers = method !== '' && /^\/*(\?|$)/.test(path) ? message.headers.filter(namesHost) : noHeaders;
     return { method, path, status, phrase: '', version: '', headers, body: '', bytes };
   }
 
