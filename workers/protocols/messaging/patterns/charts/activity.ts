@@ -3,34 +3,35 @@ import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
-import { appended } from '../../../../core/util/list.ts';
 import { joinNames, splitNames } from '../../../../core/util/names.ts';
-import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../../core/util/table.ts';
+import { emptyTable, tableGet, tableKeys, tableMap, tableSet, type Table } from '../../../../core/util/table.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { downedBy, stateOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
-import { bandsOf, ladderAfter, type Ladder } from './ladder.ts';
+import { bandsOf, extendLadder, type Ladder } from './ladder.ts';
 import { commonConfig } from './sums.ts';
 
 type Span = ActivityRow['spans'][number];
 type Mark = ActivityRow['marks'][number];
 
-type Doings = {
-  readonly spans: readonly Span[];
-  readonly marks: readonly Mark[];
-  readonly points: readonly (readonly [time: Nanoseconds, value: number])[];
-  readonly room: number;
-  readonly sent: number;
-  readonly firstSentAt: Nanoseconds;
-  readonly lastSentAt: Nanoseconds;
-  readonly lost: number;
+type NodeActivity = {
+  spans: Span[];
+  marks: Mark[];
+  points: (readonly [time: Nanoseconds, value: number])[];
+  room: number;
+  sent: number;
+  firstSentAt: Nanoseconds;
+  lastSentAt: Nanoseconds;
+  lost: number;
   /** The node's total working time, which identifies the busiest receiver. */
-  readonly worked: Nanoseconds;
+  worked: Nanoseconds;
 };
 
-const nothing: Doings = {
+type Value = { all: Table<NodeActivity>; ladder: Ladder };
+
+const noActivity = (): NodeActivity => ({
   spans: [],
   marks: [],
   points: [],
@@ -40,96 +41,86 @@ const nothing: Doings = {
   lastSentAt: 0,
   lost: 0,
   worked: 0,
-};
+});
 
 /** The number of newest items kept per list; fewer in a large network, where all nodes have lists and few are shown. */
 const [KEPT, KEPT_LEAST, KEPT_BY_ALL] = [200, 24, 4000];
 
-/** A copy that one event changes. Written out, because spreading is slow and this is done for every event. */
-type Draft = { -readonly [Field in keyof Doings]: Doings[Field] };
-
-function draftOf({ spans, marks, points, room, sent, firstSentAt, lastSentAt, lost, worked }: Doings): Draft {
-  return { spans, marks, points, room, sent, firstSentAt, lastSentAt, lost, worked };
+function copyActivity(activity: NodeActivity): NodeActivity {
+  return { ...activity, spans: [...activity.spans], marks: [...activity.marks], points: [...activity.points] };
 }
 
-function trim(doings: Draft, nodes: number): void {
+function trim({ spans, marks, points }: NodeActivity, nodes: number): void {
   const kept = Math.min(KEPT, Math.max(KEPT_LEAST, Math.floor(KEPT_BY_ALL / nodes)));
-  if (doings.spans.length > kept) doings.spans = doings.spans.slice(-kept);
-  if (doings.marks.length > kept) doings.marks = doings.marks.slice(-kept);
-  if (doings.points.length > kept) doings.points = doings.points.slice(-kept);
+  for (const list of [spans, marks, points]) while (list.length > kept) list.shift();
 }
 
 /** Ends the node's open span. */
-function stop(doings: Draft, time: Nanoseconds): void {
-  const last = doings.spans.at(-1);
+function stop(activity: NodeActivity, time: Nanoseconds): void {
+  const last = activity.spans.at(-1);
   if (!last || last.until !== null) return;
-  doings.spans = doings.spans.toSpliced(-1, 1, {
-    kind: last.kind,
-    from: last.from,
-    until: time,
-    text: last.text,
-  });
-  if (last.kind === 'works') doings.worked += time - last.from;
+  activity.spans[activity.spans.length - 1] = { kind: last.kind, from: last.from, until: time, text: last.text };
+  if (last.kind === 'works') activity.worked += time - last.from;
 }
 
-function begin(doings: Draft, kind: Span['kind'], time: Nanoseconds, text: string): void {
-  stop(doings, time);
-  doings.spans = appended(doings.spans, { kind, from: time, until: null, text });
+function begin(activity: NodeActivity, kind: Span['kind'], time: Nanoseconds, text: string): void {
+  stop(activity, time);
+  activity.spans.push({ kind, from: time, until: null, text });
 }
 
-function send(doings: Draft, time: Nanoseconds, text: string, waits: boolean): void {
+function send(activity: NodeActivity, time: Nanoseconds, text: string, waits: boolean): void {
   // A node that replies while it works goes on working.
-  if (waits) begin(doings, 'waits', time, text);
-  else if (doings.spans.at(-1)?.kind === 'waits') stop(doings, time);
-  if (doings.sent++ === 0) doings.firstSentAt = time;
-  doings.lastSentAt = time;
-  doings.marks = appended(doings.marks, { kind: 'sends', at: time, text });
+  if (waits) begin(activity, 'waits', time, text);
+  else if (activity.spans.at(-1)?.kind === 'waits') stop(activity, time);
+  if (activity.sent++ === 0) activity.firstSentAt = time;
+  activity.lastSentAt = time;
+  activity.marks.push({ kind: 'sends', at: time, text });
 }
 
-function lose(doings: Draft, time: Nanoseconds, text: string): void {
-  doings.lost++;
-  doings.marks = appended(doings.marks, { kind: 'lost', at: time, text });
+function lose(activity: NodeActivity, time: Nanoseconds, text: string): void {
+  activity.lost++;
+  activity.marks.push({ kind: 'lost', at: time, text });
 }
 
 function countWaiting(
-  doings: Draft,
+  activity: NodeActivity,
   time: Nanoseconds,
   { waiting: value, room }: { readonly waiting: number; readonly room?: number },
 ): void {
-  doings.room = room ?? doings.room;
-  if (doings.points.at(-1)?.[1] !== value) doings.points = appended(doings.points, [time, value]);
+  activity.room = room ?? activity.room;
+  if (activity.points.at(-1)?.[1] !== value) activity.points.push([time, value]);
 }
 
 /** Applies a note to the record of the node that wrote it. @returns whether the note concerns the chart */
-function hear(doings: Draft, { key, args }: Note, time: Nanoseconds): boolean {
+function hear(activity: NodeActivity, { key, args }: Note, time: Nanoseconds): boolean {
   switch (key) {
     case 'patterns.reply':
     case 'patterns.send':
-      send(doings, time, args.message, args.waits === true);
+      send(activity, time, args.message, args.waits === true);
       return true;
     case 'patterns.hold':
     case 'patterns.blocked':
-      if (doings.spans.at(-1)?.until !== null) begin(doings, 'waits', time, '');
+      if (activity.spans.at(-1)?.until !== null) begin(activity, 'waits', time, '');
       return true;
     case 'patterns.answered':
     case 'patterns.handled':
-      stop(doings, time);
+      stop(activity, time);
       return true;
     case 'patterns.lost':
-      stop(doings, time);
-      lose(doings, time, args.message);
+      stop(activity, time);
+      lose(activity, time, args.message);
       return true;
     case 'patterns.handle':
     case 'patterns.next':
-      begin(doings, 'works', time, joinNames([args.origin, args.message]));
-      countWaiting(doings, time, args);
+      begin(activity, 'works', time, joinNames([args.origin, args.message]));
+      countWaiting(activity, time, args);
       return true;
     case 'patterns.wait':
-      countWaiting(doings, time, args);
+      countWaiting(activity, time, args);
       return true;
     case 'patterns.full':
-      countWaiting(doings, time, args);
-      lose(doings, time, args.message);
+      countWaiting(activity, time, args);
+      lose(activity, time, args.message);
       return true;
     default:
       return false;
@@ -146,14 +137,14 @@ function fallen(event: TapeEvent): readonly NodeId[] {
 /** The maximum numbers of senders and of other nodes shown. With more other nodes, only the busiest is shown. */
 const [SENDERS_MAX, OTHERS_MAX] = [2, 2];
 
-function workedBy({ worked, spans }: Doings, time: Nanoseconds): Nanoseconds {
+function workedBy({ worked, spans }: NodeActivity, time: Nanoseconds): Nanoseconds {
   const last = spans.at(-1);
   return worked + (last?.kind === 'works' && last.until === null ? time - last.from : 0);
 }
 
 /** @param held how many messages wait for their turn in the order, outside the queue */
 function saysOf(
-  { sent: messages, firstSentAt, lastSentAt, lost: missed, points }: Doings,
+  { sent: messages, firstSentAt, lastSentAt, lost: missed, points }: NodeActivity,
   held: number,
 ): readonly TextRef[] {
   if (messages === 0) {
@@ -170,8 +161,8 @@ function saysOf(
 }
 
 /** @param named whether messages of several senders have to be told apart */
-function rowOf(node: NodeId, doings: Doings, named: boolean, worldView: WorldView): ActivityRow {
-  const { spans, marks, points, room } = doings;
+function rowOf(node: NodeId, activity: NodeActivity, named: boolean, worldView: WorldView): ActivityRow {
+  const { spans, marks, points, room } = activity;
   const firstPart = named ? 0 : 1;
   const textOf = ({ kind, text }: Span): string =>
     kind === 'works' ? splitNames(text).slice(firstPart).join(' ') : text;
@@ -180,58 +171,55 @@ function rowOf(node: NodeId, doings: Doings, named: boolean, worldView: WorldVie
     spans: spans.map((span) => ({ ...span, text: textOf(span) })),
     marks,
     line: points.some(([, value]) => value > 0) ? { points, room } : null,
-    says: saysOf(doings, stateOf(patterns, worldView, node)?.held.size ?? 0),
+    says: saysOf(activity, stateOf(patterns, worldView, node)?.held.size ?? 0),
   };
 }
 
-function allAfter(before: Table<Doings>, event: TapeEvent): Table<Doings> {
-  let all = before;
+function recordActivity(value: Value, event: TapeEvent): void {
   for (const node of fallen(event)) {
-    const doings = tableGet(all, node);
-    if (!doings) continue;
-    const stopped = draftOf(doings);
-    stop(stopped, event.time);
-    if (stopped.points.length > 0) countWaiting(stopped, event.time, { waiting: 0 });
-    all = tableSet(all, node, stopped);
+    const activity = tableGet(value.all, node);
+    if (!activity) continue;
+    stop(activity, event.time);
+    if (activity.points.length > 0) countWaiting(activity, event.time, { waiting: 0 });
   }
-  if (event.process !== 'patterns' || event.node === null) return all;
-  const doings = draftOf(tableGet(all, event.node) ?? nothing);
+  if (event.process !== 'patterns' || event.node === null) return;
+  const known = tableGet(value.all, event.node);
+  const activity = known ?? noActivity();
   let heard = false;
   for (const effect of event.effects) {
-    if (isNote(effect) && hear(doings, effect, event.time)) heard = true;
+    if (isNote(effect) && hear(activity, effect, event.time)) heard = true;
   }
-  if (!heard) return all;
-  trim(doings, all.size + 1);
-  return tableSet(all, event.node, doings);
+  if (!heard) return;
+  trim(activity, value.all.size + 1);
+  if (!known) value.all = tableSet(value.all, event.node, activity);
 }
 
 /** Senders and receivers have their rows before they do anything, so that no row moves. */
-function rowsOf(all: Table<Doings>, time: Nanoseconds, worldView: WorldView): readonly ActivityRow[] {
+function rowsOf(all: Table<NodeActivity>, time: Nanoseconds, worldView: WorldView): readonly ActivityRow[] {
   const { senders: named = [], receivers = [] } = commonConfig(worldView) ?? {};
   const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({
     node,
-    doings: tableGet(all, node) ?? nothing,
+    activity: tableGet(all, node) ?? noActivity(),
   }));
-  const sends = ({ node, doings }: (typeof nodes)[number]): boolean => doings.sent > 0 || named.includes(node);
+  const sends = ({ node, activity }: (typeof nodes)[number]): boolean => activity.sent > 0 || named.includes(node);
   const senders = nodes.filter(sends);
-  const others = nodes.filter((one) => !sends(one) && (one.doings.spans.length > 0 || receivers.includes(one.node)));
-  const busiest = others.toSorted((a, b) => workedBy(b.doings, time) - workedBy(a.doings, time)).slice(0, 1);
+  const others = nodes.filter((one) => !sends(one) && (one.activity.spans.length > 0 || receivers.includes(one.node)));
+  const busiest = others.toSorted((a, b) => workedBy(b.activity, time) - workedBy(a.activity, time)).slice(0, 1);
   return [...senders.slice(0, SENDERS_MAX), ...(others.length > OTHERS_MAX ? busiest : others)].map(
-    ({ node, doings }) => rowOf(node, doings, senders.length > 1, worldView),
+    ({ node, activity }) => rowOf(node, activity, senders.length > 1, worldView),
   );
 }
-
-type Value = { readonly all: Table<Doings>; readonly ladder: Ladder };
 
 export const patternsActivity: ChartFold<Value> = {
   name: 'patterns.activity',
   activity: true,
   on: ['start', 'receive', 'timer', 'request', 'told', 'drop', 'intervention'],
-  initial: { all: emptyTable<Doings>(), ladder: [] },
-  step(before, event) {
-    const all = allAfter(before.all, event);
-    const ladder = all.size > 2 ? before.ladder : ladderAfter(before.ladder, event);
-    return all === before.all && ladder === before.ladder ? before : { all, ladder };
+  initial: { all: emptyTable<NodeActivity>(), ladder: [] },
+  copy: ({ all, ladder }) => ({ all: tableMap(all, copyActivity), ladder: [...ladder] }),
+  step(value, event) {
+    recordActivity(value, event);
+    if (value.all.size <= 2) extendLadder(value.ladder, event);
+    return value;
   },
   read({ all, ladder }, time, worldView) {
     const rows = rowsOf(all, time, worldView);

@@ -3,20 +3,19 @@ import type { LadderPacket } from '../../../../core/model/presentation/chart.ts'
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { PacketId, Flight } from '../../../../core/model/packet.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { appended } from '../../../../core/util/list.ts';
 import { isEventOf } from '../../../shared/folds/access.ts';
 import { patterns } from '../protocol.ts';
 import type { Message } from '../state.ts';
 
-export type Ladder = readonly (Omit<LadderPacket, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
+export type Ladder = (Omit<LadderPacket, 'down'> & { readonly packet: PacketId; readonly from: NodeId })[];
 
 /** The number of newest packets kept. */
 const KEPT = 120;
 
-function ended(ladder: Ladder, packet: PacketId, ends: number, part: number): Ladder {
+function end(ladder: Ladder, packet: PacketId, ends: number, part: number): void {
   const at = ladder.findLastIndex((band) => band.packet === packet);
   const band = ladder[at];
-  return !band || (band.ends === ends && band.part === part) ? ladder : ladder.with(at, { ...band, ends, part });
+  if (band && (band.ends !== ends || band.part !== part)) ladder[at] = { ...band, ends, part };
 }
 
 function rungOf(
@@ -30,22 +29,21 @@ function rungOf(
   return { packet, from, isAnswer, text, leaves: transmitStart, transmission, ends: arrive, part: 1 };
 }
 
-export function ladderAfter(before: Ladder, event: TapeEvent): Ladder {
+export function extendLadder(ladder: Ladder, event: TapeEvent): void {
   const { input, time } = event;
-  let ladder = before;
-  if (input.kind === 'receive') ladder = ended(ladder, input.packet, time, 1);
+  if (input.kind === 'receive') end(ladder, input.packet, time, 1);
   if (input.kind === 'drop') {
-    ladder = ended(ladder, input.packet, time, input.position ?? (input.reason === 'queue' ? 0 : 1));
+    end(ladder, input.packet, time, input.position ?? (input.reason === 'queue' ? 0 : 1));
   }
   for (const effect of event.effects) {
-    if (effect.kind === 'lost') ladder = ended(ladder, effect.packet, time, effect.position);
+    if (effect.kind === 'lost') end(ladder, effect.packet, time, effect.position);
   }
-  if (!isEventOf(patterns, event)) return ladder;
+  if (!isEventOf(patterns, event)) return;
   for (const effect of event.effects) {
     if (effect.kind !== 'send' || effect.flight === null) continue;
-    ladder = appended(ladder.slice(1 - KEPT), rungOf(effect.packet, effect.message, effect.flight));
+    ladder.push(rungOf(effect.packet, effect.message, effect.flight));
+    if (ladder.length > KEPT) ladder.shift();
   }
-  return ladder;
 }
 
 /** @param top the node whose row is the upper one */
