@@ -39,9 +39,8 @@ export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
   const found = useAsync(session, ask);
   const [shown, show] = useState(found);
   if (found !== undefined && found !== shown) show(found);
-  if (waterfalls.length > 0) {
-    return <Waterfall requests={[waterfalls.find(({ which }) => which === view.id) ?? waterfalls[0]!]} run={null} />;
-  }
+  const recorded = waterfalls.find(({ which }) => which === view.id) ?? waterfalls[0];
+  if (recorded) return <Waterfall requests={[recorded]} run={null} />;
   if (shown?.branch !== branch) return <NothingYet session={session} view={view} />;
   const title = text(`follow.of.${shown.example}`, { from: shown.to / SECOND - 1, to: shown.to / SECOND });
   return <DelayWaterfall spans={shown.spans} title={title} />;

@@ -47,13 +47,13 @@ export function pillLabels(
     const link = chosen ?? links[Math.floor(links.length / 2)];
     const gap = link && gaps.get(link);
     if (!gap) return [];
-    const anywhere = (isSmall || group.time === null ? [button] : [whole, button]).map((width) => {
+    const formOf = (width: number): Form => {
       const size = { halfWidth: width / 2, halfHeight: 13 };
       if (crack) return onCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
       return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80, 120]);
-    });
-    const clear = anywhere.map((form) => ({ ...form, mustClearLines: true }));
-    const forms = [...clear, anywhere.at(-1)!];
+    };
+    const widths = isSmall || group.time === null ? [button] : [whole, button];
+    const forms = [...widths.map((width) => ({ ...formOf(width), mustClearLines: true })), formOf(button)];
     const id = `cut ${group.key} ${link.spec.id}`;
     return [{ id, priority: 'cut', forms, on: group.key, group, link, pointsAt: crack ? null : gap }];
   });
@@ -81,9 +81,8 @@ export function drawPills(parent: HTMLElement, placed: readonly PlacedPill[], he
     'transform',
     ({ box }) => `translate(${(box.x - box.halfWidth).toFixed(1)}px, ${(box.y - box.halfHeight).toFixed(1)}px)`,
   );
-  joined
-    .select('span')
-    .text(({ forms, box }) => (box.halfWidth === forms.at(-1)!.halfWidth ? '' : translate('stage.cut')));
+  const isShortest = ({ forms, box }: PlacedPill): boolean => forms.every((form) => form.halfWidth >= box.halfWidth);
+  joined.select('span').text((pill) => (isShortest(pill) ? '' : translate('stage.cut')));
   joined
     .select('button')
     .text(translate('stage.heal'))

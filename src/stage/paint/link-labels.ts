@@ -1,4 +1,5 @@
 import { defaultDirection, type LinkDirection } from '../../../workers/core/model/topology.ts';
+import { grouped } from '../../../workers/core/util/list.ts';
 import { labelsAll, type Detail } from '../layout/detail.ts';
 import { distance, pointAt } from '../layout/geometry.ts';
 import { along, alongside, measureLine } from '../labels/forms.ts';
@@ -68,15 +69,14 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
 /** If all links between two regions have the same text, only the first and the last show it, to avoid clutter. */
 function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Price[] {
   const regions = new Map(nodes.map(({ spec }) => [spec.id, spec.region]));
-  const pairs = new Map<string, Price[]>();
-  for (const price of prices) {
-    const [from, to] = price.link.spec.ends.map((end) => regions.get(end) ?? end).sort();
-    const key = JSON.stringify(from === to ? price.link.spec.id : [from, to]);
-    pairs.set(key, [...(pairs.get(key) ?? []), price]);
-  }
-  return [...pairs.values()].flatMap((all) =>
-    all.every(({ text }) => text === all[0]!.text) ? [...new Set([all[0]!, all.at(-1)!])] : all,
-  );
+  const pairs = grouped(prices, ({ link: { spec } }) => {
+    const [from, to] = spec.ends.map((end) => regions.get(end) ?? end).sort();
+    return JSON.stringify(from === to ? spec.id : [from, to]);
+  });
+  return [...pairs.values()].flatMap((all) => {
+    const areAlike = new Set(all.map(({ text }) => text)).size === 1;
+    return areAlike ? all.filter((_price, at) => at === 0 || at === all.length - 1) : all;
+  });
 }
 
 /**
