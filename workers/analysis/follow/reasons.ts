@@ -41,7 +41,7 @@ function explainDelay({ spans, trail, path, faults }: Story): Reason[] {
   const [largest] = [...sums.values()].sort((a, b) => b.duration - a.duration);
   if (!largest) return [];
   const { kind, where, duration } = largest;
-  const inTime = trail.visits.slice(0, trail.visits.indexOf(path.at(-1)!) + 1);
+  const inTime = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
   const met = ['timer', 'retry', 'wait'].includes(kind) ? inTime : path;
   const causes = listObstacles(met, trail, [...STOPS, 'hold']).slice(0, 1);
   const share = {

@@ -73,8 +73,9 @@ function groupLike(happenings: readonly Happening[], wording: FamilySteps): Grou
     const isNewTry =
       happening.source === 'lost' && previous?.source === 'note' && previous.event.node === happening.args['from'];
     if (!group || isNewTry) {
-      groups.push([happening]);
-      open.set(id, groups.at(-1)!);
+      const begun: Group = [happening];
+      groups.push(begun);
+      open.set(id, begun);
     } else if (group.every((each) => valuesIn(each, listed) !== valuesIn(happening, listed))) group.push(happening);
   }
   return groups;

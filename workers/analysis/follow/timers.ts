@@ -28,10 +28,12 @@ type Moment = Pick<TapeEvent, 'time' | 'node'> & {
 
 /** What happened before the last instant, in Lamport's sense. Nobody waits for the timers of a node that is cut off. */
 function keepCausalPast(moments: readonly Moment[]): Moment[] {
+  const last = moments.at(-1);
+  if (!last) return [];
   const heard = new Set<NodeId | null>();
   const past = [];
   for (const moment of moments.toReversed()) {
-    if (moment.time < moments.at(-1)!.time && !heard.has(moment.node)) continue;
+    if (moment.time < last.time && !heard.has(moment.node)) continue;
     heard.add(moment.node).add(moment.sender);
     past.push(moment);
   }

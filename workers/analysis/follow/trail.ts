@@ -100,8 +100,9 @@ export class Trail {
   }
 
   #add(visit: Visit): void {
-    if (visit.arrival && visit.activity && visit.happenings.length > 0) this.#leaveQueue(visit);
-    if (visit.arrival && this.#takers.get(visit.node) === visit.previous?.node) this.#takers.delete(visit.node);
+    const sender = visit.arrival && visit.previous;
+    if (sender && visit.activity && visit.happenings.length > 0) this.#leaveQueue(sender, visit.node);
+    if (sender && this.#takers.get(visit.node) === sender.node) this.#takers.delete(visit.node);
     if (visit.arrival && visit.event.input.kind === 'receive') this.#received.add(visit.event.input.packet);
     this.visits.push(visit);
     this.#atNode.set(visit.node, visit);
@@ -109,9 +110,9 @@ export class Trail {
   }
 
   /** A unit that its receiver takes up has left its sender's queue. */
-  #leaveQueue({ node, previous: sender }: Visit): void {
-    this.#takers.set(sender!.node, node);
-    for (const visit of [sender, this.#atNode.get(sender!.node)]) {
+  #leaveQueue(sender: Visit, taker: NodeId | null): void {
+    this.#takers.set(sender.node, taker);
+    for (const visit of [sender, this.#atNode.get(sender.node)]) {
       if (visit?.activity === 'queue') visit.activity = undefined;
     }
   }

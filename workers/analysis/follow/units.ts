@@ -152,13 +152,9 @@ const notesOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.ki
 const OUTCOMES_WORST_FIRST = ['failed', 'waiting', 'done'];
 
 /** Reads on until a message has ended at all its receivers. @returns their fates, the worst first */
-function* readFates(
-  run: TracedRun,
-  kernel: Kernel,
-  fates: Fates,
-  known: readonly (UnitName | Fate)[],
-): Pausable<Fate[]> {
-  const { account, since } = known[0]!;
+function* readFates(run: TracedRun, fates: Fates, known: readonly (UnitName | Fate)[]): Pausable<Fate[]> {
+  if (!known[0]) return [];
+  const { account, since } = known[0];
   const tracer = tracerOf(run, account);
   const nameOf = ({ key }: UnitName): string => tracer?.nameOf?.(key) ?? key;
   const names = new Set(known.map(nameOf));
@@ -166,8 +162,8 @@ function* readFates(
   const ids = new Set(known.flatMap((each) => ('place' in each ? idOf(each) : [])));
   const isOwn = (fate: Fate): boolean =>
     fate.account === account && fate.since === since && (names.has(nameOf(fate)) || ids.has(idOf(fate)));
-  const listOwn = (): Fate[] => [...fates.ended.values(), ...listOpen(kernel, run.until)].filter(isOwn);
-  yield* replayUntil(kernel, run.until, (event) => {
+  const listOwn = (): Fate[] => [...fates.ended.values(), ...listOpen(fates.kernel, run.until)].filter(isOwn);
+  yield* replayUntil(fates.kernel, run.until, (event) => {
     const news = fates.take(event, isOwn);
     return news.length > 0 && listOwn().every(({ how }) => how === 'done');
   });
@@ -177,7 +173,7 @@ function* readFates(
 
 export function* findFate(run: TracedRun, unit: UnitName): Pausable<Fate | undefined> {
   const kernel = yield* kernelBefore(run.tape, unit.since);
-  const found = yield* readFates(run, kernel, new Fates(kernel), [unit]);
+  const found = yield* readFates(run, new Fates(kernel), [unit]);
   return found.find(({ key }) => key === unit.key) ?? found[0];
 }
 
@@ -215,8 +211,9 @@ export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable
   const own = begun
     .filter(account === 0 ? countsInFigures(kernel) : (fate) => fate.account === account)
     .filter((fate) => key === undefined || fate.key === key);
-  const copies = own.length === 0 ? [] : yield* readFates(run, kernel, fates, own);
+  const copies = yield* readFates(run, fates, own);
   const receivers = { done: countIn(copies.filter(({ how }) => how === 'done')), all: countIn(copies) };
   const isPartly = tracer?.nameOf && receivers.done > 0 && receivers.done < receivers.all;
-  return isPartly ? { ...copies[0]!, receivers } : copies[0];
+  const [worst] = copies;
+  return worst && isPartly ? { ...worst, receivers } : worst;
 }

@@ -40,14 +40,14 @@ function trace(protocol: string, key: string): Trace {
       }
       const skips = notes.filter((note) => note.key === HANDLING_FAILED && namesIt(note.args) && isSkippedAt.has(node));
       if (skips.length > 0) isSkippedAt.set(node, true);
-      if (process !== protocol) return skips;
+      if (process !== protocol || node === null) return skips;
       if (input.kind === 'receive' && input.from === origin && holdsObject(input.message, namesIt)) receiver = node;
       // The note of an append is about a whole batch, and names none of its messages.
       const isStored = ({ key: note, args }: TracedNote): boolean =>
         note === 'kafka.append' &&
         node === receiver &&
         holdsObject(
-          worldView.disk(node!, protocol),
+          worldView.disk(node, protocol),
           (batch) => batch['base'] === args['offset'] && holdsObject(batch, namesIt),
         );
       const own = notes.filter((note) => isStored(note) || (namesIt(note.args) && isFor(note.args['group'])));

@@ -18,7 +18,7 @@ function trace(key: string): Trace {
         ({ args }) => (args['client'] ?? args['node']) === client && args['number'] === Number(number),
       );
       const count = own.find(({ args }) => 'count' in args)?.args['count'];
-      if (count) dot = { node: node!, count: Number(count) };
+      if (count && node !== null) dot = { node, count: Number(count) };
       const arrives = input.kind === 'receive' && isNews(input.message as Message, node);
       if (count || arrives) reached.add(node);
       return arrives ? notes.filter((note) => own.includes(note) || 'from' in note.args) : own;

@@ -24,7 +24,7 @@ function trace(key: string, tracers: Tracers): Trace {
       const begunAt = notes.filter((note) => note.key === 'client.invoke').findIndex((note) => atClient.includes(note));
       if (begunAt >= 0) sequence = sequenceIn(effects.filter((effect) => effect.kind === 'send')[begunAt]?.message);
       const isProposed = input.kind === 'told' && input.layer === 'kv' && holdsObject(input.data, namesIt);
-      const attempt = isProposed ? tracers[process!]?.trace('', tracers) : undefined;
+      const attempt = isProposed && process !== null ? tracers[process]?.trace('', tracers) : undefined;
       const added = attempt?.read(notes, event, worldView) ?? [];
       if (added.length > 0) entry = attempt;
       const inLog = added.length > 0 ? added : (entry?.read(notes, event, worldView) ?? []);

@@ -38,9 +38,10 @@ function trace(key: string): Trace {
   const [name = '', receiver] = splitNames(key, KEY_SEPARATOR);
   if (name.startsWith('unsent ')) return withHold(splitNames(name)[1]!);
   const id = messageIdIn(name);
-  const isOtherSubscriber = (node: string, worldView: WorldView): boolean => {
+  const isOtherSubscriber = (node: unknown, worldView: WorldView): boolean => {
+    if (typeof node !== 'string' || node === receiver) return false;
     const config = worldView.config(node, 'patterns') as Config | undefined;
-    return config?.pattern === 'publish-subscribe' && node !== receiver && config.receivers.includes(node);
+    return config?.pattern === 'publish-subscribe' && config.receivers.includes(node);
   };
   return withHold(id.origin, {
     read: (notes, { node, input }, worldView) =>
@@ -50,11 +51,11 @@ function trace(key: string): Trace {
         // A sender that gives up writes the same note as one that gets its answer.
         if (FINISHED.includes(note)) return input.kind === 'receive';
         if (AT_RECEIVER.includes(note)) return node === receiver;
-        return ![node, args['to']].some((each) => typeof each === 'string' && isOtherSubscriber(each, worldView));
+        return ![node, args['to']].some((each) => isOtherSubscriber(each, worldView));
       }),
     carries: ({ message, to }, { node, process }, worldView) =>
       process === 'patterns' &&
-      ![node!, to].some((end) => isOtherSubscriber(end, worldView)) &&
+      ![node, to].some((end) => isOtherSubscriber(end, worldView)) &&
       holdsObject(
         message,
         ({ origin, topic, number }) => origin === id.origin && topic === id.topic && number === id.number,

@@ -32,17 +32,18 @@ function trace(key: string): Trace {
           way.push(hop.node);
           if (isStale(hop, worldView)) stale = hop;
         }
-        const loop = way.slice(way.lastIndexOf(node!));
+        const loop = way.slice(way.findLastIndex((each) => each === node));
         if (input.kind === 'drop' && input.reason === 'ttl' && loop.length > 1) {
           return [{ key: 'route.loop', args: { node: loop } }];
         }
         return stale && input.kind === 'drop' ? [{ key: 'route.stale', args: stale }] : notes;
       }
       const hop = stale;
-      if (hop && (!worldView.isUp(hop.node) || worldView.isLinkUsable(hop.link, hop.node))) stale = undefined;
-      if (!stale || isRouted(stale, worldView)) return [];
+      if (!hop) return [];
+      const isStillBroken = worldView.isUp(hop.node) && !worldView.isLinkUsable(hop.link, hop.node);
+      if (isStillBroken && isRouted(hop, worldView)) return [];
       stale = undefined;
-      return [{ key: 'route.dropped', args: hop! }];
+      return isStillBroken ? [{ key: 'route.dropped', args: hop }] : [];
     },
     carries: ({ packet }) => packets.has(packet),
     outlastsFate: () => stale !== undefined,

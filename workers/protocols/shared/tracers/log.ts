@@ -24,12 +24,14 @@ const overwritten = { en: 'A new leader’s log has overwritten it.', zh: '它�
 const unread = { en: 'It was sent to a frozen server.', zh: '它被发给了一台已暂停的服务器。' };
 const gone = { en: 'No server has it any more.', zh: '已经没有服务器存着它了。' };
 
+type Proposal = { index: number; entry: Json | undefined; node: NodeId; all: number; needed: number };
+
 class EntryTrace implements Trace {
   readonly #log: ReplicatedLog;
   /** The entry's key in the account; empty for the next entry that is proposed. */
   readonly #key: string;
   readonly #holders = new Set<NodeId>();
-  #proposal: { index: number; entry: Json | undefined; node: NodeId; all: number; needed: number } | undefined;
+  #proposal: Proposal | undefined;
   #hasJustStored = false;
   #isCommitted = false;
   #hasNewLeader = false;
@@ -46,7 +48,7 @@ class EntryTrace implements Trace {
     if (process !== protocol || node === null || this.#isCommitted) return [];
     const removal = input.kind === 'receive' ? 'entry.deleted' : 'entry.removed';
     const change = this.#proposal
-      ? this.#readLog(node, removal, worldView)
+      ? this.#readLog(this.#proposal, node, removal, worldView)
       : this.#readProposal(notes, node, worldView);
     const index = this.#proposal?.index ?? null;
     const isDecided = notes.some(({ key, args }) => key === words.applies && args[words.index] === index);
@@ -63,11 +65,6 @@ class EntryTrace implements Trace {
     return isObject(stored) && 'log' in stored ? this.#log.entryAt(stored, index) : undefined;
   }
 
-  #holds(node: NodeId, worldView: WorldView): boolean {
-    const { index, entry } = this.#proposal!;
-    return isSameJson(this.#entryOf(node, index, worldView), entry);
-  }
-
   #readProposal(notes: readonly TracedNote[], node: NodeId, worldView: WorldView): string | null {
     const { words } = this.#log;
     const isOwn = ({ args }: TracedNote): boolean =>
@@ -76,25 +73,21 @@ class EntryTrace implements Trace {
     if (!args) return null;
     const index = Number(args[words.index]);
     const all = Number(args['servers'] ?? args['replicas']);
-    this.#proposal = {
-      index,
-      node,
-      all,
-      needed: Number(args['majority']),
-      entry: this.#entryOf(node, index, worldView),
-    };
+    const entry = this.#entryOf(node, index, worldView);
+    this.#proposal = { index, entry, node, all, needed: Number(args['majority']) };
     this.#holders.add(node);
     return 'entry.added';
   }
 
-  #readLog(node: NodeId, removal: string, worldView: WorldView): string | null {
-    const holds = this.#holds(node, worldView);
+  #readLog({ index, entry }: Proposal, node: NodeId, removal: string, worldView: WorldView): string | null {
+    const stored = this.#entryOf(node, index, worldView);
+    const holds = isSameJson(stored, entry);
     if (holds === this.#holders.has(node)) return null;
     this.#hasJustStored = holds;
     if (holds) this.#holders.add(node);
     else this.#holders.delete(node);
     if (holds) return 'entry.stored';
-    return this.#entryOf(node, this.#proposal!.index, worldView) === undefined ? removal : 'entry.overwritten';
+    return stored === undefined ? removal : 'entry.overwritten';
   }
 
   carries({ message }: Send, { process }: TapeEvent): boolean {
@@ -120,8 +113,8 @@ class EntryTrace implements Trace {
   explain(worldView: WorldView): InEachLanguage | null {
     if (!this.#proposal) return this.#key.startsWith(UNREAD) ? unread : null;
     if (this.#isCommitted) return this.#hasNewLeader ? afterElection : null;
-    const { all, needed } = this.#proposal;
-    const count = worldView.nodes.filter((node) => this.#holds(node, worldView)).length;
+    const { index, entry, all, needed } = this.#proposal;
+    const count = worldView.nodes.filter((node) => isSameJson(this.#entryOf(node, index, worldView), entry)).length;
     if (count === 0) return this.#lastChange === 'entry.removed' ? gone : overwritten;
     const on = { en: `It is on ${count} of ${all} servers`, zh: `${all} 台服务器中有 ${count} 台存了它` };
     return count < needed
