@@ -17,11 +17,12 @@ const EVENTS_AHEAD = 10_000;
 const starts = new WeakMap<Tape, PeriodStart>();
 
 function* findStart(tape: Tape, from: Nanoseconds) {
-  if (starts.get(tape)?.from !== from) {
-    const kernel = yield* tape.kernelAt((yield* tape.locate(from - 1)) + 1);
-    starts.set(tape, { from, world: kernel!.world });
-  }
-  return starts.get(tape)!;
+  const known = starts.get(tape);
+  if (known?.from === from) return known;
+  const kernel = yield* tape.kernelAt((yield* tape.locate(from - 1)) + 1);
+  const start = { from, world: kernel!.world };
+  starts.set(tape, start);
+  return start;
 }
 
 /** The last start or end of a period by a time; 0 if there is none. Where only the work has ended, nothing got better. */

@@ -29,7 +29,8 @@ export function planRedrawing(
   if (members.length === 0) {
     const addsNode = asked.some(({ kind }) => kind === 'add-node');
     if (!hasBegun || !addsNode || !scenario.runs || runs.every(takesAnyNode)) {
-      return { action: wished.length === 1 ? wished[0]! : { kind: 'redraw', changes: wished } };
+      const [only, ...others] = wished;
+      return { action: only && others.length === 0 ? only : { kind: 'redraw', changes: wished } };
     }
     const changes = [...changesBetween(scenario.topology, network), ...asked];
     return { edit: { kind: 'draw', do: { kind: 'run', runs: scenario.runs, changes } } };

@@ -56,9 +56,10 @@ export class YamlFile {
   #merge(): [texts: string[], inherited: JsonObject] {
     const maps = this.anchors.filter(({ value }) => typeof value === 'object' && !Array.isArray(value));
     const merged = Array.from({ length: maps.length > 0 ? this.#draw(3) : 0 }, () => pick(this.#draw, maps));
+    if (merged.length === 0) return [[], {}];
     const aliases = merged.map(({ name }) => `*${name}`).join(', ');
-    const texts = [[], [`<<: ${aliases}`], [`<<: [${aliases}]`]][merged.length]!;
-    return [texts, Object.assign({}, ...merged.toReversed().map(({ value }) => value))];
+    const text = merged.length === 1 ? `<<: ${aliases}` : `<<: [${aliases}]`;
+    return [[text], Object.assign({}, ...merged.toReversed().map(({ value }) => value))];
   }
 
   #flow(path: Path): [text: string, value: Json] {

@@ -12,7 +12,8 @@ function resolveAliases(document: Document): ReadonlyMap<Alias, Node> {
   visit(document, {
     Node(_key, node) {
       if (node.anchor) anchored.set(node.anchor, node);
-      if (isAlias(node) && anchored.has(node.source)) targets.set(node, anchored.get(node.source)!);
+      const target = isAlias(node) && anchored.get(node.source);
+      if (target) targets.set(node, target);
     },
   });
   return targets;

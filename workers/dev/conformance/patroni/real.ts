@@ -11,7 +11,9 @@ import { addressOf, inLab, inTurn, joinByRouter, setCuts, signalAll, start, type
 import { clients, endOf, resultOf, servers, WRITE_INTERVAL, WRITE_TIMEOUT } from './cases.ts';
 import type { Case, Confirmed, Result } from './cases.ts';
 
-const STANDBYS = [1, 2];
+type ServerPlace = 0 | 1 | 2;
+
+const STANDBYS: readonly ServerPlace[] = [1, 2];
 const ETCD = 3;
 const NEAR = 4;
 const FAR = 5;
@@ -20,7 +22,7 @@ const PATIENCE_MS = 180_000;
 export const postgresVersion = (): string => readdirSync('/usr/lib/postgresql').at(-1)!;
 const programs = (): string => `/usr/lib/postgresql/${postgresVersion()}/bin`;
 
-function configOf({ ttl, isSynchronous }: Case, folder: string, node: number): JsonObject {
+function configOf({ ttl, isSynchronous }: Case, folder: string, node: ServerPlace): JsonObject {
   const address = addressOf(node);
   const dcs = {
     ttl: ttl / 1000,
@@ -33,7 +35,7 @@ function configOf({ ttl, isSynchronous }: Case, folder: string, node: number): J
   };
   return {
     scope: 'lab',
-    name: servers[node]!,
+    name: servers[node],
     restapi: { listen: `${address}:8008`, connect_address: `${address}:8008` },
     // Over etcd's v3 API, Patroni 3.0.2 renews its lock without comparing it: see docs/fidelity.md.
     etcd: { host: `${addressOf(ETCD)}:2379` },
@@ -61,8 +63,8 @@ function configOf({ ttl, isSynchronous }: Case, folder: string, node: number): J
 
 type Patroni = { readonly child: ChildProcess; readonly log: Interface };
 
-function startPatroni(lab: Lab, given: Case, node: number): Patroni {
-  const folder = join(lab.folder, servers[node]!);
+function startPatroni(lab: Lab, given: Case, node: ServerPlace): Patroni {
+  const folder = join(lab.folder, servers[node]);
   const file = join(folder, 'patroni.yml');
   mkdirSync(folder);
   writeFileSync(file, JSON.stringify(configOf(given, folder, node)));
@@ -71,8 +73,7 @@ function startPatroni(lab: Lab, given: Case, node: number): Patroni {
   const command = [...asPostgres, 'env', '-i', 'PATH=/usr/bin:/bin', 'patroni', file];
   lab.detached.push(lab.namespaces[node]!);
   const child = start(lab, node, command, ['ignore', 'ignore', 'pipe']);
-  const log = createInterface({ input: child.stderr! });
-  return { child, log };
+  return { child, log: createInterface({ input: child.stderr! }) };
 }
 
 function startEtcd(lab: Lab): void {

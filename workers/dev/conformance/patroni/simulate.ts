@@ -55,9 +55,8 @@ function documentOf(given: Case): JsonObject {
 
 function confirmedIn({ input, effects, node, time }: TapeEvent): Confirmed[] {
   const isDone = effects.some((effect) => effect.kind === 'note' && effect.key === 'service.done');
-  return isDone && input.kind === 'receive'
-    ? [{ client: node!, server: input.from, at: time / MILLISECOND - STRUCK }]
-    : [];
+  if (!isDone || node === null || input.kind !== 'receive') return [];
+  return [{ client: node, server: input.from, at: time / MILLISECOND - STRUCK }];
 }
 
 export function simulate(given: Case): Simulated<Result> {

@@ -98,8 +98,9 @@ function nameHoldUp(
 ): Bottleneck {
   const { part, node, caller, reason } = place;
   const found = { name: part, kind: 'part', failed } as const;
-  const link = query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller!));
-  if (link && standsOut) {
+  const isOneHop = standsOut && caller !== null;
+  const link = isOneHop && query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller));
+  if (link) {
     const isCut = link.ends.some((end) => !query.worldView.isLinkUsable(link.id, end));
     return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
   }

@@ -50,8 +50,8 @@ function isIdempotent({ idempotent, endpoints }: Config, endpoint: string | unde
 }
 
 /** @returns null if an idempotent part knows another attempt of the request that has succeeded, or is still at work */
-function takeKey(writes: Writes, path: string, node: string, span: string, worldView: WorldView): Writes | null {
-  const config = configOf(service, worldView, node)!;
+function takeKey(writes: Writes, path: string, taker: Holder, config: Config, worldView: WorldView): Writes | null {
+  const { node, span } = taker;
   const parent = recall(writes, `span ${span}`);
   if (!isIdempotent(config, parent?.endpoint)) return writes;
   const key = `key ${path} ${config.part}`;
@@ -74,7 +74,7 @@ function seeCall(writes: Writes, args: Notes['service.call'], worldView: WorldVi
   const config = configOf(service, worldView, node)!;
   const parent = recall(writes, `span ${args.parent}`);
   const request = parent?.path ?? trace;
-  const keyed = takeKey(writes, request, node, args.parent, worldView);
+  const keyed = takeKey(writes, request, { node, span: args.parent }, config, worldView);
   const above = keyed ? request : `${node} ${call.job}`;
   const path = `${above} ${config.part} ${call.target} ${call.isPinned ? to : ''}`;
   const next = remember(keyed ?? writes, `span ${span}`, { path, endpoint, writes: call.scope.write });
