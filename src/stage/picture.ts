@@ -23,7 +23,7 @@ import type { Layers } from './paint/layers.ts';
 import { LazyLayer, type DrawnLayer, type Holds } from './paint/lazy-layer.ts';
 import { linkLabels } from './paint/link-labels.ts';
 import { nodeLabels, placedWords, ringsOfSelection } from './paint/node-labels.ts';
-import { withPlaces, type Submission } from './labels/place.ts';
+import { withPlaces, type LayerLabels } from './labels/place.ts';
 import { labelPlacer } from './paint/placer.ts';
 import { mountDragLayer } from './paint/drag-layer.ts';
 import { LinkAppearances } from './scene/link-appearance.ts';
@@ -279,7 +279,7 @@ export class StagePicture {
     state: SessionState,
     arrangement: Arrangement,
     queues: readonly Box[],
-  ): Submission[] {
+  ): LayerLabels[] {
     const { scene, search, version, size, controls } = arrangement;
     const { appearance, opening } = this;
     this.splits = this.cuts?.find(frame, state, { scene, version, size, controls, queues }, appearance) ?? unsplit;

@@ -48,7 +48,7 @@ export function decodeBeginning<Conversation>(
 }
 
 /** The first message of a stream, and how many bytes it takes. */
-export type First<Conversation> = Decoded<Conversation> & { readonly length: number };
+export type FirstDecoded<Conversation> = Decoded<Conversation> & { readonly length: number };
 
 /**
  * Decodes the first message of a stream; if it is incomplete, returns the minimum number of missing bytes. For
@@ -60,7 +60,7 @@ export function decodeNext<Conversation>(
   stream: Uint8Array,
   sender: Sender,
   conversation: Conversation = codec.begin,
-): First<Conversation> | { readonly missing: number } {
+): FirstDecoded<Conversation> | { readonly missing: number } {
   const wire = new Decoder(stream, sender, conversation);
   try {
     codec.message(wire);
@@ -79,7 +79,7 @@ export function decodeFirst<Conversation>(
   stream: Uint8Array,
   sender: Sender,
   conversation: Conversation = codec.begin,
-): First<Conversation> | null {
+): FirstDecoded<Conversation> | null {
   const found = decodeNext(codec, stream, sender, conversation);
   return 'missing' in found ? null : found;
 }

@@ -1,7 +1,7 @@
 /** The sizes of labels, and the places that they try. */
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 import { textWidth, type Box, type Extent, type Point } from '../layout/geometry.ts';
-import type { Form } from './place.ts';
+import type { LabelForm } from './place.ts';
 
 const pen = globalThis.document?.createElement('canvas').getContext('2d');
 const widths = new Map<string, number>();
@@ -26,7 +26,7 @@ export function measureLine(text: string, size: number, isBold = false): Extent 
 }
 
 /** At each of the `gaps`: on one side of a box (1 is the right), above, below, on the other side, and at the corners. */
-export function around(box: Box, size: Extent, gaps: readonly number[], side = 1): Form {
+export function around(box: Box, size: Extent, gaps: readonly number[], side = 1): LabelForm {
   const ring = (gap: number): Point[] => {
     const across = box.halfWidth + gap + size.halfWidth;
     const down = box.halfHeight + gap / 2 + size.halfHeight;
@@ -41,12 +41,12 @@ export function around(box: Box, size: Extent, gaps: readonly number[], side = 1
 const FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /** On a way, near its middle. */
-export function along(pointAt: (fraction: number) => Point, size: Extent): Form {
+export function along(pointAt: (fraction: number) => Point, size: Extent): LabelForm {
   return { ...size, places: () => FRACTIONS.map(pointAt) };
 }
 
 /** Beside a way that has no room on it. */
-export function alongside(pointAt: (fraction: number) => Point, size: Extent, gap: number): Form {
+export function alongside(pointAt: (fraction: number) => Point, size: Extent, gap: number): LabelForm {
   const sides = ({ x, y }: Point): Point[] =>
     [-1, 1].flatMap((side) => [
       { x, y: y + side * (size.halfHeight + gap) },

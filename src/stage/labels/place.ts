@@ -18,7 +18,7 @@ export const PRIORITIES = ['named', 'step', 'name', 'cut', 'tag', 'status', 'are
 export type Body = { readonly box: Box; readonly round: boolean };
 
 /** A straight piece of a link or a crack. A label stays on its owner's side of a line that `divides` the stage. */
-export type Line = {
+export type StageLine = {
   readonly id: string;
   readonly from: Point;
   readonly to: Point;
@@ -29,8 +29,8 @@ export type Line = {
 };
 
 /** One way to write a label: its size, and the places for its middle, the best first. */
-export type Form = Extent & {
-  readonly places: (earlier: Placement) => readonly Point[];
+export type LabelForm = Extent & {
+  readonly places: (earlier: LabelMap) => readonly Point[];
   /** For what the user has asked for, where the nodes leave no room. */
   readonly mayCoverBodies?: true;
   readonly mustClearLines?: boolean;
@@ -41,7 +41,7 @@ export type Label = {
   readonly id: string;
   readonly priority: (typeof PRIORITIES)[number];
   /** The first form that has a free place is taken. Without one, the label is omitted. */
-  readonly forms: readonly Form[];
+  readonly forms: readonly LabelForm[];
   /** No other body may be nearer to the label than these. */
   readonly owners?: readonly Body[];
   /** The id of the lines that the label is meant to lie on. */
@@ -54,21 +54,21 @@ export type Label = {
 export type Room = Size & {
   readonly bodies: readonly Body[];
   readonly taken: readonly Box[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly StageLine[];
 };
 
 /** `form` and `place` are indices. */
-export type Placed = { readonly box: Box; readonly form: number; readonly place: number };
-export type Placement = ReadonlyMap<string, Placed>;
+export type LabelPlace = { readonly box: Box; readonly form: number; readonly place: number };
+export type LabelMap = ReadonlyMap<string, LabelPlace>;
 
 /** A layer's labels for one frame, and how it draws them once they are placed. */
-export type Submission = {
+export type LayerLabels = {
   readonly labels: readonly Label[];
   /** What the layer has drawn that labels should keep off. */
-  readonly lines?: readonly Line[];
+  readonly lines?: readonly StageLine[];
   /** What it has drawn that no label may cover. */
   readonly taken?: readonly Box[];
-  readonly draw?: (placement: Placement) => void;
+  readonly draw?: (placement: LabelMap) => void;
 };
 
 /** The costs of each later place, of leaving the last one, of a px of covered line, and of a px² taken from another label. */
@@ -115,10 +115,10 @@ function coveredLength(box: Box, { on }: Label, { lines }: Room): number {
   return length;
 }
 
-function findPlace(label: Label, room: Room, earlier: Placement, before: Placement): Placed | undefined {
+function findPlace(label: Label, room: Room, earlier: LabelMap, before: LabelMap): LabelPlace | undefined {
   const last = before.get(label.id);
   const waiting = [...before].flatMap(([id, { box }]) => (id === label.id || earlier.has(id) ? [] : box));
-  let best: Placed | undefined;
+  let best: LabelPlace | undefined;
   let least = Infinity;
   for (const [form, shape] of label.forms.entries()) {
     for (const [place, point] of shape.places(earlier).entries()) {
@@ -138,8 +138,8 @@ function findPlace(label: Label, room: Room, earlier: Placement, before: Placeme
 }
 
 /** @param before the last frame's placement, from which labels move only for a clearly better place */
-export function placeLabels(labels: readonly Label[], room: Room, before: Placement = new Map()): Placement {
-  const placement = new Map<string, Placed>();
+export function placeLabels(labels: readonly Label[], room: Room, before: LabelMap = new Map()): LabelMap {
+  const placement = new Map<string, LabelPlace>();
   const taken = [...room.taken];
   const lines = [...room.lines];
   const rank = ({ priority }: Label): number => PRIORITIES.indexOf(priority);
@@ -154,7 +154,7 @@ export function placeLabels(labels: readonly Label[], room: Room, before: Placem
 }
 
 /** Those of a layer's labels that have a place. */
-export function withPlaces<Own extends Label>(labels: readonly Own[], placement: Placement): (Own & Placed)[] {
+export function withPlaces<Own extends Label>(labels: readonly Own[], placement: LabelMap): (Own & LabelPlace)[] {
   return labels.flatMap((label) => {
     const placed = placement.get(label.id);
     return placed ? [{ ...label, ...placed }] : [];

@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
-import type { Body, Placement } from '../labels/place.ts';
+import type { Body, LabelMap } from '../labels/place.ts';
 import { rimPoint, boxBetween, textWidth, type Box, type Point } from '../layout/geometry.ts';
 import { labelIdOf } from '../paint/node-labels.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
@@ -37,14 +37,14 @@ export function coveredByBand(scene: Scene): readonly Box[] {
 }
 
 /** The lines to a node end at its words if those stand in their way. */
-function endOf({ spec, box }: NodeMark, placement: Placement): Body {
+function endOf({ spec, box }: NodeMark, placement: LabelMap): Body {
   const words = placement.get(labelIdOf(spec.id))?.box;
   const isAbove = words && words.y < box.y - box.halfHeight;
   return isAbove ? { box: { ...words, x: box.x }, round: false } : { box, round: true };
 }
 
 /** @returns a function that draws a frame's tickets */
-export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame, placement: Placement) => void {
+export function mountBand(svg: SVGSVGElement): (scene: Scene, frame: Frame, placement: LabelMap) => void {
   // Insert below the nodes and their labels.
   const layer = select(svg).insert<SVGGElement>('g', 'g').attr('class', 'band').attr('aria-hidden', 'true');
   let seen: { readonly nodes: Frame['nodes']; readonly line: TicketLine | null } = { nodes: [], line: null };

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Queue } from '../../../workers/core/model/presentation/view.ts';
 import { currentLanguage } from '../../base/i18n/text.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
-import type { Submission } from '../labels/place.ts';
+import type { LayerLabels } from '../labels/place.ts';
 import { drawTexts } from '../paint/placer.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
@@ -16,7 +16,7 @@ import './sources.css';
 /** The layer of all nodes' queues, above the nodes: rows in a frame, or slots beside a smaller node. */
 export type QueueLayer = {
   /** @returns the areas and captions of the slots beside nodes */
-  draw(scene: Scene, frame: Frame, stageWidth: number): Submission;
+  draw(scene: Scene, frame: Frame, stageWidth: number): LayerLabels;
 };
 
 /** Most events give a node new queues that look the same, so their `content` is compared. */

@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import { cutOf } from '../../run/frames/connection.ts';
 import type { Frame } from '../../run/state/types.ts';
-import { withPlaces, type Submission } from '../labels/place.ts';
+import { withPlaces, type LayerLabels } from '../labels/place.ts';
 import { linesThrough } from './placer.ts';
 import { angleAt, pointAt, type Point } from '../layout/geometry.ts';
 import type { Appearance } from '../scene/appearance.ts';
@@ -27,7 +27,7 @@ export function mountCuts(links: SVGSVGElement, over: HTMLElement, heal: (group:
   const drawing = select(over).append('svg').attr('class', 'scene').attr('aria-hidden', 'true');
   // A label may lie on an intact link, so a line leads to its cut, below all nodes and words.
   const pointers = select(links).insert('path', '.linktexts').attr('class', 'cutpointer');
-  const submit = (splits: Splits, frame: Frame, scene: Scene, appearance: Appearance): Submission => {
+  const submit = (splits: Splits, frame: Frame, scene: Scene, appearance: Appearance): LayerLabels => {
     const { selection } = appearance.attention;
     const gaps = findGaps(splits, appearance);
     const pills = pillLabels(splits, gaps, selection?.kind === 'link' ? selection.id : null, scene.detail !== 'full');

@@ -2,7 +2,7 @@
 import { select } from 'd3-selection';
 import { translate } from '../../base/i18n/text.ts';
 import { around, measureText } from '../labels/forms.ts';
-import type { Form, Label, Placed } from '../labels/place.ts';
+import type { LabelForm, Label, LabelPlace } from '../labels/place.ts';
 import { distance, type Extent, type Point } from '../layout/geometry.ts';
 import { pointsAlong, type SheetCrack } from '../scene/crack.ts';
 import type { CutGroup } from '../scene/cuts.ts';
@@ -19,9 +19,9 @@ const ICON = 33;
 
 /** `pointsAt`: the cut, unless the label lies on a crack of the sheet. */
 type Pill = Label & { readonly group: CutGroup; readonly link: LinkMark; readonly pointsAt: Point | null };
-type PlacedPill = Pill & Placed;
+type PlacedPill = Pill & LabelPlace;
 
-function onCrack(crack: SheetCrack, size: Extent, near: Point): Form {
+function onCrack(crack: SheetCrack, size: Extent, near: Point): LabelForm {
   return {
     ...size,
     places: () => [near, ...pointsAlong(crack).toSorted((a, b) => distance(a, near) - distance(b, near))],
@@ -47,7 +47,7 @@ export function pillLabels(
     const link = chosen ?? links[Math.floor(links.length / 2)];
     const gap = link && gaps.get(link);
     if (!gap) return [];
-    const formOf = (width: number): Form => {
+    const formOf = (width: number): LabelForm => {
       const size = { halfWidth: width / 2, halfHeight: 13 };
       if (crack) return onCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
       return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80, 120]);

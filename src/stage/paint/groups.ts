@@ -5,7 +5,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { around, measureLine } from '../labels/forms.ts';
-import type { Placement } from '../labels/place.ts';
+import type { LabelMap } from '../labels/place.ts';
 import { drawTexts, type TextLabel } from './placer.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import { padded, type Point } from '../layout/geometry.ts';
@@ -58,7 +58,7 @@ export function outlineAround(places: readonly Point[], distance: number): strin
 /** Mounts the groups' layer below the links. */
 export function mountGroups(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).insert('g', 'g').attr('aria-hidden', 'true');
-  let drawn: Placement | undefined;
+  let drawn: LabelMap | undefined;
   return {
     draw(scene, frame) {
       const shapes = [...groupsIn(frame)].flatMap(([name, members]) => {
@@ -68,7 +68,7 @@ export function mountGroups(svg: SVGSVGElement): DrawnLayer {
         const places = marks.map(({ box }) => box);
         return [{ path: outlineAround(places, distance), ...labelGroup(name, marks) }];
       });
-      const draw = (placement: Placement): void => {
+      const draw = (placement: LabelMap): void => {
         if (placement === drawn) return;
         drawn = placement;
         group

@@ -2,20 +2,20 @@ import { select } from 'd3-selection';
 import { translate } from '../../base/i18n/text.ts';
 import type { Frame } from '../../run/state/types.ts';
 import { around, measureText } from '../labels/forms.ts';
-import type { Form, Label, Placed } from '../labels/place.ts';
+import type { LabelForm, Label, LabelPlace } from '../labels/place.ts';
 import type { Islands } from '../scene/islands.ts';
 import type { Scene } from '../scene/scene.ts';
 import { countIslands, type IslandCount } from '../scene/split.ts';
 
 type IslandLabel = Label & IslandCount;
-type IslandNote = IslandLabel & Placed;
+type IslandNote = IslandLabel & LabelPlace;
 
 /** Each island's note stands beside one of its nodes, the lowest if possible. Frames leave no room for notes. */
 export function islandLabels(islands: Islands | null, frame: Frame, scene: Scene): IslandLabel[] {
   if (!islands || islands.list.length < 2 || scene.nodes.some(({ outline }) => outline === 'frame')) return [];
   return countIslands(islands, frame).map((count, at) => {
     const owners = count.island.voters.flatMap((id) => scene.node(id) ?? []).toSorted((a, b) => b.box.y - a.box.y);
-    const forms = [false, true].map((isShort): Form => {
+    const forms = [false, true].map((isShort): LabelForm => {
       const size = {
         halfWidth: (measureText(wordsOf(count, isShort), 12) + widthOfDots(count)) / 2 + 6,
         halfHeight: 9,

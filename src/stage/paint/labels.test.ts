@@ -8,7 +8,7 @@ import { frameOf, link, linkAt, nodeKnowing } from '../testing/network.ts';
 import { around } from '../labels/forms.ts';
 import { linkLabels } from './link-labels.ts';
 import { nodeLabels } from './node-labels.ts';
-import { placeLabels, withPlaces, type Body, type Label, type Placement, type Room } from '../labels/place.ts';
+import { placeLabels, withPlaces, type Body, type Label, type LabelMap, type Room } from '../labels/place.ts';
 import { roomOf } from './placer.ts';
 
 const share = fc.integer({ min: 0, max: 100 }).map((percent) => percent / 100);
@@ -32,7 +32,7 @@ const networks = fc.record({
 });
 type Network = typeof networks extends fc.Arbitrary<infer Value> ? Value : never;
 
-function label({ size, nodes }: Network, before?: Placement) {
+function label({ size, nodes }: Network, before?: LabelMap) {
   const specs = nodes.map((each, at) => ({ id: `n${at}`, label: `n${at}`, name: each.name }));
   const links = nodes.slice(1).map(({ peer, cost }, at) => {
     const plain = link(`n${peer % (at + 1)}`, `n${at + 1}`);

@@ -2,11 +2,11 @@ import type { View } from '../../../workers/core/model/presentation/view.ts';
 import type { NodeSpec } from '../../../workers/core/model/topology.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
-import type { Submission } from '../labels/place.ts';
+import type { LayerLabels } from '../labels/place.ts';
 import type { Size } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 
-export type DrawnLayer = { draw(scene: Scene, frame: Frame, size: Size): Submission | void };
+export type DrawnLayer = { draw(scene: Scene, frame: Frame, size: Size): LayerLabels | void };
 
 export type Holds = (view: View, node: NodeSpec) => boolean;
 
@@ -27,7 +27,7 @@ export class LazyLayer {
     this.redraw = redraw;
   }
 
-  draw(scene: Scene, frame: Frame, size: Size): Submission | void {
+  draw(scene: Scene, frame: Frame, size: Size): LayerLabels | void {
     const { nodes: before, holds } = this;
     this.nodes = frame.nodes;
     const hasNews = (node: NodeAt, at: number): boolean =>

@@ -8,13 +8,13 @@ import type { BlockSize } from '../scene/block.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { AROUND } from './insets.ts';
 import { around, measureText } from '../labels/forms.ts';
-import { withPlaces, type Form, type Label, type Placement } from '../labels/place.ts';
+import { withPlaces, type LabelForm, type Label, type LabelMap } from '../labels/place.ts';
 
 /** The gaps to a node (px). A block leaves room for an outline around several nodes to pass. */
 const GAPS = { line: [7, 1, 13, 26], block: [13, 1, 26] };
 const HALO = 2;
 
-type NodeForm = Form & { readonly words: NodeWords; readonly lower: number };
+type NodeForm = LabelForm & { readonly words: NodeWords; readonly lower: number };
 type NodeLabel = Omit<Label, 'forms'> & { readonly node: NodeMark; readonly forms: readonly NodeForm[] };
 
 export const labelIdOf = (node: string): string => `node ${node}`;
@@ -42,7 +42,7 @@ function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: 
   // A table is so large that its middle must be near its node too.
   const isNear = (at: Point): boolean =>
     scene.nodes.every(({ box }) => distance(box, at) >= 0.9 * distance(node.box, at));
-  const places = words.block?.table ? (earlier: Placement) => form.places(earlier).filter(isNear) : form.places;
+  const places = words.block?.table ? (earlier: LabelMap) => form.places(earlier).filter(isNear) : form.places;
   const shorter = shorten(node, words);
   // Rather than lie across a link, a name or a table is shortened, and a block gives up its spare room.
   const mustClearLines = words.block ? !words.block.isTight : shorter?.value === words.value;
@@ -86,7 +86,7 @@ function offsetOf({ x, y, halfWidth }: Box, node: Box, lower: number): LabelOffs
 const offsets = weakCache<LabelOffset>();
 
 /** By node, the words that have found a place. */
-export function placedWords(labels: readonly NodeLabel[], placement: Placement) {
+export function placedWords(labels: readonly NodeLabel[], placement: LabelMap) {
   return new Map(
     withPlaces(labels, placement).map(({ node, forms, form, box }) => {
       const { words, lower } = forms[form]!;

@@ -3,7 +3,7 @@ import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { messageLabel } from '../../base/i18n/message-names.ts';
 import { glyphOf } from '../../base/protocols/appearance.ts';
 import { around, measureText } from '../labels/forms.ts';
-import { placeLabels, withPlaces, type Placement } from '../labels/place.ts';
+import { placeLabels, withPlaces, type LabelMap } from '../labels/place.ts';
 import type { Box, Size } from '../layout/geometry.ts';
 import type { Colours } from './colours.ts';
 import type { PacketPlace } from './packets.ts';
@@ -16,7 +16,7 @@ const REPEATS_MAX = 2;
 /** Packets move in every frame, so their names are placed last, in the room that all other labels have left. */
 export function mountPacketLabels(context: CanvasRenderingContext2D) {
   const font = `600 ${FONT_SIZE}px ${getComputedStyle(context.canvas).fontFamily}`;
-  let placement: Placement = new Map();
+  let placement: LabelMap = new Map();
   return (
     flights: readonly PacketInFlight[],
     places: readonly PacketPlace[],

@@ -2,12 +2,12 @@ import { labelsAll } from '../layout/detail.ts';
 import { chords, type Box, type Point, type Size } from '../layout/geometry.ts';
 import type { Scene } from '../scene/scene.ts';
 import type { Group } from '../svg.ts';
-import { placeLabels, withPlaces, type Label, type Line, type Placement, type Room } from '../labels/place.ts';
+import { placeLabels, withPlaces, type Label, type StageLine, type LabelMap, type Room } from '../labels/place.ts';
 
 export type TextLabel = Label & { readonly text: string };
 
 /** Writes labels that are one line of plain text. */
-export function drawTexts(group: Group, className: string, labels: readonly TextLabel[], placement: Placement): void {
+export function drawTexts(group: Group, className: string, labels: readonly TextLabel[], placement: LabelMap): void {
   group
     .selectAll('text')
     .data(withPlaces(labels, placement))
@@ -23,13 +23,13 @@ export function linesThrough(
   id: string,
   points: readonly Point[],
   halfWidth: number,
-  rules?: Pick<Line, 'divides' | 'isSolid'>,
-): Line[] {
+  rules?: Pick<StageLine, 'divides' | 'isSolid'>,
+): StageLine[] {
   return points.slice(1).map((to, at) => ({ id, from: points[at] ?? to, to, halfWidth, ...rules }));
 }
 
 /** In a large network, no place is clear of links, and among dots none is clear of nodes. */
-export function roomOf(scene: Scene, size: Size, taken: readonly Box[], lines: readonly Line[] = []): Room {
+export function roomOf(scene: Scene, size: Size, taken: readonly Box[], lines: readonly StageLine[] = []): Room {
   const links = labelsAll(scene.detail) ? scene.links : [];
   return {
     ...size,
@@ -45,12 +45,12 @@ type Arranged = { readonly scene: Scene; readonly version: number; readonly size
 /** Keeps a stage's placement until a label or an obstacle changes. */
 export function labelPlacer() {
   let seen: readonly unknown[] = [];
-  let placement: Placement = new Map();
+  let placement: LabelMap = new Map();
   return (
     labels: readonly Label[],
     { scene, version, size }: Arranged,
     taken: readonly Box[],
-    lines: readonly Line[],
+    lines: readonly StageLine[],
   ) => {
     const inputs: unknown[] = [scene, version, size];
     for (const { from, to } of lines) inputs.push(from.x, from.y, to.x, to.y);

@@ -1,7 +1,7 @@
 import type { Lanes, LinkMark, Scene } from './scene.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Frame } from '../../run/state/types.ts';
-import type { Submission } from '../labels/place.ts';
+import type { LayerLabels } from '../labels/place.ts';
 import type { Point } from '../layout/geometry.ts';
 
 /** A lane's role in its balancer's last choice. `out`: its server gets no requests; `control`: of a control plane. */
@@ -21,7 +21,7 @@ export type LaneView = {
   /** Updates the queues' ends and the balancers' choices from a frame. */
   update(frame: Frame, scene: Scene): void;
   /** Draws the queues and the work of the last `update`, and returns what lies outside their nodes. */
-  draw(stageWidth: number): Submission | undefined;
+  draw(stageWidth: number): LayerLabels | undefined;
   roleOf(link: LinkMark): LaneRole | null;
   /** Whether the nodes are in rows below a queue of tickets. */
   readonly hasBand: boolean;

@@ -1,7 +1,7 @@
 import type { LinkId, LinkSpec, NodeId } from '../../../workers/core/model/topology.ts';
 import type { Search } from '../../../workers/core/model/presentation/view.ts';
 import type { MarkSize, NodeMark, Scene } from './scene.ts';
-import type { Submission } from '../labels/place.ts';
+import type { LayerLabels } from '../labels/place.ts';
 import type { Size } from '../layout/geometry.ts';
 
 /** A search as it is drawn on one stage. */
@@ -11,7 +11,7 @@ export type SearchView = {
   /** Fits the nodes' boxes to the room on the stage. */
   resize(nodes: readonly NodeMark[], scale: number, stage: Size): void;
   /** Draws the distances inside the nodes, and the link that is being tried. */
-  draw(scene: Scene): Submission | undefined;
+  draw(scene: Scene): LayerLabels | undefined;
   /** The font size on links while nodes show their distances inside (px); otherwise null. */
   readonly costSize: number | null;
   /** Null where distances have no room in the nodes. */

@@ -5,13 +5,13 @@ import type { InEachLanguage } from '../../core/model/presentation/language.ts';
 import { facts } from './sentences.ts';
 
 /** A sentence with the values of its slots. */
-export type Fact = { readonly says: InEachLanguage; readonly args: NoteArgs };
+export type WordedFact = { readonly says: InEachLanguage; readonly args: NoteArgs };
 
 type Links = Kernel['world']['links'];
 
 const linksOf = ({ world }: Kernel): Links => world.links.filter(({ removed }) => !removed);
 
-function listFaultsAt({ worldView }: Kernel, nodes: readonly string[], links: Links): Fact[] {
+function listFaultsAt({ worldView }: Kernel, nodes: readonly string[], links: Links): WordedFact[] {
   const near = worldView.nodes.filter((node) => nodes.includes(node));
   const down = near.filter((node) => !worldView.isUp(node));
   const paused = near.filter((node) => worldView.isPaused(node));
@@ -24,13 +24,13 @@ function listFaultsAt({ worldView }: Kernel, nodes: readonly string[], links: Li
 }
 
 /** The faults at some nodes, their links and their neighbours. */
-export function listFaults(kernel: Kernel, reached: readonly string[]): Fact[] {
+export function listFaults(kernel: Kernel, reached: readonly string[]): WordedFact[] {
   const links = linksOf(kernel).filter(({ spec }) => spec.ends.some((end) => reached.includes(end)));
   return listFaultsAt(kernel, [...reached, ...links.flatMap(({ spec }) => spec.ends)], links);
 }
 
 /** The faults around the node that a reason names, or between its nodes. Without a direct link, that may be anywhere. */
-export function listFaultsNamed(kernel: Kernel, args: NoteArgs): Fact[] {
+export function listFaultsNamed(kernel: Kernel, args: NoteArgs): WordedFact[] {
   const { nodes } = kernel.worldView;
   const values = Object.values(args).flat();
   const named = nodes.filter((node) => values.includes(node));

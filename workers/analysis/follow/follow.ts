@@ -5,7 +5,7 @@ import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { EventPlace } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
-import type { Trace, Tracer } from '../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../core/model/presentation/tracer.ts';
 import { isSameAction } from '../../core/model/same-action.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isNamed, REFUSED } from '../../core/model/work/account.ts';
@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { listFaults, type Fact } from './faults.ts';
+import { listFaults, type WordedFact } from './faults.ts';
 import {
   explainDone,
   explainFailure,
@@ -22,8 +22,8 @@ import {
   listChecks,
   listObstacles,
   nodesOf,
-  type Reason,
-  type Story,
+  type FateReason,
+  type UnitStory,
 } from './reasons.ts';
 import { facts, verdicts } from './sentences.ts';
 import { findCriticalPath, listSpans } from './spans.ts';
@@ -60,7 +60,7 @@ const CANDIDATES_MAX = 200;
 const SENT_MAX = 8;
 
 /** A request that has not become a unit has a single event: its refusal, or its arrival at a frozen node. */
-const traceRefusal = (tracer: Tracer): Trace => ({
+const traceRefusal = (tracer: Tracer): UnitTrace => ({
   read(notes, { input, node }, worldView) {
     if (input.kind !== 'wait') return tracer.readRequest?.(notes, node) ?? notes;
     return [{ key: node && worldView.isPaused(node) ? 'lost.paused' : 'unread', args: { node } }];
@@ -120,7 +120,7 @@ function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: 
 }
 
 /** A message that nobody is meant to read waits whatever has failed. */
-function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): Reason[] | null {
+function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): FateReason[] | null {
   const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
   return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
 }
@@ -133,21 +133,21 @@ function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trai
 }
 
 /** Of the faults at a unit's start, those of the suspects, or else those that end before it does. */
-function chooseFaults({ suspects }: Run, atStart: readonly Fact[], lasting: readonly Fact[]): Fact[] {
+function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting: readonly WordedFact[]): WordedFact[] {
   if (!suspects) return atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
-  const idsIn = ({ args }: Fact): unknown[] => Object.values(args).flat();
+  const idsIn = ({ args }: WordedFact): unknown[] => Object.values(args).flat();
   return atStart.filter((fault) => suspects.some((id) => idsIn(fault).includes(id)));
 }
 
 /** A client tries one server after another, and none of those tries says why all of them fail. */
-function* explainByLeader({ tape }: Run, { how, time }: Fate): Pausable<Reason[]> {
+function* explainByLeader({ tape }: Run, { how, time }: Fate): Pausable<FateReason[]> {
   if (how === 'done') return [];
   const { folds, world } = yield* kernelBefore(tape, time);
   return folds.report(world, time)?.lacking === 'leader' ? [{ says: facts.leaderless, args: {} }] : [];
 }
 
 /** A request's delay begins only when its node takes it up. */
-function explainStart({ since }: Fate, sent: AddressedIntervention | undefined): Reason[] {
+function explainStart({ since }: Fate, sent: AddressedIntervention | undefined): FateReason[] {
   if (sent?.do.kind !== 'request' || sent.at.time >= since) return [];
   return [{ says: facts.before, args: { node: sent.do.node, time: formatDelay(since - sent.at.time) } }];
 }
@@ -162,7 +162,7 @@ function* explainFate(
   run: Run,
   fate: Fate,
   kernel: Kernel,
-  { trail, path, spans }: Pick<Story, 'trail' | 'path' | 'spans'>,
+  { trail, path, spans }: Pick<UnitStory, 'trail' | 'path' | 'spans'>,
 ) {
   const { key, how } = fate;
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
@@ -192,7 +192,7 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
   const spans = listSpans(path, fate, (node) => names.get(node) ?? '–');
   const steps = listSteps(trail, path, setup, run.wording);
   const { verdict, reasons } = yield* explainFate(run, fate, kernel, { trail, path, spans });
-  const textOf = (reason: Reason | InEachLanguage) => {
+  const textOf = (reason: FateReason | InEachLanguage) => {
     if ('en' in reason) return reason;
     if ('says' in reason) return fillIn(reason.says, [reason], topology);
     // The step of a loss names all copies that are lost alike.

@@ -3,27 +3,27 @@ import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { listFaults, listFaultsNamed, type Fact } from './faults.ts';
+import { listFaults, listFaultsNamed, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
-import { findBusy, type Trail, type Visit } from './trail.ts';
+import { findBusy, type Trail, type UnitVisit } from './trail.ts';
 
-export type Reason = Fact | Happening;
+export type FateReason = WordedFact | Happening;
 
 /** `path` is the critical one, and `faults` are those in which the unit began. */
-export type Story = {
+export type UnitStory = {
   trail: Trail;
-  path: readonly Visit[];
+  path: readonly UnitVisit[];
   spans: readonly DelaySpan[];
-  faults: Reason[];
+  faults: FateReason[];
   isAboutDelay: boolean;
 };
 
 const STOPS: readonly unknown[] = ['obstacle', 'end', 'refusal'];
 const PROGRESS: readonly unknown[] = ['queue', 'work', 'wait', 'retry'];
 
-const happeningsIn = (visits: readonly Visit[]): Happening[] => visits.flatMap(({ happenings }) => happenings);
+const happeningsIn = (visits: readonly UnitVisit[]): Happening[] => visits.flatMap(({ happenings }) => happenings);
 
-export function listObstacles(visits: readonly Visit[], { roles }: Trail, kinds = STOPS): Happening[] {
+export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, kinds = STOPS): Happening[] {
   return happeningsIn(visits).filter(({ source, key }) =>
     source === 'note' ? kinds.includes(roles[key]) : source !== 'check',
   );
@@ -32,7 +32,7 @@ export function listObstacles(visits: readonly Visit[], { roles }: Trail, kinds 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
 /** The largest share of the delay, after what has held the unit up, or else with the faults at its start. */
-function explainDelay({ spans, trail, path, faults }: Story): Reason[] {
+function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
     const id = span.kind === 'transmission' || span.kind === 'propagation' ? span.kind : span.kind + span.where;
@@ -53,13 +53,13 @@ function explainDelay({ spans, trail, path, faults }: Story): Reason[] {
   return causes.length > 0 ? [{ says: facts.first, args: {} }, ...causes, share] : [share];
 }
 
-function latencyOf(visit: Visit | undefined): number {
+function latencyOf(visit: UnitVisit | undefined): number {
   const flight = visit?.arrival?.flight;
   return flight ? flight.arrive - flight.transmitEnd : Number.NaN;
 }
 
 /** A quorum that has lost a near member waits for a distant one. */
-function explainQuorum({ trail, path, spans }: Story): Reason[] | undefined {
+function explainQuorum({ trail, path, spans }: UnitStory): FateReason[] | undefined {
   const nearer = trail.visits.filter((visit) => latencyOf(visit) < latencyOf(path.at(-1)));
   const lostCopy = happeningsIn(nearer).find(({ source }) => source === 'lost');
   const { node = null, input } = path.at(-1)?.event ?? {};
@@ -69,7 +69,7 @@ function explainQuorum({ trail, path, spans }: Story): Reason[] | undefined {
 }
 
 /** That a confirmed write is lost matters more than its delay. */
-export function explainDone(story: Story, loss: Happening | undefined): Reason[] {
+export function explainDone(story: UnitStory, loss: Happening | undefined): FateReason[] {
   const { trail } = story;
   const delay = (story.isAboutDelay && explainQuorum(story)) || explainDelay(story);
   const first = loss ? [loss] : [listChecks(trail).at(-1), ...delay];
@@ -78,17 +78,17 @@ export function explainDone(story: Story, loss: Happening | undefined): Reason[]
   return [...new Set([...first, lostCopy])].flatMap((reason) => reason || []);
 }
 
-export function explainRetries(trail: Trail): Reason[] {
+export function explainRetries(trail: Trail): FateReason[] {
   const count = happeningsIn(trail.visits).filter(({ key }) => trail.roles[key] === 'retry').length;
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
-export const nodesOf = ({ visits }: { readonly visits: readonly Visit[] }): string[] =>
+export const nodesOf = ({ visits }: { readonly visits: readonly UnitVisit[] }): string[] =>
   visits.flatMap(({ node }) => node ?? []);
 
 /** The unit's last message or call, if that is still held on its way, as in a connection across a cut. */
 function findHeld({ visits, roles }: Trail) {
-  const targetOf = ({ departures, happenings }: Visit) =>
+  const targetOf = ({ departures, happenings }: UnitVisit) =>
     departures[0]?.to ?? happenings.findLast(({ key }) => roles[key] === 'wait')?.args['to'];
   const last = visits.findLast((visit) => visit.arrival ?? targetOf(visit));
   const to = last && targetOf(last);
@@ -99,7 +99,7 @@ function findHeld({ visits, roles }: Trail) {
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
  * good is no obstacle. Unless the unit has met a fault itself, the nearest faults are listed.
  */
-export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): Reason[] {
+export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): FateReason[] {
   const { visits } = trail;
   const received = visits.filter(
     ({ arrival, event, happenings, departures }) =>
@@ -134,7 +134,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
   return withNearFaults(own, trail, kernel);
 }
 
-function withNearFaults(own: readonly Reason[], trail: Trail, kernel: Kernel): Reason[] {
+function withNearFaults(own: readonly FateReason[], trail: Trail, kernel: Kernel): FateReason[] {
   const { visits } = trail;
   const held = own.length === 0 ? findHeld(trail) : undefined;
   const place = held ?? own[0]?.args;

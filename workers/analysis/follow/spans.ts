@@ -1,14 +1,14 @@
 /** Splits a unit's delay along its critical path: from its end, back to what each visit has waited for. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
-import { findBusy, type Departure, type Trail, type Visit } from './trail.ts';
+import { findBusy, type Departure, type Trail, type UnitVisit } from './trail.ts';
 import type { Fate } from './units.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 
 export type NameOf = (node: string | null) => string;
 
 /** An event of a path, with the one that it has waited for. */
-export type Station = Pick<Visit, 'event' | 'node' | 'arrival' | 'activity'> & {
+export type Station = Pick<UnitVisit, 'event' | 'node' | 'arrival' | 'activity'> & {
   readonly previous: Station | undefined;
 };
 
@@ -16,12 +16,12 @@ export type Station = Pick<Visit, 'event' | 'node' | 'arrival' | 'activity'> & {
 type Stretch = Omit<DelaySpan, 'duration'> & { readonly to: Nanoseconds };
 
 /** The arrival at a frozen node that has not taken the unit up since. */
-function findUnread(visits: readonly Visit[]): Visit | undefined {
+function findUnread(visits: readonly UnitVisit[]): UnitVisit | undefined {
   const last = new Map(visits.map((visit) => [visit.node, visit]));
   return [...last.values()].find(({ event }) => event.input.kind === 'wait');
 }
 
-export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): Visit[] {
+export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): UnitVisit[] {
   const inTime = visits.filter((visit) => (event === null ? visit.event.time <= time : visit.event.event <= event));
   const last = (event === null && (findBusy(inTime) ?? findUnread(inTime))) || inTime.at(-1);
   const path = [];

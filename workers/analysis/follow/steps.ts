@@ -7,7 +7,7 @@ import type { Happening } from '../key-steps/happenings.ts';
 import { makeSteps } from '../key-steps/step.ts';
 import { nameOf, slotsOf, valuesIn, wordingOf } from '../key-steps/wording.ts';
 import { queueLabel, wayWords } from './sentences.ts';
-import type { Trail, Visit } from './trail.ts';
+import type { Trail, UnitVisit } from './trail.ts';
 
 /** A way across a network has more stations than the answer to a fault has steps. */
 const STEPS_MAX = 12;
@@ -34,7 +34,7 @@ export function makeStep(members: Group, setup: Setup, wording: FamilySteps): Ke
   return makeSteps([chosen], [], setup, wording.labels ?? {})[0]!;
 }
 
-function listHappenings({ visits, actions }: Trail, path: readonly Visit[]): Happening[] {
+function listHappenings({ visits, actions }: Trail, path: readonly UnitVisit[]): Happening[] {
   const places = new Set<unknown>(
     visits.flatMap(({ node, departures }) => [node, ...departures.flatMap(({ to, flight }) => [to, flight?.link])]),
   );
@@ -82,7 +82,7 @@ function groupLike(happenings: readonly Happening[], wording: FamilySteps): Grou
 }
 
 /** The first and the last stay, then what holds the unit up, then its critical path. A repetition counts less. */
-function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly Visit[]): Group[] {
+function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly UnitVisit[]): Group[] {
   const critical = new Set(path.map(({ event }) => event));
   const told = new Set<string>();
   const weighed = groups.map((group, at) => {
@@ -97,7 +97,7 @@ function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly
   return weighed.filter((each) => best.includes(each)).map(({ group }) => group);
 }
 
-function listWay(visits: readonly Visit[]): NonNullable<KeyStep['way']> {
+function listWay(visits: readonly UnitVisit[]): NonNullable<KeyStep['way']> {
   const passages = visits.flatMap(({ event: { input }, arrival, departures }) => {
     const lost = input.kind === 'drop' && arrival?.flight ? [{ ...arrival.flight, lostAt: input.position ?? 1 }] : [];
     return [...lost, ...departures.flatMap(({ flight }) => (flight ? { ...flight, lostAt: undefined } : []))];
@@ -108,7 +108,7 @@ function listWay(visits: readonly Visit[]): NonNullable<KeyStep['way']> {
 }
 
 /** Marks the unit in the queue that it has just joined. */
-function findLabel([first]: Group, { roles }: Trail, wording: FamilySteps): Visit['label'] {
+function findLabel([first]: Group, { roles }: Trail, wording: FamilySteps): UnitVisit['label'] {
   const { key, args, event } = first;
   if (roles[key] !== 'queue' || !event.node) return undefined;
   const tellsLength = slotsOf(findWording(first, wording) ?? {}).same.includes('waiting');
@@ -122,7 +122,7 @@ function withoutNumbers(step: KeyStep | undefined): string {
 }
 
 /** Each step lights the whole way so far. */
-export function listSteps(trail: Trail, path: readonly Visit[], setup: Setup, wording: FamilySteps): KeyStep[] {
+export function listSteps(trail: Trail, path: readonly UnitVisit[], setup: Setup, wording: FamilySteps): KeyStep[] {
   const groups = chooseGroups(groupLike(listHappenings(trail, path), wording), trail, path);
   const steps = groups.map((group) => {
     const step = makeStep(group, setup, wording);

@@ -2,7 +2,7 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
 import { originalPacketId, type Flight, type PacketId } from '../../core/model/packet.ts';
-import type { Trace, Tracer } from '../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../core/model/presentation/tracer.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { holdsObject } from '../../core/util/json-search.ts';
 import { happeningsOf, type Happening } from '../key-steps/happenings.ts';
@@ -11,36 +11,36 @@ type Activity = 'queue' | 'work';
 
 export type Departure = { readonly packet: PacketId; readonly to: NodeId; readonly flight: Flight | null };
 
-export type Visit = {
+export type UnitVisit = {
   readonly event: TapeEvent;
   readonly node: NodeId | null;
   readonly happenings: readonly Happening[];
   readonly departures: readonly Departure[];
   /** The visit that this one has waited for. */
-  readonly previous: Visit | undefined;
+  readonly previous: UnitVisit | undefined;
   /** The packet that has come from there. */
   readonly arrival: Departure | undefined;
-  readonly label: ReturnType<NonNullable<Trace['label']>>;
+  readonly label: ReturnType<NonNullable<UnitTrace['label']>>;
   readonly isPaused: boolean;
   /** What the unit does at this node from now on. */
   activity: Activity | undefined;
 };
 
 export class Trail {
-  readonly visits: Visit[] = [];
+  readonly visits: UnitVisit[] = [];
   /** The faults and repairs since the unit began, but for those of a node that holds it. */
   readonly actions: Happening[] = [];
   /** The last visit at each node. */
-  readonly #atNode = new Map<NodeId | null, Visit>();
+  readonly #atNode = new Map<NodeId | null, UnitVisit>();
   /** By a node that has passed it on: the node that has taken it up, and has not answered. */
   readonly #takers = new Map<NodeId | null, NodeId | null>();
   /** The visit that has last sent or forwarded each packet. */
-  readonly senders = new Map<PacketId, Visit>();
+  readonly senders = new Map<PacketId, UnitVisit>();
   readonly #received = new Set<PacketId>();
-  readonly trace: Trace;
+  readonly trace: UnitTrace;
   readonly roles: NonNullable<Tracer['roles']>;
 
-  constructor(trace: Trace, roles: Trail['roles']) {
+  constructor(trace: UnitTrace, roles: Trail['roles']) {
     this.trace = trace;
     this.roles = roles;
   }
@@ -81,7 +81,7 @@ export class Trail {
   }
 
   /** A unit that is queued again, or whose taker has failed, has spent the time between at that taker. */
-  #findLastPlace(node: NodeId | null, activity: Activity | undefined): Visit | undefined {
+  #findLastPlace(node: NodeId | null, activity: Activity | undefined): UnitVisit | undefined {
     const own = this.#atNode.get(node) ?? this.visits.at(-1);
     const taker = this.#atNode.get(this.#takers.get(node) ?? node);
     const isBack = activity === 'queue' || taker?.event.input.kind === 'intervention';
@@ -99,7 +99,7 @@ export class Trail {
     if (sender && reply) this.senders.set(reply.packet, { ...sender, departures: [{ ...reply, flight: null }] });
   }
 
-  #add(visit: Visit): void {
+  #add(visit: UnitVisit): void {
     const sender = visit.arrival && visit.previous;
     if (sender && visit.activity && visit.happenings.length > 0) this.#leaveQueue(sender, visit.node);
     if (sender && this.#takers.get(visit.node) === sender.node) this.#takers.delete(visit.node);
@@ -110,7 +110,7 @@ export class Trail {
   }
 
   /** A unit that its receiver takes up has left its sender's queue. */
-  #leaveQueue(sender: Visit, taker: NodeId | null): void {
+  #leaveQueue(sender: UnitVisit, taker: NodeId | null): void {
     this.#takers.set(sender.node, taker);
     for (const visit of [sender, this.#atNode.get(sender.node)]) {
       if (visit?.activity === 'queue') visit.activity = undefined;
@@ -170,7 +170,7 @@ export class Trail {
 }
 
 /** The latest of the places at which the unit is still in a queue, or worked on, after these visits. */
-export function findBusy(visits: readonly Visit[]): Visit | undefined {
+export function findBusy(visits: readonly UnitVisit[]): UnitVisit | undefined {
   const last = new Map(visits.map((visit) => [visit.node, visit]));
   return visits.findLast((visit) => visit.activity && last.get(visit.node) === visit);
 }

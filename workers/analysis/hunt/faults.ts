@@ -28,7 +28,7 @@ export type FaultAction = {
 export type FaultContext = { readonly world: World; readonly event: TapeEvent | null };
 
 /** One scheduled step of a fault. */
-export type Step = {
+export type FaultStep = {
   /** Not before this time. */
   readonly time: Nanoseconds;
   /** Chooses the intervention for the present state; null: not yet, ask again after the next event. */
@@ -36,7 +36,7 @@ export type Step = {
 };
 
 /** The steps of one fault. */
-export type Fault = { readonly kind: FaultKind; readonly steps: readonly Step[] };
+export type Fault = { readonly kind: FaultKind; readonly steps: readonly FaultStep[] };
 
 /** After this fraction of the horizon all faults are repaired, so that liveness can be checked. */
 const RESTLESS = 0.6;
@@ -152,7 +152,7 @@ function spanOf(horizon: Nanoseconds, dice: Dice, last: Nanoseconds): Span {
   return { begin, end: Math.min(calm, begin + length) };
 }
 
-function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): readonly Step[] {
+function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): readonly FaultStep[] {
   const { links, nodes } = scenario.topology;
   switch (kind) {
     case 'cut': {
@@ -212,7 +212,7 @@ function stepsOf(kind: FaultKind, scenario: Scenario, dice: Dice, span: Span): r
 /** A fault and its repair. */
 export type Pair = readonly [breaks: Intervention, mends: Intervention];
 
-function during({ begin, end }: Span, ...[breaks, mends]: Pair): Step {
+function during({ begin, end }: Span, ...[breaks, mends]: Pair): FaultStep {
   const action: FaultAction = { do: breaks, mend: { after: end - begin, do: mends } };
   return { time: begin, choose: () => action };
 }
@@ -221,7 +221,7 @@ function during({ begin, end }: Span, ...[breaks, mends]: Pair): Step {
  * Targets a node that has just written to its disk or sent to several others at once. That is when a protocol makes its
  * promises, and a fault at a random node and time rarely hits such a moment.
  */
-function aimed(dice: Dice, { begin, end }: Span, action: (node: NodeId) => Pair): Step {
+function aimed(dice: Dice, { begin, end }: Span, action: (node: NodeId) => Pair): FaultStep {
   const promises = dice.pick(Slot.target, [hasWritten, hasToldSeveral]);
   let passed = dice.below(Slot.passed, PASSED_MAX);
   return {
@@ -283,7 +283,7 @@ function partitionCuts({ nodes, links }: Scenario['topology'], dice: Dice): Cut[
   return links.filter(({ ends }) => here.has(ends[0]) !== here.has(ends[1])).map(({ id }) => ({ link: id }));
 }
 
-function split(cuts: readonly Cut[], span: Span): readonly Step[] {
+function split(cuts: readonly Cut[], span: Span): readonly FaultStep[] {
   // If all nodes are on one side, nothing is cut.
   if (cuts.length === 0) return [];
   return [during(span, ...partition(cuts))];
@@ -296,7 +296,7 @@ function changed(
   links: readonly LinkSpec[],
   dice: Dice,
   span: Span,
-): readonly Step[] {
+): readonly FaultStep[] {
   const chosen = dice.fraction(Slot.way) < 0.7 ? [dice.pick(Slot.target, links)] : links;
   return chosen.flatMap(({ id, ends, directions }) => {
     const [there, back] = directions.map((direction) => direction[parameter]);
@@ -319,7 +319,7 @@ function packets(
   dice: Dice,
   { begin }: Span,
   action: (packet: string, number: number) => Intervention,
-): readonly Step[] {
+): readonly FaultStep[] {
   return Array.from({ length: 1 + dice.below(Slot.strength, PACKETS_MAX) }, (_, number) => ({
     time: begin,
     choose({ world }: FaultContext) {

@@ -10,7 +10,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import type { AimedFault, Rule } from './aimed-faults.ts';
-import { calmAfter, horizonWithCalm, type Fault, type FaultAction, type Step } from './faults.ts';
+import { calmAfter, horizonWithCalm, type Fault, type FaultAction, type FaultStep } from './faults.ts';
 import { lateCopy, oldMessages, type Arrival } from './late-copies.ts';
 
 /** The input of a hunt: the scenario with its settings and bug switches, and the allowed kinds of fault. */
@@ -23,7 +23,7 @@ export type Hunt = {
 };
 
 /** A pending step and its fault. `repairsAfter` marks a repair, with the duration that was drawn for its fault. */
-type Pending = { readonly step: Step; readonly fault: number; readonly repairsAfter?: Nanoseconds };
+type Pending = { readonly step: FaultStep; readonly fault: number; readonly repairsAfter?: Nanoseconds };
 
 /** A moment of a run from which other runs can go on. */
 export type Checkpoint = {

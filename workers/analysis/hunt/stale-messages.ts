@@ -7,7 +7,7 @@ import type { TapeEvent } from '../../core/model/event.ts';
 import type { PacketId } from '../../core/model/packet.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
-import type { FaultAction, Step } from './faults.ts';
+import type { FaultAction, FaultStep } from './faults.ts';
 import { sendsOf } from './story-text.ts';
 
 /**
@@ -24,7 +24,7 @@ export function oldNews(
   begin: Nanoseconds,
   length: Nanoseconds,
   luck: Luck,
-): readonly Step[] {
+): readonly FaultStep[] {
   let old: Old | null = null;
   let third: { readonly node: NodeId; readonly lostAt: Nanoseconds } | null = null;
   let { passed } = luck;

@@ -1,6 +1,6 @@
 /** Follows a message through any of the brokers, to one group of its readers. */
 import type { WorldView } from '../../core/model/invariant.ts';
-import type { MainRequest, Send, Trace, TracedNote, Tracer, Tracers } from '../../core/model/presentation/tracer.ts';
+import type { Send, TracedNote, Tracer, Tracers, UnitTrace } from '../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../core/util/json-search.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { splitNames } from '../../core/util/names.ts';
@@ -24,7 +24,7 @@ function readerOf({ message, to }: Send, protocol: string, worldView: WorldView)
   return message['queue'] || message['group'] || config['group.id'] || to;
 }
 
-function trace(protocol: string, key: string): Trace {
+function trace(protocol: string, key: string): UnitTrace {
   const { number, origin, group } = readKey(key);
   const namesIt = (fields: JsonObject) =>
     (fields['origin'] ?? fields['node']) === origin && fields['number'] === number;
@@ -71,7 +71,7 @@ function brokerTracer<Config extends Workload & { readonly pattern?: string }>(
   return {
     trace: (key) => trace(protocol, key),
     nameOf: (key) => JSON.stringify({ ...readKey(key), group: '' }),
-    requests: (_node, config): MainRequest[] => [
+    requests: (_node, config) => [
       { verb: verbOf(config.pattern), glyphs: ['producer'], request: publish(config.messageKeys[0] ?? '', config) },
     ],
     roles: {

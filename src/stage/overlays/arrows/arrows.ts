@@ -3,7 +3,7 @@ import { select } from 'd3-selection';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
 import type { Frame } from '../../../run/state/types.ts';
 import { angleAt, bowedCurve, chords, distance, pathOf, rimPoint } from '../../layout/geometry.ts';
-import type { Line } from '../../labels/place.ts';
+import type { StageLine } from '../../labels/place.ts';
 import { labelsAll } from '../../layout/detail.ts';
 import { linesThrough } from '../../paint/placer.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -59,7 +59,7 @@ function shapeBand(from: NodeMark, to: NodeMark): string {
 /** @param lookedAt the ids of the selected, hovered and focused items */
 export function mountArrows(svg: SVGSVGElement, lookedAt: () => readonly string[]): DrawnLayer {
   const layer = select(svg).insert('g', '.linktexts').attr('aria-hidden', 'true');
-  let lines: Line[] = [];
+  let lines: StageLine[] = [];
   let drawn: readonly unknown[] = [];
   return {
     draw(scene, frame) {

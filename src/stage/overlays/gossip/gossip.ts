@@ -8,7 +8,7 @@ import type { GossipState } from '../../../../workers/core/model/presentation/vi
 import { translate } from '../../../base/i18n/text.ts';
 import { labelsAll } from '../../layout/detail.ts';
 import { around, measureLine } from '../../labels/forms.ts';
-import type { Placement } from '../../labels/place.ts';
+import type { LabelMap } from '../../labels/place.ts';
 import { drawTexts, type TextLabel } from '../../paint/placer.ts';
 import { rimPoint } from '../../layout/geometry.ts';
 import type { DrawnLayer } from '../../paint/lazy-layer.ts';
@@ -110,7 +110,7 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
   let written = '';
-  let drawn: Placement | undefined;
+  let drawn: LabelMap | undefined;
   return {
     draw(scene, frame) {
       const holders = frame.nodes.flatMap(({ spec, up, processes }) =>
@@ -127,7 +127,7 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
       });
       const rings = ringsOf(scene, holders);
       const labels = labelsAll(scene.detail) ? labelCounts(rings, holders, scene) : [];
-      const draw = (placement: Placement): void => {
+      const draw = (placement: LabelMap): void => {
         const next = JSON.stringify([told, rings, holders.length]);
         if (next === written && placement === drawn) return;
         written = next;

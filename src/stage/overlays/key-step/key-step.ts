@@ -8,7 +8,7 @@ import { currentLanguage } from '../../../base/i18n/text.ts';
 import { glyphOf, marksOf } from '../../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../../run/state/types.ts';
 import { along, alongside, around, measureText } from '../../labels/forms.ts';
-import { withPlaces, type Form, type Label, type Line, type Placed } from '../../labels/place.ts';
+import { withPlaces, type LabelForm, type Label, type StageLine, type LabelPlace } from '../../labels/place.ts';
 import { bareText } from '../../labels/shorten.ts';
 import { angleAt, chords, pathOf, piece, pointAt } from '../../layout/geometry.ts';
 import type { Layers } from '../../paint/layers.ts';
@@ -33,7 +33,7 @@ const TIP = 13;
 
 const fontSizeIn = ({ detail }: Scene): number => (detail === 'full' ? 13 : 11);
 
-type NamedForm = Form & { readonly name: string };
+type NamedForm = LabelForm & { readonly name: string };
 type StepLabel = Omit<Label, 'forms'> & { readonly forms: readonly NamedForm[]; readonly className: string };
 
 function sizeOf(text: string, scene: Scene) {
@@ -116,7 +116,7 @@ function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): 
 }
 
 /** Packets pass behind labels. At a step they stand still, and labels keep off them. */
-function listPackets({ flights, torn, playhead }: Frame, scene: Scene): Line[] {
+function listPackets({ flights, torn, playhead }: Frame, scene: Scene): StageLine[] {
   const flying = flights
     .slice(0, NAMED_MAX)
     .map(({ flight }) => ({ ...flight, position: positionAt(flight, playhead.time).head }));
@@ -143,7 +143,7 @@ function drawArrow(below: Group, above: Group, { className, shaft, tip, tipAt }:
   tipped.append('path').attr('d', tip).attr('transform', tipAt);
 }
 
-function drawLabel(below: Group, above: Group, placed: StepLabel & Placed, size: number): void {
+function drawLabel(below: Group, above: Group, placed: StepLabel & LabelPlace, size: number): void {
   const { forms, form, className, box, tiedTo: node } = placed;
   const { x, y, halfWidth, halfHeight } = box;
   if (node) below.append('g').attr('class', className).append('path').attr('d', `M${x} ${y}L${node.x} ${node.y}`);

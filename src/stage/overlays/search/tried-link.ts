@@ -1,7 +1,7 @@
 import type { Search, TriedLink } from '../../../../workers/core/model/presentation/view.ts';
 import { translate } from '../../../base/i18n/text.ts';
 import { along, alongside, measureText } from '../../labels/forms.ts';
-import type { Form, Submission } from '../../labels/place.ts';
+import type { LabelForm, LayerLabels } from '../../labels/place.ts';
 import { angleAt, lengthOf, pathOf, piece, pointAt, type Box } from '../../layout/geometry.ts';
 import type { LinkMark, Scene } from '../../scene/scene.ts';
 import { addRect, addText, addPath, turnedAt, type Group } from '../../svg.ts';
@@ -17,7 +17,7 @@ export function drawTried(
   scene: Scene,
   { tried }: Search,
   size: FaceSize | null,
-): Submission | undefined {
+): LayerLabels | undefined {
   layer.selectChildren().remove();
   const link = tried && scene.link(tried.link);
   if (!tried || !link) return undefined;
@@ -85,7 +85,7 @@ function layOutSum(parts: readonly Part[], name: FaceSize['name']) {
 }
 
 /** On another link, a sum would be read as that link's, so it is rather written small. */
-function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): Submission {
+function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): LayerLabels {
   const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
   const usual = layOutSum(parts, name);
   const small = layOutSum(parts, 'small');
@@ -97,7 +97,8 @@ function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark,
       mustClearLines: true,
     }));
   const large = formsOf(usual);
-  const lastResorts: Form[] = [alongside(way, small.size, 12), { ...along(way, small.size), mayCoverBodies: true }];
+  const overNodes: LabelForm = { ...along(way, small.size), mayCoverBodies: true };
+  const lastResorts = [alongside(way, small.size, 12), overNodes];
   const id = `sum ${tried.link}`;
   return {
     labels: [{ id, priority: 'step', on: tried.link, forms: [...large, ...formsOf(small), ...lastResorts] }],

@@ -6,17 +6,17 @@
  */
 import type { NoteArgs } from '../event.ts';
 
-export type Mark = 'n' | 'h' | 'v' | 'b';
+export type TemplateMark = 'n' | 'h' | 'v' | 'b';
 
-export type Slot = { readonly slot: string; readonly listed: string } & (
+export type TemplateSlot = { readonly slot: string; readonly listed: string } & (
   | { readonly kind: 'slot' }
   | { readonly kind: 'plural'; readonly one: string; readonly other: string }
 );
 
 export type TemplatePiece =
   | { readonly kind: 'text'; readonly text: string }
-  | Slot
-  | { readonly kind: 'mark'; readonly mark: Mark; readonly pieces: readonly TemplatePiece[] };
+  | TemplateSlot
+  | { readonly kind: 'mark'; readonly mark: TemplateMark; readonly pieces: readonly TemplatePiece[] };
 
 const token = /<(\/?)([nhvb])>|\{(\w+)([+*]?)(?::([\w ]+)\|([\w ]+))?\}/g;
 
@@ -34,12 +34,12 @@ export function parseTemplate(template: string): readonly TemplatePiece[] {
   return pieces;
 }
 
-function readSlot([, , , slot = '', listed = '', one, other]: readonly string[]): Slot {
+function readSlot([, , , slot = '', listed = '', one, other]: readonly string[]): TemplateSlot {
   return one && other ? { kind: 'plural', slot, listed, one, other } : { kind: 'slot', slot, listed };
 }
 
 function parse(template: string): readonly TemplatePiece[] {
-  type Open = { readonly mark: Mark | null; readonly pieces: TemplatePiece[] };
+  type Open = { readonly mark: TemplateMark | null; readonly pieces: TemplatePiece[] };
   const root: Open = { mark: null, pieces: [] };
   const open: Open[] = [root];
   let end = 0;
@@ -49,14 +49,14 @@ function parse(template: string): readonly TemplatePiece[] {
     end = match.index + match[0].length;
     const [, closing, tag] = match;
     if (tag === undefined) top().pieces.push(readSlot(match));
-    else if (closing === '') open.push({ mark: tag as Mark, pieces: [] });
-    else close(tag as Mark);
+    else if (closing === '') open.push({ mark: tag as TemplateMark, pieces: [] });
+    else close(tag as TemplateMark);
   }
   if (end < template.length) top().pieces.push({ kind: 'text', text: template.slice(end) });
   if (open.length > 1) throw new Error(`Unclosed <${top().mark}> in "${template}"`);
   return root.pieces;
 
-  function close(mark: Mark): void {
+  function close(mark: TemplateMark): void {
     const closed = open.pop();
     if (!closed || closed.mark !== mark) throw new Error(`Unexpected </${mark}> in "${template}"`);
     top().pieces.push({ kind: 'mark', mark, pieces: closed.pieces });
@@ -66,7 +66,7 @@ function parse(template: string): readonly TemplatePiece[] {
 const isMark = ([, , tag]: readonly string[]): boolean => tag !== undefined;
 
 /** A template as plain text. */
-export function fillTemplate(template: string, fill: (slot: Slot, isNode: boolean) => string): string {
+export function fillTemplate(template: string, fill: (slot: TemplateSlot, isNode: boolean) => string): string {
   let lastMark = '';
   return template.replace(token, (...match: [string, ...string[]]) => {
     if (!isMark(match)) return fill(readSlot(match), lastMark === '<n>');
@@ -75,12 +75,12 @@ export function fillTemplate(template: string, fill: (slot: Slot, isNode: boolea
   });
 }
 
-export function listSlots(template: string): readonly Slot[] {
+export function listSlots(template: string): readonly TemplateSlot[] {
   return [...template.matchAll(token)].filter((match) => !isMark(match)).map(readSlot);
 }
 
 /** The singular or plural for a slot, chosen by its number (which may already be formatted) or by its list's length. */
-export function pluralText({ slot, one, other }: Extract<Slot, { kind: 'plural' }>, args: NoteArgs): string {
+export function pluralText({ slot, one, other }: Extract<TemplateSlot, { kind: 'plural' }>, args: NoteArgs): string {
   const value = args[slot];
   return Number(Array.isArray(value) ? value.length : value) === 1 ? one : other;
 }

@@ -11,7 +11,7 @@ export type TracedNote = { readonly key: string; readonly args: NoteArgs };
 export type Send = Extract<Effect, { kind: 'send' }>;
 
 /** Recognises one unit. It sees the events from the unit's start on, and may learn further names of it from them. */
-export type Trace = {
+export type UnitTrace = {
   /** The notes and failed checks that are about the unit. It may add notes, which its tracer words. */
   read(notes: readonly TracedNote[], event: TapeEvent, worldView: WorldView): readonly TracedNote[];
   /** Whether a message of the event that was just read carries the unit, or the answer to it. */
@@ -53,7 +53,7 @@ export type MainRequest = {
 
 export interface Tracer<Config = JsonObject> {
   /** @param key of the unit in the account of work */
-  trace(key: string, all: Tracers): Trace;
+  trace(key: string, all: Tracers): UnitTrace;
   /** What the keys of one message share, if it has one for each receiver or stage. */
   nameOf?(key: string): string;
   /** @param number counts the run's requests, from 1 */

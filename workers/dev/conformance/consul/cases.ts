@@ -1,7 +1,7 @@
 /** Clusters of Consul, and what happens to their machines, step by step. Times are seconds. */
 import type { Random } from '../suite.ts';
 
-export type Step = {
+export type ConsulStep = {
   /** `fail` and `recover` concern the service, the others the machine's processes. `freeze` cuts off all servers. */
   readonly kind: 'fail' | 'recover' | 'kill' | 'stop' | 'start' | 'freeze';
   readonly node: string;
@@ -16,7 +16,7 @@ export type Case = {
   readonly probeInterval: number;
   /** The instances compete for a lock; the first one begins. */
   readonly lock: { readonly sessionTtl: number; readonly lockDelay: number } | null;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ConsulStep[];
 };
 
 /** What holds at the end of a step, and how long after its beginning that last changed. */
@@ -38,7 +38,7 @@ export type Result = {
 export const modes = ['default', 'consistent', 'stale'] as const;
 
 /** Time for all effects of a step. */
-export function durationOf({ checkInterval, probeInterval, lock }: Case, { kind, node }: Step): number {
+export function durationOf({ checkInterval, probeInterval, lock }: Case, { kind, node }: ConsulStep): number {
   if (kind === 'freeze') return 60;
   if (node.startsWith('S')) return 25;
   if (kind === 'kill') return 6 + 20 * probeInterval + (lock ? lock.lockDelay + 5 : 0);
@@ -47,10 +47,10 @@ export function durationOf({ checkInterval, probeInterval, lock }: Case, { kind,
 
 const pick = <Item>(random: Random, items: readonly Item[]): Item => items[random(items.length)]!;
 
-function stepsOf(random: Random, servers: readonly string[], instances: readonly string[]): Step[] {
+function stepsOf(random: Random, servers: readonly string[], instances: readonly string[]): ConsulStep[] {
   const down = new Set<string>();
   const failed = new Set<string>();
-  return Array.from({ length: 3 + random(2) }, (): Step => {
+  return Array.from({ length: 3 + random(2) }, (): ConsulStep => {
     const isServer = servers.length > 1 && random(4) === 0;
     // At most one server is down.
     const node = isServer ? (servers.find((each) => down.has(each)) ?? pick(random, servers)) : pick(random, instances);

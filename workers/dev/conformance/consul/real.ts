@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Agent, POLL_MS, until, type Site } from './agent.ts';
-import { durationOf, modes, type Case, type Outcome, type Result, type Step } from './cases.ts';
+import { durationOf, modes, type Case, type Outcome, type Result, type ConsulStep } from './cases.ts';
 import { Program } from './program.ts';
 
 const READ_TIMEOUT_MS = 2000;
@@ -56,7 +56,7 @@ class Cluster {
     return this.given.instances.filter((node) => this.programs.get(node)?.holds).join();
   }
 
-  private async take({ kind, node }: Step): Promise<void> {
+  private async take({ kind, node }: ConsulStep): Promise<void> {
     const program = this.programs.get(node);
     const { child } = this.agents.get(node)!;
     if (kind === 'fail' || kind === 'recover') program!.setWorks(kind === 'recover');
@@ -70,7 +70,7 @@ class Cluster {
   }
 
   /** Times count from the moment at which the step is done: how long an agent takes to start is not compared. */
-  private async observe(step: Step): Promise<Outcome> {
+  private async observe(step: ConsulStep): Promise<Outcome> {
     let [read, holders] = [await this.read('default'), this.holders()];
     await this.take(step);
     const began = performance.now();

@@ -10,14 +10,14 @@ import { at, notes, received, type Run } from '../../testing/run.ts';
 import { runBare } from '../run.ts';
 import { installCondaPackages, installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
-import { durationOf, generate, modes, type Case, type Outcome, type Result, type Step } from './cases.ts';
+import { durationOf, generate, modes, type Case, type Outcome, type Result, type ConsulStep } from './cases.ts';
 import { playOn } from './real.ts';
 
 const VERSION = '1.7.3';
 /** The instances after the first one start late, so that the first one gets the lock. */
 const [LATE_START, FIRST_STEP] = [8, 20];
 
-function interventionOf({ servers, instances }: Case, { kind, node }: Step): Intervention {
+function interventionOf({ servers, instances }: Case, { kind, node }: ConsulStep): Intervention {
   switch (kind) {
     case 'kill':
       return { kind: 'crash', node, disk: 'kept' };
@@ -123,7 +123,7 @@ function simulate(given: Case): Simulated<Result> {
 }
 
 /** How far two real runs may differ, in seconds: by the phases of probes, checks and keepalives. */
-function toleranceOf({ checkInterval, probeInterval }: Case, { kind }: Step): number {
+function toleranceOf({ checkInterval, probeInterval }: Case, { kind }: ConsulStep): number {
   const phase = { kill: 8 * probeInterval, freeze: 30, stop: 0 };
   return 3 + (kind === 'kill' || kind === 'freeze' || kind === 'stop' ? phase[kind] : checkInterval);
 }

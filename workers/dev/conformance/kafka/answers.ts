@@ -1,9 +1,9 @@
 /** The answer of each built-in Kafka scenario, held against two real runs. */
 import type { Compared, Suite } from '../suite.ts';
-import { scenarioOf, type BuiltIn } from './cases.ts';
+import { scenarioOf, type BuiltInCase } from './cases.ts';
 import { figuresOf, type KafkaFigures } from './figures.ts';
 import { seenIn } from './simulate.ts';
-import { FOLLOWED, observe, PARALLEL, prepareKafka, type Result } from './suite.ts';
+import { FOLLOWED, observe, PARALLEL, prepareKafka, type KafkaResult } from './suite.ts';
 
 /** The figure that an answer is about, and what the answer says of it without the change and with it. */
 type Claim = readonly [
@@ -49,22 +49,22 @@ const claims: { readonly [id: string]: Claim } = {
 const ids = Object.keys(claims);
 
 /** The second run of `broker-same-job` is RabbitMQ's. */
-const runsOf = (id: string): BuiltIn[] =>
+const runsOf = (id: string): BuiltInCase[] =>
   (id === 'broker-same-job' ? [false] : [false, true]).map((isChanged) => ({ id, isChanged }));
 
-function differences(id: string, real: readonly Result[]): string[] {
+function differences(id: string, real: readonly KafkaResult[]): string[] {
   const [figure, read, holds] = claims[id]!;
   const [before = 0, after = 0] = real.map(read);
   return holds(before, after) ? [] : [`${id}, ${figure}: really ${before}, and with the change ${after}`];
 }
 
-function rowOf({ given, real, simulated }: Compared<string, readonly Result[]>): string {
+function rowOf({ given, real, simulated }: Compared<string, readonly KafkaResult[]>): string {
   const [figure, read] = claims[given]!;
   const cells = [real, simulated].map((runs) => runs.map(read).join(' → '));
   return `| \`${given}\` | ${figure} | ${cells.join(' | ')} | ${differences(given, real).length > 0 ? 'no' : 'yes'} |`;
 }
 
-export const answersSuite: Suite<string, readonly Result[]> = {
+export const answersSuite: Suite<string, readonly KafkaResult[]> = {
   name: 'kafka-answers',
   compares:
     'Each built-in Kafka scenario, without its suggested change and with it: whether the answer holds, not its numbers',
@@ -75,7 +75,7 @@ export const answersSuite: Suite<string, readonly Result[]> = {
   countCases: () => ids.length,
   generate: (_random, seed) => ids[seed % ids.length]!,
   async runReal(id) {
-    const results: Result[] = [];
+    const results: KafkaResult[] = [];
     for (const given of runsOf(id)) results.push(await observe(given, FOLLOWED));
     return results;
   },

@@ -22,9 +22,9 @@ export type WrittenCase = {
 };
 
 /** A built-in scenario, as it opens or as its question changes it. */
-export type BuiltIn = { readonly id: string; readonly isChanged: boolean };
+export type BuiltInCase = { readonly id: string; readonly isChanged: boolean };
 
-export type Case = WrittenCase | BuiltIn;
+export type KafkaCase = WrittenCase | BuiltInCase;
 
 const brokers = ['b1', 'b2', 'b3'];
 
@@ -56,7 +56,7 @@ function fromWritten({ name, settings, ...rest }: WrittenCase): Scenario {
   return { ...scenario, processes };
 }
 
-function fromBuiltIn({ id, isChanged }: BuiltIn): Scenario {
+function fromBuiltIn({ id, isChanged }: BuiltInCase): Scenario {
   const scenario = kafkaScenarios.find((each) => each.id === id)!;
   if (!isChanged) return scenario;
   const { suggestion = {}, opening, interventions } = scenario;
@@ -68,7 +68,7 @@ function fromBuiltIn({ id, isChanged }: BuiltIn): Scenario {
 }
 
 /** All that happens in it is an intervention, and its first voter is the active controller. */
-export function scenarioOf(given: Case): Scenario {
+export function scenarioOf(given: KafkaCase): Scenario {
   const scenario = 'id' in given ? fromBuiltIn(given) : fromWritten(given);
   const requests = scenario.workload
     .filter(({ process }) => process === 'kafka')

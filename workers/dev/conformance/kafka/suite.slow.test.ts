@@ -5,7 +5,7 @@ import { judge } from '../suite.ts';
 import { scenarioOf, type WrittenCase } from './cases.ts';
 import { figuresOf, type KafkaFigures } from './figures.ts';
 import { playOnModel } from './simulate.ts';
-import { experimentsSuite, kafkaSuite, type Result } from './suite.ts';
+import { experimentsSuite, kafkaSuite, type KafkaResult } from './suite.ts';
 
 test.each(readFixture(experimentsSuite.name).observations)('as on a real cluster: $case.name', (observation) => {
   expect(judge(experimentsSuite, observation).differences).toEqual([]);
@@ -26,7 +26,7 @@ test.each([
 function runsOf(seed: number, runs: number, change: Partial<WrittenCase>, durations = {}): KafkaFigures[] {
   const { case: given, real } = recorded(seed);
   const scenario = scenarioOf({ ...(given as WrittenCase), ...change });
-  const all = { ...(real as Result).durations, ...durations };
+  const all = { ...(real as KafkaResult).durations, ...durations };
   return Array.from({ length: runs }, (_item, at) => figuresOf(scenario, playOnModel(scenario, all, at + 1)));
 }
 

@@ -3,7 +3,7 @@ import { closeLabsAtExit } from '../lab.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Compared, Suite } from '../suite.ts';
 import { closeIdleBenches } from './bench.ts';
-import { generate, scenarioOf, tour, type Case, type WrittenCase } from './cases.ts';
+import { generate, scenarioOf, tour, type KafkaCase, type WrittenCase } from './cases.ts';
 import { differencesOf, nearestRun, seconds } from './compare.ts';
 import { experiments } from './experiments.ts';
 import { figuresOf, type KafkaFigures, type ClientWaits } from './figures.ts';
@@ -17,7 +17,7 @@ const NEWEST = '4.4.0';
 /** So many clusters leave two cores idle for half of the time. */
 export const PARALLEL = 3;
 
-export type Result = KafkaFigures & Pick<PlayedCase, 'durations'>;
+export type KafkaResult = KafkaFigures & Pick<PlayedCase, 'durations'>;
 
 export async function prepareKafka(version: string): Promise<string> {
   installDebianPackage('iproute2', '/bin/ip');
@@ -30,15 +30,15 @@ export async function prepareKafka(version: string): Promise<string> {
   return `Kafka ${version}`;
 }
 
-export async function observe(given: Case, version: string): Promise<Result> {
+export async function observe(given: KafkaCase, version: string): Promise<KafkaResult> {
   const scenario = scenarioOf(given);
   const { seen, durations } = await playOnKafka(scenario, version, (play) => play());
   return { ...figuresOf(scenario, seen), durations };
 }
 
-type Cases = readonly Compared<WrittenCase, Result>[];
+type Cases = readonly Compared<WrittenCase, KafkaResult>[];
 
-const differences = (given: WrittenCase, real: Result, simulated: Result): string[] =>
+const differences = (given: WrittenCase, real: KafkaResult, simulated: KafkaResult): string[] =>
   differencesOf(scenarioOf(given), real, simulated);
 
 function missesIn(cases: Cases): string {
@@ -65,7 +65,7 @@ function tableOf(cases: Cases): string {
   ].join('\n');
 }
 
-function suiteOn(version: string): Omit<Suite<WrittenCase, Result>, 'name' | 'compares' | 'generate'> {
+function suiteOn(version: string): Omit<Suite<WrittenCase, KafkaResult>, 'name' | 'compares' | 'generate'> {
   return {
     departures: {},
     listsMisses: true,
@@ -81,7 +81,7 @@ function suiteOn(version: string): Omit<Suite<WrittenCase, Result>, 'name' | 'co
   };
 }
 
-export const kafkaSuite: Suite<WrittenCase, Result> = {
+export const kafkaSuite: Suite<WrittenCase, KafkaResult> = {
   ...suiteOn(FOLLOWED),
   name: 'kafka',
   compares:
@@ -90,7 +90,7 @@ export const kafkaSuite: Suite<WrittenCase, Result> = {
   generate,
 };
 
-export const experimentsSuite: Suite<WrittenCase, Result> = {
+export const experimentsSuite: Suite<WrittenCase, KafkaResult> = {
   ...suiteOn(FOLLOWED),
   name: 'kafka-experiments',
   compares: 'The same figures, in one experiment for each mechanism, with Kafka’s default timeouts',
@@ -99,7 +99,7 @@ export const experimentsSuite: Suite<WrittenCase, Result> = {
   summarize: (cases) => `${tableOf(cases)}\n\n${missesIn(cases)}`,
 };
 
-export const newestSuite: Suite<WrittenCase, Result> = {
+export const newestSuite: Suite<WrittenCase, KafkaResult> = {
   ...experimentsSuite,
   ...suiteOn(NEWEST),
   name: 'kafka-newest',

@@ -9,7 +9,7 @@ export const servers = ['db-1', 'db-2', 'db-3'] as const;
 const cuts = ['cut from all', 'cut from etcd', 'cut from standbys'] as const;
 export const faults = ['kill', 'stop', 'freeze', ...cuts] as const;
 
-export type Case = {
+export type PatroniCase = {
   readonly fault: (typeof faults)[number];
   readonly isSynchronous: boolean;
   /** Patroni's `ttl`. As in its defaults, `loop_wait` and `retry_timeout` are a third of that. */
@@ -23,7 +23,7 @@ export type Case = {
 /** A write that its client was told is saved. */
 export type Confirmed = { readonly client: string; readonly server: string; readonly at: number };
 
-export type Result = {
+export type PatroniResult = {
   /** Confirmed writes that the last primary lacks. */
   readonly lost: number;
   /** For each client, the time in which none of its writes was confirmed. */
@@ -38,9 +38,9 @@ export const WRITE_TIMEOUT = 1000;
 /** PostgreSQL's default of `wal_sender_timeout`. */
 export const STANDBY_TIMEOUT = 60_000;
 
-export const endOf = ({ lasts }: Case): number => lasts + 10_000;
+export const endOf = ({ lasts }: PatroniCase): number => lasts + 10_000;
 
-export function generate(random: Random): Case {
+export function generate(random: Random): PatroniCase {
   // A primary that is cut off from all has the most ways to go wrong, so it is drawn twice as often.
   const fault = faults[random(faults.length + 1)] ?? 'cut from all';
   const isSynchronous = random(2) === 0;
@@ -58,7 +58,7 @@ function outageOf(times: readonly number[], end: number): number {
   return Math.round(pauses.filter((pause) => pause > WRITE_TIMEOUT).reduce((sum, pause) => sum + pause, 0));
 }
 
-export function resultOf(given: Case, confirmed: readonly Confirmed[], lost: number): Result {
+export function resultOf(given: PatroniCase, confirmed: readonly Confirmed[], lost: number): PatroniResult {
   const timesOf = (isChosen: (write: Confirmed) => boolean): number[] => confirmed.filter(isChosen).map(({ at }) => at);
   const byFirst = timesOf(({ server }) => server === servers[0]);
   const byOthers = timesOf(({ server }) => server !== servers[0]);

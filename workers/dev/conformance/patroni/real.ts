@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { addressOf, inLab, inTurn, joinByRouter, setCuts, signalAll, start, type Lab } from '../lab.ts';
 import { clients, endOf, resultOf, servers, WRITE_INTERVAL, WRITE_TIMEOUT } from './cases.ts';
-import type { Case, Confirmed, Result } from './cases.ts';
+import type { PatroniCase, Confirmed, PatroniResult } from './cases.ts';
 
 type ServerPlace = 0 | 1 | 2;
 
@@ -22,7 +22,7 @@ const PATIENCE_MS = 180_000;
 export const postgresVersion = (): string => readdirSync('/usr/lib/postgresql').at(-1)!;
 const programs = (): string => `/usr/lib/postgresql/${postgresVersion()}/bin`;
 
-function configOf({ ttl, isSynchronous }: Case, folder: string, node: ServerPlace): JsonObject {
+function configOf({ ttl, isSynchronous }: PatroniCase, folder: string, node: ServerPlace): JsonObject {
   const address = addressOf(node);
   const dcs = {
     ttl: ttl / 1000,
@@ -63,7 +63,7 @@ function configOf({ ttl, isSynchronous }: Case, folder: string, node: ServerPlac
 
 type Patroni = { readonly child: ChildProcess; readonly log: Interface };
 
-function startPatroni(lab: Lab, given: Case, node: ServerPlace): Patroni {
+function startPatroni(lab: Lab, given: PatroniCase, node: ServerPlace): Patroni {
   const folder = join(lab.folder, servers[node]);
   const file = join(folder, 'patroni.yml');
   mkdirSync(folder);
@@ -94,7 +94,7 @@ async function query(lab: Lab, server: string, sql: string): Promise<string[]> {
 }
 
 /** @returns the primary, once both standbys stream from it in the mode of the case */
-async function startCluster(lab: Lab, given: Case): Promise<Patroni> {
+async function startCluster(lab: Lab, given: PatroniCase): Promise<Patroni> {
   const primary = await inTurn(async () => {
     await joinByRouter(lab);
     startEtcd(lab);
@@ -131,26 +131,26 @@ function startClients(lab: Lab): readonly Row[] {
   return rows;
 }
 
-function cutsOf({ fault }: Case): (readonly [number, number])[] {
+function cutsOf({ fault }: PatroniCase): (readonly [number, number])[] {
   const inside = fault === 'cut from all' ? [0, NEAR] : [0];
   const part = fault === 'cut from etcd' ? [ETCD] : STANDBYS;
   const outside = fault === 'cut from all' ? [...STANDBYS, ETCD, FAR] : part;
   return inside.flatMap((a) => outside.flatMap((b) => [[a, b] as const, [b, a] as const]));
 }
 
-async function strike(lab: Lab, given: Case, primary: Patroni): Promise<void> {
+async function strike(lab: Lab, given: PatroniCase, primary: Patroni): Promise<void> {
   if (given.fault === 'stop') primary.child.kill('SIGTERM');
   else if (given.fault === 'kill') signalAll(lab.namespaces[0]!, 'SIGKILL');
   else if (given.fault === 'freeze') signalAll(lab.namespaces[0]!, 'SIGSTOP');
   else await setCuts(lab, 'add', cutsOf(given));
 }
 
-async function repair(lab: Lab, given: Case): Promise<void> {
+async function repair(lab: Lab, given: PatroniCase): Promise<void> {
   if (given.fault === 'freeze') signalAll(lab.namespaces[0]!, 'SIGCONT');
   else if (given.fault.startsWith('cut')) await setCuts(lab, 'delete', cutsOf(given));
 }
 
-async function observe(given: Case, lab: Lab): Promise<Result> {
+async function observe(given: PatroniCase, lab: Lab): Promise<PatroniResult> {
   const primary = await startCluster(lab, given);
   const rows = startClients(lab);
   const signal = AbortSignal.timeout(PATIENCE_MS);
@@ -168,7 +168,7 @@ async function observe(given: Case, lab: Lab): Promise<Result> {
   return resultOf(given, confirmed, confirmed.filter(({ name }) => !kept.has(name)).length);
 }
 
-export function runOnPatroni(given: Case, slot: number): Promise<Result> {
+export function runOnPatroni(given: PatroniCase, slot: number): Promise<PatroniResult> {
   // The last namespace is the router.
   return inLab(`patroni-${slot}`, FAR + 2, (lab) => observe(given, lab));
 }

@@ -9,11 +9,11 @@ import { continueRun } from '../../testing/run.ts';
 import { setupOf } from '../../testing/small.ts';
 import type { Simulated } from '../suite.ts';
 import { endOf, resultOf, servers, STANDBY_TIMEOUT, WRITE_INTERVAL, WRITE_TIMEOUT } from './cases.ts';
-import type { Case, Confirmed, Result } from './cases.ts';
+import type { PatroniCase, Confirmed, PatroniResult } from './cases.ts';
 
 const STRUCK = 2100;
 
-function eventsOf({ fault, lasts }: Case): JsonObject[] {
+function eventsOf({ fault, lasts }: PatroniCase): JsonObject[] {
   const [primary, ...standbys] = servers;
   const at = `${STRUCK}ms`;
   const during = { at, for: `${lasts}ms` };
@@ -33,7 +33,7 @@ function eventsOf({ fault, lasts }: Case): JsonObject[] {
   }
 }
 
-function documentOf(given: Case): JsonObject {
+function documentOf(given: PatroniCase): JsonObject {
   const client = {
     is: 'clients',
     rate: `${1000 / WRITE_INTERVAL}/s`,
@@ -59,7 +59,7 @@ function confirmedIn({ input, effects, node, time }: TapeEvent): Confirmed[] {
   return [{ client: node, server: input.from, at: time / MILLISECOND - STRUCK }];
 }
 
-export function simulate(given: Case): Simulated<Result> {
+export function simulate(given: PatroniCase): Simulated<PatroniResult> {
   const { scenario } = expandShort(documentOf(given), registry);
   const { kernel, events } = continueRun(new Kernel(setupOf(scenario, registry)), scenario.horizon);
   const { losses, violations } = kernel.world;

@@ -2,7 +2,7 @@
 import { closeLabsAtExit } from '../lab.ts';
 import { debianVersionOf, installDebianPackage } from '../programs.ts';
 import type { Compared, Suite } from '../suite.ts';
-import { clients, faults, generate, WRITE_INTERVAL, type Case, type Result } from './cases.ts';
+import { clients, faults, generate, WRITE_INTERVAL, type PatroniCase, type PatroniResult } from './cases.ts';
 import { postgresVersion, runOnPatroni } from './real.ts';
 import { simulate } from './simulate.ts';
 
@@ -14,7 +14,7 @@ const seconds = (time: number): string => (time / 1000).toFixed(1);
 const isNear = (real: number, simulated: number): boolean =>
   Math.abs(real - simulated) <= Math.max(real / 5, SEARCH_MS);
 
-function differences(_given: Case, real: Result, simulated: Result): string[] {
+function differences(_given: PatroniCase, real: PatroniResult, simulated: PatroniResult): string[] {
   const found: string[] = [];
   if (real.hasFailedOver !== simulated.hasFailedOver) {
     found.push(real.hasFailedOver ? 'only Patroni fails over' : 'only Netsplit fails over');
@@ -40,7 +40,7 @@ function rangeOf(values: readonly number[], write: (value: number) => string): s
   return [...new Set([write(Math.min(...values)), write(Math.max(...values))])].join(' to ');
 }
 
-function rowOf(name: string, cases: readonly Compared<Case, Result>[]): string {
+function rowOf(name: string, cases: readonly Compared<PatroniCase, PatroniResult>[]): string {
   const sides = [cases.map(({ real }) => real), cases.map(({ simulated }) => simulated)];
   const outages = sides.map((results) => results.map((result) => Math.max(...result.outages)));
   const losses = sides.map((results) => results.map(({ lost }) => lost));
@@ -48,7 +48,7 @@ function rowOf(name: string, cases: readonly Compared<Case, Result>[]): string {
   return `| ${name} | ${cases.length} | ${cells.join(' | ')} |`;
 }
 
-function summarize(cases: readonly Compared<Case, Result>[]): string {
+function summarize(cases: readonly Compared<PatroniCase, PatroniResult>[]): string {
   const rows = faults.flatMap((fault) =>
     ['asynchronous', 'synchronous'].flatMap((mode) => {
       const chosen = cases.filter(
@@ -70,7 +70,7 @@ function summarize(cases: readonly Compared<Case, Result>[]): string {
   ].join('\n');
 }
 
-export const patroniSuite: Suite<Case, Result> = {
+export const patroniSuite: Suite<PatroniCase, PatroniResult> = {
   name: 'patroni',
   compares:
     'A database of three servers, asynchronous and synchronous, whose primary is killed, stopped, frozen or cut off: whether it fails over, ' +

@@ -7,7 +7,7 @@ import type { Random } from '../suite.ts';
 export type Time = { readonly shape: 'uniform' | 'exponential' | 'log-normal' | 'two-peaks'; readonly mean: number };
 
 export type Call = { readonly call: string; readonly endpoint: number; readonly share: number };
-export type Step =
+export type HandlerStep =
   | { readonly work: Time }
   | { readonly query: Time }
   | { readonly lookUp: true }
@@ -27,7 +27,7 @@ export type Service = {
   readonly holds: 'before-span' | 'in-span' | 'work';
   /** To PostgreSQL, of each instance; 0 without queries. */
   readonly connections: number;
-  readonly endpoints: readonly (readonly Step[])[];
+  readonly endpoints: readonly (readonly HandlerStep[])[];
 };
 
 export type Case = {
@@ -52,7 +52,7 @@ function drawTime(random: Random, least: number, most: number): Time {
 
 type Draft = Omit<Service, 'workers' | 'connections'>;
 
-function drawSteps(random: Random, callees: readonly Draft[], stores: readonly Step[]): readonly Step[] {
+function drawSteps(random: Random, callees: readonly Draft[], stores: readonly HandlerStep[]): readonly HandlerStep[] {
   const calls = callees.map(({ name, endpoints }) => ({
     call: name,
     endpoint: random(endpoints.length),
@@ -71,7 +71,7 @@ function drawServices(random: Random): readonly Draft[] {
   let uncalled: readonly Draft[] = [];
   for (let at = count - 1; at >= 0; at--) {
     const callees = uncalled.filter(() => at === 0 || random(3) === 0);
-    const drawEndpoint = (_: unknown, endpoint: number): readonly Step[] =>
+    const drawEndpoint = (_: unknown, endpoint: number): readonly HandlerStep[] =>
       drawSteps(
         random,
         callees.filter(() => endpoint === 0 || random(2) === 0),

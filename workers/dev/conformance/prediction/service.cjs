@@ -69,7 +69,7 @@ const call = ({ call: callee, endpoint }) =>
     request.on('error', reject);
   });
 
-/** @param {readonly import('./cases.ts').Step[]} steps */
+/** @param {readonly import('./cases.ts').HandlerStep[]} steps */
 async function perform(steps) {
   for (const step of steps) {
     if ('work' in step) {

@@ -35,12 +35,12 @@ type Action = { readonly node: string } & (
   | { readonly kind: 'send'; readonly key: string }
   | { readonly kind: 'subscribe' | 'unsubscribe'; readonly prefix: string }
 );
-export type Step = Action & { readonly atMs: number };
+export type ZeromqStep = Action & { readonly atMs: number };
 
 export type Case = {
   readonly options: Options;
   readonly programs: readonly Program[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly ZeromqStep[];
 };
 
 /**
@@ -104,8 +104,8 @@ function programsOf(random: Random, hasWorkers: boolean, isLarge: boolean): Prog
   ];
 }
 
-function stepsOf(random: Random, { pattern }: Options, programs: readonly Program[]): Step[] {
-  const steps: Step[] = [];
+function stepsOf(random: Random, { pattern }: Options, programs: readonly Program[]): ZeromqStep[] {
+  const steps: ZeromqStep[] = [];
   const phases = new Map<string, 'up' | 'stopped'>();
   let atMs = 0;
   const take = (action: Action, before = 0, after = STEP_MS): void => {

@@ -9,7 +9,7 @@ import { registry } from '../../../protocols/registry.ts';
 import { actions, linkOf, nodeOf, scenarioOf, type Action } from '../../testing/small.ts';
 import { bareKernel } from '../run.ts';
 import type { Simulated } from '../suite.ts';
-import { BUFFER_BYTES, LARGE, PAUSE_MS, type Case, type Program, type Seen, type Step } from './cases.ts';
+import { BUFFER_BYTES, LARGE, PAUSE_MS, type Case, type Program, type Seen, type ZeromqStep } from './cases.ts';
 
 /** Like loopback. */
 const LINK = { latency: 1000, bandwidth: 0, queue: 1e9 };
@@ -20,7 +20,7 @@ const MEETINGS_MS = [0, 700, 1700, 3700];
 
 const linkBetween = (a: string, b: string): string => [a, b].sort().join('-');
 
-function actionsOf({ node, atMs, ...step }: Step): readonly Action[] {
+function actionsOf({ node, atMs, ...step }: ZeromqStep): readonly Action[] {
   const time = (atMs + 1) * MILLISECOND;
   switch (step.kind) {
     case 'start':

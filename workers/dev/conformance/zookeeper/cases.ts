@@ -2,7 +2,7 @@
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Random } from '../suite.ts';
 
-export type Step =
+export type ZookeeperStep =
   | { readonly kind: 'requests'; readonly client: number; readonly requests: readonly JsonObject[] }
   /** `kill` and `cut` last until the session has expired; after `heal` the client opens a new one. */
   | { readonly kind: 'close' | 'kill' | 'cut' | 'heal'; readonly client: number }
@@ -18,7 +18,7 @@ export type Case = {
     readonly maxSessionTimeout?: number;
   };
   readonly sessionTimeout: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ZookeeperStep[];
 };
 
 /** What each client was told at the start and in each step. */
@@ -64,12 +64,12 @@ function requestsOf(random: Random): JsonObject[] {
 /** A client pauses up to 2 s before each attempt to connect: with a shorter session, chance decides what survives. */
 const SAFE_TIMEOUT = 10_000;
 
-function stepsOf(random: Random, ensemble: Omit<Case, 'steps'>): Step[] {
+function stepsOf(random: Random, ensemble: Omit<Case, 'steps'>): ZookeeperStep[] {
   const { servers, observers, clients, sessionTimeout, settings } = ensemble;
   const survives = Math.min(sessionTimeout, settings.maxSessionTimeout ?? 20 * settings.tickTime) >= SAFE_TIMEOUT;
-  const fates = Array.from({ length: clients }, (): Step['kind'] => 'heal');
+  const fates = Array.from({ length: clients }, (): ZookeeperStep['kind'] => 'heal');
   const down = new Set<number>();
-  const steps: Step[] = [];
+  const steps: ZookeeperStep[] = [];
   for (let left = 15 + random(20); left > 0; left--) {
     const client = random(clients);
     const hasQuorum = 2 * [...down].filter((server) => server < servers).length < servers;

@@ -11,18 +11,18 @@ import { numbered } from '../../../protocols/shared/scenarios/topology.ts';
 import { runBare } from '../run.ts';
 import { installDebianPackage } from '../programs.ts';
 import type { Simulated, Suite } from '../suite.ts';
-import { generate, type Case, type Logs, type Step } from './cases.ts';
+import { generate, type Case, type Logs, type ZookeeperStep } from './cases.ts';
 import { JAR, runReal } from './real.ts';
 
 /** Time for all effects of a step. A request may wait for a whole attempt to connect. */
-function durationOf({ servers, sessionTimeout }: Case, { kind }: Step): number {
+function durationOf({ servers, sessionTimeout }: Case, { kind }: ZookeeperStep): number {
   if (kind !== 'requests' && kind !== 'close') return 30 * SECOND;
   return 8 * SECOND + (servers === 1 ? sessionTimeout * MILLISECOND : 0);
 }
 
 const FIRST_STEP = 8 * SECOND;
 
-function interventionsOf(step: Step, servers: readonly string[]): Intervention[] {
+function interventionsOf(step: ZookeeperStep, servers: readonly string[]): Intervention[] {
   if ('server' in step) {
     const node = servers[step.server]!;
     return [step.kind === 'kill-server' ? { kind: 'crash', node, disk: 'kept' } : { kind: 'restart', node }];

@@ -1,4 +1,4 @@
-import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { splitNames } from '../../../core/util/names.ts';
 import { writeIn } from '../../shared/tracers/requests.ts';
@@ -6,7 +6,7 @@ import type { Dot, Message } from './state.ts';
 import { knows } from './versions.ts';
 
 /** Between databases, a write travels in each cart whose clock covers it. */
-function trace(key: string): Trace {
+function trace(key: string): UnitTrace {
   const [client, number] = splitNames(key);
   const reached = new Set<unknown>();
   let dot: Dot | undefined;

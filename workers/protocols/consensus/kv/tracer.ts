@@ -1,4 +1,4 @@
-import type { Trace, Tracer, Tracers } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer, Tracers } from '../../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { splitNames } from '../../../core/util/names.ts';
@@ -7,10 +7,10 @@ import { keyOf } from '../../shared/folds/headline.ts';
 const sequenceIn = (message: Json | undefined) => (isObject(message) ? message['sequence'] : undefined);
 
 /** A client knows an operation by its number, a server by its sequence number, and the log by its entry. */
-function trace(key: string, tracers: Tracers): Trace {
+function trace(key: string, tracers: Tracers): UnitTrace {
   const [client, request] = splitNames(key);
   let sequence: Json | undefined = -1;
-  let entry: Trace | undefined;
+  let entry: UnitTrace | undefined;
   let queriedAt = -1;
   let read: string | undefined;
   const namesIt = (fields: { readonly [name: string]: unknown }) =>

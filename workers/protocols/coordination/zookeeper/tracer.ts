@@ -1,6 +1,6 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { MainRequest, Send, Trace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { MainRequest, Send, UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { splitNames } from '../../../core/util/names.ts';
@@ -18,7 +18,7 @@ const OF_HOLDERS = notesNamed('unlock', 'expired');
 const OF_LOCK = notesNamed('wait', 'told', 'lock');
 
 /** A client knows its request by a number, the leader by the session too, and the followers by its transaction. */
-class RequestTrace implements Trace {
+class RequestTrace implements UnitTrace {
   readonly #client: string;
   readonly #xid: number;
   #session: string | undefined;
@@ -99,7 +99,7 @@ class RequestTrace implements Trace {
   }
 }
 
-function traceConnecting(client: string): Trace {
+function traceConnecting(client: string): UnitTrace {
   return {
     read: (notes) =>
       notes.filter(({ key, args }) => OF_CONNECTION.includes(key) && (args['client'] ?? args['node']) === client),
@@ -108,7 +108,7 @@ function traceConnecting(client: string): Trace {
 }
 
 /** Each write to the storage has a connection of its own. */
-function traceStorageWrite(connection: number): Trace {
+function traceStorageWrite(connection: number): UnitTrace {
   const isOwn = (part: TapeEvent['input'] | TapeEvent['effects'][number]): boolean =>
     'message' in part && isObject(part.message) && part.message['connection'] === connection && 'token' in part.message;
   return { read: (notes, { input, effects }) => ([input, ...effects].some(isOwn) ? notes : []), carries: isOwn };

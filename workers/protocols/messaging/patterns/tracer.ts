@@ -1,5 +1,5 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
-import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { splitNames } from '../../../core/util/names.ts';
 import { stateOf } from '../../shared/folds/access.ts';
@@ -18,7 +18,7 @@ const AT_RECEIVER = [
 ];
 
 /** Begins with the step that the sender holds the message back, if it does. Until it is sent, it has no name. */
-function withHold(sender: string, sent?: Trace): Trace {
+function withHold(sender: string, sent?: UnitTrace): UnitTrace {
   let hasBegun = false;
   return {
     carries: () => false,
@@ -34,7 +34,7 @@ function withHold(sender: string, sent?: Trace): Trace {
 }
 
 /** The way of a message to one of its receivers. */
-function trace(key: string): Trace {
+function trace(key: string): UnitTrace {
   const [name = '', receiver] = splitNames(key, KEY_SEPARATOR);
   if (name.startsWith('unsent ')) return withHold(splitNames(name)[1]!);
   const id = messageIdIn(name);

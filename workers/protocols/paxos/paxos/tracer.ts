@@ -1,4 +1,4 @@
-import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { isObject } from '../../../core/util/json.ts';
 import { findMissingAcceptors } from './result.ts';
 import type { Config } from './state.ts';
@@ -10,7 +10,7 @@ const ENDINGS = ['paxos.chosen', 'paxos.learn'];
 const OUTBID = { en: 'Acceptors refuse it for higher ballots.', zh: '接受者已承诺更高的轮次，拒绝了它。' };
 
 /** A proposal consists of its proposer's ballots, and ends when the proposer learns the chosen value. */
-function trace(proposer: string): Trace {
+function trace(proposer: string): UnitTrace {
   const ballots = new Set<unknown>();
   let chosen = '';
   let refused: unknown;

@@ -1,6 +1,6 @@
 import type { WorldView } from '../../../core/model/invariant.ts';
 import { originalPacketId } from '../../../core/model/packet.ts';
-import type { Trace, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { tableGet } from '../../../core/util/table.ts';
 import { reachableNodes } from '../../shared/folds/reach.ts';
 import type { Config } from './state.ts';
@@ -17,7 +17,7 @@ const isStale = (hop: Hop, worldView: WorldView): boolean =>
   reachableNodes(worldView)(hop.node).has(hop.to);
 
 /** A probe or a ping is known by its first packet. If a stale route loses it, its story ends with that route. */
-function trace(key: string): Trace {
+function trace(key: string): UnitTrace {
   const packets = new Set([key]);
   const isOwn = (packet: string): boolean => packets.has(packet) || packets.has(originalPacketId(packet));
   const way: string[] = [];

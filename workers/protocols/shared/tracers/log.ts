@@ -2,7 +2,7 @@
 import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { InEachLanguage } from '../../../core/model/presentation/language.ts';
-import type { Send, Trace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { Send, UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
@@ -26,7 +26,7 @@ const gone = { en: 'No server has it any more.', zh: '已经没有服务器存�
 
 type Proposal = { index: number; entry: Json | undefined; node: NodeId; all: number; needed: number };
 
-class EntryTrace implements Trace {
+class EntryTrace implements UnitTrace {
   readonly #log: ReplicatedLog;
   /** The entry's key in the account; empty for the next entry that is proposed. */
   readonly #key: string;

@@ -1,6 +1,6 @@
 /** The steps of an endpoint. `work`, `calls`, `parallel` and `publishes` are shorthand for a sole endpoint. */
 import { getOrInsert } from '../../../core/util/map.ts';
-import type { Config, Endpoint, Step, Target } from './state.ts';
+import type { Config, Endpoint, EndpointStep, Target } from './state.ts';
 
 /** A configuration never changes, so its endpoints are worked out once. */
 const known = new WeakMap<Config, readonly Endpoint[]>();
@@ -39,7 +39,7 @@ export function listEndpoints(config: Config): readonly Endpoint[] {
 }
 
 /** A request that names no endpoint of this part takes the first. */
-export function listSteps(config: Config, endpoint: string): readonly Step[] {
+export function listSteps(config: Config, endpoint: string): readonly EndpointStep[] {
   const endpoints = listEndpoints(config);
   return ((endpoint !== '' && endpoints.find(({ name }) => name === endpoint)) || endpoints[0]!).steps;
 }

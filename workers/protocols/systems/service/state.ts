@@ -14,7 +14,7 @@ export type Config = ConfigOf<typeof serviceSettings>;
 export type Request = RequestOf<typeof serviceRequests>;
 export type Target = Config['calls'][number];
 export type Endpoint = Config['endpoints'][number];
-export type Step = Endpoint['steps'][number];
+export type EndpointStep = Endpoint['steps'][number];
 
 export type HttpRequest = Extract<Http, { kind: 'Request' }>;
 /**

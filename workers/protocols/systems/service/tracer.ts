@@ -1,4 +1,4 @@
-import type { Trace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
+import type { UnitTrace, TracedNote, Tracer } from '../../../core/model/presentation/tracer.ts';
 import { holdsObject } from '../../../core/util/json-search.ts';
 import { isObject, type Json } from '../../../core/util/json.ts';
 import { balancerRoles, queued } from '../../shared/tracers/requests.ts';
@@ -21,7 +21,7 @@ function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>)
 }
 
 /** Notes and calls name their request's trace. A response names only its call. */
-function trace(key: string): Trace {
+function trace(key: string): UnitTrace {
   const calls = new Set<string | null>();
   const calledTogether = new Set<unknown>();
   const namesIt = (value: Json): boolean => holdsObject(value, (fields) => fields['trace'] === key);

@@ -9,15 +9,15 @@ import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { slowVariate } from '../../../shared/variates.ts';
 import { groupOfCall, isAsync, listSteps } from '../endpoints.ts';
 import { serviceSettings } from '../settings.ts';
-import type { Config, Step, Target } from '../state.ts';
+import type { Config, EndpointStep, Target } from '../state.ts';
 
 const longest = (times: readonly Nanoseconds[]): Nanoseconds => times.reduce((most, time) => Math.max(most, time), 0);
 
-function slowWork({ distribution, shape }: Config, { work = 0, percentiles = [] }: Step): Nanoseconds {
+function slowWork({ distribution, shape }: Config, { work = 0, percentiles = [] }: EndpointStep): Nanoseconds {
   return percentiles.length > 0 ? timeAtShare(percentiles, 0.99) : slowVariate(distribution, work, shape);
 }
 
-function meanWork(_config: Config, { work = 0, percentiles = [] }: Step): Nanoseconds {
+function meanWork(_config: Config, { work = 0, percentiles = [] }: EndpointStep): Nanoseconds {
   return percentiles.length > 0 ? meanOfPercentiles(percentiles) : work;
 }
 
@@ -61,7 +61,7 @@ class UnloadedTimes {
     return time;
   }
 
-  #ofStep(node: NodeId, config: Config, step: Step): Nanoseconds {
+  #ofStep(node: NodeId, config: Config, step: EndpointStep): Nanoseconds {
     const withFallback = (place: number): Nanoseconds => {
       const call = config.calls[place];
       if (!call || isAsync(config, call)) return 0;

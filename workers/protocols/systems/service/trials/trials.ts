@@ -9,10 +9,10 @@ import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { CACHE_GET } from '../cache.ts';
 import { workingInstances } from '../load/parts.ts';
 import { serviceSettings } from '../settings.ts';
-import type { Config, Step } from '../state.ts';
+import type { Config, EndpointStep } from '../state.ts';
 import { listPathsToCache } from './paths-to-cache.ts';
 
-function withLongerWork(step: Step, factor: number): Step {
+function withLongerWork(step: EndpointStep, factor: number): EndpointStep {
   const { work, percentiles } = step;
   return {
     ...step,
