@@ -14,16 +14,17 @@ export function* kernelBefore(tape: Tape, time: Nanoseconds, changes: Partial<Se
 
 /**
  * Computes the events up to a time.
- * @param isLast sees each event, and ends the replay by returning true
- * @returns whether `isLast` has ended it
+ * @param visit sees each event, and ends the replay by returning true
+ * @returns whether `visit` has ended it
  */
 export function* replayUntil(
   kernel: Kernel,
   until: Nanoseconds,
-  isLast: (event: TapeEvent) => boolean | void,
+  visit: (event: TapeEvent) => boolean | void,
 ): Pausable<boolean> {
   for (let event = kernel.step(until); event; event = kernel.step(until)) {
-    if (isLast(event)) return true;
+    const isLast = visit(event);
+    if (isLast) return true;
     if (event.event % PAUSE_EVENTS === 0) yield;
   }
   return false;

@@ -56,7 +56,9 @@ function lineOf(key: string, args: NoteArgs, memory: Memory): Line | null {
     case 'broker.confirm':
       return ['confirm', number, memory.partitions.get(number), args['offset'] ?? -1];
     case 'broker.lose':
-      return args['form'] === 'abandoned' && memory.partitions.delete(number) ? ['give-up', number] : null;
+      if (args['form'] !== 'abandoned' || !memory.partitions.has(number)) return null;
+      memory.partitions.delete(number);
+      return ['give-up', number];
     case 'broker.handle':
       return ['handle', args['causeNumber'] ?? number];
     case 'kafka.assigned':
