@@ -32,10 +32,8 @@ export function useFollowed(session: Session): Followed | null | undefined {
   const run = useStore(store, ({ info }) => info.run);
   const branch = useStore(store, (state) => state.branch);
   const following = useStore(store, (state) => state.following);
-  const isCompared =
-    use(CompareContext)
-      .pair?.actedIn()
-      .every((each) => each !== session) ?? false;
+  const { pair } = use(CompareContext);
+  const isCompared = pair?.actedIn().every((each) => each !== session) ?? false;
   const query = useMemo(() => {
     const found = queryOf({ branches: store.getState().branches, branch, following });
     // A request from before a comparison is not what the two runs differ in.

@@ -97,12 +97,10 @@ function act(cluster: KafkaCluster, id: string, action: Intervention): Promise<u
       return setLinks(cluster, 'add', [action.link]);
     case 'restore':
       return setLinks(cluster, 'delete', [action.link]);
-    case 'partition':
-      return setLinks(
-        cluster,
-        'add',
-        action.cuts.map(({ link }) => link),
-      );
+    case 'partition': {
+      const links = action.cuts.map(({ link }) => link);
+      return setLinks(cluster, 'add', links);
+    }
     case 'heal':
       return setLinks(cluster, 'delete', action.links);
     default:

@@ -16,7 +16,6 @@ export function findMissingQuorum(worldView: WorldView, voters: readonly NodeId[
   const { length: running } = voters.filter((node) => isRunning(worldView, node));
   const [best] = askers.map((node) => countQuorum(worldView, voters, node)).sort((a, b) => b.count - a.count);
   if (!best || best.count >= best.needed) return null;
-  return running < best.needed
-    ? ({ ...best, why: 'down', count: running } as const)
-    : ({ ...best, why: 'apart' } as const);
+  if (running < best.needed) return { ...best, why: 'down', count: running } as const;
+  return { ...best, why: 'apart' } as const;
 }
