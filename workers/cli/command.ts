@@ -4,30 +4,14 @@ import { version } from '../../package.json';
 import { BYTES_MAX } from '../io/text/decode.ts';
 import { LINKS_MAX, NODES_MAX } from '../io/graphs/graph.ts';
 import { InputError } from '../io/text/input-error.ts';
-import type { CheckOptions } from './commands/check.ts';
-import type { GradeOptions } from './commands/grade.ts';
 import type { WorkerPool } from './commands/shared/worker-pool.ts';
-import type { DecodeOptions } from './commands/decode.ts';
 import { DEFAULT_STATES, DEFAULT_PORT } from './commands/shared/defaults.ts';
-import type { ExploreOptions } from './commands/explore.ts';
-import type { HuntOptions } from './commands/hunt/hunt.ts';
-import type { ListOptions } from './commands/list.ts';
-import type { MaelstromOptions } from './maelstrom/options.ts';
-import type { ReportOptions } from './commands/weak-spots/report.ts';
-import type { RoutesOptions } from './commands/routes/routes.ts';
-import type { RunOptions } from './commands/run/run.ts';
-import type { ServeOptions } from './commands/serve/serve.ts';
-import type { CompareOptions } from './commands/compare/compare.ts';
-import type { SweepOptions } from './commands/sweep/sweep.ts';
-import type { WeakSpotsOptions } from './commands/weak-spots/weak-spots.ts';
 import { EFFORT_USUAL, faultKinds, singleFaults } from '../core/model/fault.ts';
 import { codecNames } from '../wire/codec-names.ts';
 import { CommandError, escaping, type Terminal } from './system/terminal.ts';
-import type { TryOptions } from './commands/run/try.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import type { ShowOptions } from './commands/show.ts';
-import type { ReplayOptions } from './commands/run/replay.ts';
 import { watchUnusedOptions } from './unused-options.ts';
+import type { Context } from './commands/shared/context.ts';
 
 function repeated(value: string, before: readonly string[] = []): readonly string[] {
   return [...before, value];
@@ -85,12 +69,12 @@ export const examples: { readonly [command: string]: readonly string[] } = {
 const WITHOUT_RESULT = ['show', 'report', 'serve', 'bench'];
 const CHECKING = 'run sweep compare weak-spots report hunt explore replay try grade check maelstrom'.split(' ');
 
+/** A command gets its arguments and then its options, and returns the exit status. */
+type Action<Args extends unknown[]> = (context: Context, ...args: Args) => Promise<number>;
+
 type Adding = {
   readonly command: (usage: string, says: string) => Command;
-  readonly terminal: Terminal;
-  readonly catalog: Catalog;
-  readonly workerPool: () => Promise<WorkerPool>;
-  readonly finished: (status: number) => void;
+  readonly lazily: <Args extends unknown[]>(load: () => Promise<Action<Args>>) => (...args: Args) => Promise<void>;
 };
 
 async function inThisThread(catalog: Catalog): Promise<WorkerPool> {
@@ -118,7 +102,22 @@ export function program(
       ? made.addHelpText('after', `\nExamples:\n${lines.map((line) => `  netsplit ${line}\n`).join('')}`)
       : made;
   };
-  const adding = { command, terminal, catalog, workerPool, finished };
+  let signal: AbortSignal | undefined;
+  const context: Context = {
+    terminal,
+    catalog,
+    newWorkerPool: workerPool,
+    get signal() {
+      return (signal ??= terminal.catchInterrupt?.());
+    },
+  };
+  const adding: Adding = {
+    command,
+    lazily:
+      (load) =>
+      async (...args) =>
+        finished(await (await load())(context, ...args)),
+  };
   for (const add of [addRunning, addSweep, addWeakSpots, addChecking, addMaelstrom, addTools]) add(adding);
   for (const each of root.commands) {
     if (!WITHOUT_RESULT.includes(each.name())) each.option('--json', 'print one JSON document');
@@ -147,23 +146,17 @@ const FORMAT = 'of the tables of --steps: markdown, csv or latex';
 const SET = 'a parameter of the scenario; a comma makes a list; @FILE reads a trace; may repeat';
 const EXPECT = "what must hold at the end, such as 'reliability>=99%' or 'buy.delayP99Ms<300'; may repeat";
 
-function addRunning({ command, terminal, catalog, finished }: Adding): void {
+function addRunning({ command, lazily }: Adding): void {
   command('list', 'lists the built-in scenarios; with --json also their protocols and bug switches')
     .option('--search <words>', 'only the scenarios that these words find, the best first; in English or Chinese')
-    .action(async (options: ListOptions) => {
-      const { list } = await import('./commands/list.ts');
-      finished(await list(options, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/list.ts')).list));
   withCaptureFlags(command('show <scenario>', 'prints a scenario as its JSON file: a starting point for your own'))
     .argument('[traces...]', TRACES)
     .option('--simulate', 'of a capture, HAR file or trace: a scenario with each host in its role')
     .option('--manifests <path>', 'with --simulate: take the instances from Kubernetes manifests or a Compose file')
     .option('--short', 'in the short form, as YAML')
     .option('--json', 'with --short: as JSON. The full form is JSON in any case')
-    .action(async (scenario: string, more: string[], options: ShowOptions) => {
-      const { show } = await import('./commands/show.ts');
-      finished(await show(scenario, { ...options, more }, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/show.ts')).show));
   withCaptureFlags(
     command(
       'run <scenario>',
@@ -192,10 +185,7 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
     .option('--steps', 'print the protocol’s tables of steps, as textbooks write them, in place of the summary')
     .option('--format <name>', FORMAT)
     .option('--no-digest', 'leave out the digest, which is faster')
-    .action(async (scenario: string, more: string[], options: RunOptions) => {
-      const { run } = await import('./commands/run/run.ts');
-      finished(await run(scenario, { ...options, more }, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/run/run.ts')).run));
   command(
     'routes <graph>',
     `runs a routing protocol on a graph, such as an edge list, a matrix, DOT, draw.io or GraphML (at most ${NODES_MAX} nodes, ${LINKS_MAX} links, ${BYTES_MAX / 1_000_000} MB) and prints every route`,
@@ -223,13 +213,10 @@ function addRunning({ command, terminal, catalog, finished }: Adding): void {
       repeated,
     )
     .option('--cut <a,b>', 'cut all links between two nodes after convergence; may repeat', repeated)
-    .action(async (graph: string, options: RoutesOptions) => {
-      const { routes } = await import('./commands/routes/routes.ts');
-      finished(await routes(graph, options, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/routes/routes.ts')).routes));
 }
 
-function addSweep({ command, terminal, catalog, workerPool, finished }: Adding): void {
+function addSweep({ command, lazily }: Adding): void {
   command('sweep [scenario]', 'measures a scenario over the values of one or two settings and over seeds, on all cores')
     .option(
       '--vary <name=values>',
@@ -251,10 +238,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--merge <files...>', 'no sweep: put the results (--json) of shards together')
     .option('--csv <file>', 'write a row for each run')
     .option('--svg <file>', 'draw the curves of the first metric')
-    .action(async (scenario: string | undefined, options: SweepOptions) => {
-      const { sweep } = await import('./commands/sweep/sweep.ts');
-      finished(await sweep(scenario, options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/sweep/sweep.ts')).sweep));
   command('compare <before> <after>', 'runs two scenarios on the same seeds, and says which figures clearly differ')
     .option(
       '--seeds <range>',
@@ -273,10 +257,7 @@ function addSweep({ command, terminal, catalog, workerPool, finished }: Adding):
     .option('--faults <kinds>', 'with --weak-spots: what is tried, as in weak-spots')
     .option('--for <time>', 'with --weak-spots: how long each failure lasts')
     .option('--format <name>', MARKDOWN)
-    .action(async (before: string, after: string, options: CompareOptions) => {
-      const { compare } = await import('./commands/compare/compare.ts');
-      finished(await compare([before, after], options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/compare/compare.ts')).compare));
 }
 
 function withFailureFlags(command: Command): Command {
@@ -294,7 +275,7 @@ function withFailureFlags(command: Command): Command {
     .option('--expect <condition>', EXPECT, repeated);
 }
 
-function addWeakSpots({ command, terminal, catalog, workerPool, finished }: Adding): void {
+function addWeakSpots({ command, lazily }: Adding): void {
   withFailureFlags(
     command(
       'weak-spots [scenario]',
@@ -304,22 +285,16 @@ function addWeakSpots({ command, terminal, catalog, workerPool, finished }: Addi
     .option('--format <name>', MARKDOWN)
     .option('--shard <i/n>', 'try only the i-th of n equal shares of the failures')
     .option('--merge <files...>', 'no search: put the results (--json) of shards together')
-    .action(async (scenario: string | undefined, options: WeakSpotsOptions) => {
-      const { weakSpots } = await import('./commands/weak-spots/weak-spots.ts');
-      finished(await weakSpots(scenario, options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/weak-spots/weak-spots.ts')).weakSpots));
   withFailureFlags(
     command('report <scenario>', 'writes the weak spots, and the capacity of a system, into one HTML file'),
   )
     .requiredOption('--out <file>', 'the report')
     .option('--language <name>', 'en or zh', 'en')
-    .action(async (scenario: string, options: ReportOptions) => {
-      const { report } = await import('./commands/weak-spots/report.ts');
-      finished(await report(scenario, options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/weak-spots/report.ts')).report));
 }
 
-function addChecking({ command, terminal, catalog, workerPool, finished }: Adding): void {
+function addChecking({ command, lazily }: Adding): void {
   command('hunt [scenario]', 'tries many seeds with random faults, on all cores')
     .option('--seeds <range>', 'the seeds to try', '1..100')
     .option('--faults <kinds>', `which may happen: ${faultKinds.join(', ')} (default: all but disk-lost and pause)`)
@@ -335,10 +310,7 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     )
     .option('--merge <files...>', 'no hunt: put the results (--json) of shards together')
     .option('--out <file>', 'write the recording of the first failure')
-    .action(async (scenario: string | undefined, options: HuntOptions) => {
-      const { hunt } = await import('./commands/hunt/hunt.ts');
-      finished(await hunt(scenario, options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/hunt/hunt.ts')).hunt));
   command(
     'explore <scenario>',
     'visits every state that a small scenario can reach, whatever order its messages and timeouts come in',
@@ -351,17 +323,11 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--depth <n>', 'go no further than this many steps')
     .option('--states <n>', 'stop when this many states are known', String(DEFAULT_STATES))
     .option('--out <file>', 'write the shortest way to a violation as a recording')
-    .action(async (scenario: string, options: ExploreOptions) => {
-      const { explore } = await import('./commands/explore.ts');
-      finished(await explore(scenario, options, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/explore.ts')).explore));
   command(
     'replay <recording>',
     'runs a recording, or the text of a share link, again; says whether the digest is the same, and whether its violations still happen',
-  ).action(async (recording: string, options: ReplayOptions) => {
-    const { replay } = await import('./commands/run/replay.ts');
-    finished(await replay(recording, options, terminal, catalog, workerPool));
-  });
+  ).action(lazily(async () => (await import('./commands/run/replay.ts')).replay));
   command(
     'try <scenario>',
     'answers a scenario’s question: runs it without its suggested action and with it, and says the difference',
@@ -369,32 +335,23 @@ function addChecking({ command, terminal, catalog, workerPool, finished }: Addin
     .option('--seed <n>', 'another seed')
     .option('--with <file>', 'interventions as for run: answers the last one, given the others')
     .option('--set <name=value>', 'a parameter of the scenario, in both runs; may repeat', repeated)
-    .action(async (scenario: string, options: TryOptions) => {
-      const { trySuggestion } = await import('./commands/run/try.ts');
-      finished(await trySuggestion(scenario, options, terminal, catalog, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/run/try.ts')).trySuggestion));
   command(
     'grade <lesson> <recordings...>',
     'runs learners’ results of a lesson again, and prints the points of each; the lesson is a file, a link, or an id of the course',
   )
     .option('--csv <file>', 'write the table as CSV')
-    .action(async (lesson: string, recordings: readonly string[], options: GradeOptions) => {
-      const { grade } = await import('./commands/grade.ts');
-      finished(await grade(lesson, recordings, options, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/grade.ts')).grade));
   command(
     'check <history>',
     'judges a history of clients (JSONL of invoke, ok, fail and info, or a tape) for linearizability',
   )
     .option('--initial <value>', 'what every key holds before the first operation (default: null)')
     .option('--steps <n>', 'steps of the search for each key, after which the answer is "unknown"')
-    .action(async (history: string, options: CheckOptions) => {
-      const { check } = await import('./commands/check.ts');
-      finished(await check(history, options, terminal));
-    });
+    .action(lazily(async () => (await import('./commands/check.ts')).check));
 }
 
-function addMaelstrom({ command, terminal, workerPool, finished }: Adding): void {
+function addMaelstrom({ command, lazily }: Adding): void {
   command('maelstrom <test> [arguments...]', 'tests a node that is written for Maelstrom, with Maelstrom’s own flags')
     .option('-w, --workload <name>', 'what the clients do, such as echo, broadcast or kafka (default: lin-kv)')
     .option('--bin <file>', 'the node; a .js, .mjs, .ts or .wasm file runs in virtual time, any other in real time')
@@ -426,34 +383,22 @@ function addMaelstrom({ command, terminal, workerPool, finished }: Adding): void
     .option('--seeds <range>', 'try these seeds on all cores, such as 1..100, and report the first that fails')
     .option('--shrink', 'make a failure small: a short test with few faults')
     .option('--out <file>', 'write the run as a recording, which the page opens')
-    .action(async (action: string, args: readonly string[], options: MaelstromOptions) => {
-      const { maelstrom } = await import('./commands/maelstrom.ts');
-      finished(await maelstrom(action, args, options, terminal, workerPool));
-    });
+    .action(lazily(async () => (await import('./commands/maelstrom.ts')).maelstrom));
 }
 
-function addTools({ command, terminal, catalog, finished }: Adding): void {
+function addTools({ command, lazily }: Adding): void {
   command(
     'decode <protocol> <bytes>',
     `prints the fields of messages and the bytes in which each stands. PROTOCOL is one of ${codecNames.join(', ')}; BYTES is hexadecimal, or a file with a line a message in the order of the conversation, > or < and then the bytes`,
   )
     .option('--again', 'encode the fields again; exit status 1 if other bytes come out')
-    .action(async (protocol: string, bytes: string, options: DecodeOptions) => {
-      const { decode } = await import('./commands/decode.ts');
-      finished(await decode(protocol, bytes, options, terminal));
-    });
+    .action(lazily(async () => (await import('./commands/decode.ts')).decode));
   command('serve [file]', 'serves the page on this machine and opens it; runs a file again whenever it is saved')
     .option('--port <n>', `another port than ${DEFAULT_PORT}, or than the next one that is free`)
     .option('--no-open', 'only print the address')
-    .action(async (file: string | undefined, options: ServeOptions) => {
-      const { serve } = await import('./commands/serve/serve.ts');
-      finished(await serve(file, options, terminal, catalog));
-    });
+    .action(lazily(async () => (await import('./commands/serve/serve.ts')).serve));
   command('bench [parts...]', 'runs the benchmarks, or some of them, and prints their tables').action(
-    async (parts: readonly string[]) => {
-      const { bench } = await import('./commands/bench.ts');
-      finished(await bench(parts, terminal));
-    },
+    lazily(async () => (await import('./commands/bench.ts')).bench),
   );
 }
 

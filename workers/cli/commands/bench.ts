@@ -1,7 +1,8 @@
-import { unknownNameError, type Terminal } from '../system/terminal.ts';
+import { unknownNameError } from '../system/terminal.ts';
+import type { Context } from './shared/context.ts';
 
 /** Prints the benchmark table. Its code is loaded lazily: no other command needs it. */
-export async function bench(parts: readonly string[], terminal: Terminal): Promise<number> {
+export async function bench({ terminal }: Context, parts: readonly string[]): Promise<number> {
   const { bench: run, benchParts } = await import('../../dev/bench/main.ts');
   for (const part of parts) {
     if (benchParts.includes(part)) continue;

@@ -12,8 +12,9 @@ import { isList, type Value } from '../history/entry.ts';
 import { warn } from './shared/warnings.ts';
 import { readHistory, type HistoryFile } from '../history/file.ts';
 import { wholeNumber } from '../system/input.ts';
-import { jsonText, table, type Terminal } from '../system/terminal.ts';
+import { jsonText, table } from '../system/terminal.ts';
 import { strictStatus, type StrictOptions } from '../system/strict.ts';
+import type { Context } from './shared/context.ts';
 
 export type CheckOptions = StrictOptions & { readonly initial?: string; readonly steps?: string; readonly json?: true };
 
@@ -114,7 +115,7 @@ function typedValue(text: string): Value {
 }
 
 /** Judges a history for linearizability. @returns 1 when it is not linearizable, or could not be judged */
-export async function check(name: string, options: CheckOptions, terminal: Terminal): Promise<number> {
+export async function check({ terminal }: Context, name: string, options: CheckOptions): Promise<number> {
   const steps = options.steps === undefined ? STEPS_MAX : wholeNumber('--steps', options.steps);
   const file = readHistory(name, (line) => terminal.progress?.(`reading line ${line}`));
   const warnings = warn(file.warnings, terminal);

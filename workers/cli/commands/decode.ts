@@ -11,7 +11,8 @@ import type { Sender } from '../../wire/wire.ts';
 import { WireError } from '../../wire/wire-error.ts';
 import { inFile } from '../system/input.ts';
 import { linesOf } from '../system/lines.ts';
-import { CommandError, jsonText, table, type Terminal } from '../system/terminal.ts';
+import { CommandError, jsonText, table } from '../system/terminal.ts';
+import type { Context } from './shared/context.ts';
 
 export type DecodeOptions = { readonly again?: true; readonly json?: true };
 
@@ -102,7 +103,12 @@ function rowsOf(fields: readonly Field[], indent = ''): readonly (readonly (stri
 }
 
 /** Prints the fields of messages with their offsets. @returns 1 if `--again` re-encodes them to different bytes */
-export async function decode(name: string, input: string, options: DecodeOptions, terminal: Terminal): Promise<number> {
+export async function decode(
+  { terminal }: Context,
+  name: string,
+  input: string,
+  options: DecodeOptions,
+): Promise<number> {
   const protocol = protocolOf(name);
   const messages: Result[] = [];
   const texts: string[] = [];

@@ -13,9 +13,9 @@ import { saveRecording } from '../system/save-recording.ts';
 import { prepared } from './shared/prepare.ts';
 import { jsonText, table, type Terminal } from '../system/terminal.ts';
 import { warn } from './shared/warnings.ts';
-import type { Catalog } from '../../protocols/catalog.ts';
 import { strictStatus, type StrictOptions } from '../system/strict.ts';
 import { noEffect } from '../unused-options.ts';
+import type { Context } from './shared/context.ts';
 
 export type ExploreOptions = StrictOptions & {
   readonly set?: readonly string[];
@@ -129,12 +129,7 @@ async function explored(
 }
 
 /** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
-export async function explore(
-  name: string,
-  options: ExploreOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-): Promise<number> {
+export async function explore({ terminal, catalog }: Context, name: string, options: ExploreOptions): Promise<number> {
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
   const { scenario: whole, registry } = prepared(await findScenario(name, catalog, { terminal }), options);
   const warnings = warn(warningsOf(whole, registry), terminal);

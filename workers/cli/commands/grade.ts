@@ -17,11 +17,12 @@ import { course } from '../../protocols/course.ts';
 import type { PlannedStep, Problem, Recording, StepMark } from '../../service/contract.ts';
 import { findRecording } from '../system/input.ts';
 import { checkOutputs, writeFile } from '../system/output.ts';
-import { CommandError, jsonText, oneLine, table, type Terminal } from '../system/terminal.ts';
+import { CommandError, jsonText, oneLine, table } from '../system/terminal.ts';
 import { CodeStopped } from '../../core/model/fault.ts';
 import { finish } from '../../core/util/finish.ts';
 import { withTimeBudget } from '../../io/code/watchdog.ts';
 import { strictStatus, type StrictOptions } from '../system/strict.ts';
+import type { Context } from './shared/context.ts';
 
 export type GradeOptions = StrictOptions & { readonly csv?: string; readonly json?: true };
 
@@ -137,11 +138,10 @@ function about(recording: string, remark: string): string {
 
 /** Runs each result again. @returns 1 where a recording is refused; wrong answers are no failure */
 export async function grade(
+  { terminal, catalog }: Context,
   name: string,
   recordings: readonly string[],
   options: GradeOptions,
-  terminal: Terminal,
-  catalog: Catalog,
 ): Promise<number> {
   checkOutputs({ '--csv': options.csv }, [name, ...recordings]);
   const { lesson, scenario } = await findLesson(name, catalog);

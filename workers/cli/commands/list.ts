@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { jsonText, table, type Terminal } from '../system/terminal.ts';
+import { jsonText, table } from '../system/terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
+import type { Context } from './shared/context.ts';
 
 /** Columns of a terminal whose width is unknown. */
 const COLUMNS_USUAL = 80;
@@ -23,7 +24,7 @@ type Row = {
 const PREBUILT = path.join(import.meta.dirname, 'netsplit.list.json');
 
 /** The table fits the terminal: titles are cut where they must be, and only the JSON has the bug switches. */
-export async function list({ json, search }: ListOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
+export async function list({ terminal, catalog }: Context, { json, search }: ListOptions): Promise<number> {
   const isPrebuilt = search === undefined && existsSync(PREBUILT);
   const rows = isPrebuilt ? (JSON.parse(readFileSync(PREBUILT, 'utf8')) as Row[]) : await rowsOf(catalog, search);
   await terminal.write(json ? jsonText(rows) : fittedTable(rows, terminal.columns ?? COLUMNS_USUAL));

@@ -33,10 +33,10 @@ import { CommandError, jsonText, type Terminal } from '../system/terminal.ts';
 import { nativeDigest, runUntilInterrupted } from './shared/execution.ts';
 import { rate } from './hunt/hunt-result.ts';
 import { saveRecording } from '../system/save-recording.ts';
-import { inBatches, seedsOf, share, withWorkerPool, type Context, type SeedRange } from './shared/shards.ts';
-import type { WorkerPool } from './shared/worker-pool.ts';
+import { inBatches, seedsOf, share, withWorkerPool, type SeedRange } from './shared/shards.ts';
 import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 import { strictStatus } from '../system/strict.ts';
+import type { Context } from './shared/context.ts';
 
 /** A run that has ended. */
 type Finished = {
@@ -263,12 +263,12 @@ function statusOf({ valid, thresholds, seeds }: Report): number {
 }
 
 export async function maelstrom(
+  context: Context,
   action: string,
   args: readonly string[],
   flags: MaelstromOptions,
-  terminal: Terminal,
-  newWorkerPool: () => Promise<WorkerPool>,
 ): Promise<number> {
+  const { terminal } = context;
   const warn = (text: string): void => terminal.fail(`netsplit: ${text}`);
   if (action !== 'test') {
     throw new CommandError('maelstrom has only the command test, not {action}; the page opens what --out writes', {
@@ -289,7 +289,6 @@ export async function maelstrom(
   const test: Test = code === null ? realTestOf(challenge, flags, warn) : { ...challenge, code };
   const registry = await registryOfTest(test);
   clientWarnings(scenarioOfTest(test, range.first, registry)).forEach(warn);
-  const context = { terminal, newWorkerPool, signal: terminal.catchInterrupt?.() };
   const { finished, ...found } = command
     ? await testReal(command, test, range, registry, flags, context)
     : await testVirtual(test, range, registry, flags, context);

@@ -11,10 +11,10 @@ import { CommandError, jsonText, printable, type Terminal } from '../system/term
 import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from './shared/capture-options.ts';
 import { predictionLines } from './shared/prediction.ts';
 import { warn } from './shared/warnings.ts';
-import type { Catalog } from '../../protocols/catalog.ts';
 import { shortened } from '../../io/scenarios/short/shorten.ts';
 import type { Source } from '../../core/model/scenario.ts';
 import { normalised, writeShort } from '../../io/scenarios/short/yaml.ts';
+import type { Context } from './shared/context.ts';
 
 export type ShowOptions = CaptureFlags & {
   readonly simulate?: true;
@@ -36,12 +36,12 @@ function plainYamlOf(source: Source): string {
   return normalised(writeShort(source.text?.trimStart().startsWith('{') ? { document: source.document } : source));
 }
 
-/** The full form is JSON in any case. */
+/** The full form is JSON in any case. @param more the trace files after the first */
 export async function show(
+  { terminal, catalog }: Context,
   name: string,
-  { simulate, manifests, short, json, more, ...flags }: ShowOptions,
-  terminal: Terminal,
-  catalog: Catalog,
+  more: readonly string[],
+  { simulate, manifests, short, json, ...flags }: ShowOptions,
 ): Promise<number> {
   if (manifests !== undefined && !simulate) throw new CommandError('--manifests goes with --simulate');
   const found = await findScenario(name, catalog, {

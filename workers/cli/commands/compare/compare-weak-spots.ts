@@ -6,7 +6,6 @@ import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout } from '../../system/layout.ts';
 import { jsonText } from '../../system/terminal.ts';
 import type { prepared } from '../shared/prepare.ts';
-import type { Context } from '../shared/shards.ts';
 import type { WeakSpotsResult } from '../weak-spots/weak-spots-result.ts';
 import {
   findWeakSpots,
@@ -17,6 +16,7 @@ import {
   type WeakSpotsOptions,
 } from '../weak-spots/weak-spots.ts';
 import { methodOf } from '../../../analysis/weak-spots/report/rows.ts';
+import type { Context } from '../shared/context.ts';
 
 type Design = ReturnType<typeof prepared> & { readonly name: string };
 type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };

@@ -26,18 +26,18 @@ import { lookUp } from '../../../core/util/names.ts';
 import { writeEventsLine } from '../../../io/scenarios/short/events-line.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout, type FormatOptions, type Layout } from '../../system/layout.ts';
-import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
+import { CommandError, jsonText } from '../../system/terminal.ts';
 import { compareWeakSpots } from './compare-weak-spots.ts';
 import { prepared } from '../shared/prepare.ts';
-import { createContext, inBatches, seedsOf, shardOf, share, type Context } from '../shared/shards.ts';
+import { inBatches, seedsOf, shardOf, share } from '../shared/shards.ts';
 import { metricsOf } from '../sweep/sweep.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { describeCheck } from '../shared/gaps.ts';
+import type { Context } from '../shared/context.ts';
 
 export type CompareOptions = StrictOptions &
   FormatOptions & {
@@ -256,19 +256,18 @@ async function compareFigures(
 }
 
 export async function compare(
-  names: readonly [string, string],
+  context: Context,
+  before: string,
+  after: string,
   options: CompareOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
 ): Promise<number> {
+  const { terminal, catalog } = context;
   const load = async (name: string): Promise<Design> => {
     const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
     const subject = headlineSubject(loaded.scenario, protocolsOf(loaded.scenario, loaded.registry));
     return { name, subject, ...loaded };
   };
-  const designs = [await load(names[0]), await load(names[1])] as const;
-  const context = createContext(terminal, newWorkerPool);
+  const designs = [await load(before), await load(after)] as const;
   const usual = { faults: singleFaults.join() };
   if (options.weakSpots) return compareWeakSpots(designs, { ...usual, ...options }, context);
   if (options.faults ?? options.for) throw new CommandError('--faults and --for go with --weak-spots');

@@ -6,7 +6,7 @@ import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../../../core/model/fault.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import type { WorkerPool, Hunting } from '../shared/worker-pool.ts';
+import type { Hunting } from '../shared/worker-pool.ts';
 import { rate, mergedFiles, type HuntResult } from './hunt-result.ts';
 import { tellStory } from '../../../analysis/hunt/story.ts';
 import { undecidedTexts } from '../../../analysis/verdicts.ts';
@@ -17,7 +17,6 @@ import { checkOutputs } from '../../system/output.ts';
 import { saveRecording } from '../../system/save-recording.ts';
 import {
   checkScenarioOrMerge,
-  createContext,
   fingerprintOf,
   inBatches,
   searchStatus,
@@ -25,16 +24,15 @@ import {
   shardOf,
   share,
   withWorkerPool,
-  type Context,
   type SearchOptions,
 } from '../shared/shards.ts';
 import { prepared } from '../shared/prepare.ts';
-import { jsonText, table, unknownNameError, type Terminal } from '../../system/terminal.ts';
+import { jsonText, table, unknownNameError } from '../../system/terminal.ts';
 import { warn } from '../shared/warnings.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import { describeCheck } from '../shared/gaps.ts';
 import { noEffect } from '../../unused-options.ts';
+import type { Context } from '../shared/context.ts';
 
 export type HuntOptions = SearchOptions & {
   readonly seeds: string;
@@ -109,12 +107,12 @@ async function recordSeed(
   );
 }
 
-async function hunted(name: string, options: HuntOptions, catalog: Catalog, context: Context): Promise<HuntResult> {
+async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
   const {
     scenario,
     registry,
     warnings: ofOptions,
-  } = prepared(await findScenario(name, catalog, { terminal: context.terminal }), options);
+  } = prepared(await findScenario(name, context.catalog, { terminal: context.terminal }), options);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));
@@ -220,19 +218,13 @@ function countText(violations: HuntResult['violations']): string {
 }
 
 /** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
-export async function hunt(
-  name: string | undefined,
-  options: HuntOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: () => Promise<WorkerPool>,
-): Promise<number> {
+export async function hunt(context: Context, name: string | undefined, options: HuntOptions): Promise<number> {
+  const { terminal, catalog } = context;
   checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const context = createContext(terminal, newWorkerPool);
   const result = options.merge
     ? await mergedFiles(options.merge, catalog, terminal)
-    : await hunted(name ?? '', options, catalog, context);
+    : await hunted(name ?? '', options, context);
   try {
     if (options.out !== undefined && result.recording) {
       saveRecording(options.out, result.recording, await registryFor(result.recording, catalog));

@@ -25,6 +25,7 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { noEffect } from '../../unused-options.ts';
+import type { Context } from '../shared/context.ts';
 
 export type RoutesOptions = StepsOptions & {
   readonly protocol: string;
@@ -260,12 +261,7 @@ function readingWarnings(graph: Graph, options: RoutesOptions): Warning[] {
 const GARBAGE = 40;
 
 /** Runs a routing protocol on a graph and prints every route. @returns 1 when an invariant was violated */
-export async function routes(
-  file: string,
-  options: RoutesOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-): Promise<number> {
+export async function routes({ terminal, catalog }: Context, file: string, options: RoutesOptions): Promise<number> {
   const { protocol } = options;
   checkOptions(options);
   const registry = await routingRegistry(protocol, catalog);

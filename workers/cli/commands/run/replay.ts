@@ -23,7 +23,7 @@ import type { Catalog } from '../../../protocols/catalog.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
-import { createContext, type Context } from '../shared/shards.ts';
+import type { Context } from '../shared/context.ts';
 
 export type ReplayOptions = StrictOptions & { readonly json?: true };
 
@@ -102,13 +102,8 @@ async function replayed(recording: Recording, terminal: Terminal, catalog: Catal
 }
 
 /** Replays a recording. @returns 1 if the digest differs */
-export async function replay(
-  name: string,
-  options: ReplayOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
-): Promise<number> {
+export async function replay(context: Context, name: string, options: ReplayOptions): Promise<number> {
+  const { terminal, catalog } = context;
   const recording = await findRecording(name, catalog);
   const { result, findings, gaps, loaded, explained } = await replayed(recording, terminal, catalog);
   const rows = [
@@ -125,8 +120,6 @@ export async function replay(
     options.json ? jsonText(result) : table(['scenario', result.scenario], rows) + (sentences && `${sentences}\n`),
   );
   if (!result.same) return 1;
-  const own = options.strict
-    ? await judgeAsWritten(loaded, createContext(terminal, newWorkerPool), 'The recorded run')
-    : [];
+  const own = options.strict ? await judgeAsWritten(loaded, context, 'The recorded run') : [];
   return strictStatus([...gaps, ...own], options, terminal);
 }

@@ -30,6 +30,7 @@ import { hasUnreadRequests, isRecorded } from '../../../analysis/figures.ts';
 import { kernelOf } from '../../../analysis/runs/run.ts';
 import type { Example } from '../../../core/contract/follow.ts';
 import { inOrder } from '../../../core/model/intervention.ts';
+import type { Context } from '../shared/context.ts';
 
 export type RunOptions = StrictOptions &
   ScenarioOptions &
@@ -123,8 +124,14 @@ function checkOptions(options: RunOptions): void {
 }
 
 /** A setting or a bug switch may need more protocols than the scenario's own. */
-async function loadRun(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog) {
-  const { mask, more } = options;
+async function loadRun(
+  name: string,
+  more: readonly string[],
+  options: RunOptions,
+  terminal: Terminal,
+  catalog: Catalog,
+) {
+  const { mask } = options;
   const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
   warnOfUnusedMask(options, found, terminal);
   const isChanged = !found.recording && (options.set?.length || options.bug?.length);
@@ -177,10 +184,15 @@ function warnOfUnusedSeed({ seed }: RunOptions, { setup }: Kernel, terminal: Ter
 }
 
 /** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
-export async function run(name: string, options: RunOptions, terminal: Terminal, catalog: Catalog): Promise<number> {
+export async function run(
+  { terminal, catalog }: Context,
+  name: string,
+  more: readonly string[],
+  options: RunOptions,
+): Promise<number> {
   checkOptions(options);
   checkOutputs({ ...outputsOf(options), '--timeseries': options.timeseries }, await inputsOf(name, options, catalog));
-  const { recording, ...loaded } = await loadRun(name, options, terminal, catalog);
+  const { recording, ...loaded } = await loadRun(name, more, options, terminal, catalog);
   const { scenario, registry, warnings: ofOptions } = prepared(loaded, options);
   const end = endOf(options, scenario, recording);
   const interventions = inOrder([

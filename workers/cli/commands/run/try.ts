@@ -16,17 +16,16 @@ import { SECOND } from '../../../core/model/time.ts';
 import { finish } from '../../../core/util/finish.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
-import { CommandError, jsonText, table, linesText, type Terminal } from '../../system/terminal.ts';
+import { CommandError, jsonText, table, linesText } from '../../system/terminal.ts';
 import { describeSentence, describeSteps, findSuggestedSteps } from './key-steps.ts';
 import { answerLastAction } from './last-action.ts';
 import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
-import { createContext, type Context } from '../shared/shards.ts';
 import { describeFate } from './followed.ts';
+import type { Context } from '../shared/context.ts';
 
 export type TryOptions = StrictOptions & ScenarioOptions & { readonly json?: true; readonly with?: string };
 
@@ -98,13 +97,8 @@ function reportText(
 }
 
 /** Answers a scenario's question, or the last action of `--with`. @returns 1 where an expectation is missed */
-export async function trySuggestion(
-  name: string,
-  options: TryOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
-): Promise<number> {
+export async function trySuggestion(context: Context, name: string, options: TryOptions): Promise<number> {
+  const { terminal, catalog } = context;
   const found = await findScenario(name, catalog, { terminal });
   // A setting may exchange the scenario's protocols for others.
   const registry = await registryFor(found.scenario, catalog);
@@ -144,7 +138,7 @@ export async function trySuggestion(
       : reportText(document.answer, question, answered, keySteps) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
-  const own = options.strict ? await judgeAsWritten(run, createContext(terminal, newWorkerPool)) : [];
+  const own = options.strict ? await judgeAsWritten(run, context) : [];
   const unchecked = results.length === 0 && 'There is nothing to check: the suggestion has no "expect".';
   return strictStatus([unchecked, ...own], options, terminal);
 }

@@ -5,10 +5,10 @@ import path from 'node:path';
 import open from 'open';
 import sirv from 'sirv';
 import { DEFAULT_PORT } from '../shared/defaults.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import { ServedFile } from './served-file.ts';
 import { codeOf, wholeNumber } from '../../system/input.ts';
 import { CommandError, type Terminal } from '../../system/terminal.ts';
+import type { Context } from '../shared/context.ts';
 
 export type ServeOptions = { readonly port?: string; readonly open: boolean };
 
@@ -75,10 +75,9 @@ function hasBrowser(): boolean {
 
 /** Serves the built page until interrupted. */
 export async function serve(
+  { terminal, catalog }: Context,
   file: string | undefined,
   options: ServeOptions,
-  terminal: Terminal,
-  catalog: Catalog,
 ): Promise<number> {
   const asked = options.port === undefined ? undefined : wholeNumber('--port', options.port, PORT_MAX);
   // This runs from the bundle, whose folder is next to the page's.

@@ -13,8 +13,6 @@ export type CaptureFlags = {
   readonly filter?: string;
   /** False with `--no-mask`. */
   readonly mask?: boolean;
-  /** The trace files after the first. */
-  readonly more?: readonly string[];
 };
 
 /** @throws CommandError */

@@ -5,8 +5,9 @@ import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { countUntimedFailures } from '../../../protocols/messaging/capture/headline.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
-import { withWorkerPool, type Context } from './shards.ts';
+import { withWorkerPool } from './shards.ts';
 import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../../io/scenarios/warnings.ts';
+import type { Context } from './context.ts';
 
 /** The warnings about a recording that hide no request. Any other is a gap. */
 const HARMLESS =

@@ -13,6 +13,7 @@ import { readFile } from '../../system/input.ts';
 import { parseJson } from '../../../io/text/json-text.ts';
 import { decodeText, SAVED_BYTES_MAX } from '../../../io/text/decode.ts';
 import type { ScenarioOptions } from './prepare.ts';
+import type { Context } from './context.ts';
 
 /** The options of every command that repeats a run, and can be divided into shards. */
 export type SearchOptions = StrictOptions &
@@ -53,28 +54,6 @@ export function share({ first, last }: SeedRange, { index, count }: Shard): numb
   const seeds: number[] = [];
   for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
   return seeds;
-}
-
-/** The environment of a hunt or a sweep. */
-export type Context = {
-  readonly terminal: Terminal;
-  readonly newWorkerPool: () => Promise<WorkerPool>;
-  readonly signal: AbortSignal | undefined;
-};
-
-/**
- * Ctrl+C is caught only from the first use of `signal`, when the runs start. Until then a command reads and plans,
- * mostly synchronously, where Node would not deliver a caught signal, and has no result to save.
- */
-export function createContext(terminal: Terminal, newWorkerPool: Context['newWorkerPool']): Context {
-  let signal: AbortSignal | undefined;
-  return {
-    terminal,
-    newWorkerPool,
-    get signal() {
-      return (signal ??= terminal.catchInterrupt?.());
-    },
-  };
 }
 
 /** Runs a job on the command's worker pool. @returns undefined if the command was interrupted */

@@ -21,7 +21,6 @@ import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { InputError, shown } from '../../../io/text/input-error.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { findScenario, inputsOf } from '../../system/input.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
@@ -29,7 +28,6 @@ import { CommandError, jsonText, unknownNameError, type Terminal } from '../../s
 import { settingsOf } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
-  createContext,
   fingerprintOf,
   inBatches,
   searchStatus,
@@ -37,13 +35,13 @@ import {
   shardOf,
   share,
   withWorkerPool,
-  type Context,
   type SearchOptions,
 } from '../shared/shards.ts';
 import { documentOf, mergedFiles, resultChart, resultTable, type SweepResult } from './sweep-result.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
 import { describeCheck, listScenarioGaps } from '../shared/gaps.ts';
+import type { Context } from '../shared/context.ts';
 
 export type SweepOptions = SearchOptions & {
   readonly vary?: readonly string[];
@@ -96,7 +94,7 @@ function withMetrics(run: SweepRun, names: readonly string[]): SweepRun {
 }
 
 /** Reads the options, and checks every point before the first run. */
-async function planned(name: string, options: SweepOptions, catalog: Catalog, terminal: Terminal) {
+async function planned(name: string, options: SweepOptions, { catalog, terminal }: Context) {
   const loaded = await findScenario(name, catalog, { terminal });
   const { scenario, registry } = loaded;
   const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
@@ -127,8 +125,8 @@ async function planned(name: string, options: SweepOptions, catalog: Catalog, te
   return { id: scenario.id, of, axes, seeds, points, method, metrics: metricsOf(options.metric, points) };
 }
 
-async function swept(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
-  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, catalog, context.terminal);
+async function swept(name: string, options: SweepOptions, context: Context): Promise<SweepResult> {
+  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, context);
   const shard = shardOf(options.shard);
   const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
   const warnings = warn([...new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values()], context.terminal);
@@ -166,12 +164,12 @@ async function swept(name: string, options: SweepOptions, catalog: Catalog, cont
 }
 
 /** The points are not known in advance: each depends on the verdicts so far. */
-async function searched(name: string, options: SweepOptions, catalog: Catalog, context: Context): Promise<SweepResult> {
+async function searched(name: string, options: SweepOptions, context: Context): Promise<SweepResult> {
   const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
   if (other) {
     throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
   }
-  const loaded = await findScenario(name, catalog, { terminal: context.terminal });
+  const loaded = await findScenario(name, context.catalog, { terminal: context.terminal });
   const { registry } = loaded;
   const given = settingsOf(loaded, options.set ?? []);
   const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
@@ -272,19 +270,13 @@ function warnOfEmptyFiles(
 }
 
 /** Measures a scenario over the values of settings, or merges the results of shards. */
-export async function sweep(
-  name: string | undefined,
-  options: SweepOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
-): Promise<number> {
+export async function sweep(context: Context, name: string | undefined, options: SweepOptions): Promise<number> {
+  const { terminal, catalog } = context;
   checkScenarioOrMerge(name, options.merge);
   checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
-  const context = createContext(terminal, newWorkerPool);
   const found = options.merge
     ? mergedFiles(options.merge, terminal)
-    : await (options.limit === undefined ? swept : searched)(name ?? '', options, catalog, context);
+    : await (options.limit === undefined ? swept : searched)(name ?? '', options, context);
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];

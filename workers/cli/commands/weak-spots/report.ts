@@ -13,16 +13,16 @@ import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { singleFaults } from '../../../core/model/fault.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { findScenario, inputsOf } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../../system/output.ts';
-import { CommandError, oneLine, linesText, type Terminal } from '../../system/terminal.ts';
+import { CommandError, oneLine, linesText } from '../../system/terminal.ts';
 import { prepared } from '../shared/prepare.ts';
-import { createContext, withWorkerPool, type Context } from '../shared/shards.ts';
+import { withWorkerPool } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
+import type { Context } from '../shared/context.ts';
 
 export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
   readonly out: string;
@@ -47,20 +47,14 @@ async function findCapacity(
 }
 
 /** Writes the weak spots of a scenario, and the capacity of a system, into one HTML file. */
-export async function report(
-  name: string,
-  options: ReportOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
-): Promise<number> {
+export async function report(context: Context, name: string, options: ReportOptions): Promise<number> {
+  const { terminal, catalog } = context;
   const { language, out, faults, seeds } = options;
   if (language !== 'en' && language !== 'zh') {
     throw new CommandError('--language is {text}; en or zh is expected', { text: shown(language) });
   }
   checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
   const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
-  const context = createContext(terminal, newWorkerPool);
   const weakSpots = await findWeakSpots(await planSearch(loaded, options, context));
   const hasCapacity = isSystem(loaded.scenario) && !restsOnDefaults(loaded.scenario);
   const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;

@@ -17,21 +17,18 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseDuration } from '../../../core/model/time.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import type { Catalog } from '../../../protocols/catalog.ts';
 import { findScenario } from '../../system/input.ts';
 import { readLayout, type FormatOptions } from '../../system/layout.ts';
-import { CommandError, jsonText, type Terminal } from '../../system/terminal.ts';
+import { CommandError, jsonText } from '../../system/terminal.ts';
 import { prepared } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
-  createContext,
   fingerprintOf,
   inBatches,
   searchStatus,
   seedsOf,
   shardOf,
   share,
-  type Context,
   type SearchOptions,
 } from '../shared/shards.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
@@ -41,6 +38,7 @@ import { describeCheck } from '../shared/gaps.ts';
 import { noEffect } from '../../unused-options.ts';
 import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
+import type { Context } from '../shared/context.ts';
 
 export type WeakSpotsOptions = SearchOptions &
   FormatOptions & {
@@ -216,16 +214,14 @@ export function weakSpotsStatus(result: WeakSpotsResult, options: WeakSpotsOptio
 
 /** Ranks the single failures of a scenario, or merges the results of shards. */
 export async function weakSpots(
+  context: Context,
   name: string | undefined,
   options: WeakSpotsOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-  newWorkerPool: Context['newWorkerPool'],
 ): Promise<number> {
+  const { terminal, catalog } = context;
   checkScenarioOrMerge(name, options.merge);
   const layout = readLayout(options);
   const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
-  const context = createContext(terminal, newWorkerPool);
   const search = loaded && (await planSearch(loaded, options, context));
   const result = search ? await findWeakSpots(search) : mergeWeakSpots(options.merge!, terminal);
   await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
