@@ -5,12 +5,12 @@ import { explorable } from '../../analysis/explorable.ts';
 import { recordWay } from '../../analysis/explore/record.ts';
 import { warningsOf } from '../../io/scenarios/warnings.ts';
 import type { Allowance, Scenario } from '../../core/model/scenario.ts';
-import { findScenario, inputsOf, wholeNumber } from '../system/input.ts';
+import { inputsOf, wholeNumber } from '../system/input.ts';
 import { interruptedStatus, isInterrupted } from '../system/interrupt.ts';
 import { checkOutputs } from '../system/output.ts';
 import { DEFAULT_STATES } from './shared/defaults.ts';
 import { saveRecording } from '../system/save-recording.ts';
-import { prepared } from './shared/prepare.ts';
+import { loadPrepared } from './shared/prepare.ts';
 import { jsonText, table, type Terminal } from '../system/terminal.ts';
 import { warn } from './shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../system/strict.ts';
@@ -129,9 +129,10 @@ async function explored(
 }
 
 /** Visits every state that a scenario can reach. @returns 1 when an invariant was violated */
-export async function explore({ terminal, catalog }: Context, name: string, options: ExploreOptions): Promise<number> {
+export async function explore(context: Context, name: string, options: ExploreOptions): Promise<number> {
+  const { terminal, catalog } = context;
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const { scenario: whole, registry } = prepared(await findScenario(name, catalog, { terminal }), options);
+  const { scenario: whole, registry } = await loadPrepared(name, options, context);
   const warnings = warn(warningsOf(whole, registry), terminal);
   const scenario = explorable(whole, registry);
   const statesMax = options.states === undefined ? DEFAULT_STATES : wholeNumber('--states', options.states, STATES_MAX);

@@ -60,7 +60,7 @@ function rangeOf({ seed, seeds, testCount }: MaelstromOptions): SeedRange {
 }
 
 async function trySeeds(test: Test, range: SeedRange, context: Context): Promise<SeedsResult> {
-  const all = share(range, { index: 1, count: 1 });
+  const all = share(range);
   const outcomes: SeedOutcome[] = [];
   const report = (outcome: SeedOutcome): void => {
     outcomes.push(outcome);

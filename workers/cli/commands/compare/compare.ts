@@ -26,30 +26,21 @@ import { lookUp } from '../../../core/util/names.ts';
 import { writeEventsLine } from '../../../io/scenarios/short/events-line.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import { findScenario } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout, type FormatOptions, type Layout } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
 import { compareWeakSpots } from './compare-weak-spots.ts';
-import { prepared } from '../shared/prepare.ts';
-import { inBatches, seedsOf, shardOf, share } from '../shared/shards.ts';
-import { metricsOf } from '../sweep/sweep.ts';
+import { prepared, loadPrepared } from '../shared/prepare.ts';
+import { inBatches, seedsOf, share } from '../shared/shards.ts';
+import { metricsOf, type SweepOptions } from '../sweep/sweep.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { describeCheck } from '../shared/gaps.ts';
 import type { Context } from '../shared/context.ts';
 
 export type CompareOptions = StrictOptions &
-  FormatOptions & {
-    readonly seeds?: string;
-    readonly set?: readonly string[];
-    readonly metric?: readonly string[];
-    readonly until?: string;
-    readonly expect?: readonly string[];
-    readonly weakSpots?: true;
-    readonly faults?: string;
-    readonly for?: string;
-  };
+  Pick<SweepOptions, 'seeds' | 'set' | 'metric' | 'until' | 'expect'> &
+  FormatOptions & { readonly weakSpots?: true; readonly faults?: string; readonly for?: string };
 
 type Design = ReturnType<typeof prepared> & { readonly name: string; readonly subject: HeadlineSubject };
 type Differences = readonly (readonly [metric: string, Difference])[];
@@ -69,7 +60,7 @@ const labelOf = (metric: string): string => lookUp(LABELS, metric) ?? metric;
 function readSeeds(text = `1..${SEEDS_COMPARED}`): number[] {
   const range = seedsOf(text);
   const count = range.last - range.first + 1;
-  if (count >= 2 && 2 * count <= RUNS_MAX) return share(range, shardOf(undefined));
+  if (count >= 2 && 2 * count <= RUNS_MAX) return share(range);
   throw new CommandError('--seeds gives {count}; an interval takes 2 to {most} seeds', { count, most: RUNS_MAX / 2 });
 }
 
@@ -261,9 +252,8 @@ export async function compare(
   after: string,
   options: CompareOptions,
 ): Promise<number> {
-  const { terminal, catalog } = context;
   const load = async (name: string): Promise<Design> => {
-    const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
+    const loaded = await loadPrepared(name, options, context);
     const subject = headlineSubject(loaded.scenario, protocolsOf(loaded.scenario, loaded.registry));
     return { name, subject, ...loaded };
   };

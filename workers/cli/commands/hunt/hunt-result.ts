@@ -5,7 +5,7 @@ import { loadRecording } from '../../../io/recordings/recording.ts';
 import { amount, json, list, name, object, time, whole } from '../../../io/text/validate.ts';
 import { inFileError } from '../../system/input.ts';
 import type { Terminal } from '../../system/terminal.ts';
-import { checkFields, mergedShards, readShard, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, readShard, SEEDS_MAX, shardFields } from '../shared/shards.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 
 const names = list(name, 100);
@@ -13,21 +13,12 @@ const names = list(name, 100);
 const schema = object({
   /** The version of this document. */
   hunt: v.literal(1),
-  versions: versionsSchema,
+  ...shardFields,
   ...checkFields,
-  scenario: name,
-  /** SHA-256 of the scenario as it ran, with its settings: only shards of one hunt are merged. */
-  of: name,
   bugs: names,
   faults: names,
   /** A seed's thousands of events for aimed faults; earlier releases had none. */
   effort: v.optional(whole, 0),
-  seeds: object({ first: whole, last: whole }),
-  shardCount: whole,
-  /** The numbers of the shards in this result, counted from 1. */
-  shards: list(whole, SEEDS_MAX),
-  /** Only where the hunt was interrupted before all of its seeds were tried. */
-  interrupted: v.exactOptional(v.literal(true)),
   tried: whole,
   fine: whole,
   violations: list(

@@ -12,7 +12,7 @@ import { tellStory } from '../../../analysis/hunt/story.ts';
 import { undecidedTexts } from '../../../analysis/verdicts.ts';
 import { hasFailed } from '../../../analysis/hunt/outcome.ts';
 import { tally } from '../../../analysis/hunt/tally.ts';
-import { findScenario, inputsOf, wholeNumber } from '../../system/input.ts';
+import { inputsOf, wholeNumber } from '../../system/input.ts';
 import { checkOutputs } from '../../system/output.ts';
 import { saveRecording } from '../../system/save-recording.ts';
 import {
@@ -26,7 +26,7 @@ import {
   withWorkerPool,
   type SearchOptions,
 } from '../shared/shards.ts';
-import { prepared } from '../shared/prepare.ts';
+import { loadPrepared } from '../shared/prepare.ts';
 import { jsonText, table, unknownNameError } from '../../system/terminal.ts';
 import { warn } from '../shared/warnings.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
@@ -108,11 +108,7 @@ async function recordSeed(
 }
 
 async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
-  const {
-    scenario,
-    registry,
-    warnings: ofOptions,
-  } = prepared(await findScenario(name, context.catalog, { terminal: context.terminal }), options);
+  const { scenario, registry, warnings: ofOptions } = await loadPrepared(name, options, context);
   if (isOfRealProcesses(scenario, registry)) throw new InputError('node.recorded');
   warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
   const faults = faultsOf(options.faults, protocolsOf(scenario, registry));

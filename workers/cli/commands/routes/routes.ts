@@ -38,8 +38,8 @@ export type RoutesOptions = StepsOptions & {
   readonly cut?: readonly string[];
 };
 
-/** The cost of running the protocol. */
-type Totals = { events: number; time: number; messages: number };
+/** The cost of running the protocol, and the invariants that it has broken. */
+type Totals = { events: number; time: number; messages: number; violations: Violation[] };
 
 const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuiescence: true };
 
@@ -111,6 +111,7 @@ function converged(
   totals.events += kernel.world.event;
   totals.time = Math.max(totals.time, kernel.world.time);
   totals.messages += kernel.world.sent;
+  totals.violations.push(...kernel.world.violations);
   return kernel;
 }
 
@@ -142,15 +143,13 @@ function* routeLines(
   sources: readonly string[],
   cuts: readonly string[],
   totals: Totals,
-  broken: Violation[],
   terminal: Terminal,
 ): Generator<RouteLine[]> {
   const ids = graph.nodes.map((node) => node.id);
   const countsHops = scenario.processes.some(({ protocol, config }) => protocol === 'path-vector' && !config['aigp']);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
-    const { worldView, world } = converged({ scenario: part.scenario, registry }, cuts, totals, terminal);
-    broken.push(...world.violations);
+    const { worldView } = converged({ scenario: part.scenario, registry }, cuts, totals, terminal);
     const finder = new PathFinder(ids, worldView, countsHops);
     for (const source of part.sources) {
       // Once the output is closed, the runs continue only for the exit status.
@@ -269,51 +268,44 @@ export async function routes({ terminal, catalog }: Context, file: string, optio
   const costDivide = divisorOf(options.costDivide);
   const { graph, whole } = await load(file, catalog, (opened) => {
     const read = asGraph(opened);
-    return {
-      graph: read,
-      whole: scenarioOf(
-        read,
-        {
-          protocol,
-          ...choiceFor(read, options),
-          ...(costDivide !== undefined && { costDivide }),
-        },
-        registry,
-      ),
-    };
+    const choice = { protocol, ...choiceFor(read, options), ...(costDivide !== undefined && { costDivide }) };
+    return { graph: read, whole: scenarioOf(read, choice, registry) };
   });
   if (costDivide !== undefined && choiceFor(graph, options).cost === undefined) {
     terminal.fail(`netsplit: ${noEffect('--cost-divide', 'without --cost')}`);
   }
   const { scenario } = prepared({ scenario: whole, registry }, options);
-  const sources =
-    options.from === undefined ? graph.nodes.map((node) => node.id) : [nodeOption(graph, '--from', options.from)];
+  const source = options.from === undefined ? undefined : findSource(graph, options.from);
+  const sources = source === undefined ? graph.nodes.map((node) => node.id) : [source];
   const cuts = cutLinks(graph, options.cut ?? []);
   checkHeap(scenario, registry, toQuiescence.until);
   if (options.steps) {
-    const exercise = { graph, scenario, cuts, source: options.from === undefined ? undefined : sources[0] };
-    return printRouteSteps(exercise, readingWarnings(graph, options), options, terminal, catalog);
+    return printRouteSteps(
+      { graph, scenario, cuts, source },
+      readingWarnings(graph, options),
+      options,
+      terminal,
+      catalog,
+    );
   }
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
   const links = scenario.topology.links.filter(({ id }) => !cuts.includes(id));
   const afterCuts = { ...scenario, processes, topology: { ...scenario.topology, links } };
   const warnings = warn([...readingWarnings(graph, options), ...warningsOf(afterCuts, registry)], terminal);
-  const totals: Totals = { events: 0, time: 0, messages: 0 };
-  const broken: Violation[] = [];
-  const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, broken, terminal);
+  const totals: Totals = { events: 0, time: 0, messages: 0, violations: [] };
+  const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, terminal);
   await (options.json
     ? writeJson(graph, groups, totals, warnings, terminal)
     : writeTables(graph, groups, totals, terminal));
-  const [first] = broken;
+  const [first] = totals.violations;
   if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);
   return first ? 1 : 0;
 }
 
-function nodeOption(graph: Graph, option: string, name: string): string {
+function findSource(graph: Graph, name: string): string {
   try {
     return findNode(graph, name);
   } catch (error) {
-    if (error instanceof InputError) throw new CommandError('{option}: {problem}', { option, problem: error.message });
-    throw error;
+    throw error instanceof InputError ? new CommandError('--from: {problem}', { problem: error.message }) : error;
   }
 }

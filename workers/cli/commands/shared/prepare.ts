@@ -6,12 +6,13 @@ import { readSetting } from '../../../io/scenarios/read-setting.ts';
 import { withExpectations } from '../../../io/scenarios/expectations.ts';
 import { readTrace, traceWarnings } from '../../../io/scenarios/trace.ts';
 import type { Json } from '../../../core/util/json.ts';
-import { readFile, wholeNumber } from '../../system/input.ts';
+import { readFile, wholeNumber, findScenario } from '../../system/input.ts';
 import { CommandError } from '../../system/terminal.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import type { Warning } from '../../../io/scenarios/warnings.ts';
 import { declaring } from '../../../io/scenarios/short/source.ts';
 import { readInterventions } from '../../../io/scenarios/added-interventions.ts';
+import type { Context } from './context.ts';
 
 /** The options that change a scenario before it runs. */
 export type ScenarioOptions = {
@@ -77,4 +78,9 @@ export function prepared(
     if (isReplaced) warnings.push({ key: 'warning.trace-replaced', args: { name } });
   }
   return { scenario: withExpectations(changed, options.expect ?? [], registry), registry, warnings };
+}
+
+/** A scenario by its id or from a file, with the options applied. */
+export async function loadPrepared(name: string, options: ScenarioOptions, { catalog, terminal }: Context) {
+  return prepared(await findScenario(name, catalog, { terminal }), options);
 }

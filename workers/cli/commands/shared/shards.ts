@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
 import { shown } from '../../../io/text/input-error.ts';
-import { list, name as nameSchema, validated } from '../../../io/text/validate.ts';
+import { list, name as nameSchema, object, validated, whole } from '../../../io/text/validate.ts';
 import { interruptedStatus, unlessInterrupted } from '../../system/interrupt.ts';
 import { CommandError, oneLine, type Terminal } from '../../system/terminal.ts';
 import type { WorkerPool } from './worker-pool.ts';
@@ -24,6 +24,7 @@ export const SEEDS_MAX = 10_000_000;
 
 export type SeedRange = { readonly first: number; readonly last: number };
 type Shard = { readonly index: number; readonly count: number };
+const WHOLE: Shard = { index: 1, count: 1 };
 
 /** `1..1000`, or one seed. */
 export function seedsOf(text: string, most = SEEDS_MAX): SeedRange {
@@ -42,7 +43,7 @@ export function seedsOf(text: string, most = SEEDS_MAX): SeedRange {
 }
 
 export function shardOf(text: string | undefined): Shard {
-  if (text === undefined) return { index: 1, count: 1 };
+  if (text === undefined) return WHOLE;
   const match = /^(\d{1,7})\/(\d{1,7})$/.exec(text);
   const [index, count] = [Number(match?.[1]), Number(match?.[2])];
   if (match && index >= 1 && index <= count) return { index, count };
@@ -50,7 +51,7 @@ export function shardOf(text: string | undefined): Shard {
 }
 
 /** Every N-th seed: slow seeds cluster, and no shard should get them all. */
-export function share({ first, last }: SeedRange, { index, count }: Shard): number[] {
+export function share({ first, last }: SeedRange, { index, count }: Shard = WHOLE): number[] {
   const seeds: number[] = [];
   for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);
   return seeds;
@@ -98,8 +99,20 @@ export function checkScenarioOrMerge(name: string | undefined, merge: readonly s
   if (!merge && name === undefined) throw new CommandError('a scenario is expected, or --merge with files');
 }
 
-/** The versions of Netsplit that made a result: several, if it was merged from theirs. */
-export const versionsSchema = v.optional(list(nameSchema, 100), ['1.0.0 or earlier']);
+/** The fields of every result that can be merged. */
+export const shardFields = {
+  /** The versions of Netsplit that made the result: several, if it was merged from theirs. */
+  versions: v.optional(list(nameSchema, 100), ['1.0.0 or earlier']),
+  scenario: nameSchema,
+  /** SHA-256 of the scenario with its settings and the method: only shards of the same work are merged. */
+  of: nameSchema,
+  seeds: object({ first: whole, last: whole }),
+  shardCount: whole,
+  /** The numbers of the shards in this result, counted from 1. */
+  shards: list(whole, SEEDS_MAX),
+  /** Only where the command was interrupted before all of its runs were made. */
+  interrupted: v.exactOptional(v.literal(true)),
+};
 
 /** The expectations that a result's runs were judged by, and what they left unchecked. */
 export const checkFields = {

@@ -20,7 +20,7 @@ import { expectationSchema } from '../../../io/scenarios/scenario-schema.ts';
 import { tidy } from '../../../io/scenarios/setting-units.ts';
 import { amount, json, list, name, object, probability, time, whole } from '../../../io/text/validate.ts';
 import { table, linesText, type Terminal } from '../../system/terminal.ts';
-import { checkFields, mergedShards, readShard, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, readShard, shardFields } from '../shared/shards.ts';
 import { predictionLines } from '../shared/prediction.ts';
 
 const axis = object({
@@ -47,21 +47,13 @@ const run = object({
 const schema = object({
   /** The version of this document. */
   sweep: v.literal(1),
-  versions: versionsSchema,
+  ...shardFields,
   gaps: checkFields.gaps,
-  scenario: name,
-  /** SHA-256 of the scenario with the settings that are not varied. */
-  of: name,
   axes: v.pipe(list(axis, 2), v.nonEmpty()),
   metrics: v.pipe(list(name, 1000), v.nonEmpty()),
   expect: v.exactOptional(list(expectationSchema, EXPECTATIONS_MAX)),
-  seeds: object({ first: whole, last: whole }),
   until: v.nullable(time),
   warmUp: v.union([object({ share: probability }), object({ time })]),
-  shardCount: whole,
-  /** The numbers of the shards in this result, counted from 1. */
-  shards: list(whole, SEEDS_MAX),
-  interrupted: v.exactOptional(v.literal(true)),
   seconds: amount,
   warnings: list(object({ code: name, text: v.string() }), 10_000),
   runs: list(run, RUNS_MAX),

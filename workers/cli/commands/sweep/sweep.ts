@@ -210,7 +210,7 @@ async function searched(name: string, options: SweepOptions, context: Context): 
       );
     };
   await withWorkerPool(context, async (workerPool) =>
-    search.run(share(seeds, shardOf(undefined)), measureOn(workerPool), options.seeds !== undefined),
+    search.run(share(seeds), measureOn(workerPool), options.seeds !== undefined),
   );
   const { axes, runs, limit } = search.summarise();
   return {

@@ -14,11 +14,11 @@ import { singleFaults } from '../../../core/model/fault.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import type { LoadedScenario } from '../../../service/requested-scenario.ts';
-import { findScenario, inputsOf } from '../../system/input.ts';
+import { inputsOf } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../../system/output.ts';
 import { CommandError, oneLine, linesText } from '../../system/terminal.ts';
-import { prepared } from '../shared/prepare.ts';
+import { loadPrepared } from '../shared/prepare.ts';
 import { withWorkerPool } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
@@ -54,7 +54,7 @@ export async function report(context: Context, name: string, options: ReportOpti
     throw new CommandError('--language is {text}; en or zh is expected', { text: shown(language) });
   }
   checkOutputs({ '--out': out }, await inputsOf(name, options, catalog));
-  const loaded = prepared(await findScenario(name, catalog, { terminal }), options);
+  const loaded = await loadPrepared(name, options, context);
   const weakSpots = await findWeakSpots(await planSearch(loaded, options, context));
   const hasCapacity = isSystem(loaded.scenario) && !restsOnDefaults(loaded.scenario);
   const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;

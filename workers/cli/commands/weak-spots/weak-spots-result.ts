@@ -12,7 +12,7 @@ import { outageStates } from '../../../core/model/work/state.ts';
 import { amount, list, name, object, probability, whole } from '../../../io/text/validate.ts';
 import type { Layout } from '../../system/layout.ts';
 import type { Terminal } from '../../system/terminal.ts';
-import { checkFields, mergedShards, readShard, SEEDS_MAX, versionsSchema } from '../shared/shards.ts';
+import { checkFields, mergedShards, readShard, shardFields } from '../shared/shards.ts';
 
 const texts = list(v.string(), 100_000);
 
@@ -99,17 +99,10 @@ const spotSchema = object({
 
 const schema = object({
   weakSpots: v.literal(1),
-  versions: versionsSchema,
+  ...shardFields,
   ...checkFields,
-  scenario: name,
-  /** SHA-256 of the scenario with its settings, the faults and their duration. */
-  of: name,
-  seeds: object({ first: whole, last: whole }),
-  shardCount: whole,
-  shards: list(whole, SEEDS_MAX),
   total: whole,
   tried: whole,
-  interrupted: v.exactOptional(v.literal(true)),
   warnings: list(object({ code: name, text: v.string() }), 10_000),
   baseline: object({
     unit: v.picklist([...headlineUnits, 'time']),

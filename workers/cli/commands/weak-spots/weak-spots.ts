@@ -17,10 +17,9 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { parseDuration } from '../../../core/model/time.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import { findScenario } from '../../system/input.ts';
 import { readLayout, type FormatOptions } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
-import { prepared } from '../shared/prepare.ts';
+import { prepared, loadPrepared } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
   fingerprintOf,
@@ -158,7 +157,7 @@ export async function planSearch(
     context.terminal.fail(`netsplit: ${text}`);
     written.push({ code: 'no-fixes', text });
   }
-  const scenarios = share(seeds, shardOf(undefined)).map((seed) => ({ ...scenario, seed }));
+  const scenarios = share(seeds).map((seed) => ({ ...scenario, seed }));
   const plans = await planSeeds(scenarios, asked, shard.count, context);
   const method = methodOf(asked, plans.slice(0, 1));
   return { scenario, registry, shard, seeds, written, plans, method, options, context };
@@ -218,10 +217,10 @@ export async function weakSpots(
   name: string | undefined,
   options: WeakSpotsOptions,
 ): Promise<number> {
-  const { terminal, catalog } = context;
+  const { terminal } = context;
   checkScenarioOrMerge(name, options.merge);
   const layout = readLayout(options);
-  const loaded = name === undefined ? null : prepared(await findScenario(name, catalog, { terminal }), options);
+  const loaded = name === undefined ? null : await loadPrepared(name, options, context);
   const search = loaded && (await planSearch(loaded, options, context));
   const result = search ? await findWeakSpots(search) : mergeWeakSpots(options.merge!, terminal);
   await terminal.write(options.json ? jsonText(result) : describeWeakSpots(result, layout));
