@@ -4,7 +4,7 @@ import type { LargePart, Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
 import { measureLive } from '../../core/tape/live-report.ts';
-import { findNode } from '../../core/kernel/world.ts';
+import { findNode, processNamed } from '../../core/kernel/world.ts';
 import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
 import type { Service } from './service.ts';
@@ -66,10 +66,8 @@ export function playingMethods(service: Service) {
       const kernel = await jobs.run(Urgency.answer, tape.kernelAt(event + 1)).done;
       if (!kernel) return null;
       const { world } = kernel;
-      const index = world.nodes[findNode(world, node)]?.processes.find(
-        (candidate) => world.processes[candidate]!.name === process,
-      );
-      const record = index === undefined ? undefined : world.processes[index]!;
+      const host = world.nodes[findNode(world, node)];
+      const record = host && world.processes[processNamed(world, host, process) ?? -1];
       tape.leave(world);
       return record?.state === undefined
         ? null

@@ -2,11 +2,18 @@
  * The worker's methods for bug searches by random faults, model checking, parameter sweeps and weak spots. They start
  * their own simulations, and do not touch the open runs.
  */
-import type { Simulator } from '../contract.ts';
+import type { Simulator, OpenRequest } from '../contract.ts';
 import type { Searches } from '../searches.ts';
 import { resultOf, type Service } from './service.ts';
+import { requestedScenario, type LoadedScenario } from '../requested-scenario.ts';
+import { allSingleFaults } from '../../core/model/fault.ts';
+import { registryFor } from '../../io/scenarios/needs.ts';
+import { checkMemory } from '../../io/scenarios/size.ts';
 
+const loadSweeps = () => import('../sweeps.ts');
 const loadWeakSpots = () => import('../weak-spots.ts');
+
+const ALL_FAULTS = { faults: allSingleFaults };
 
 export function searchMethods(service: Service) {
   let loaded: Searches | null = null;
@@ -14,6 +21,14 @@ export function searchMethods(service: Service) {
   async function loadSearches(): Promise<Searches> {
     const searches = await import('../searches.ts');
     return (loaded ??= new searches.Searches(service.catalog));
+  }
+
+  const load = (request: OpenRequest) => requestedScenario(request, service.catalog);
+
+  /** Another value of a setting, or a remedy, may need other protocols. */
+  async function withAllProtocols(request: OpenRequest): Promise<LoadedScenario> {
+    const { scenario } = await load(request);
+    return { scenario, registry: await registryFor(scenario, service.catalog) };
   }
 
   return {
@@ -34,31 +49,46 @@ export function searchMethods(service: Service) {
     },
 
     async variables(request) {
-      return (await import('../sweeps.ts')).listSweepVariables(request, service.catalog);
+      const { variablesOf } = await loadSweeps();
+      const { scenario, registry } = await withAllProtocols(request);
+      return variablesOf(scenario, registry);
     },
 
     async planSweep(request) {
-      return resultOf(async () => (await import('../sweeps.ts')).planRequestedSweep(request, service.catalog));
+      const { planSweep } = await loadSweeps();
+      return resultOf(async () => {
+        const { scenario, registry } = await withAllProtocols({ scenario: request.scenario });
+        return planSweep(scenario, request, registry);
+      });
     },
 
     async sweepRun(request, method) {
-      return resultOf(async () => (await import('../sweeps.ts')).measureSweepRun(request, method, service.catalog));
+      const { measure } = await loadSweeps();
+      return resultOf(async () => {
+        const { scenario, registry } = await load(request);
+        checkMemory(scenario, registry, method.until ?? scenario.horizon);
+        return measure(scenario, registry, method);
+      });
     },
 
     async planWeakSpots(request) {
-      return resultOf(async () => (await loadWeakSpots()).planRequested(request, service.catalog));
+      const { planWeakSpots } = await loadWeakSpots();
+      return resultOf(async () => planWeakSpots(await load(request), ALL_FAULTS));
     },
 
-    async tryFailure(...args) {
-      return resultOf(async () => (await loadWeakSpots()).tryRequested(...args, service.catalog));
+    async tryFailure(request, terms, trial) {
+      const { tryFailure } = await loadWeakSpots();
+      return resultOf(async () => tryFailure(await load(request), terms, trial));
     },
 
-    async findFixes(...args) {
-      return resultOf(async () => (await loadWeakSpots()).fixRequested(...args, service.catalog));
+    async findFixes(request, spot) {
+      const { findFixes } = await import('../../analysis/weak-spots/system/fixes.ts');
+      return resultOf(async () => findFixes(await withAllProtocols(request), ALL_FAULTS, [spot])[0]!);
     },
 
-    async writeReport(...args) {
-      return resultOf(async () => (await loadWeakSpots()).writeRequested(...args, service.catalog));
+    async writeReport(request, report) {
+      const { writeReport } = await loadWeakSpots();
+      return resultOf(async () => writeReport((await load(request)).scenario, report, service.catalog));
     },
   } satisfies Partial<Simulator>;
 }
