@@ -14,9 +14,8 @@ import type {
 } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
-import { isCodeStopped } from '../../run/worker/client.ts';
-import { startWorkerPool } from '../../run/worker/pool.ts';
 import { evictExperiments, readExperiment, storeExperiment } from './stored-experiments.ts';
+import { createSearch, type Search } from '../../run/worker/search.ts';
 
 /** The form's values. */
 export type Asked = Omit<SweepRequest, 'scenario'>;
@@ -76,18 +75,18 @@ async function keepExperiment(address: string): Promise<void> {
   }
 }
 
-let stopCurrent = (): void => {};
+let current: Search | undefined;
 
 /** Ends the workers, and keeps the runs that are done. */
 export function stopExperiment(): void {
-  stopCurrent();
+  current?.stop();
 }
 
 type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'isSearch' | 'limit'>;
-/** Measures the runs of these settings and seeds on all workers. `take` gets each result as it comes. */
+/** Measures the runs of these settings and seeds on all workers. `keep` gets each result as it comes. */
 type MeasureAll = <Run extends { readonly set: JsonObject; readonly seed: number }>(
   runs: readonly Run[],
-  take: (result: Measurement, run: Run) => void,
+  keep: (result: Measurement, run: Run) => void,
   kind?: RunKind,
 ) => Promise<unknown>;
 
@@ -103,34 +102,25 @@ function runOnWorkers(
   const show = (isRunning: boolean, problem: Problem | null = null): void =>
     setExperiment({ address, scenario, behaviours, asked, ...read(), isRunning, problem });
   const { plan, total } = read();
-  const pool = startWorkerPool(total);
   const redraw = setInterval(() => {
     if (experiments.getState().get(address)?.runs.length !== read().runs.length) show(true);
   }, REDRAW_INTERVAL);
   const storing = setInterval(() => void keepExperiment(address), STORE_INTERVAL);
-  let isOver = false;
-  const end = (problem: Problem | null = null): void => {
-    if (isOver) return;
-    isOver = true;
+  const onEnd = (problem: Problem | null): void => {
     clearInterval(redraw);
     clearInterval(storing);
-    pool.close();
     show(false, problem);
     void keepExperiment(address);
   };
-  const measureAll: MeasureAll = async (runs, take, kind) =>
-    pool.map(runs, async (simulator, run) => {
+  const search = createSearch('experiment.failed', onEnd, total);
+  const measureAll: MeasureAll = async (runs, keep, kind) =>
+    search.pool.map(runs, async (simulator, run) => {
       const answer = await simulator.sweepRun({ scenario, set: run.set, seed: run.seed }, { ...plan, ...kind });
-      if (!answer.ok) end(answer.problem);
-      if (isOver || !answer.ok) throw new Error('The experiment is over');
-      take(answer.value, run);
+      keep(search.take(answer), run);
     });
-  stopCurrent = end;
+  current = search;
   show(true);
-  work(measureAll).then(
-    () => end(),
-    (error: unknown) => end({ key: isCodeStopped(error) ? 'code.stopped' : 'experiment.failed', args: {} }),
-  );
+  void search.run(async () => work(measureAll));
 }
 
 export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan): void {

@@ -2,8 +2,8 @@
 import { use, useEffect, useRef, useState } from 'react';
 import type { Counterexample, Problem } from '../../../workers/service/contract.ts';
 import { OpenRequestContext } from '../open/OpenFile.tsx';
-import { isCodeStopped } from '../../run/worker/client.ts';
-import { startWorkerPool, type WorkerPool } from '../../run/worker/pool.ts';
+import type { WorkerPool } from '../../run/worker/pool.ts';
+import { createSearch, type Search } from '../../run/worker/search.ts';
 
 type Searching = { readonly phase: string; readonly problem: Problem | null };
 
@@ -16,36 +16,23 @@ type SearchControl<State> = {
 /** A search on the pool of workers, which is stopped when the component unmounts. */
 export function useSearch<State extends Searching>(): SearchControl<State> {
   const [state, setState] = useState<State | null>(null);
-  const end = useRef<() => void>(() => {});
-  useEffect(() => () => end.current(), []);
+  const current = useRef<Search>(null);
+  const stop = (): void => current.current?.stop();
+  useEffect(() => stop, []);
+  const onEnd = (problem: Problem | null): void => {
+    current.current = null;
+    setState((before) => before && { ...before, phase: 'over', ...(problem && { problem }) });
+  };
   return {
     state,
-    start(first, search) {
-      end.current();
-      const pool = startWorkerPool();
-      let over = false;
-      end.current = () => {
-        over = true;
-        pool.close();
-      };
+    start(first, work) {
+      stop();
+      const search = createSearch('open.failed', onEnd);
+      current.current = search;
       setState(first);
-      const tell = (now: State): void => {
-        if (!over) setState(now);
-      };
-      search(pool, tell).then(
-        () => end.current(),
-        (error: unknown) => {
-          if (over) return;
-          end.current();
-          const problem = { key: isCodeStopped(error) ? 'code.stopped' : 'open.failed', args: {} };
-          setState((before) => before && { ...before, phase: 'over', problem });
-        },
-      );
+      void search.run(async ({ pool }) => work(pool, (now) => current.current === search && setState(now)));
     },
-    stop() {
-      end.current();
-      setState((before) => before && { ...before, phase: 'over' });
-    },
+    stop,
   };
 }
 

@@ -4,7 +4,7 @@ import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { BranchId, Problem } from '../../../workers/service/contract.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
-import { startWorkerPool } from '../../run/worker/pool.ts';
+import { createSearch } from '../../run/worker/search.ts';
 
 export type SeedsCompared = { readonly pairs: readonly RunPair[]; readonly problem: Problem | null };
 
@@ -24,27 +24,17 @@ export function compareOnSeeds(
     return () => {};
   }
   const method = comparisonMethod(scenarios[0]!, scenarios[1]!);
-  const pool = startWorkerPool(scenarios.length);
-  let isClosed = false;
-  const close = (): void => {
-    isClosed = true;
-    pool.close();
-  };
-  const measureAll = async (): Promise<void> => {
+  const onEnd = (problem: Problem | null) => problem && refuse(problem);
+  const { stop, run } = createSearch('seeds.failed', onEnd, scenarios.length);
+  void run(async ({ pool, take }) => {
     const pairs: RunPair[] = [];
     for (let seed = 1; seed <= SEEDS_COMPARED; seed++) {
-      const runs = await pool.map(scenarios, async (simulator, scenario) =>
+      const [a, b] = await pool.map(scenarios, async (simulator, scenario) =>
         simulator.sweepRun({ scenario, seed }, method),
       );
-      const [a, b] = [runs[0]!, runs[1]!];
-      if (!a.ok) return refuse(a.problem);
-      if (!b.ok) return refuse(b.problem);
-      pairs.push([a.value, b.value]);
+      pairs.push([take(a!), take(b!)]);
       show({ pairs: [...pairs], problem: null });
     }
-  };
-  void measureAll()
-    .catch(() => isClosed || refuse({ key: 'seeds.failed', args: {} }))
-    .finally(close);
-  return close;
+  });
+  return stop;
 }

@@ -13,53 +13,29 @@ import type { Language } from '../../../workers/analysis/weak-spots/report/sente
 import { withPartPositions } from '../../../workers/core/model/part-positions.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
-import type { Result, Fixes, Spot, WeakSpotPlan } from '../../../workers/service/contract.ts';
+import type { Fixes, Spot, WeakSpotPlan, Problem } from '../../../workers/service/contract.ts';
 import { download } from '../../base/ui/download.ts';
 import { pageAddress } from '../../run/saving/link.ts';
 import { scenarioOfBranch } from '../../run/state/branch-scenario.ts';
 import type { Session } from '../../run/state/types.ts';
-import { isCodeStopped } from '../../run/worker/client.ts';
-import { startWorkerPool, type WorkerPool } from '../../run/worker/pool.ts';
+import { startWorkerPool } from '../../run/worker/pool.ts';
 import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.ts';
-
-type Workers = {
-  readonly pool: WorkerPool;
-  /** The value of a worker's answer. A refusal ends the task, and is shown. */
-  readonly take: <Value>(result: Result<Value>) => Value;
-};
+import { createSearch, type Search } from '../../run/worker/search.ts';
 
 /** Runs a task after cancelling the previous one. @returns whether the task ran to its end */
 async function runTask(
   session: Session,
   name: NonNullable<DesignCheck['task']>['name'],
-  work: (workers: Workers) => Promise<void>,
+  work: (search: Search) => Promise<void>,
 ): Promise<boolean> {
   const check = designCheckOf(session);
   check.getState().task?.stop();
   session.player.pause();
+  const onEnd = (problem: Problem | null): void => check.setState({ task: undefined, problem: problem ?? undefined });
   // The search for capacity asks for at most two seeds at a time.
-  const pool = startWorkerPool(name === 'capacity' ? 2 : undefined);
-  const isRunning = (): boolean => check.getState().task === task;
-  const end = (problem?: DesignCheck['problem']): void => {
-    if (!isRunning()) return;
-    check.setState({ task: undefined, problem });
-    pool.close();
-  };
-  const task = { name, stop: () => end() };
-  const take: Workers['take'] = (result) => {
-    if (!result.ok) end(result.problem);
-    if (!result.ok || !isRunning()) throw new Error('The task is over');
-    return result.value;
-  };
-  check.setState({ task, problem: undefined });
-  try {
-    await work({ pool, take });
-    end();
-    return true;
-  } catch (error) {
-    end({ key: isCodeStopped(error) ? 'code.stopped' : 'design.failed', args: {} });
-    return false;
-  }
+  const { stop, run } = createSearch('design.failed', onEnd, name === 'capacity' ? 2 : undefined);
+  check.setState({ task: { name, stop }, problem: undefined });
+  return run(work);
 }
 
 /** The scenario as of the first search, so that all results refer to the same one. */
