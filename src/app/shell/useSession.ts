@@ -90,7 +90,8 @@ export function useSession(
     [opened],
   );
   const compare = useCallback(
-    (set: JsonObject, runs?: Runs) => stand((session, { openSecondRun }) => openSecondRun(session, set, runs)),
+    (set: JsonObject, runs?: Runs) =>
+      stand((session, { createPair }) => createPair(session, { set, ...(runs && { runs }) })),
     [stand],
   );
   const compareBranch = useCallback(
@@ -125,9 +126,9 @@ function useStartOptions(opened: SessionStatus): void {
 async function besideFrom(session: OpenSession, source: Source): Promise<Pair | null> {
   const { scenario, recorded } = session.store.getState().info;
   const second = recorded && secondOf(recorded, source);
-  if (second) return beside(session, ({ openRecordedSecondRun }) => openRecordedSecondRun(session, second));
+  if (second) return beside(session, ({ createPairFrom }) => createPairFrom(session, second));
   const set = recorded || session.store.getState().lesson ? undefined : scenario.opening.beside;
-  return set ? beside(session, ({ openSecondRun }) => openSecondRun(session, set)) : null;
+  return set ? beside(session, ({ createPair }) => createPair(session, { set })) : null;
 }
 
 function secondOf(recorded: Recorded, source: Source): Source | null {

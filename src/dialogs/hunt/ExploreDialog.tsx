@@ -12,9 +12,10 @@ import { useSearch, parseWholeNumber } from './search.ts';
 import { CountField, SearchForm } from './SearchForm.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { option } from '../../base/ui/option.tsx';
+import type { OpenRequest } from '../../../workers/service/contract.ts';
 
 /** The form's values. */
-type Asked = { readonly most: string; readonly allowance: Allowance; readonly off: readonly string[] };
+type Asked = { readonly most: string; readonly allowance: Allowance };
 
 /** A million states of a small cluster take some 300 MB. */
 const STATES_MAX = 1_000_000;
@@ -29,13 +30,12 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
   const [asked, setAsked] = useState<Asked>({
     most: '200000',
     allowance: { losses: 0, duplicates: 0, crashes: 0, ...scenario.allows },
-    off: scenario.bugs,
   });
   const { state, start, stop } = useSearch<ExploreState>();
   const most = parseWholeNumber(asked.most);
   const protocols = [...new Set(scenario.processes.map(({ protocol }) => protocol))];
-  const begin = (): void => {
-    const request = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, allowance: asked.allowance };
+  const begin = (subject: OpenRequest): void => {
+    const request = { ...subject, allowance: asked.allowance };
     start(unexplored, (pool, tell) =>
       pool.run(async (simulator) => {
         await explore({ simulator, request, most: most ?? 1, now: () => performance.now(), tell });
@@ -53,8 +53,6 @@ export function ExploreDialog({ session, close }: RunDialogProps): ReactNode {
         session={session}
         close={close}
         fields={<Form asked={asked} change={setAsked} />}
-        off={asked.off}
-        setOff={(off) => setAsked({ ...asked, off })}
         state={state}
         canStart={protocols.length === 1 && most !== null && most >= 1 && most <= STATES_MAX}
         start={begin}

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Counterexample, HuntRequest } from '../../../workers/service/contract.ts';
+import type { Counterexample, HuntRequest, OpenRequest } from '../../../workers/service/contract.ts';
 import { faultKinds, usualFaults, type FaultKind } from '../../../workers/core/model/fault.ts';
 import { invariantText, violationText } from '../../run/checks/violations.ts';
 import { formatCount, formatInstant } from '../../base/i18n/format.ts';
@@ -15,12 +15,7 @@ import { CountField, SearchForm } from './SearchForm.tsx';
 import { Story } from './Story.tsx';
 
 /** The form's values. */
-type Asked = {
-  readonly first: string;
-  readonly count: string;
-  readonly faults: readonly FaultKind[];
-  readonly off: readonly string[];
-};
+type Asked = { readonly first: string; readonly count: string; readonly faults: readonly FaultKind[] };
 
 const COUNT_MAX = 100_000;
 
@@ -29,11 +24,11 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, (state) => state.info);
   const usual = usualFaults(scenario.processes.map(({ protocol }) => appearanceOf(protocol) ?? {}));
-  const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: usual, off: scenario.bugs });
+  const [asked, setAsked] = useState<Asked>({ first: '1', count: '200', faults: usual });
   const [total, setTotal] = useState(0);
   const { state, start, stop } = useSearch<HuntState>();
-  const begin = (): void => {
-    const request: HuntRequest = { scenario: { ...scenario, bugs: [] }, bugs: asked.off, faults: asked.faults };
+  const begin = (subject: OpenRequest): void => {
+    const request: HuntRequest = { ...subject, faults: asked.faults };
     const [first, count] = [parseWholeNumber(asked.first) ?? 1, parseWholeNumber(asked.count) ?? 1];
     setTotal(count);
     start(initialHuntState, (pool, tell) => hunt({ pool, request, first, count, now: () => performance.now(), tell }));
@@ -45,8 +40,6 @@ export function HuntDialog({ session, close }: RunDialogProps): ReactNode {
         session={session}
         close={close}
         fields={<Form asked={asked} change={setAsked} />}
-        off={asked.off}
-        setOff={(off) => setAsked({ ...asked, off })}
         state={state}
         canStart={isValid(asked)}
         start={begin}

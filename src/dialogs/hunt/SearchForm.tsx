@@ -1,6 +1,6 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Counterexample } from '../../../workers/service/contract.ts';
+import type { Counterexample, OpenRequest } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { RuleSwitches } from '../../panels/settings/RuleSwitches.tsx';
 import type { Session } from '../../run/state/types.ts';
@@ -13,33 +13,21 @@ type Props = {
   readonly close: () => void;
   /** The search's own fields, besides the rules. */
   readonly fields: ReactNode;
-  /** The rules that are turned off. */
-  readonly off: readonly string[];
-  readonly setOff: (off: readonly string[]) => void;
   /** Null before the first search. */
   readonly state: { readonly phase: string; readonly found: Counterexample | null } | null;
   readonly canStart: boolean;
-  readonly start: () => void;
+  /** Gets the scenario, with the rules that are turned off. */
+  readonly start: (request: OpenRequest) => void;
   readonly stop: () => void;
   /** The search's progress and result. */
   readonly children: ReactNode;
 };
 
 /** Starts and stops a search for violations, and opens the counterexample. */
-export function SearchForm({
-  session,
-  close,
-  fields,
-  off,
-  setOff,
-  state,
-  canStart,
-  start,
-  stop,
-  children,
-}: Props): ReactNode {
+export function SearchForm({ session, close, fields, state, canStart, start, stop, children }: Props): ReactNode {
   const text = useText();
-  const { bugs: rules = [] } = useStore(session.store, ({ info }) => info);
+  const { scenario, bugs: rules = [] } = useStore(session.store, ({ info }) => info);
+  const [off, setOff] = useState(scenario.bugs);
   const open = useOpener(close);
   const main = useRef<HTMLButtonElement>(null);
   const running = state !== null && state.phase !== 'over';
@@ -55,7 +43,7 @@ export function SearchForm({
         event.preventDefault();
         // The fields are disabled during the search, and would lose the focus.
         main.current?.focus();
-        if (!running) start();
+        if (!running) start({ scenario: { ...scenario, bugs: [] }, bugs: off });
       }}
     >
       <fieldset className="plain" disabled={running}>

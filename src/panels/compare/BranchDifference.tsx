@@ -13,26 +13,24 @@ import { SeedComparison, type BranchPairProps } from './SeedComparison.tsx';
 
 /** A branch at the first event that differs. */
 type Side = { readonly chunk: EventChunk; readonly event: TapeEvent | null };
-type Found = { readonly sides: readonly [Side, Side] };
 
 /** Describes where two branches diverge, and how their figures differ. */
 export function BranchDifference({ session, branches: [own, other], names }: BranchPairProps): ReactNode {
   const text = useText();
   const { pair, compareBranch } = use(CompareContext);
-  const [found, setFound] = useState<Found | null>(null);
+  const [sides, setSides] = useState<readonly Side[] | null>(null);
   useEffect(() => {
     let left = false;
     // A crash of the worker is reported elsewhere.
     void differenceOf(session, own, other).then(
-      (difference) => (left ? undefined : setFound(difference)),
+      (difference) => (left ? undefined : setSides(difference)),
       () => undefined,
     );
     return () => {
       left = true;
     };
   }, [session, own, other]);
-  if (!found) return <output className="muted">{text('drawer.branches.looking')}</output>;
-  const { sides } = found;
+  if (!sides) return <output className="muted">{text('drawer.branches.looking')}</output>;
   const time = Math.min(...sides.map(({ event }) => event?.time ?? Infinity));
   return (
     <section className="branchdifference" aria-label={text('drawer.branches.difference')}>
@@ -62,19 +60,13 @@ export function BranchDifference({ session, branches: [own, other], names }: Bra
   );
 }
 
-async function differenceOf(session: Session, own: BranchId, other: BranchId): Promise<Found> {
-  const { simulator, store, chunkLength } = session;
-  const {
-    info: { run },
-    branches,
-  } = store.getState();
-  const fork = whereBranchesDiverge(branches, own, other).event;
-  const first = Math.floor(fork / chunkLength) * chunkLength;
+async function differenceOf(session: Session, own: BranchId, other: BranchId): Promise<Side[]> {
+  const fork = whereBranchesDiverge(session.store.getState().branches, own, other).event;
   const sides: Side[] = [];
   for (const branch of [own, other]) {
-    const chunk = await simulator.chunk({ run, branch, first, length: chunkLength, watch: null }, 'window');
+    const chunk = await session.readChunk(branch, Math.floor(fork / session.chunkLength));
     if (!chunk) throw new Error('The work was called off');
     sides.push({ chunk, event: chunk.events.find((each) => each.event === fork) ?? null });
   }
-  return { sides: [sides[0]!, sides[1]!] };
+  return sides;
 }

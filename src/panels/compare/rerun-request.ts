@@ -1,11 +1,12 @@
 /** Chooses the settings with which one run, or two side-by-side runs, start again. */
 import type { OpenRequest } from '../../../workers/service/contract.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
+import { hasSameJsonText, type JsonObject } from '../../../workers/core/util/json.ts';
 import { withoutSuggestion, type Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import { comparedParameters, parameterValues } from '../../run/settings/compared.ts';
 import type { Session } from '../../run/state/types.ts';
 import { setByHand } from '../settings/live-changes.ts';
+import { scenarioOf } from '../../run/session/counterparts.ts';
 
 /**
  * The request that runs a scenario again with other settings. Both runs of a pair start again; a single run stays
@@ -18,9 +19,8 @@ export function rerunRequest(pair: Pair | null, run: Session, request: OpenReque
     return { ...request, scenario: { ...withoutSuggestion(scenario), bugs: [], opening } };
   }
   const [first, second] = pair.runs;
-  const runs = [first, second].map((each) => each.store.getState().info.scenario);
   return rerunRequestOfPair(
-    [runs[0] ?? scenario, runs[1] ?? scenario],
+    [scenarioOf(first), scenarioOf(second)],
     run === first ? 0 : 1,
     request,
     setByHand(run === first ? second : first),
@@ -48,17 +48,14 @@ export function rerunRequestOfPair(
     ...only(at === asked ? set : byHand, true),
   }));
   const [ofFirst = {}, ofSecond = {}] = own;
-  const beside = Object.fromEntries(
-    Object.entries(ofSecond).filter(([name, value]) => JSON.stringify(ofFirst[name]) !== JSON.stringify(value)),
-  );
-  const changed = Object.fromEntries(
-    Object.entries(ofFirst).filter(
-      ([name, value]) => JSON.stringify(parameterValues(first)[name]) !== JSON.stringify(value),
-    ),
-  );
+  const beside = changedFrom(ofFirst, ofSecond);
   return {
     ...request,
     scenario: { ...withoutSuggestion(first), bugs: [], opening: { ...first.opening, beside } },
-    set: { ...common, ...changed },
+    set: { ...common, ...changedFrom(parameterValues(first), ofFirst) },
   };
+}
+
+function changedFrom(before: JsonObject, values: JsonObject): JsonObject {
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => !hasSameJsonText(before[name], value)));
 }

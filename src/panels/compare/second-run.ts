@@ -1,20 +1,9 @@
 /** Opens the second of two side-by-side runs. */
 import { recordedBranches, type Result, type BranchId } from '../../../workers/service/contract.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
-import type { Runs } from '../../../workers/core/model/scenario.ts';
-import { createPair, createPairFrom, type Pair } from '../../run/session/pair.ts';
+import { createPairFrom, type Pair } from '../../run/session/pair.ts';
 import type { OpenSession } from '../../run/session/session.ts';
-import type { Source } from '../../run/state/source.ts';
 
-/** Opens a second run beside a session, with other parameter values or other protocols on the same network. */
-export function openSecondRun(session: OpenSession, set: JsonObject, runs?: Runs): Promise<Result<Pair>> {
-  return createPair(session, { set, ...(runs && { runs }) });
-}
-
-/** Opens the second run that was recorded with a session's run. */
-export function openRecordedSecondRun(session: OpenSession, source: Source): Promise<Result<Pair>> {
-  return createPairFrom(session, source);
-}
+export { createPair, createPairFrom } from '../../run/session/pair.ts';
 
 /** Opens another branch of the same run beside it, at the same time. */
 export async function openBranchAsSecondRun(session: OpenSession, branch: BranchId): Promise<Result<Pair>> {
@@ -26,5 +15,5 @@ export async function openBranchAsSecondRun(session: OpenSession, branch: Branch
   // An export leaves out earlier designs, but Undo needs them if this run is the one that stays.
   const { info, branches } = store.getState();
   const recording = { ...exported, ...recordedBranches(info.scenario, branches, branch) };
-  return openRecordedSecondRun(session, { kind: 'recording', recording, own: true });
+  return createPairFrom(session, { kind: 'recording', recording, own: true });
 }
