@@ -1,7 +1,6 @@
 /** Runs the searches for weak spots and for capacity on the pool of workers, and saves their report. */
 import {
   CAPACITY_METHOD,
-  isSystem,
   searchCapacity,
   withoutFailures,
 } from '../../../workers/analysis/weak-spots/report/capacity.ts';
@@ -21,6 +20,7 @@ import type { Session } from '../../run/state/types.ts';
 import { startWorkerPool } from '../../run/worker/pool.ts';
 import { designCheckOf, forgetOtherRun, type DesignCheck } from './design-check.ts';
 import { createSearch, type Search } from '../../run/worker/search.ts';
+import { isSystem } from '../../../workers/core/model/members.ts';
 
 /** Runs a task after cancelling the previous one. @returns whether the task ran to its end */
 async function runTask(

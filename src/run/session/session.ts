@@ -35,6 +35,7 @@ import type { Selection, Session, SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
 import { isPlayingLesson } from '../state/lesson.ts';
 import type { Pair } from './pair.ts';
+import { isSystem } from '../../../workers/core/model/members.ts';
 
 export type SessionOptions = {
   readonly clock?: AnimationClock;
@@ -178,7 +179,7 @@ export class OpenSession implements Session {
     if (this.state.previewedFailure) await this.state.previewedFailure.close();
     return this.inTurn(async () => {
       const { time } = this.player.playhead;
-      const hasParts = this.state.info.scenario.source?.document['parts'];
+      const hasParts = isSystem(this.state.info.scenario);
       const actions = hasParts ? await this.simulator.selectTargets(placeOf(this), time, asked) : asked;
       return this.pair ? this.pair.act(this, actions) : this.go(await this.record(actions));
     });

@@ -24,7 +24,7 @@ export function kindOf(message: Json): string {
 }
 
 export function processOf(world: World, { node, process }: TapeEvent): ProcessRecord {
-  return world.processes[processNamed(world, world.nodes[findNode(world, node!)]!, process!)!]!;
+  return findProcess(world, node!, process!)!;
 }
 
 export function findProcess(world: World, node: string, process: string): ProcessRecord | undefined {

@@ -12,6 +12,7 @@ import { lookUp } from '../../core/util/names.ts';
 import { viewsOf } from '../runs/facts.ts';
 import { answerWithErrors, listPartFailures, type Actions } from './system/faults.ts';
 import { findPart, type UnownedFailure } from './system/owners.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 
 type Listed = Actions & { readonly failure: UnownedFailure };
 
@@ -73,7 +74,7 @@ function groupEquals<Item>(
   const kinds = new Map<string, Equals<Item>[]>();
   for (const item of items) {
     const kind = kindOf(item);
-    const groups = kinds.get(kind) ?? kinds.set(kind, []).get(kind)!;
+    const groups = getOrInsert(kinds, kind, () => []);
     const equals = groups.find(({ items: [first] }) => isEqual(first!, item));
     if (equals) equals.items.push(item);
     else groups.push({ id: `${kind}#${groups.length}`, items: [item] });
@@ -150,13 +151,17 @@ function listCuts({ world }: Kernel, nodeGroups: readonly Equals<NodeRecord>[]):
   });
 }
 
+function failureOfRegion(id: string, fault: SingleFault, region: string): UnownedFailure {
+  return { id, fault, kind: 'region', target: region, name: region, alike: [] };
+}
+
 /** A region is lost when all its nodes crash, apart from its clients. */
 function listRegionLosses(nodes: readonly NodeRecord[]): Listed[] {
   const regions = new Set(nodes.flatMap(({ spec }) => spec.region ?? []));
   return [...regions].map((region) => {
     const ids = nodes.flatMap(({ spec }) => (spec.region === region ? spec.id : []));
     return {
-      failure: { id: `region ${region}`, fault: 'crash', kind: 'region', target: region, name: region, alike: [] },
+      failure: failureOfRegion(`region ${region}`, 'crash', region),
       fail: ids.map((node) => ({ kind: 'crash', node })),
       repair: ids.map((node) => ({ kind: 'restart', node })),
     };
@@ -173,14 +178,7 @@ function listPartitions(kernel: Kernel): Listed[] {
     const links = inner.filter(crosses).map(({ spec }) => spec.id);
     if (links.length === 0 || borders.has(links.join())) continue;
     borders.set(links.join(), {
-      failure: {
-        id: `partition ${region}`,
-        fault: 'partition',
-        kind: 'region',
-        target: region,
-        name: region,
-        alike: [],
-      },
+      failure: failureOfRegion(`partition ${region}`, 'partition', region),
       fail: [{ kind: 'partition', cuts: links.map((link) => ({ link })) }],
       repair: [{ kind: 'heal', links }],
     });

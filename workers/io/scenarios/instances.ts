@@ -13,7 +13,7 @@ import { otherEnd, type LinkSpec, type NodeId, type NodeSpec } from '../../core/
 import { compose } from '../../protocols/systems/parts/compose.ts';
 import { unlessInvalid, InputError, shown } from '../text/input-error.ts';
 import { expandShort } from './short/expand.ts';
-import { isList, objectOf, omitted } from './short/reader.ts';
+import { isList, objectOf, omitted, partObjectOf } from './short/reader.ts';
 import type { Json } from '../../core/util/json.ts';
 import { partOfInstance } from './short/part-nodes.ts';
 import { aimAt, listHit, listMembers, listStaying } from './target-members.ts';
@@ -58,12 +58,13 @@ function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario 
     key === 'weights' && isList(value) ? [] : value,
   );
   const { events, ...document } = omitted(JSON.parse(unweighted), ['suggestion', 'opening', 'expect']);
-  const [parts, regions] = [{ ...objectOf(document['parts']) }, { ...objectOf(document['regions']) }];
+  const parts = { ...objectOf(document['parts']) };
+  const regions = { ...objectOf(document['regions']) };
   for (const { id } of known.topology.nodes.slice(scenario.topology.nodes.length)) {
     const name = partOfInstance(id, known);
     const own = scenario.topology.nodes.filter((node) => partOfInstance(node.id, scenario) === name);
     if (own.length === 0) continue;
-    const part = typeof parts[name] === 'string' ? { is: parts[name] } : objectOf(parts[name]);
+    const part = partObjectOf(parts[name]);
     const count = highestNumber(instancesOf(name, known), name);
     parts[name] = { ...part, count, ...(isList(part['region']) && { region: part['region'].slice(0, own.length) }) };
     const { id: sibling, region = '' } = own[(Number(id.slice(name.length + 1)) - 1) % own.length]!;

@@ -10,11 +10,11 @@ import { isSameAction } from '../../core/model/same-action.ts';
 import { changesIn, designAfter } from '../../core/model/members.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../core/model/topology.ts';
-import { isObject } from '../../core/util/json.ts';
 import { findPartNode } from './short/part-nodes.ts';
-import { objectOf } from './short/reader.ts';
+import { partObjectOf } from './short/reader.ts';
 import type { Warning } from './warnings.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { partsOf } from '../../core/model/retarget.ts';
 
 export function listStaying({ topology, interventions }: Scenario): NodeSpec[] {
   const changes = interventions.flatMap((each) => changesIn(each.do));
@@ -24,8 +24,7 @@ export function listStaying({ topology, interventions }: Scenario): NodeSpec[] {
 /** A fault of a part spares the control plane that is to repair it. */
 function isIn(group: NodeGroup, { id, region }: NodeSpec, design: Scenario): boolean {
   const { part = '', isControlPlane } = findPartNode(id, design) ?? {};
-  const written = objectOf(design.source?.document['parts'])[part];
-  if (group.withoutClients && (isObject(written) ? written['is'] : written) === 'clients') return false;
+  if (group.withoutClients && partObjectOf(partsOf(design)[part])['is'] === 'clients') return false;
   if (group.part !== undefined && (group.part !== part || isControlPlane)) return false;
   return (group.node ?? id) === id && (group.region ?? region) === region;
 }

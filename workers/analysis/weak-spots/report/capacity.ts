@@ -16,8 +16,6 @@ export const CAPACITY_METHOD = { until: null, warmUp: { share: 0.1 }, metrics: [
 const SHARES_BELOW = [0.5, 0.8];
 const SHORT_RUN = { isOfCapacity: true, start: 'warm', isPilot: true } as const;
 
-export const isSystem = ({ source }: Scenario): boolean => source?.document['parts'] !== undefined;
-
 /** The scenario whose capacity is searched: without its events after 0 s, and with expectations. */
 export function withoutFailures(scenario: Scenario): Scenario {
   const interventions = scenario.interventions.filter(({ at }) => at.time === 0);

@@ -5,14 +5,13 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { readAccepted } from '../../../io/scenarios/short/accept.ts';
 import { findPartNode } from '../../../io/scenarios/short/part-nodes.ts';
+import { partsOf } from '../../../core/model/retarget.ts';
 
 export type UnownedFailure = Omit<Failure, 'parts' | 'accepted'>;
 
-const partsIn = ({ source }: Scenario) => objectIn(source?.document['parts']);
-
 /** Undefined outside a system. */
 export function findPart(scenario: Scenario, node: NodeId): string | undefined {
-  return Object.hasOwn(partsIn(scenario), node) ? node : findPartNode(node, scenario)?.part;
+  return Object.hasOwn(partsOf(scenario), node) ? node : findPartNode(node, scenario)?.part;
 }
 
 function endsOf({ topology }: Scenario, link: string): readonly NodeId[] {
@@ -27,7 +26,7 @@ function isAccepted(scenario: Scenario, kind: Failure['kind'], target: string): 
   const namesOf = (node: NodeId): string[] => [node, findPart(scenario, node) ?? node];
   if (kind !== 'link') return namesOf(target).some(isListed);
   const [from = [], to = []] = endsOf(scenario, target).map(namesOf);
-  const isFromClients = objectIn(partsIn(scenario)[from[1] ?? ''])['is'] === 'clients';
+  const isFromClients = objectIn(partsOf(scenario)[from[1] ?? ''])['is'] === 'clients';
   const pairs = from.flatMap((a) => to.flatMap((b) => [`${a}-${b}`, `${b}-${a}`]));
   return pairs.some(isListed) || (isFromClients && to.some(isListed));
 }

@@ -1,5 +1,4 @@
 /** The gaps that a check of any scenario can have, for `--strict`. */
-import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 import { isRecorded } from '../../../analysis/figures.ts';
 import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
@@ -8,6 +7,7 @@ import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { withWorkerPool } from './shards.ts';
 import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../../io/scenarios/warnings.ts';
 import type { Context } from './context.ts';
+import { isSystem } from '../../../core/model/members.ts';
 
 /** The warnings about a recording that hide no request. Any other is a gap. */
 const HARMLESS =

@@ -1,12 +1,7 @@
 import path from 'node:path';
 import { reportCapacity, writeReport } from '../../../analysis/report/report.ts';
 import { findLimited } from '../../../analysis/sweep/plan.ts';
-import {
-  CAPACITY_METHOD,
-  isSystem,
-  searchCapacity,
-  withoutFailures,
-} from '../../../analysis/weak-spots/report/capacity.ts';
+import { CAPACITY_METHOD, searchCapacity, withoutFailures } from '../../../analysis/weak-spots/report/capacity.ts';
 import { restsOnDefaults } from '../../../analysis/weak-spots/report/defaults.ts';
 import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
@@ -23,6 +18,7 @@ import { withWorkerPool } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 import type { Context } from '../shared/context.ts';
+import { isSystem } from '../../../core/model/members.ts';
 
 export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
   readonly out: string;

@@ -35,9 +35,9 @@ import { describeWeakSpots, mergeWeakSpots, type WeakSpotsResult } from './weak-
 import type { WorkerPool } from '../shared/worker-pool.ts';
 import { describeCheck } from '../shared/gaps.ts';
 import { noEffect } from '../../unused-options.ts';
-import { isSystem } from '../../../analysis/weak-spots/report/capacity.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import type { Context } from '../shared/context.ts';
+import { isSystem } from '../../../core/model/members.ts';
 
 export type WeakSpotsOptions = SearchOptions &
   FormatOptions & {

@@ -9,7 +9,7 @@ import { compose } from '../../../protocols/systems/parts/compose.ts';
 import { ineffective } from '../../../protocols/systems/parts/ineffective.ts';
 import { callersOf, instancesOf, type Part } from '../../../protocols/systems/parts/part.ts';
 import { readPart, type System } from './parts.ts';
-import { isList, objectOf, omitted, picked, type Path, type Reader } from './reader.ts';
+import { isList, objectOf, omitted, picked, partObjectOf, type Path, type Reader } from './reader.ts';
 import { hasSteps, STEP_SETTINGS, withPartSetting } from './step-settings.ts';
 
 /** Objects that hold several settings. Percentiles, a histogram and a mix of calls are one value each. */
@@ -25,7 +25,7 @@ function merged(before: JsonObject, set: JsonObject): JsonObject {
 
 /** A part as it is written, with other settings. */
 function withSettings(part: Json | undefined, set: JsonObject): JsonObject {
-  const before = typeof part === 'string' ? { is: part } : objectOf(part);
+  const before = partObjectOf(part);
   const ofSteps = hasSteps(before) ? Object.entries(picked(set, STEP_SETTINGS)) : [];
   const others = merged(before, hasSteps(before) ? omitted(set, STEP_SETTINGS) : set);
   return ofSteps.reduce((changed, [key, value]) => withPartSetting(changed, key, value), others);

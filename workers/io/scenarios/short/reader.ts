@@ -22,6 +22,10 @@ export const isList = (value: Json | undefined): value is readonly Json[] => Arr
 /** For a value whose errors are reported elsewhere. */
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});
 
+/** A part that is written as its kind alone, such as `db: database`, has no other settings. */
+export const partObjectOf = (part: Json | undefined): JsonObject =>
+  typeof part === 'string' ? { is: part } : objectOf(part);
+
 /** The items of a list with their paths. A single value counts as a list of one. */
 export function itemsOf(value: Json | undefined, path: Path): readonly (readonly [Json, Path])[] {
   if (value === undefined || value === null) return [];

@@ -13,7 +13,7 @@ import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
-import { itemsOf, objectOf, omitted, Reader } from './reader.ts';
+import { itemsOf, objectOf, omitted, Reader, partObjectOf } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { withPartSetting } from './step-settings.ts';
 import { listTransportBugs } from './transport.ts';
@@ -107,12 +107,10 @@ function runTargets({ processes }: Scenario, document: JsonObject, registry: Reg
   ];
 }
 
+const partIn = (document: JsonObject, name: string): JsonObject => partObjectOf(objectOf(document['parts'])[name]);
+
 /** `scale` without a part's name is that of all clients. */
 function partTargets(document: JsonObject): [string, Target][] {
-  const partIn = (within: JsonObject, name: string): JsonObject => {
-    const written = objectOf(within['parts'])[name];
-    return typeof written === 'string' ? { is: written } : objectOf(written);
-  };
   const withinPart = (before: JsonObject, name: string, path: PartValue['path'], value: Json): JsonObject => {
     const part = partIn(before, name);
     const changed =
@@ -149,8 +147,7 @@ function partTargets(document: JsonObject): [string, Target][] {
 /** A part's own `region` replaces its entries among `regions`. */
 function regionTargets(document: JsonObject): [string, Target][] {
   const place = (before: JsonObject, name: string, region: Json): JsonObject => {
-    const written = objectOf(before['parts'])[name];
-    const part = { ...(typeof written === 'string' ? { is: written } : objectOf(written)), region };
+    const part = { ...partIn(before, name), region };
     return Object.entries(objectOf(before['regions']))
       .filter(([, members]) => [members].flat().includes(name))
       .reduce(

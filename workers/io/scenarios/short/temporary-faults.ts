@@ -5,6 +5,7 @@ import type { NodeId } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import type { Context } from './events.ts';
 import { pathName, picked, type Path } from './reader.ts';
+import { getOrInsert } from '../../../core/util/map.ts';
 
 /** `pause` has `for` in the full form too. */
 export const TEMPORARY_KINDS = ['crash', 'stop', 'cut', 'partition', 'set-link', 'set-clock', 'configure', 'hold'];
@@ -37,11 +38,7 @@ export class TemporaryFaults {
 
   /** Takes note of actions that have no end. */
   keep(actions: readonly Intervention[]): void {
-    for (const action of actions) {
-      const key = keyOf(action);
-      if (!this.#lasting.has(key)) this.#lasting.set(key, []);
-      this.#lasting.get(key)!.push(action);
-    }
+    for (const action of actions) getOrInsert(this.#lasting, keyOf(action), () => []).push(action);
   }
 
   /** @returns the event's actions, which `read` gives */
