@@ -269,11 +269,7 @@ export class Playback {
   }
 
   private stepTowards(place: MergedPosition, atOnce: boolean): void {
-    const time =
-      timeOfPlace(
-        this.runs.map((run) => run.loaded()),
-        place,
-      ) ?? 0;
+    const time = timeOfPlace(this.runs, place) ?? 0;
     this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
   }
 

@@ -43,7 +43,7 @@ export function advancePlayback(
   const step = isAuto && auto ? auto.pace(runs, played, chosen) : chosen;
   if (!step) return null;
   const loaded = new MergedEvents(
-    runs.map((run) => run.loaded()),
+    runs,
     runs.map((run) => run.playhead.event),
   );
   const { playhead, halt } = travelAtPace(loaded, { event: 0, time: first.playhead.time }, played, step);
@@ -58,10 +58,7 @@ export function advancePlayback(
  * @returns false if the run has ended, so that there is nothing to wait for
  */
 function waits(runs: readonly Screen[], place: MergedPosition): boolean {
-  const next = nextAfter(
-    runs.map((run) => run.loaded()),
-    place,
-  );
+  const next = nextAfter(runs, place);
   const run = next && runs[next.tape];
   if (!run || run.branch === null) return false;
   const event = place[next.tape] ?? -1;

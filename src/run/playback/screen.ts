@@ -16,7 +16,7 @@ export type ScreenOptions = {
 
 type Shown = { readonly branch: BranchId; readonly playhead: Playhead; readonly chunk: EventChunk };
 
-export class Screen {
+export class Screen implements LoadedEvents {
   readonly store: StoreApi<SessionState>;
   readonly chunks: ChunkCache;
   readonly locate: ScreenOptions['locate'];
@@ -121,14 +121,12 @@ export class Screen {
     for (const draw of this.listeners) draw(frame);
   }
 
-  /** A view of a branch's loaded events for the playback code: their times, and at which ones to pause. */
-  loaded(branch = this.branch ?? 0): LoadedEvents {
-    const { chunks } = this;
-    return {
-      timeOf: (event) => chunks.timeOf(branch, event),
-      timeAfter: (event) => chunks.timeAfter(branch, event),
-      stopsAt: (event) => this.stopsAt(event),
-    };
+  timeOf(event: number): Nanoseconds | null {
+    return this.chunks.timeOf(this.branch ?? 0, event);
+  }
+
+  timeAfter(event: number): Nanoseconds | null {
+    return this.chunks.timeAfter(this.branch ?? 0, event);
   }
 
   /** Playback pauses at the first violation of each invariant. */
