@@ -1,4 +1,3 @@
-import type { Registry } from '../core/model/protocol.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { lookUp } from '../core/util/names.ts';
@@ -8,18 +7,16 @@ import { applySettings } from '../io/scenarios/settings.ts';
 import { InputError } from '../io/text/input-error.ts';
 import type { Catalog } from '../protocols/catalog.ts';
 import type { OpenRequest } from './contract.ts';
+import type { Runnable } from '../analysis/runs/run.ts';
 
 const loadDrawn = () => import('../io/scenarios/drawn.ts');
 const loadRevisions = () => import('../io/recordings/revisions.ts');
-
-/** A scenario, and the protocols that it needs. */
-export type LoadedScenario = { readonly scenario: Scenario; readonly registry: Registry };
 
 /**
  * The scenario that a request names or holds, with the request's settings applied.
  * @throws InputError where the scenario or a setting is wrong
  */
-export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
+export async function requestedScenario(request: OpenRequest, catalog: Catalog): Promise<Runnable> {
   const { runs } = request;
   const named = await namedScenario(request, catalog);
   // A setting or a bug switch expands a scenario's source again, and the result may need any protocol.
@@ -47,7 +44,7 @@ async function withTracesRead({ parameters }: Scenario, set: JsonObject): Promis
   return read;
 }
 
-async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catalog): Promise<LoadedScenario> {
+async function namedScenario({ scenario, revision }: OpenRequest, catalog: Catalog): Promise<Runnable> {
   if (typeof scenario !== 'string') {
     const registry = await ownRegistryFor(scenario, catalog);
     return { scenario: readScenario(scenario, registry), registry };

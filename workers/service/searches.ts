@@ -12,7 +12,8 @@ import { tellStory } from '../analysis/hunt/story.ts';
 import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest } from './contract.ts';
 import { writeLink } from '../io/recordings/share.ts';
 import type { Catalog } from '../protocols/catalog.ts';
-import { requestedScenario, type LoadedScenario } from './requested-scenario.ts';
+import { requestedScenario } from './requested-scenario.ts';
+import type { Runnable } from '../analysis/runs/run.ts';
 
 /**
  * The simulation budget per seed for a bug search by random faults, in thousands of events. It is lower than on the
@@ -23,7 +24,7 @@ const EFFORT = 3;
 /** Runs hunts and explorations. The methods throw an `InputError` for an invalid request. */
 export class Searches {
   readonly #catalog: Catalog;
-  #exploring: (LoadedScenario & { readonly explorer: Explorer; found: Exploration | null }) | null = null;
+  #exploring: (Runnable & { readonly explorer: Explorer; found: Exploration | null }) | null = null;
 
   constructor(catalog: Catalog) {
     this.#catalog = catalog;

@@ -19,7 +19,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { CommandError, type Terminal } from './terminal.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { ownRegistryFor, registryFor } from '../../io/scenarios/needs.ts';
-import type { LoadedScenario } from '../../service/requested-scenario.ts';
+import type { Runnable } from '../../analysis/runs/run.ts';
 
 const fileProblems: { readonly [code: string]: string } = {
   ENOENT: 'there is no such file',
@@ -205,11 +205,7 @@ export async function inputsOf(
  * A scenario by its id, or from a file.
  * @throws CommandError
  */
-export async function findScenario(
-  name: string,
-  catalog: Catalog,
-  reading: InputOptions = {},
-): Promise<LoadedScenario> {
+export async function findScenario(name: string, catalog: Catalog, reading: InputOptions = {}): Promise<Runnable> {
   const scenario =
     (await findBuiltin(name, catalog, reading)) ?? (await loadTrusted(name, catalog, asScenario, reading));
   return { scenario, registry: await registryFor(scenario, catalog) };
@@ -236,7 +232,7 @@ export async function findRun(
   name: string,
   catalog: Catalog,
   reading: InputOptions = {},
-): Promise<LoadedScenario & { readonly recording?: Recording }> {
+): Promise<Runnable & { readonly recording?: Recording }> {
   const take = (opened: Opened) => (opened.kind === 'recording' ? opened.recording : asScenario(opened));
   // A built-in scenario takes precedence over a file of the same name.
   const link = existsSync(name) && (await catalog.scenario(name)) ? undefined : linkOf(name);

@@ -5,10 +5,11 @@
 import type { Simulator, OpenRequest } from '../contract.ts';
 import type { Searches } from '../searches.ts';
 import { resultOf, type Service } from './service.ts';
-import { requestedScenario, type LoadedScenario } from '../requested-scenario.ts';
+import { requestedScenario } from '../requested-scenario.ts';
 import { allSingleFaults } from '../../core/model/fault.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { checkMemory } from '../../io/scenarios/size.ts';
+import type { Runnable } from '../../analysis/runs/run.ts';
 
 const loadSweeps = () => import('../sweeps.ts');
 const loadWeakSpots = () => import('../weak-spots.ts');
@@ -26,7 +27,7 @@ export function searchMethods(service: Service) {
   const load = (request: OpenRequest) => requestedScenario(request, service.catalog);
 
   /** Another value of a setting, or a remedy, may need other protocols. */
-  async function withAllProtocols(request: OpenRequest): Promise<LoadedScenario> {
+  async function withAllProtocols(request: OpenRequest): Promise<Runnable> {
     const { scenario } = await load(request);
     return { scenario, registry: await registryFor(scenario, service.catalog) };
   }

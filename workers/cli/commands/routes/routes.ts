@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8';
-import { kernelOf } from '../../../analysis/runs/run.ts';
+import { kernelOf, type Runnable } from '../../../analysis/runs/run.ts';
 import { asGraph } from '../../../io/file.ts';
 import { findNode, scenarioOf } from '../../../io/scenarios/graph-scenario.ts';
 import type { Graph } from '../../../io/graphs/graph.ts';
@@ -23,7 +23,6 @@ import { CommandError, table, type Terminal } from '../../system/terminal.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { noEffect } from '../../unused-options.ts';
 import type { Context } from '../shared/context.ts';
 
@@ -92,7 +91,7 @@ function cutLinks(graph: Graph, texts: readonly string[]): string[] {
 
 /** Runs to quiescence, cuts, and runs to quiescence again. */
 function converged(
-  { scenario, registry }: LoadedScenario,
+  { scenario, registry }: Runnable,
   cuts: readonly string[],
   totals: Totals,
   terminal: Terminal,
@@ -139,7 +138,7 @@ function runsOf(
 /** Yields the lines source by source, so that they are never all in memory. */
 function* routeLines(
   graph: Graph,
-  { scenario, registry }: LoadedScenario,
+  { scenario, registry }: Runnable,
   sources: readonly string[],
   cuts: readonly string[],
   totals: Totals,

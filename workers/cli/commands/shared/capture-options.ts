@@ -2,8 +2,8 @@ import type { CaptureOptions } from '../../../service/contract.ts';
 import { duration } from '../../system/input.ts';
 import { noEffect } from '../../unused-options.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import type { Terminal } from '../../system/terminal.ts';
+import type { Runnable } from '../../../analysis/runs/run.ts';
 
 /** The flags of `run` and `show` for recorded traffic. */
 export type CaptureFlags = {
@@ -25,11 +25,7 @@ export function captureOptionsOf({ decodeAs, from, to, filter }: CaptureFlags): 
   };
 }
 
-export function warnOfUnusedMask(
-  { mask }: CaptureFlags,
-  { scenario, registry }: LoadedScenario,
-  terminal: Terminal,
-): void {
+export function warnOfUnusedMask({ mask }: CaptureFlags, { scenario, registry }: Runnable, terminal: Terminal): void {
   if (mask !== false) return;
   const keys = warningsOf(scenario, registry).map(({ key }) => key);
   const isUnmasked = keys.includes('warning.har-read') && !keys.includes('warning.har-masked');

@@ -3,11 +3,11 @@ import { isRecorded } from '../../../analysis/figures.ts';
 import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { countUntimedFailures } from '../../../protocols/messaging/capture/headline.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { withWorkerPool } from './shards.ts';
 import { RECORDED_KEY, warningsOf, writtenWarning, type Warning } from '../../../io/scenarios/warnings.ts';
 import type { Context } from './context.ts';
 import { isSystem } from '../../../core/model/members.ts';
+import type { Runnable } from '../../../analysis/runs/run.ts';
 
 /** The warnings about a recording that hide no request. Any other is a gap. */
 const HARMLESS =
@@ -23,7 +23,7 @@ function listRecordingGaps({ key, args }: Warning): string[] {
 }
 
 /** A system's invariants hold even while all its requests fail. */
-export function listScenarioGaps({ scenario, registry }: LoadedScenario): string[] {
+export function listScenarioGaps({ scenario, registry }: Runnable): string[] {
   if (scenario.expect?.length) {
     const unread = warningsOf(scenario, registry).flatMap(listRecordingGaps);
     const untimed = scenario.expect.some((text) => text.startsWith('delay')) ? countUntimedFailures(scenario) : 0;
@@ -41,7 +41,7 @@ export function listScenarioGaps({ scenario, registry }: LoadedScenario): string
 
 /** Searches change a scenario's events, load, length or seed, so its expectations are also judged as `run` does it. */
 export async function judgeAsWritten(
-  { scenario }: LoadedScenario,
+  { scenario }: Runnable,
   context: Context,
   subject = 'Run as it is written, the scenario',
 ): Promise<string[]> {
@@ -55,7 +55,7 @@ export async function judgeAsWritten(
 
 /** The fields of a search's result that `--strict` and `--merge` need. Only they are worth the further run. */
 export async function describeCheck(
-  loaded: LoadedScenario,
+  loaded: Runnable,
   { strict, shard }: { readonly strict?: true; readonly shard?: string },
   context: Context,
 ): Promise<{ expect?: string[]; gaps?: string[] }> {

@@ -8,11 +8,11 @@ import { readTrace, traceWarnings } from '../../../io/scenarios/trace.ts';
 import type { Json } from '../../../core/util/json.ts';
 import { readFile, wholeNumber, findScenario } from '../../system/input.ts';
 import { CommandError } from '../../system/terminal.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import type { Warning } from '../../../io/scenarios/warnings.ts';
 import { declaring } from '../../../io/scenarios/short/source.ts';
 import { readInterventions } from '../../../io/scenarios/added-interventions.ts';
 import type { Context } from './context.ts';
+import type { Runnable } from '../../../analysis/runs/run.ts';
 
 /** The options that change a scenario before it runs. */
 export type ScenarioOptions = {
@@ -24,7 +24,7 @@ export type ScenarioOptions = {
 
 /** Parses `NAME=VALUE` by NAME's declared type; `NAME=@FILE` reads a file, whose ignored parts go to `warnings`. */
 export function settingsOf(
-  { scenario, registry }: LoadedScenario,
+  { scenario, registry }: Runnable,
   texts: readonly string[],
   warnings: Warning[] = [],
 ): { readonly [name: string]: Json } {
@@ -50,7 +50,7 @@ export function settingsOf(
 }
 
 /** Reads the file of `--with`. */
-export function addedInterventions(file: string | undefined, { scenario, registry }: LoadedScenario) {
+export function addedInterventions(file: string | undefined, { scenario, registry }: Runnable) {
   if (file === undefined) return [];
   return readFile(file, (_, bytes) => readInterventions(parseJson(decodeText(bytes)), scenario, registry));
 }
@@ -62,9 +62,9 @@ const hasItems = (value: Json | undefined): boolean => Array.isArray(value) && v
  * @throws CommandError or InputError for an invalid option
  */
 export function prepared(
-  loaded: LoadedScenario,
+  loaded: Runnable,
   options: ScenarioOptions,
-): LoadedScenario & { readonly warnings: readonly Warning[] } {
+): Runnable & { readonly warnings: readonly Warning[] } {
   const { scenario, registry } = loaded;
   const warnings: Warning[] = [];
   const set = settingsOf(loaded, options.set ?? [], warnings);

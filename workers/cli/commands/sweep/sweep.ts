@@ -21,7 +21,6 @@ import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { InputError, shown } from '../../../io/text/input-error.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { findScenario, inputsOf } from '../../system/input.ts';
 import { checkOutputs, emptyFileText, writeFile } from '../../system/output.ts';
 import { CommandError, jsonText, unknownNameError, type Terminal } from '../../system/terminal.ts';
@@ -42,6 +41,7 @@ import { checkHeap, warn } from '../shared/warnings.ts';
 import type { WorkerPool } from '../shared/worker-pool.ts';
 import { describeCheck, listScenarioGaps } from '../shared/gaps.ts';
 import type { Context } from '../shared/context.ts';
+import type { Runnable } from '../../../analysis/runs/run.ts';
 
 export type SweepOptions = SearchOptions & {
   readonly vary?: readonly string[];
@@ -75,7 +75,7 @@ function variedOf(texts: readonly string[]): readonly Varied[] {
   });
 }
 
-export function metricsOf(asked: readonly string[] | undefined, loaded: readonly LoadedScenario[]): readonly string[] {
+export function metricsOf(asked: readonly string[] | undefined, loaded: readonly Runnable[]): readonly string[] {
   const expectations = (loaded[0]!.scenario.expect ?? []).map((text) => parseExpectation(text)!);
   const expected = expectations.filter(({ bound }) => typeof bound === 'number').map(({ name }) => name);
   if (!asked) return [...new Set([...expected, ...headlineMetrics])];

@@ -8,7 +8,6 @@ import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { singleFaults } from '../../../core/model/fault.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { shown } from '../../../io/text/input-error.ts';
-import type { LoadedScenario } from '../../../service/requested-scenario.ts';
 import { inputsOf } from '../../system/input.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../../system/output.ts';
@@ -19,16 +18,14 @@ import { describeTrying } from '../sweep/sweep.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 import type { Context } from '../shared/context.ts';
 import { isSystem } from '../../../core/model/members.ts';
+import type { Runnable } from '../../../analysis/runs/run.ts';
 
 export type ReportOptions = Omit<WeakSpotsOptions, 'shard' | 'merge' | 'json' | 'format'> & {
   readonly out: string;
   readonly language: string;
 };
 
-async function findCapacity(
-  { scenario: given, registry }: LoadedScenario,
-  context: Context,
-): Promise<Capacity | undefined> {
+async function findCapacity({ scenario: given, registry }: Runnable, context: Context): Promise<Capacity | undefined> {
   const scenario = withoutFailures(given);
   return withWorkerPool(context, async (workerPool) =>
     searchCapacity(scenario, findLimited(scenario, undefined, registry), async (set, seeds, kind, estimate) => {
