@@ -30,7 +30,7 @@ import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout, type FormatOptions, type Layout } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
 import { compareWeakSpots } from './compare-weak-spots.ts';
-import { prepared, loadPrepared } from '../shared/prepare.ts';
+import { loadPrepared, type prepared } from '../shared/prepare.ts';
 import { inBatches, seedsOf, share } from '../shared/shards.ts';
 import { metricsOf, type SweepOptions } from '../sweep/sweep.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';

@@ -19,7 +19,7 @@ import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { readLayout, type FormatOptions } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
-import { prepared, loadPrepared } from '../shared/prepare.ts';
+import { loadPrepared, type prepared } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
   fingerprintOf,
