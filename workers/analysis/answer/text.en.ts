@@ -75,7 +75,7 @@ export const texts = {
   'answer.balancer.shift':
     'The load shifts: <n>{to}</n> gets {more} more {more:request|requests}, and <n>{from}</n> {fewer} fewer.',
   'answer.instances': '{part} runs on <b>{count}</b> instead of {before} {before:instance|instances}.',
-  'answer.instances.none': '<b>No instance</b> of {part} is running.',
+  'answer.instances.none': '<b>No instance</b> of {part} is available.',
   'answer.datagrams': 'The running nodes have received <b>{now}</b> datagrams instead of {before}.',
   'answer.page': 'The page is complete after <b>{now}</b>.',
   'answer.page.new': 'The page is complete after <b>{now}</b> instead of {before}.',

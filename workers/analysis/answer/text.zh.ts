@@ -70,7 +70,7 @@ export const texts = {
   'answer.balancer.servers': '最后 <n>{node}</n> 的 {all} 台服务器中有 {count} 台参与分流。',
   'answer.balancer.shift': '负载发生转移：<n>{to}</n> 多收到 {more} 个请求，<n>{from}</n> 少收到 {fewer} 个。',
   'answer.instances': '{part} 在运行的实例从 {before} 个变为 <b>{count}</b> 个。',
-  'answer.instances.none': '{part} <b>没有实例</b>在运行。',
+  'answer.instances.none': '{part} <b>没有可用的实例</b>。',
   'answer.datagrams': '在运行的节点收到的数据报从 {before} 个变为 <b>{now}</b> 个。',
   'answer.page': '页面在 <b>{now}</b> 后加载完成。',
   'answer.page.new': '页面加载完成的时间从 {before} 变为 <b>{now}</b>。',

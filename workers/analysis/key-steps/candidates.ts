@@ -72,7 +72,17 @@ export function happensAnyway(run: HappeningsRead, other: HappeningsRead, senten
   return (happening: Happening): boolean => isInOther(happening) || usual.has(newsOf(happening));
 }
 
-/** A happening is news if the other run lacks it, and has at most half as many of its like. */
+/** The length of the queue that a happening's sentence tells. */
+function queueOf(happening: Happening, sentences: Sentences): number | undefined {
+  const { waiting } = happening.args;
+  if (typeof waiting !== 'number') return undefined;
+  return slotsOf(wordingOf(happening, sentences) ?? {}).same.includes('waiting') ? waiting : undefined;
+}
+
+/**
+ * A happening is news if the other run lacks it, and has at most half as many of its like. A queue is news once it is
+ * over twice as long as it gets there; a single request waits by chance.
+ */
 function newsAgainst(
   run: HappeningsRead,
   other: HappeningsRead,
@@ -88,8 +98,17 @@ function newsAgainst(
   };
   add(run, 1);
   add(other, -2);
+  const longest = new Map<string, number>();
+  for (const each of other.happenings) {
+    const queue = queueOf(each, sentences);
+    if (queue) longest.set(nameOf(each), Math.max(queue, longest.get(nameOf(each)) ?? 0));
+  }
   const isInOther = occursIn(other);
-  return (happening) => (surplus.get(nameOf(happening)) ?? 0) >= 0 && !isInOther(happening);
+  return (happening) => {
+    const name = nameOf(happening);
+    const queue = queueOf(happening, sentences);
+    return queue ? queue > 2 * (longest.get(name) ?? 1) : (surplus.get(name) ?? 0) >= 0 && !isInOther(happening);
+  };
 }
 
 /** For what happens once in each run, and over a second apart: its time in the other run. */

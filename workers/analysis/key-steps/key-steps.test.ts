@@ -46,6 +46,11 @@ describe('the rule', () => {
     expect([links.length, packets.length]).toEqual([9, 9]);
   });
 
+  test('tells a queue only once it is longer than chance makes it', async () => {
+    const { en } = await tell('system-checkout', { at: 3 * SECOND, do: [{ kind: 'crash', node: 'api-1' }] });
+    expect(en.filter((step) => step.includes('queue'))).toEqual(['A request has to wait at db, in a queue of 9.']);
+  });
+
   test('labels a step of a pair with the run that has it', async () => {
     const { en } = await tell('balance-unequal', { in: 'B', at: SECOND, do: [{ kind: 'crash', node: 'S2' }] });
     expect(en).toContain('[B] S2 crashes.');

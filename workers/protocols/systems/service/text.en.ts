@@ -101,7 +101,7 @@ export const texts = {
   'service.endpoint-end.sentence': 'The call of <n>{node}</n> to {endpoint} has succeeded.',
   'service.endpoint-end.sentence_timeout': 'The call of <n>{node}</n> to {endpoint} has timed out.',
   'service.endpoint-end.sentence_error': 'The call of <n>{node}</n> to {endpoint} has failed.',
-  'service.fallback.sentence': 'The call to {part} has failed, so <n>{node}</n> falls back to {instead}.',
+  'service.fallback.sentence': '<n>{node}</n> falls back to {instead} after a failed call to {part}.',
   'service.without.sentence': 'The optional call to {part} has failed, and <n>{node}</n> goes on without it.',
   'service.pool-wait.sentence': 'All {pool} connections from <n>{node}</n> to {part} are in use, so the call waits.',
   'service.pool-wait.why': '<v>waiting</v>= <b>{waiting}</b>',

@@ -94,7 +94,7 @@ export const texts = {
   'service.endpoint-end.sentence': '<n>{node}</n> 对 {endpoint} 的调用成功。',
   'service.endpoint-end.sentence_timeout': '<n>{node}</n> 对 {endpoint} 的调用超时。',
   'service.endpoint-end.sentence_error': '<n>{node}</n> 对 {endpoint} 的调用失败。',
-  'service.fallback.sentence': '对 {part} 的调用失败，<n>{node}</n> 改为调用 {instead}。',
+  'service.fallback.sentence': '有一次对 {part} 的调用失败，<n>{node}</n> 改为调用 {instead}。',
   'service.without.sentence': '对 {part} 的可选调用失败，<n>{node}</n> 跳过它继续处理。',
   'service.pool-wait.sentence': '<n>{node}</n> 到 {part} 的 {pool} 个连接都在使用中，调用只能排队。',
   'service.pool-wait.why': '<v>排队</v>= <b>{waiting}</b>',
