@@ -95,18 +95,20 @@ export function highestCommitted(name: MetricName, { commits, index }: LogWords)
   };
 }
 
-type Silence = { readonly lastAt: Nanoseconds | null; readonly longest: Nanoseconds };
+type Silence = { readonly lastAt: Nanoseconds | null; readonly longest: Nanoseconds; readonly done: ByIndex<true> };
 
-/** The longest time without a commit since the first leader was elected. */
-export function longestSilence({ leads, commits }: LogWords): Metric<Silence> {
+/** The longest time without a new commit since the first election. A new leader commits old entries again. */
+export function longestSilence({ leads, commits, index }: LogWords): Metric<Silence> {
   return {
     name: 'longestSilenceMs',
     on: [leads, commits],
-    initial: { lastAt: null, longest: 0 },
-    step({ lastAt, longest }, event) {
+    initial: { lastAt: null, longest: 0, done: nothing },
+    step({ lastAt, longest, done }, event) {
       const since = lastAt ?? event.time;
-      if (notesOf(event, commits).length === 0) return { lastAt: since, longest };
-      return { lastAt: event.time, longest: Math.max(longest, event.time - since) };
+      const places = notesOf(event, commits).map((args) => args[index]!);
+      if (places.every((place) => valueAt(done, place))) return { lastAt: since, longest, done };
+      const after = places.reduce((all, place) => withValue(all, place, true), done);
+      return { lastAt: event.time, longest: Math.max(longest, event.time - since), done: after };
     },
     read(silence, _worldView, work) {
       // The time since the last commit counts as well, but only without a leader, or if a request has gone unanswered.

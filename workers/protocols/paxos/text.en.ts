@@ -4,7 +4,7 @@ import type { LabelsIn } from '../../core/model/presentation/texts.ts';
 export const texts = {
   'ask.field.command': 'command',
   'metric.longestSilenceMs': 'Max. decision gap (ms)',
-  'metric.longestSilenceMs.how': 'The longest time without a decision. ',
+  'metric.longestSilenceMs.how': 'The longest time without a new decision. ',
 } as const;
 
 declare module '../../core/model/presentation/texts.ts' {

@@ -45,6 +45,14 @@ test('commands that are addressed to the crashed leader fail, each at its own ti
   expect(reportAt(multi.horizon).metrics['longestSilenceMs']).toBeGreaterThan(4500);
 });
 
+test('a slot that a new leader decides again ends no gap between decisions', () => {
+  const cuts = multi.topology.links.filter(({ ends }) => ends.includes('S1')).map(({ id }) => ({ link: id }));
+  const cutOff = happens('cut', 400 * MILLISECOND, { kind: 'partition', cuts });
+  const { kernel } = run({ ...multi, interventions: [cutOff] }, 1200 * MILLISECOND);
+  const { metrics, time, lastDoneAt } = kernel.folds.report(kernel.world, 1200 * MILLISECOND)!.headline;
+  expect(metrics['longestSilenceMs']).toBeGreaterThanOrEqual((time - lastDoneAt!) / MILLISECOND);
+});
+
 test('a gap has a row in the inspector', () => {
   const state = run(gap, 200 * MILLISECOND).kernel.worldView.state('S2', 'multi-paxos') as State;
   expect(
