@@ -28,6 +28,18 @@ test.each([1500, 2100, 2600, 3550, 4300, 5500])('at %i ms an arrow has the failu
   expect(system.cause?.name).toBe(recent.failed > 0 ? 'api' : undefined);
 });
 
+test('the period begins where the outage of a consumer ends', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  worker: { is: service, consumes: bus }
+events: [{ at: 1s, crash: worker, for: 2s }]`;
+  const tape = tapeOf(text);
+  const end = tape.reportAtEnd(6 * SECOND)!.outages[0]!.to!;
+  expect(measureAt(tape, Math.round(end / MILLISECOND) + 500).recent.period.from).toBe(end);
+});
+
 test('the last second is a whole second at any playhead', () => {
   const tape = computeTape(
     builtinScenarios.find(({ id }) => id === 'routing-abilene')!,

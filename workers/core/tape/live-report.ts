@@ -69,7 +69,7 @@ export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseco
   // Without a leader, the stall begins after the answers that were still under way.
   const isBlocked = plain.lacking !== null && stateAt(ownPeriods, plain.headline).state === 'stalled';
   const silentFrom = isBlocked ? (plain.headline.lastDoneAt ?? -1) + 1 : 0;
-  const edge = Math.min(time, Math.max(lastChange(ownPeriods, time), silentFrom));
+  const edge = Math.min(time, Math.max(lastChange(periods, time), silentFrom));
   const from = Math.max(edge, windowBefore(time, folds.subject.window));
   // The packets of a large network are not worth a replay.
   const report = hasOngoingWork(folds.subject) ? folds.report(world, time, yield* findStart(tape, from))! : plain;
