@@ -166,7 +166,7 @@ export class Sentences {
     const { failedShare, addedDelayMs } = spot;
     const { unit, forMs } = this.#baseline;
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
-    if (addedDelayMs > 0 && failedShare < 0.01) return `+${formatTime(addedDelayMs)}`;
+    if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
     const told = listTold(spot).find((finding) => costOf(finding) > 0);
     const isLate = told && told.with.late > 0 && told.with.failed <= told.without.failed;
     const share = formatShare(told ? costOf(told) : failedShare);

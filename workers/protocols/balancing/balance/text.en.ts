@@ -256,7 +256,7 @@ export const texts = {
   'balance.line.done': 'answered',
   'balance.line.dropped': 'dropped',
   'balance.line.in-flight': 'in flight',
-  'balance.warning.overloaded': '<n>{node}</n> is overloaded: it gets {gets}/s',
+  'balance.warning.overloaded': '<n>{node}</n> is overloaded',
   'invariant.balance.littles-law': 'Little’s law holds on every window: L = λW',
   'invariant.balance.littles-law.violated': 'Little’s law failed',
   'invariant.balance.littles-law.broken':

@@ -235,7 +235,7 @@ export const texts = {
   'balance.line.done': '已应答',
   'balance.line.dropped': '已丢弃',
   'balance.line.in-flight': '进行中',
-  'balance.warning.overloaded': '<n>{node}</n> 过载：每秒收到 {gets} 个请求',
+  'balance.warning.overloaded': '<n>{node}</n> 过载',
   'invariant.balance.littles-law': '利特尔定律在每个时间窗口上都成立：L = λW',
   'invariant.balance.littles-law.violated': '利特尔定律不成立',
   'invariant.balance.littles-law.broken':
