@@ -16,7 +16,7 @@ import { firstViolations, type Violation } from '../../../core/model/invariant.t
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import type { PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
-import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Setup } from '../../../core/kernel/world.ts';
@@ -38,7 +38,9 @@ function rounded(value: number | string | null): string {
   return typeof value === 'number' ? String(Math.round(value * 1000) / 1000) : (value ?? '–');
 }
 
-const seconds = (time: Nanoseconds): string => `${rounded(time / SECOND)} s`;
+/** Rounded down, as the page's clock is. */
+const onClock = (time: Nanoseconds): Nanoseconds => time - (time % MILLISECOND);
+const seconds = (time: Nanoseconds): string => `${rounded(onClock(time) / SECOND)} s`;
 
 export function violationsText(violations: readonly Violation[]): string {
   return (
@@ -136,7 +138,7 @@ function outageLine(outage: RunOutage, { interventions, report }: RunStory): str
   const span =
     to === null
       ? `from ${seconds(from)} to the end`
-      : `from ${seconds(from)} to ${seconds(to)} (${seconds(to - from)})`;
+      : `from ${seconds(from)} to ${seconds(to)} (${seconds(onClock(to) - onClock(from))})`;
   const action = interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
   const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
