@@ -132,8 +132,8 @@ async function explored(
 export async function explore(context: Context, name: string, options: ExploreOptions): Promise<number> {
   const { terminal, catalog } = context;
   checkOutputs({ '--out': options.out }, await inputsOf(name, options, catalog));
-  const { scenario: whole, registry } = await loadPrepared(name, options, context);
-  const warnings = warn(warningsOf(whole, registry), terminal);
+  const { scenario: whole, registry, warnings: ofOptions } = await loadPrepared(name, options, context);
+  const warnings = warn([...ofOptions, ...warningsOf(whole, registry)], terminal);
   const scenario = explorable(whole, registry);
   const statesMax = options.states === undefined ? DEFAULT_STATES : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);

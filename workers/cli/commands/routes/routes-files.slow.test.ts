@@ -115,9 +115,11 @@ test('a history may be a list in parentheses', async () => {
   expect(await say(['check', temporaryFile('history.edn', history)])).toMatchObject({ status: 0, error: '' });
 });
 
-test('a column of a trace that is not used is named', async () => {
+test.each([
+  'run balance --until 1s',
+  'sweep balance --until 1s --seeds 1..2 --vary rate=10,20',
+  'explore balance --states 10',
+])('%s names a column of a trace that is not used', async (line) => {
   const file = temporaryFile('trace.csv', 'time,duration\n0.1,900ms');
-  expect((await say(['run', 'balance', '--until', '1s', '--set', `trace=@${file}`])).error).toContain(
-    'not used: "duration"',
-  );
+  expect((await say([...line.split(' '), '--set', `trace=@${file}`])).error).toContain('not used: "duration"');
 });

@@ -26,7 +26,7 @@ export type ScenarioOptions = {
 export function settingsOf(
   { scenario, registry }: Runnable,
   texts: readonly string[],
-  warnings: Warning[] = [],
+  warnings: Warning[],
 ): { readonly [name: string]: Json } {
   return Object.fromEntries(
     texts.map((text) => {

@@ -17,7 +17,7 @@ import { protocolsOf } from '../../../core/kernel/protocols.ts';
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { withExpectations } from '../../../io/scenarios/expectations.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
-import { warningsOf, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
+import { warningsOf, type Warning, type WrittenWarning } from '../../../io/scenarios/warnings.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { InputError, shown } from '../../../io/text/input-error.ts';
@@ -97,7 +97,9 @@ function withMetrics(run: SweepRun, names: readonly string[]): SweepRun {
 async function planned(name: string, options: SweepOptions, { catalog, terminal }: Context) {
   const loaded = await findScenario(name, catalog, { terminal });
   const { scenario, registry } = loaded;
-  const [set, bugs] = [settingsOf(loaded, options.set ?? []), options.bug ?? []];
+  const ofOptions: Warning[] = [];
+  const set = settingsOf(loaded, options.set ?? [], ofOptions);
+  const bugs = options.bug ?? [];
   const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
   const axes = options.vary
     ? readAxes(scenario, variedOf(options.vary), seeds.last - seeds.first + 1, registry)
@@ -122,14 +124,15 @@ async function planned(name: string, options: SweepOptions, { catalog, terminal 
       .map((setting) => [setting, set[setting]]),
     bugs: bugs.toSorted(),
   });
-  return { id: scenario.id, of, axes, seeds, points, method, metrics: metricsOf(options.metric, points) };
+  return { id: scenario.id, of, axes, seeds, points, method, ofOptions, metrics: metricsOf(options.metric, points) };
 }
 
 async function swept(name: string, options: SweepOptions, context: Context): Promise<SweepResult> {
-  const { id, of, axes, seeds, points, method, metrics } = await planned(name, options, context);
+  const { id, of, axes, seeds, points, method, ofOptions, metrics } = await planned(name, options, context);
   const shard = shardOf(options.shard);
   const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
-  const warnings = warn([...new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values()], context.terminal);
+  const distinct = new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values();
+  const warnings = warn([...ofOptions, ...distinct], context.terminal);
   const count = points.length * (seeds.last - seeds.first + 1);
   const mine = share({ first: 0, last: count - 1 }, shard).map((index) => runAt(index, points.length, seeds.first));
   const runs: SweepRun[] = [];
@@ -171,7 +174,8 @@ async function searched(name: string, options: SweepOptions, context: Context): 
   }
   const loaded = await findScenario(name, context.catalog, { terminal: context.terminal });
   const { registry } = loaded;
-  const given = settingsOf(loaded, options.set ?? []);
+  const ofOptions: Warning[] = [];
+  const given = settingsOf(loaded, options.set ?? [], ofOptions);
   const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
   const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
   const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
@@ -181,7 +185,7 @@ async function searched(name: string, options: SweepOptions, context: Context): 
     warmUp: readWarmUp(options.warmUp),
   };
   const metrics = metricsOf(options.metric, [{ scenario, registry }]);
-  const warnings = warn(warningsOf(scenario, registry), context.terminal);
+  const warnings = warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
   const search = new LimitSearch(parameter, scenario, Object.keys(given));
   const start = performance.now();
   // The search may reach a value that conflicts with other settings, such as a p50 above its p99.
