@@ -78,6 +78,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     async close(run) {
       questions.delete(run);
       stepRequests.delete(run);
+      for (const job of followQueries.keys()) if (job.startsWith(`${run}/`)) followQueries.delete(job);
       jobs.callOff(`${run}/`);
       const tapes = runs.close(run);
       operationsFollower.leave(tapes);

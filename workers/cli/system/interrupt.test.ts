@@ -84,10 +84,12 @@ test(
 test.each([
   ['weak-spots --seeds 1..2', /^seed 2 /],
   ['report --seeds 1..2 --out FILE', /^seed 2 /],
+  ['compare SYSTEM --weak-spots --seeds 1..2', /^seed 2 /],
   ['sweep --vary api.workers=1,2', /^0 of/],
   ['hunt --seeds 1..2', /^0 of/],
 ])('%s leaves Ctrl+C to the system until it has planned', slow, async (line, lastStep) => {
-  const args = line.split(' ').map((word) => (word === 'FILE' ? path.join(temporaryFolder(), 'out.html') : word));
+  const files = { FILE: path.join(temporaryFolder(), 'out.html'), SYSTEM: temporaryFile('system.yaml', SYSTEM) };
+  const args = line.split(' ').map((word) => (word === 'FILE' || word === 'SYSTEM' ? files[word] : word));
   const steps: string[] = [];
   const terminal = {
     write() {},
@@ -98,6 +100,6 @@ test.each([
       return AbortSignal.abort(130);
     },
   };
-  const status = await netsplit(args.toSpliced(1, 0, temporaryFile('system.yaml', SYSTEM)), terminal, catalog);
+  const status = await netsplit(args.toSpliced(1, 0, files.SYSTEM), terminal, catalog);
   expect([status, ...steps.slice(-2)]).toEqual([130, expect.stringMatching(lastStep), 'caught']);
 });

@@ -23,7 +23,8 @@ type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly 
 
 async function plan(design: Design, options: WeakSpotsOptions, context: Context): Promise<Search> {
   const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${design.name})`) };
-  return planSearch(design, options, { ...context, terminal });
+  // A spread would read `signal`, and so catch Ctrl+C during the planning.
+  return planSearch(design, options, Object.create(context, { terminal: { value: terminal } }) as Context);
 }
 
 async function search({ name }: Design, own: Search, other: Search): Promise<Side> {
