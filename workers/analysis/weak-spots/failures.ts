@@ -27,7 +27,7 @@ function offersWork({ world }: Kernel, node: NodeRecord): boolean {
   return node.processes.some((index) => lookUp(world.processes[index]!.entry.view.nodes ?? {}, kind)?.offersWork);
 }
 
-/** The failure of a client, or of an end of a stream of probes, says nothing about the design. */
+/** Whether a node is never failed: the loss of a client, or of an end of a probe stream, says nothing of the design. */
 function isExempt(kernel: Kernel, node: NodeRecord): boolean {
   const saysSo = ({ entry, config }: ProcessRecord) =>
     entry.trials?.isExempt?.(objectIn(config), node.spec.id, kernel.setup.scenario);
@@ -168,7 +168,7 @@ function listRegionLosses(nodes: readonly NodeRecord[]): Listed[] {
   });
 }
 
-/** A region that is cut off runs on, and clients still reach it. Two regions may have the same border. */
+/** One failure for each distinct border of a region: its links are cut, apart from those of clients. */
 function listPartitions(kernel: Kernel): Listed[] {
   const { nodes, links: all } = kernel.world;
   const inner = all.filter((link) => isIntact(link) && !link.ends.some((end) => offersWork(kernel, nodes[end]!)));

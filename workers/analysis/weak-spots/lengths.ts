@@ -35,18 +35,18 @@ const FILLINGS = 3;
 /** An overload is the costliest trial, so its queue gets at most this many usual lengths to fill. */
 const QUEUEING_MAX = 3;
 
-/** The seconds by which a failure lengthens the wait at the busiest instance each second; 0 if that keeps up. */
+/** How fast a failure makes the wait at the busiest instance grow, in seconds per second; 0 if that one keeps up. */
 function estimateGrowth({ busy, time, calls, nodes: counts }: Observation, failure: Failure, retries: number): number {
   const { fault, kind, target, alike } = failure;
-  const ofSurvivors = kind === 'node' && alike.length > 0 ? 1 + 1 / alike.length : 0;
-  const factor = fault === 'burst' ? BURST_FACTOR : fault === 'slow' ? SLOW_FACTOR : ofSurvivors;
+  const survivorLoadFactor = kind === 'node' && alike.length > 0 ? 1 + 1 / alike.length : 0;
+  const factor = fault === 'burst' ? BURST_FACTOR : fault === 'slow' ? SLOW_FACTOR : survivorLoadFactor;
   const nodes = fault === 'burst' ? tableKeys(busy) : [target];
   const loadOf = (node: string): number => (tableGet(busy, node)?.scarcest ?? 0) / time;
   // Without another instance every retry fails too, and costs the caller its work again.
-  const retried = tableValues(calls)
+  const loadsOfRetryingCallers = tableValues(calls)
     .filter(({ to }) => to === target && alike.length === 0 && !isSilent(fault))
     .map((call) => loadOf(call.from) * (1 + (retries * call.calls) / (tableGet(counts, call.from)?.done || Infinity)));
-  const load = Math.max(0, ...nodes.map((node) => factor * loadOf(node)), ...retried);
+  const load = Math.max(0, ...nodes.map((node) => factor * loadOf(node)), ...loadsOfRetryingCallers);
   // A short run gives the load only roughly.
   return load < SATURATED ? 0 : Math.max(load - 1, 1 - SATURATED);
 }
@@ -74,13 +74,14 @@ export class TrialLengths {
     return packets / (this.#kernel.world.time - this.#from);
   }
 
-  /** The shortest length that suffices, or else the longest that the events allow. */
+  /** The shortest of `LENGTHS` that reaches `wanted`, or else the longest that takes at most so many `events`. */
   #fit(wanted: Nanoseconds, events: number): Nanoseconds {
     const { event, time } = this.#kernel.world;
     const allowed = LENGTHS.filter((length) => length * (event - this.#eventsBefore) <= events * (time - this.#from));
     return allowed.find((length) => length >= wanted) ?? allowed.at(-1) ?? 0;
   }
 
+  /** For each failure: its `duration`, the design's slowest `reaction`, and whether enough traffic reaches it. */
   choose({ duration: stated, lengths = [] }: WeakSpotMethod, usual: Nanoseconds, deadline: Nanoseconds) {
     const parts = expansionOf(this.#subject.scenario, this.#subject.registry)?.parts ?? [];
     const choosesLengths = stated === undefined && parts.length > 0;
@@ -91,12 +92,12 @@ export class TrialLengths {
       Math.max(...failures.filter((other) => isSameFailure(other, failure)).map((other) => this.#packetRate(other)));
     const lengthsOf = (failure: Failure) =>
       lengths.filter((other) => isSameFailure(other.failure, failure)).map(({ duration }) => duration);
-    const rare = hasOwnLengths ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
+    const rarelyReached = hasOwnLengths ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
     const longest = this.#fit(
-      choosesLengths ? DURATION_MAX : Math.max(0, ...rare.flatMap(lengthsOf)),
+      choosesLengths ? DURATION_MAX : Math.max(0, ...rarelyReached.flatMap(lengthsOf)),
       EVENTS_MAX.traffic,
     );
-    if (rare.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
+    if (rarelyReached.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
     const healthy = observe(this.#kernel, this.#kernel.world.time);
     const longestWait = Math.max(deadline, ...parts.flatMap(listTimeouts));
     const timeout = Math.max(0, ...parts.flatMap(listAllTimeouts));
@@ -107,20 +108,20 @@ export class TrialLengths {
       const buildsUp = ['deploy', 'slow', 'burst'].includes(failure.fault);
       const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || buildsUp));
       const growth = healthy ? estimateGrowth(healthy, failure, countRetriesAbove(parts, failed)) : 0;
-      const behind = failure.fault === 'burst' && growth > 0 ? parts : failed;
-      const slots = [isSilent(failure.fault) ? countSlots(parts, failed) : 0, countBacklogMax(parts, behind)];
+      const backlogged = failure.fault === 'burst' && growth > 0 ? parts : failed;
+      const slots = [isSilent(failure.fault) ? countSlots(parts, failed) : 0, countBacklogMax(parts, backlogged)];
       // A queue gets time to grow only if the design reacts late, as by a timeout that the wait reaches late.
       const waitsForQueue = growth > 0 && Math.max(reaction, timeout / growth) >= usual;
       const queueing = waitsForQueue ? Math.min(longestWait / growth, QUEUEING_MAX * usual) : 0;
-      const fillings = [...slots.map((count) => (2 * count) / rateOfPart(failure)), queueing];
-      const filling = FILLINGS * Math.max(0, ...fillings.filter((time) => FILLINGS * time < DURATION_MAX));
-      const rate = rare.includes(failure) ? rateOfPart(failure) : 0;
-      const own = [
+      const fillTimes = [...slots.map((count) => (2 * count) / rateOfPart(failure)), queueing];
+      const timeToFill = FILLINGS * Math.max(0, ...fillTimes.filter((time) => FILLINGS * time < DURATION_MAX));
+      const rate = rarelyReached.includes(failure) ? rateOfPart(failure) : 0;
+      const neededLengths = [
         reaction >= usual ? this.#fit(MARGIN * reaction, EVENTS_MAX.reaction) : 0,
-        filling > usual ? this.#fit(filling, EVENTS_MAX.traffic) : 0,
+        timeToFill > usual ? this.#fit(timeToFill, EVENTS_MAX.traffic) : 0,
         rate * longest >= FEW_UNITS ? this.#fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
       ];
-      const duration = Math.max(usual, ...(choosesLengths ? own : lengthsOf(failure)));
+      const duration = Math.max(usual, ...(choosesLengths ? neededLengths : lengthsOf(failure)));
       return {
         failure,
         duration,

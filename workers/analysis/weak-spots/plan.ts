@@ -36,7 +36,7 @@ const SETTLING_MAX = 30 * SECOND;
 /** The run without a failure goes on for this long after the time of the repair. */
 const AFTERWARDS = 5 * SECOND;
 
-/** A hang makes nothing late unless it outlasts the deadline. A stated deadline says that such a wait is accepted. */
+/** The usual length of a failure: longer than the deadline, so that a hang shows, unless the scenario states that. */
 function chooseDuration({ scenario }: Runnable, { headline }: WorkReport): Nanoseconds {
   const deadline = scenario.overdueAfter === undefined ? (headline.overdueAfter ?? 0) : 0;
   const outlasting = Math.ceil((1.25 * deadline) / SECOND) * SECOND;
@@ -64,7 +64,7 @@ function settle(kernel: Kernel, horizon: Nanoseconds): { readonly from: Nanoseco
   }
 }
 
-/** A load that stopped after its number of requests would let an overloaded system recover. */
+/** Actions that lift each limit on the number of requests: a load that stopped would let an overload recover. */
 function listEndlessLoads({ scenario, registry }: Runnable): Intervention[] {
   return scenario.processes.flatMap(({ protocol: process, nodes, config }): Intervention[] => {
     const { settings } = findEntry(registry, process);
@@ -75,7 +75,7 @@ function listEndlessLoads({ scenario, registry }: Runnable): Intervention[] {
   });
 }
 
-/** How full a cache is, and how many instances a part needs, depend on the load that reaches it, which a pilot run measures. */
+/** Actions that fill caches and scale parts at time 0, for the load that a pilot run has measured at each. */
 function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']): Intervention[] {
   const { scenario, registry } = subject;
   const listActions = (pilot: PilotRun | null): Intervention[] =>
@@ -87,7 +87,7 @@ function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']
   return listActions({ parts, length: WARM_UP_MAX, worldView: new KernelWorldView(kernel.world) });
 }
 
-/** A run whose late work has cleared by itself does not fall behind, while one with a growing queue does. */
+/** The outage of the run without any failure; null if there is none, or its late work has cleared by itself. */
 function describeOutage(kernel: Kernel, report: WorkReport, from: Nanoseconds): Baseline['outage'] {
   const states = report.periods.flatMap(({ to, state }) => (to === null || to > from ? state : []));
   const state = outageStates.find((each) => states.includes(each)) ?? 'falling-behind';
@@ -103,12 +103,12 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
   const end = repair + Math.max(deadline, AFTERWARDS);
   const report = runUntil(kernel, end);
   const outage = describeOutage(kernel, report, from);
-  const goesOn = offered > 0 && report.headline.lastOfferedAt > repair + AFTERWARDS / 2;
-  const isByTime = headline.agreement?.on === 'leader' && (!goesOn || offered < FEW_UNITS);
-  if (!outage && !isByTime && !goesOn) {
+  const hasOngoingLoad = offered > 0 && report.headline.lastOfferedAt > repair + AFTERWARDS / 2;
+  const isJudgedByOutageTime = headline.agreement?.on === 'leader' && (!hasOngoingLoad || offered < FEW_UNITS);
+  if (!outage && !isJudgedByOutageTime && !hasOngoingLoad) {
     throw fileError('weak-spots.no-work', { from: writeDuration(from), to: writeDuration(end) });
   }
-  const unit = isByTime ? 'time' : kernel.folds.subject.unit;
+  const unit = isJudgedByOutageTime ? 'time' : kernel.folds.subject.unit;
   const work = recorder.read(end);
   const missed = listMissed(kernel, end);
   return { unit, deadline, writesRepeated, work, offered, delayP99Ms, outage, missed } as const;
@@ -147,10 +147,10 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const atStart = withActions(endless, 0, listWarmStart(subject, endless));
   const kernel = startKernel(subject, atStart);
   // No failure changes a request whose fate is recorded.
-  const isFixed = protocolsOf(subject.scenario, subject.registry).some(
+  const hasRecordedFates = protocolsOf(subject.scenario, subject.registry).some(
     ({ headline }) => headline?.timetable?.(subject.scenario).length,
   );
-  if (isFixed || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
+  if (hasRecordedFates || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
   const { from, report } = settle(kernel, horizon);
   const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
@@ -169,7 +169,7 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
     eventsLeftOut: interventions.length - kept.length,
   };
   const trials = listTrials(settled, faults, found.outage ? [] : lengths.choose(method, duration, deadline), from);
-  const added = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
-  const eventsPerTrial = Math.round(eventsUsually * (1 + added / timeUsually));
+  const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
+  const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
   return { terms: { baseline, work, deadline, writesRepeated }, trials, eventsPerTrial };
 }

@@ -48,20 +48,23 @@ type Settled = { readonly kernel: Kernel; readonly longer: Map<number, Usual> };
 const settledRuns = new Map<string, Settled>();
 const SETTLED_MAX = 4;
 
+/** The run up to just before a failure at `from`, cached for the latest designs. */
 function settle(design: Runnable, { interventions, updated }: FailureTrial, from: Nanoseconds): Settled {
   const subject = updated ? withSpareNodes(design, updated) : design;
   const key = JSON.stringify([subject.scenario, from]);
   // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
   const settled = settledRuns.get(key) ?? { kernel: startKernel(subject, interventions), longer: new Map() };
-  if (!settledRuns.delete(key)) runUntil(settled.kernel, from - 1);
-  for (const old of [...settledRuns.set(key, settled).keys()].slice(0, -SETTLED_MAX)) settledRuns.delete(old);
+  const wasCached = settledRuns.delete(key);
+  if (!wasCached) runUntil(settled.kernel, from - 1);
+  settledRuns.set(key, settled);
+  for (const old of [...settledRuns.keys()].slice(0, -SETTLED_MAX)) settledRuns.delete(old);
   return settled;
 }
 
 const fork = ({ kernel }: Settled, interventions: FailureTrial['interventions']): Kernel =>
   forkKernel(kernel, { interventions });
 
-/** The plan has the run without a failure for the usual length. A longer one is computed when a trial needs it. */
+/** Measures the run without a failure over a trial's length. For the usual length, `terms` has it already. */
 export function measureUsual(subject: Runnable, terms: TrialTerms, trial: FailureTrial): Usual {
   const { fromMs, forMs, delayP99Ms } = terms.baseline;
   if (trial.duration === forMs * MILLISECOND) return { ...terms, delayP99Ms, outage: 0 };
@@ -84,7 +87,10 @@ export function measureUsual(subject: Runnable, terms: TrialTerms, trial: Failur
 
 const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;
 
-/** @param kernel paused one deadline after the repair */
+/**
+ * Runs on until the system has stayed well, or patience ends. `recovery` is the time from the repair, or null.
+ * @param kernel paused one deadline after the repair
+ */
 function awaitRecovery(
   kernel: Kernel,
   { from, to: repair }: Period,
@@ -100,27 +106,27 @@ function awaitRecovery(
     const report = runUntil(kernel, until);
     // A control plane acts on after the repair: a later step of an update, or an added instance, may do the harm,
     // which takes a deadline to show.
-    const instances = countPendingInstances(kernel.worldView);
-    const isChanging = instances.some((count) => count > 0);
+    const pendingInstances = countPendingInstances(kernel.worldView);
+    const isChanging = pendingInstances.some((count) => count > 0);
     if (isChanging && isReached) disturbedUntil = Math.min(until + deadline, repair + PATIENCE_MAX - CALM);
-    const lastStep = instances.length > 0 ? until : repair;
+    const lastStep = pendingInstances.length > 0 ? until : repair;
     const outages = outagesSince(report, from, lastStep);
     const wellSince = findRecovery(report, repair, lastStep).at;
     // Slow reactions, such as restarts by a probe, leave lulls. So a slow recovery has to hold for as long as it took.
-    const trust = Math.min(wellSince - repair, duration - baseline.forMs * MILLISECOND);
-    const isTrusted = until >= Math.min(wellSince + trust, repair + PATIENCE_MAX);
-    if (isTrusted && until >= Math.max(disturbedUntil + CALM, wellSince)) {
+    const mustHoldFor = Math.min(wellSince - repair, duration - baseline.forMs * MILLISECOND);
+    const hasHeld = until >= Math.min(wellSince + mustHoldFor, repair + PATIENCE_MAX);
+    if (hasHeld && until >= Math.max(disturbedUntil + CALM, wellSince)) {
       return { until, outages, recovery: wellSince - repair };
     }
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));
     backlogMax = Math.max(backlogMax, backlog);
-    const mayEnd = backlog < 0.75 * backlogMax || kernel.world.event < eventsMax;
-    const isWorthWaiting = wellSince <= until || (mayEnd && !isBrief);
+    const mayStillRecover = backlog < 0.75 * backlogMax || kernel.world.event < eventsMax;
+    const isWorthWaiting = wellSince <= until || (mayStillRecover && !isBrief);
     if (until >= repair + (isWorthWaiting ? PATIENCE_MAX : patience)) return { until, outages, recovery: null };
   }
 }
 
-/** A share is judged by the work that was on time during the failure: a long run would dilute any failure. */
+/** The run's figures with each share lowered to its value during the failure, which a long run would dilute. */
 function figuresDuring(whole: Figures, findings: readonly Finding[]): Figures {
   const lowered = (prefix: string, cost: number) =>
     shareFields.flatMap((field) => {
@@ -148,7 +154,7 @@ function underShorterDeadlines(work: RunRecord, otherWork: RunRecord, findings: 
   return { ...work, groups };
 }
 
-const isOfMoment = (expectation: string): boolean =>
+const isAboutMomentaryFigure = (expectation: string): boolean =>
   /^(state|instances|waiting|pending|overdue)$/.test(parseExpectation(expectation)!.figure);
 
 /** The last unhealthy state of the run and of each group. An outage can end before the repair, or begin after it. */
@@ -166,7 +172,7 @@ function judgeExpectations(
 ) {
   const missed = listMissed(kernel, until, figuresDuring(readFigures(kernel, until), findings));
   const missedInOutage = listMissed(kernel, until, statesSince(runUntil(kernel, until), baseline.fromMs * MILLISECOND));
-  const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isOfMoment);
+  const missedDuring = [...new Set([...missedAtRepair, ...missedInOutage])].filter(isAboutMomentaryFigure);
   return {
     missed,
     ...(missed.some((text) => !baseline.missed.includes(text)) && { breaksExpectation: true }),
@@ -185,7 +191,7 @@ function countHarmed(whole: RunRecord, finding: Finding | undefined): number {
   return Math.max(0, Math.round(countBad(counts) - badShareOf(finding.without) * counts.judged));
 }
 
-/** A design that repeats writes by itself does so by chance, so only a clear rise counts. */
+/** The repeated writes beyond the usual number; 0 if chance explains the rise. */
 function countAdded(repeated: number, usually: number): number {
   return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
 }
@@ -217,7 +223,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const ownFindings = compareWith(usual.work);
   const findings = compareWith(underShorterDeadlines(usual.work, terms.otherWork ?? usual.work, ownFindings));
   const harms = findings.filter(({ size }) => size > 0);
-  const isFelt = harms.some(({ group }) => group.kind !== 'background');
+  const reachesClients = harms.some(({ group }) => group.kind !== 'background');
   const outageShare = sumOutages(outages, period.from, period.to) / (period.to - period.from);
   const isExercised = unit === 'time' || (trial.isReached && findings.every(({ kind }) => kind !== 'not-tested'));
   if ((recovery ?? Infinity) > Math.min(duration, PATIENCE)) observations.push(observe(kernel, until));
@@ -245,7 +251,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     failedShare: unit === 'time' ? outageShare : failedShareOf(findings),
     earlyShare: harms.length > 0 ? failedShareOf(findEffect(terms.work, early.read(until)).findings) : 0,
     delayP99Ms,
-    addedDelayMs: isFelt ? Math.max(0, (delayP99Ms ?? 0) - (usual.delayP99Ms ?? Infinity)) : 0,
+    addedDelayMs: reachesClients ? Math.max(0, (delayP99Ms ?? 0) - (usual.delayP99Ms ?? Infinity)) : 0,
     recoversAfterMs: recovery === null ? null : recovery / MILLISECOND,
     untilMs: until / MILLISECOND,
     outageMs: Math.max(0, sumOutages(outages, period.from, until) - usual.outage) / MILLISECOND,

@@ -12,10 +12,10 @@ export function gravityOf({ violation, loss, findings, recoversAfterMs }: Spot):
   return recoversAfterMs === null ? 1 : 0;
 }
 
-/** A long trial dilutes an outage that ends by itself, which must not rank it below the same outage in a short one. */
+/** The higher failed share: of the whole failure, or of its beginning. A long trial would dilute a short outage. */
 export const peakShareOf = ({ failedShare, earlyShare = 0 }: Spot): number => Math.max(failedShare, earlyShare);
 
-/** Among losses, the work that is only late does not count. */
+/** The share of the work that is lost if any is, or else the peak share that fails. */
 export const extentOf = (spot: Spot): number => (spot.findings.some(isLoss) ? lostShareOf(spot) : peakShareOf(spot));
 
 export function severityOf(spot: Spot): Severity {
@@ -58,7 +58,7 @@ export function rankSpots(spots: readonly Spot[]): Spot[] {
   return [...worst.values()].sort(compareSpots);
 }
 
-/** A cut link and errors have fewer fixes, so they lose a near tie. */
+/** The extent by which spots are ranked. A cut link and errors have fewer fixes, so they lose a near tie. */
 export const standingOf = (spot: Spot): number => extentOf(spot) * (['cut', 'errors'].includes(spot.fault) ? 0.9 : 1);
 
 /** The spot that stands for several. */

@@ -34,31 +34,31 @@ export const OWN_DOING = [
 
 const kindOf = ({ cause, writesRepeated }: Spot) => cause?.kind ?? (writesRepeated ? 'repeated' : undefined);
 
-const isOwnDoing = (spot: Spot): boolean => OWN_DOING.some((kind) => kind === kindOf(spot));
+const isSelfInflicted = (spot: Spot): boolean => OWN_DOING.some((kind) => kind === kindOf(spot));
 
-/** Anybody sees that clients need the part that they call, and that a broken consumer handles nothing. */
+/** Whether anybody expects the harm: clients need the part that they call, and a broken consumer handles nothing. */
 const isObvious = ({ cause }: Spot): boolean =>
   (cause?.kind === 'alone' && cause.path.length === 2) || (cause?.kind === 'dropped' && cause.path.length === 1);
 
-/** A safeguard fails at its job. */
+/** The kinds of weakness in which a safeguard fails at its job. */
 export const FAILED_GUARD = ['unchecked', 'slow-check', 'step-down', 'failover', 'capacity', 'repeated'] as const;
-/** One instance of several takes its own share of the work with it, as anybody expects. */
+/** The kinds in which one instance of several takes only its own share of the work with it. */
 const CONTAINED = ['takeover', 'errors', 'deploy', 'slow'];
-/** Each part has these by itself, while a retry storm, say, is one weakness whatever sets it off. */
+/** The kinds that count anew at each part. Any other, such as a retry storm, is one weakness whatever sets it off. */
 const OF_PART = ['blocked', 'optional', 'alone', 'failover', 'unchecked', undefined];
 
 const isAmong = (kinds: readonly (string | undefined)[], spot: Spot): boolean => kinds.includes(kindOf(spot));
 
-const isPlain = (spot: Spot): boolean => isAmong([...CONTAINED, 'alone'], spot);
+const isContainedOrAlone = (spot: Spot): boolean => isAmong([...CONTAINED, 'alone'], spot);
 
 const isSerious = (spot: Spot): boolean => severityOf(spot) > 1 || spot.findings.some((each) => costOf(each) >= 0.1);
 
 const atPartOf = (spot: Spot, some: readonly Spot[]) => some.filter((other) => rowOf(other) === rowOf(spot));
 
-/** The order of weaknesses that are equally grave. */
+/** Orders weaknesses that are equally grave, from 0 to 5: the higher, the earlier in the list. */
 function weightOf(spot: Spot, harmful: readonly Spot[]): number {
   if (!isSerious(spot)) return 0;
-  if (isOwnDoing(spot)) return 5;
+  if (isSelfInflicted(spot)) return 5;
   const isSevere = severityOf(spot) === 3 || (spot.growingQueue !== null && spot.failedShare > 0);
   if (isSevere && !isAmong(CONTAINED, spot) && !atPartOf(spot, harmful).some(isObvious)) return 4;
   // A check that never notices is worse than a safeguard that is late.
@@ -68,62 +68,63 @@ function weightOf(spot: Spot, harmful: readonly Spot[]): number {
 
 /** The harm beyond the work that cannot do without the failed part. */
 function excessOf(spot: Spot, harmful: readonly Spot[]): number {
-  const plain =
-    isOwnDoing(spot) && atPartOf(spot, harmful).find((other) => other.fault === 'crash' && !isOwnDoing(other));
-  const isExpected = isObvious(spot) || (isPlain(spot) && atPartOf(spot, harmful).some(isObvious));
-  return isExpected ? 0 : standingOf(spot) - (plain ? peakShareOf(plain) : 0);
+  const plainCrash =
+    isSelfInflicted(spot) &&
+    atPartOf(spot, harmful).find((other) => other.fault === 'crash' && !isSelfInflicted(other));
+  const isExpected = isObvious(spot) || (isContainedOrAlone(spot) && atPartOf(spot, harmful).some(isObvious));
+  return isExpected ? 0 : standingOf(spot) - (plainCrash ? peakShareOf(plainCrash) : 0);
 }
 
 /** Whether a spot tells little after an earlier row. */
-function repeats(spot: Spot, earlier: Spot): boolean {
+function isRedundantAfter(spot: Spot, earlier: Spot): boolean {
   const isSameKind = kindOf(spot) === kindOf(earlier);
   if (rowOf(spot) !== rowOf(earlier)) return isSameKind && !isAmong(OF_PART, spot);
-  return isSameKind || isPlain(spot) || (isOwnDoing(earlier) && isAmong(['blocked', 'repeated'], spot));
+  return isSameKind || isContainedOrAlone(spot) || (isSelfInflicted(earlier) && isAmong(['blocked', 'repeated'], spot));
 }
 
 /** The harmful spots that are not accepted: each part's worst failure, and its other weaknesses. */
 export function listRows(ranked: readonly Spot[]): Row[] {
   const { harmful } = sortOut(ranked);
   const ofKind = (spot: Spot, some: readonly Spot[]) => some.filter((other) => kindOf(other) === kindOf(spot));
-  const ofParts = harmful.filter((spot) => spot === findWorst(atPartOf(spot, harmful)));
-  const rivalsOf = (spot: Spot) => ofKind(spot, isPlain(spot) ? harmful : atPartOf(spot, harmful));
+  const worstOfParts = harmful.filter((spot) => spot === findWorst(atPartOf(spot, harmful)));
+  const rivalsOf = (spot: Spot) => ofKind(spot, isContainedOrAlone(spot) ? harmful : atPartOf(spot, harmful));
   const examples = harmful.filter((spot) => kindOf(spot) && isSerious(spot) && spot === findWorst(rivalsOf(spot)));
   const ranks = [gravityOf, weightOf, (spot: Spot) => (spot.cause ? excessOf(spot, harmful) : 0)];
-  const sorted = [...new Set([findWorst(ofParts) ?? [], ofParts, examples].flat())].sort((a, b) =>
+  const sorted = [...new Set([findWorst(worstOfParts) ?? [], worstOfParts, examples].flat())].sort((a, b) =>
     ranks.reduce((order, rankOf) => order || rankOf(b, harmful) - rankOf(a, harmful), 0),
   );
-  const news: Spot[] = [];
+  const distinct: Spot[] = [];
   for (const spot of sorted.filter(isSerious)) {
-    const isThird = isOwnDoing(spot) && ofKind(spot, news).length > 1;
-    if (!isThird && !news.some((earlier) => repeats(spot, earlier))) news.push(spot);
+    const isThirdOfKind = isSelfInflicted(spot) && ofKind(spot, distinct).length > 1;
+    if (!isThirdOfKind && !distinct.some((earlier) => isRedundantAfter(spot, earlier))) distinct.push(spot);
   }
   // A further trigger of a weakness still matters more than a contained failure.
   const major = sorted.filter(
     (spot) => gravityOf(spot) > 0 || (isSerious(spot) && isAmong([...OWN_DOING, ...FAILED_GUARD], spot)),
   );
-  const first = news.filter((spot) => major.includes(spot) || weightOf(spot, harmful) > 1);
+  const leading = distinct.filter((spot) => major.includes(spot) || weightOf(spot, harmful) > 1);
   // A cut link to a part that has no other instance shows the same need as the failure of that part.
   const standInFor = (spot: Spot): Spot => {
-    const [worst = spot] = atPartOf(spot, ofParts);
-    return spot.kind === 'link' && !isOwnDoing(spot) && kindOf(worst) === 'alone' ? worst : spot;
+    const [worst = spot] = atPartOf(spot, worstOfParts);
+    return spot.kind === 'link' && !isSelfInflicted(spot) && kindOf(worst) === 'alone' ? worst : spot;
   };
-  const heads = new Set([first, major, news, sorted].flat().map(standInFor));
+  const heads = new Set([leading, major, distinct, sorted].flat().map(standInFor));
   const rest = harmful.filter((spot) => !heads.has(spot));
   return [...heads].map((worst) =>
-    ofParts.includes(worst)
+    worstOfParts.includes(worst)
       ? { id: rowOf(worst), worst, others: atPartOf(worst, rest) }
       : { id: worst.id, worst, others: [] },
   );
 }
 
-/** Fixes are judged by the work that is bad, so a failure that only adds delay has none. */
+/** Whether fixes are sought for a spot. They are judged by bad work, so a failure that only adds delay has none. */
 export function isFixable(spot: Spot): boolean {
   const { writesRepeated = 0, recoversAfterMs, loss, accepted, parts, cause } = spot;
   const isBad = shareOf(spot) + writesRepeated > 0 || recoversAfterMs === null || loss !== null;
   return !accepted && isBad && (parts.length > 0 || cause !== null);
 }
 
-/** A unit that has failed at the spot's cause, or else one that has waited. Any failed one might be an ordinary error. */
+/** The query for a unit that shows a spot's harm: one that has failed at its cause, or else a typical harmed one. */
 export function queryHarmed({ cause, untilMs }: Spot, fromMs: number): FollowQuery {
   if (cause?.failedAt) return { example: 'failed', from: cause.failedAt, to: cause.failedAt };
   return { example: 'harmed', from: fromMs * MILLISECOND, to: untilMs * MILLISECOND };

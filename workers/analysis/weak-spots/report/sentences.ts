@@ -127,9 +127,9 @@ export class Sentences {
 
   /** Says what `reliability` is judged by, since `run` counts late work as done. */
   missed(expectations: readonly string[]): string {
-    const ofShare = (missed: string) => parseExpectation(missed)?.figure === 'reliability';
+    const isOfReliability = (missed: string) => parseExpectation(missed)?.figure === 'reliability';
     const told = expectations.map((missed) =>
-      ofShare(missed) ? this.#text('spots.effect.on-time', { missed }) : missed,
+      isOfReliability(missed) ? this.#text('spots.effect.on-time', { missed }) : missed,
     );
     return this.#text('spots.effect.missed', { missed: told.join(', ') });
   }

@@ -16,25 +16,25 @@ export function missingOf({ group, without, with: changed }: Finding): number {
 
 export const costOf = (finding: Finding): number => missingOf(finding) + (1 - missingOf(finding)) * riseOf(finding);
 
-const oneEach = (findings: readonly Finding[]): Finding[] =>
+const firstOfEachGroup = (findings: readonly Finding[]): Finding[] =>
   findings.filter((each) => findings.find(({ group }) => isSameGroup(group, each.group)) === each);
 
 export const countFailed = (findings: readonly Finding[]): number =>
-  oneEach(findings).reduce((sum, each) => sum + (each.group.kind === 'endpoint' ? 0 : each.with.failed), 0);
+  firstOfEachGroup(findings).reduce((sum, each) => sum + (each.group.kind === 'endpoint' ? 0 : each.with.failed), 0);
 
 function costTogether(findings: readonly Finding[], kind: 'headline' | 'endpoint'): number {
-  const groups = oneEach(findings).filter(({ group }) => group.kind === kind);
+  const groups = firstOfEachGroup(findings).filter(({ group }) => group.kind === kind);
   const offered = groups.reduce((sum, { without }) => sum + without.offered, 0);
   return groups.reduce((sum, each) => sum + costOf(each) * each.without.offered, 0) / Math.max(1, offered);
 }
 
 /** The cost to all clients together, or to a consumer or async callee if that is higher. */
 export function failedShareOf(findings: readonly Finding[]): number {
-  const behind = oneEach(findings).filter(({ group }) => group.kind === 'background');
+  const behind = firstOfEachGroup(findings).filter(({ group }) => group.kind === 'background');
   return Math.max(costTogether(findings, 'headline'), ...behind.map(costOf));
 }
 
-/** Clients have the deadline of their slowest endpoint, which hides what the quick ones suffer beside it. */
+/** The higher of the failed share and the endpoints' cost: clients have only their slowest endpoint's deadline. */
 export const shareOf = ({ failedShare, findings }: Spot): number =>
   Math.max(failedShare, costTogether(findings, 'endpoint'));
 
@@ -45,7 +45,7 @@ export function listTold({ findings }: Pick<Spot, 'findings'>): Finding[] {
   return harmful.filter((finding, at) => at === 0 || finding === ofClients);
 }
 
-/** Nobody handles a dead letter, so it is as good as lost. */
+/** The rise in the share of work that is lost. Nobody handles a dead letter, so it counts as lost. */
 function lossOf(finding: Finding): number {
   const { group, without, with: changed } = finding;
   if (!isUnawaited(group) || !(isUnserved(finding) || riseOf(finding) > 0)) return 0;
@@ -72,10 +72,10 @@ const LASTING_MS = 30_000;
 
 /** One figure to compare designs by. */
 export function harmOf(spot: Spot): number {
-  const afterwards = Math.min(1, (spot.recoversAfterMs ?? Infinity) / LASTING_MS);
+  const slowRecovery = Math.min(1, (spot.recoversAfterMs ?? Infinity) / LASTING_MS);
   // A check reports lost data without a share.
   const lost = lostShareOf(spot) || Number(spot.loss !== null);
-  return shareOf(spot) + GRAVE * (lost + repeatedShareOf(spot) + afterwards);
+  return shareOf(spot) + GRAVE * (lost + repeatedShareOf(spot) + slowRecovery);
 }
 
 /** Whether a failure no longer spreads to some group, such as an endpoint that does not need the failed part. */

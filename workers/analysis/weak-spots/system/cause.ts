@@ -19,8 +19,11 @@ import { inEachLanguage, joinClauses, type Clause } from './words.ts';
 
 const originOf = ({ via, node }: RequestSite) => via[0] ?? node;
 
-/** A request in the network is held up only by a cut. Any part has some errors and slow answers of its own. */
-function isTelling({ failure, stretch }: Scene, { part, node, reason, caller }: RequestSite): boolean {
+/**
+ * Whether the failure can be why requests wait or fail at a site. Only a cut holds a request up in the network (where
+ * `caller` is set), and any part has some errors and slow answers of its own.
+ */
+function canExplainHarm({ failure, stretch }: Scene, { part, node, reason, caller }: RequestSite): boolean {
   // Where every request fails, a shorter queue would save none.
   const failsAll = rateOfJobs(stretch, 'done', [node]) === 0 && rateOfJobs(stretch, 'failed', [node]) > 0;
   if (reason === 'waiting' && failsAll) return false;
@@ -29,17 +32,18 @@ function isTelling({ failure, stretch }: Scene, { part, node, reason, caller }: 
   return caller === null ? reason !== 'erring' || failure.fault === 'errors' : cutsLinks(failure.fault);
 }
 
-/** Retries, fallbacks and async calls hide a failure from the charges, but not from the count of failed calls. */
+/** The failure's target as a site, if calls to its part fail. It shows even where retries or fallbacks hide that. */
 function findFailedCalls({ failure: { fault, parts, target }, stretch, worldView }: Scene): RequestSite | undefined {
-  const part = parts.at(-1);
+  // Of the two parts at a link, the callee is the last.
+  const failedPart = parts.at(-1);
   const failing = tableValues(stretch.last.calls).find(
     ({ from, to }) =>
-      partName(worldView, to) === part &&
+      partName(worldView, to) === failedPart &&
       rateOfCalls(stretch, 'failed', (call) => call.from === from && call.to === to) > 0,
   );
   const reason = fault === 'errors' ? 'erring' : ['crash', 'deploy'].includes(fault) ? 'down' : null;
   return failing && reason
-    ? { part: part!, node: target, reason, caller: null, via: [failing.from], blocked: null }
+    ? { part: failedPart!, node: target, reason, caller: null, via: [failing.from], blocked: null }
     : undefined;
 }
 
@@ -49,16 +53,17 @@ function findTrigger(place: RequestSite, scene: Scene) {
   return isQueue(place) && (fault === 'errors' || !parts.includes(place.part)) && findFailedCalls(scene);
 }
 
+/** Where the harmed group's work is held up most. A charge is the waiting time and the failures counted at a site. */
 function findPlace(scene: Scene): (RequestSite & Partial<Charge>) | undefined {
   const { stretch, parts } = scene;
   const { group } = scene.finding;
   const isOfMessages = group.unit === 'messages';
   const isHarmed = ({ config, nodes }: Scene['parts'][number]): boolean =>
     isOfMessages ? config.consumes : config.clients.includes(nodes[0]!) === (group.kind !== 'background');
-  const named = parts.filter((part) => isHarmed(part) && part.name === group.name && !group.isCallee);
-  const origins = named.length > 0 ? named : parts.filter(isHarmed);
+  const harmedByName = parts.filter((part) => isHarmed(part) && part.name === group.name && !group.isCallee);
+  const origins = harmedByName.length > 0 ? harmedByName : parts.filter(isHarmed);
   const charges = chargesInPeriod(stretch).filter(
-    (charge) => isTelling(scene, charge) && origins.some(({ nodes }) => nodes.includes(originOf(charge))),
+    (charge) => canExplainHarm(scene, charge) && origins.some(({ nodes }) => nodes.includes(originOf(charge))),
   );
   const backlog = origins.flatMap(({ name }) => stretch.last.backlogs.get(name) ?? []);
   return (
@@ -81,26 +86,30 @@ function pathTo(place: RequestSite, { worldView, stretch, finding: { group } }: 
   return [...new Set([...consumer, ...nodes.slice(0, -1).map((node) => partName(worldView, node)), place.part])];
 }
 
-/** Callers that wait hold back their next requests, so a part can be too small although it serves all that it gets. */
+/** The part at which requests queue, and its load over its throughput: 1 if callers that wait hide the overload. */
 function measureQueue(place: RequestSite, scene: Scene): Cause['overload'] {
   const overload = findOverload(place, scene);
   if (overload) return { part: overload.part, factor: overload.gets / overload.serves };
   return isQueue(place) || place.reason === 'connections' ? { part: place.part, factor: 1 } : null;
 }
 
-/** The kind of a weakness that no reaction of the design adds to. */
-function classify({ node, part }: RequestSite, { failure, finding, worldView }: Scene, clauses: Clause[]): string {
+/** The kind of a weakness, unless the design's own reaction does the harm (`OWN_DOING`), which the caller checks. */
+function classify({ node, part }: RequestSite, { failure, finding, worldView }: Scene, clauses: Clause[]) {
   const { fault, parts } = failure;
   const config = configOf(service, worldView, node);
   if (fault === 'deploy' && config?.controlPlane) return 'update';
   const says = (key: Clause['key']) => clauses.some((clause) => clause.key === key);
+  // Messages are lost to a queue's limit (overflow), to a consumer that gives up (dropped), or in another way.
   if (isLoss(finding)) return says('reason.expires') ? 'overflow' : says('reason.skips') ? 'dropped' : 'lost';
   if (fault === 'slow' || fault === 'burst') return fault;
-  const guard = FAILED_GUARD.find((kind) => clauses.some((clause) => clause.kind === kind));
-  if (guard && fault !== 'deploy') return guard;
+  const failedSafeguard = FAILED_GUARD.find((kind) => clauses.some((clause) => clause.kind === kind));
+  if (failedSafeguard && fault !== 'deploy') return failedSafeguard;
   if (failure.writesRepeated) return 'repeated';
-  const isOnly = node === part || (fault === 'errors' && config?.databases.includes(node));
-  if (isOnly && parts.includes(part)) return 'alone';
+  // A part's only instance has the name of the part.
+  const isOnlyInstance = node === part;
+  const isErringDatabase = fault === 'errors' && config?.databases.includes(node);
+  if ((isOnlyInstance || isErringDatabase) && parts.includes(part)) return 'alone';
+  // 'takeover': one instance of several fails, and takes only its own share of the work with it.
   return fault === 'deploy' || fault === 'errors' ? fault : 'takeover';
 }
 
@@ -109,7 +118,7 @@ function explain(scene: Scene) {
   return { place, clauses: place ? describePlace(place, scene) : [] };
 }
 
-/** A failover can lose writes although every request succeeds. */
+/** The cause of writes that a failover has lost although every request may have succeeded; null if none are lost. */
 function explainLoss(scene: Omit<Scene, 'finding'>): Cause | null {
   const clauses = scene.failure.loss ? describeNewPrimary(scene) : [];
   const path = clauses.slice(0, 1).map(({ slots }) => String(slots!['part']));
@@ -138,21 +147,23 @@ export function explainHarm(
   const { place, clauses } = explain(scene);
   const [main] = clauses;
   if (!place || !main) return explainLoss(setting);
-  const ofClients = harms.find(({ group, kind }) => group.kind === 'headline' && kind !== 'slower');
-  const others = ofClients ? explain({ ...scene, finding: ofClients }).clauses : [];
-  const after = end && { ...scene, stretch: { first: repair, last: end } };
-  const later = after && findPlace(after);
-  const sentences = [clauses, others[0]?.key === main.key ? [] : others, later ? describeAftermath(later, after) : []];
-  const erring = findTrigger(place, scene);
-  if (erring) sentences.unshift(describePlace(erring, scene).slice(0, 1));
+  const harmToClients = harms.find(({ group, kind }) => group.kind === 'headline' && kind !== 'slower');
+  const clientClauses = harmToClients ? explain({ ...scene, finding: harmToClients }).clauses : [];
+  const afterRepair = end && { ...scene, stretch: { first: repair, last: end } };
+  const laterPlace = afterRepair && findPlace(afterRepair);
+  const aftermath = laterPlace ? describeAftermath(laterPlace, afterRepair) : [];
+  const sentences = [clauses, clientClauses[0]?.key === main.key ? [] : clientClauses, aftermath];
+  const trigger = findTrigger(place, scene);
+  if (trigger) sentences.unshift(describePlace(trigger, scene).slice(0, 1));
   if (failure.repeatedAt) sentences.push([{ key: 'reason.repeated', slots: { part: failure.repeatedAt.join(', ') } }]);
-  const plain = classify(place, scene, clauses);
+  const basicKind = classify(place, scene, clauses);
   // A cut blocks only one instance, which a check could take out.
-  const kinds = OWN_DOING.filter((kind) => kind !== 'blocked' || plain !== 'unchecked' || failure.kind !== 'link');
-  const queue = measureQueue(place, scene) ?? (later ? measureQueue(later, after) : null);
+  const isUncheckedCut = basicKind === 'unchecked' && failure.kind === 'link';
+  const reactionKinds = OWN_DOING.filter((kind) => kind !== 'blocked' || !isUncheckedCut);
+  const queue = measureQueue(place, scene) ?? (laterPlace ? measureQueue(laterPlace, afterRepair) : null);
   return {
     text: joinClauses(sentences),
-    kind: kinds.find((kind) => sentences.flat().some((clause) => clause.kind === kind)) ?? plain,
+    kind: reactionKinds.find((kind) => sentences.flat().some((clause) => clause.kind === kind)) ?? basicKind,
     label: inEachLanguage((text) => text(`label.${main.label ?? 'waits'}`)),
     path: pathTo(place, scene),
     overload: main.kind === 'step-down' ? null : queue,

@@ -65,7 +65,10 @@ class Search {
     this.plan = planWeakSpots(subject, method);
   }
 
-  /** To save time, an unchecked change shares the original's long healthy runs, and its outages are watched less long. */
+  /**
+   * Runs a trial and caches its spot. To save time, a change that is not yet checked borrows the original design's long
+   * healthy runs, and an outage that lasted there is watched less long.
+   */
   #run(trial: FailureTrial, { recoversAfterMs }: Partial<Spot>): Spot {
     const isLong = trial.duration > this.plan.terms.baseline.forMs * MILLISECOND;
     const owner = isLong && !this.#usual.has(trial.duration) ? this.#original : this;
@@ -84,7 +87,7 @@ class Search {
     return this.#usual.get(duration);
   }
 
-  /** The same failure here. With `isAnywhere`, or if its target has become several instances, the worst of those. */
+  /** Tries a failure in this design: at the worst similar target if `isAnywhere`, or if its own target is gone. */
   try(failure: Failure, isAnywhere = false): Spot | undefined {
     const similar = this.plan.trials.filter((trial) => isSameFailure(trial.failure, failure));
     const same = similar.filter(({ failure: { target, alike } }) => [target, ...alike].includes(failure.target));
@@ -102,7 +105,7 @@ class Search {
   }
 }
 
-/** Lost work is worse than late work, so it also helps to lose none. */
+/** Whether a change cuts the harm clearly, ends all loss of work, or spares one group entirely. */
 const helps = (before: Spot, after: Spot, harm = harmOf(after)): boolean =>
   harm <= HELPS * harmOf(before) || (lostShareOf(before) > 0 && lostShareOf(after) === 0) || sparesGroup(before, after);
 
@@ -114,18 +117,18 @@ const listNames = (remedies: readonly Remedy[]): string[] => remedies.flatMap(({
 
 const changesFact = (remedies: readonly Remedy[]): boolean => remedies.some(({ isFact }) => isFact);
 
-function sortOf(remedies: readonly Remedy[]): keyof typeof FIXES_MAX {
+function categoryOf(remedies: readonly Remedy[]): keyof typeof FIXES_MAX {
   if (changesFact(remedies)) return 'fact';
   if (remedies.every(({ note }) => note?.key === 'note.fewer-retries')) return 'retries';
   return remedies.some(({ adds }) => adds) ? 'instances' : 'settings';
 }
 
-/** Twice the instances fail twice as often, so a change that only spreads the harm over more of them gains nothing. */
+/** How many times as often the failure occurs after a change: twice the instances fail twice as often. */
 const frequencyOf = (remedies: readonly Remedy[], { parts }: Spot): number =>
   Math.max(1, ...remedies.map(({ adds }) => (adds && parts.includes(adds.part) ? adds.factor : 1)));
 
-/** A change may end all calls to the failed part. A reaction that no trial outlasts leaves both designs equally open. */
-const isAsTested = ({ tested, saturated, reactsAfterMs = 0, findings }: Spot, before: Spot): boolean =>
+/** Whether a changed design's trial counts: it was conclusive, or else leaves no more open than the trial `before`. */
+const isTestedAsWell = ({ tested, saturated, reactsAfterMs = 0, findings }: Spot, before: Spot): boolean =>
   Boolean(tested || saturated) ||
   (reactsAfterMs <= (before.reactsAfterMs ?? 0) && findings.every(({ kind }) => kind !== 'not-tested'));
 
@@ -148,14 +151,14 @@ function withRemedies({ scenario, registry }: Runnable, remedies: readonly Remed
   return applySettings({ ...scenario, interventions }, { seed, set }, registry);
 }
 
-/** A change may fail more work only if it saves lost work, or ends an outage that lasts. It may lose none anew. */
+/** Whether a change adds harm, begins to lose work, or fails more work without ending a loss or a lasting outage. */
 function makesWorse(before: Spot, after: Spot): boolean {
   const failsMore = isWorse(shareOf(before), shareOf(after)) && gravityOf(after) >= gravityOf(before);
   const beginsToLose = lostShareOf(before) === 0 && lostShareOf(after) > 0;
   return failsMore || beginsToLose || isWorse(harmOf(before), harmOf(after));
 }
 
-/** More capacity can put the harm of a growing queue off until after the trial. Saving lost work is worth a queue. */
+/** Whether a growing queue remains, or is only put off until after the trial. False where the failure lost work. */
 function staysOverloaded(remedies: readonly Remedy[], before: Spot, after: Spot | undefined): boolean {
   if (!after || before.growingQueue === null || lostShareOf(before) > 0) return false;
   const { part, factor = 1 } = before.cause?.overload ?? {};
@@ -163,7 +166,7 @@ function staysOverloaded(remedies: readonly Remedy[], before: Spot, after: Spot 
   return after.growingQueue === before.growingQueue && after.failedShare > 0 && !sparesGroup(before, after);
 }
 
-/** Replication costs a few milliseconds, which is no harm beside the time after which work is late. */
+/** Whether a change does harm without any failure. A delay that is small beside the deadline is tolerated. */
 function harmsHealthyRun(original: Search, changed: Search, forMs = 0): boolean {
   const termsOf = (search: Search) => ({ ...search.plan.terms, ...search.measureUsual(forMs * MILLISECOND) });
   const before = termsOf(original);
@@ -211,7 +214,7 @@ type Tried = {
   readonly changed: Scenario;
 };
 
-/** A change may only move the trouble, as when retries overload the instances that are left. */
+/** Adds further remedies to the best change that has only moved the trouble, as when retries overload another part. */
 function listFollowUps(design: Design, { cause }: Spot, tried: readonly Tried[]): Remedy[][] {
   const hasMoved = ({ after: { cause: now } }: Tried): boolean =>
     now !== null && (now.overload?.part !== cause?.overload?.part || now.path.at(-1) !== cause?.path.at(-1));
@@ -249,7 +252,7 @@ export class FixFinder {
     return this.#searches.get(key)!;
   }
 
-  /** The worst instance to lose, such as a leader, may be another one after a change or with another seed. */
+  /** Whether no similar target harms the original more. If so, a changed design is tried at its own worst target. */
   #isWorst = (spot: Spot): boolean => !isWorse(harmOf(spot), harmOf(this.search([], spot.seed)!.try(spot, true)!));
 
   /** Why a change that helps is not offered; null if it passes all checks. */
@@ -260,10 +263,10 @@ export class FixFinder {
     if (repeats) return joinClauses([[{ key: 'objection.repeats' }]]);
     if (staysOverloaded(remedies, spot, after.try(spot))) return joinClauses([[{ key: 'objection.overload' }]]);
     if (harmsHealthyRun(before, after, spot.forMs)) return joinClauses([[{ key: 'objection.healthy' }]]);
-    const [again, changed] = [this.search([], spot.seed + 1), this.search(remedies, spot.seed + 1)];
-    const [was, is] = [again, changed].map((search) => search?.try(spot, this.#isWorst(spot)));
-    const holds = again && changed && was && is && helps(was, is) && !makesWorse(was, is);
-    if (!holds || harmsHealthyRun(again, changed)) return joinClauses([[{ key: 'objection.seed' }]]);
+    const [nextSeedBefore, nextSeedAfter] = [this.search([], spot.seed + 1), this.search(remedies, spot.seed + 1)];
+    const [was, is] = [nextSeedBefore, nextSeedAfter].map((search) => search?.try(spot, this.#isWorst(spot)));
+    const holds = nextSeedBefore && nextSeedAfter && was && is && helps(was, is) && !makesWorse(was, is);
+    if (!holds || harmsHealthyRun(nextSeedBefore, nextSeedAfter)) return joinClauses([[{ key: 'objection.seed' }]]);
     // An instance on standby in one design may serve in another.
     const isHarmed = (failure: Failure, now: Spot | undefined) =>
       !now || (isWorse(0, harmOf(now)) && isWorse(harmOf(before.try(failure, true)!), harmOf(now)));
@@ -271,7 +274,7 @@ export class FixFinder {
     return harmed ? joinClauses([[{ key: 'objection.other', failure: before.name(harmed) }]]) : null;
   }
 
-  /** What a change newly loses or doubles in the failures of the part, which its check has tried. */
+  /** Notes on the work that a change newly loses or repeats in any failure of the spot's part. */
   #listCosts(remedies: readonly Remedy[], spot: Spot): Clause[] {
     const before = this.search([], spot.seed)!;
     const after = this.search(remedies, spot.seed)!;
@@ -287,7 +290,7 @@ export class FixFinder {
     const search = this.search(remedies, spot.seed);
     const same = search?.try(spot);
     const after = same && search?.try(spot, helps(spot, same) && this.#isWorst(spot));
-    return search && after && isAsTested(after, spot)
+    return search && after && isTestedAsWell(after, spot)
       ? { remedies, after, harm: frequencyOf(remedies, spot) * harmOf(after), changed: search.subject.scenario }
       : null;
   }
@@ -297,10 +300,12 @@ export class FixFinder {
     const tried: Tried[] = [];
     for (const remedies of candidates) {
       if (tried.some((each) => isLarger(remedies, each.remedies) && suffices(each))) continue;
-      const plain = this.#try(remedies, spot);
-      const repeatsMore = (plain?.after.writesRepeated ?? 0) > (spot.writesRepeated ?? 0);
-      const safe = repeatsMore ? this.#try([...remedies, ...listIdempotent(design, plain!.after)], spot) : null;
-      tried.push(...[plain, safe].filter((each) => each !== null));
+      const asListed = this.#try(remedies, spot);
+      const repeatsMore = (asListed?.after.writesRepeated ?? 0) > (spot.writesRepeated ?? 0);
+      const idempotent = repeatsMore
+        ? this.#try([...remedies, ...listIdempotent(design, asListed!.after)], spot)
+        : null;
+      tried.push(...[asListed, idempotent].filter((each) => each !== null));
     }
     return tried;
   }
@@ -340,10 +345,10 @@ export class FixFinder {
         rejected.unshift({ ...fix, note: joinClauses([]), verdict });
         continue;
       }
-      const alike = offered.filter((better) => sortOf(better) === sortOf(remedies));
+      const alike = offered.filter((better) => categoryOf(better) === categoryOf(remedies));
       const isVariant = alike.some((better) => includes(better, remedies) || better[0] === remedies[0]);
-      const isKnown = isVariant || offered.some((better) => includes(remedies, better));
-      if (isKnown || alike.length === FIXES_MAX[sortOf(remedies)]) continue;
+      const isRedundant = isVariant || offered.some((better) => includes(remedies, better));
+      if (isRedundant || alike.length === FIXES_MAX[categoryOf(remedies)]) continue;
       const objection = this.findObjection(remedies, spot);
       const measured = (!objection && this.#try(remedies, spot)?.after) || after;
       const checked = describeFix(remedies, spot, measured);

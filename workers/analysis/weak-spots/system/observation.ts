@@ -49,13 +49,13 @@ export function observe({ folds, world }: Kernel, time: Nanoseconds): Observatio
   };
 }
 
-/** An instance that a failure leaves almost no spare capacity. Its queue may take minutes to make work late. */
+/** An instance that the failure leaves almost no spare capacity. Its queue may take minutes to make work late. */
 export function findSaturated([first, last]: readonly (Observation | null)[], failure: Failure): NodeId | undefined {
   if (!first || !last) return undefined;
   const frozen = failure.fault === 'pause' ? failure.target : null;
-  const usualOf = (node: NodeId) => shareOfPeriod({ first: firstSnapshot, last: first }, node, 'scarcest');
-  const isFull = (node: NodeId) => shareOfPeriod({ first, last }, node, 'scarcest') >= SATURATED;
-  return tableKeys(last.busy).find((node) => node !== frozen && isFull(node) && usualOf(node) < BUSY);
+  const usualUtilisationOf = (node: NodeId) => shareOfPeriod({ first: firstSnapshot, last: first }, node, 'scarcest');
+  const isSaturated = (node: NodeId) => shareOfPeriod({ first, last }, node, 'scarcest') >= SATURATED;
+  return tableKeys(last.busy).find((node) => node !== frozen && isSaturated(node) && usualUtilisationOf(node) < BUSY);
 }
 
 function perSecond({ first, last }: Stretch, count: (snapshot: Snapshot) => number): number {

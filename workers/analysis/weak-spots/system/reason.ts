@@ -18,7 +18,7 @@ import { rateOfCalls, rateOfJobs, type Stretch } from './observation.ts';
 import type { Clause } from './words.ts';
 import { isLoss } from '../report/shares.ts';
 
-/** `usual` is the time before the failure. */
+/** One trial: `stretch` is the period that is explained, and `usual` the time before the failure. */
 export type Scene = {
   readonly failure: Failure & Pick<Spot, 'loss' | 'writesRepeated' | 'repeatedAt'>;
   readonly finding: Finding;
@@ -33,7 +33,7 @@ const REFUSALS = ['down', 'not-ready', 'none-ready', 'erring'];
 
 const rounded = (rate: number): number => Number(rate.toPrecision(2));
 
-/** The rules of the last call on the way to a place. Of several calls to that part, the least guarded one counts. */
+/** The timeout and retries of the last call on the way to a place. Of several calls, the least guarded counts. */
 function findCall({ via, part, node }: RequestSite, { worldView }: Scene) {
   const config = configOf(service, worldView, via.at(-1) ?? '');
   if (!config) return null;
@@ -56,19 +56,19 @@ type Call = NonNullable<ReturnType<typeof findCall>>;
 export const isQueue = ({ caller, reason }: RequestSite): boolean =>
   caller === null && ['slow', 'waiting', 'refusing'].includes(reason);
 
-/** A slow instance is judged alone, and the others of its part together. Null unless their queue grows. */
+/** The rates that a part gets and serves, if its queue grows. The failure's target is judged apart from the others. */
 export function findOverload(place: RequestSite, { failure, stretch, parts }: Scene) {
   const { part, node } = place;
   const found = parts.find(({ name }) => name === part);
   if (!found || !hasWorkers(found) || !isQueue(place) || place.reason === 'slow') return null;
-  const isAlone = node === failure.target;
-  const nodes = isAlone ? [node] : found.nodes.filter((each) => each !== failure.target);
+  const isTarget = node === failure.target;
+  const nodes = isTarget ? [node] : found.nodes.filter((each) => each !== failure.target);
   const gets = rateOfCalls(stretch, 'calls', ({ to }) => nodes.includes(to));
   const serves = rateOfJobs(stretch, 'done', nodes);
   const seconds = (stretch.last.time - stretch.first.time) / SECOND;
   if (serves === 0 || !isGrowing((gets - serves) * seconds, gets * seconds)) return null;
-  const who = isAlone || nodes.length === found.nodes.length ? 'all' : nodes.length === 1 ? 'other' : 'others';
-  const slots = { part: isAlone ? node : part, gets: rounded(gets), serves: rounded(serves) };
+  const who = isTarget || nodes.length === found.nodes.length ? 'all' : nodes.length === 1 ? 'other' : 'others';
+  const slots = { part: isTarget ? node : part, gets: rounded(gets), serves: rounded(serves) };
   return { part, gets, serves, who, slots } as const;
 }
 
@@ -92,7 +92,7 @@ function describeGivingUp(place: RequestSite, scene: Scene): Clause | null {
   return { key: 'reason.gives-up', slots: { ...call.slots, time: formatTime(call.timeout / MILLISECOND) } };
 }
 
-/** Of several callers that share a part's workers, the one whose calls a burst has multiplied most. */
+/** In a burst: names the caller whose calls have risen most, and the others that share a part's workers with it. */
 function describeCrowding({ node, via, reason }: RequestSite, scene: Scene): Clause | null {
   const { failure, parts, stretch, usual, worldView } = scene;
   if (failure.fault !== 'burst' || reason === 'refusing') return null;
@@ -111,7 +111,7 @@ function describeCrowding({ node, via, reason }: RequestSite, scene: Scene): Cla
   return null;
 }
 
-/** A cache in front of a part lets twice its usual share of the calls through. */
+/** Names a cache in front of the place if it lets at least twice its usual share of the calls through. */
 function describeColdCache({ part, via }: RequestSite, { parts, stretch, usual, worldView }: Scene): Clause[] {
   const { part: caller, calls = [] } = configOf(service, worldView, via.at(-1) ?? '') ?? {};
   const inFront = [
@@ -168,6 +168,7 @@ function describeFailover({ node, part, caller, reason }: RequestSite, { worldVi
     : [];
 }
 
+/** What a failover has cost: writes that were not replicated, and a primary that is now in another region. */
 export function describeNewPrimary({ failure, usual, stretch, worldView }: Omit<Scene, 'finding'>): Clause[] {
   const promoted = stretch.last.primaries.filter(({ id }) => !usual.last.primaries.some((old) => old.id === id));
   return promoted.flatMap(({ id, region }): Clause[] => {
@@ -186,7 +187,7 @@ function describeLostRegion({ part }: RequestSite, { failure, parts, stretch }: 
 }
 
 /** Why no other instance has answered. */
-function describeGap(
+function describeMissingRedundancy(
   place: RequestSite,
   { config, slots, isBalancer, isNeeded, retries, timeout }: Call,
   scene: Scene,
@@ -194,7 +195,7 @@ function describeGap(
   const callee = scene.parts.find(({ name }) => name === place.part);
   if (!callee || !isNeeded) return [];
   const isRefused = REFUSALS.includes(place.reason);
-  const hasEnded = isRefused || timeout < scene.finding.lateAfterMs * MILLISECOND;
+  const endsInTime = isRefused || timeout < scene.finding.lateAfterMs * MILLISECOND;
   const isCalled = (node: NodeId): boolean => rateOfCalls(scene.usual, 'calls', ({ to }) => to === node) > 0;
   const instances = isBalancer ? config.servers : callee.nodes;
   if (callee.config.databases.length > 0) return describeFailover(place, scene);
@@ -204,7 +205,7 @@ function describeGap(
   }
   const unchecked: Clause[] =
     isBalancer && config.healthInterval === 0 ? [{ key: 'reason.no-check', slots, kind: 'unchecked' }] : [];
-  if (!hasEnded) return isBalancer || callee.config.controlPlane ? unchecked : [{ key: 'reason.stays', slots }];
+  if (!endsInTime) return isBalancer || callee.config.controlPlane ? unchecked : [{ key: 'reason.stays', slots }];
   const failure = place.reason === 'erring' ? '500' : isRefused ? 'refused' : 'timeout';
   if (retries === 0 || (isBalancer && !config.retryOn.includes(failure))) {
     return [{ key: 'reason.no-retry', slots }, ...unchecked];
@@ -216,15 +217,17 @@ function describeCall(place: RequestSite, scene: Scene): Clause[] {
   const call = findCall(place, scene);
   if (!call) return [{ key: 'reason.waits', slots: { node: place.node } }];
   const { slots, timeout } = call;
-  const gap = describeLostRegion(place, scene) ?? describeGap(place, call, scene);
+  const lacking = describeLostRegion(place, scene) ?? describeMissingRedundancy(place, call, scene);
   if (place.reason === 'down' || place.reason === 'not-ready' || place.reason === 'erring') {
-    return [{ key: `reason.${place.reason}`, slots, label: place.reason }, ...gap];
+    return [{ key: `reason.${place.reason}`, slots, label: place.reason }, ...lacking];
   }
   const dispensable = !call.isNeeded && ({ kind: 'optional' } as const);
-  if (timeout === Infinity) return [{ key: 'reason.no-timeout', slots, label: 'no-timeout', ...dispensable }, ...gap];
+  if (timeout === Infinity) {
+    return [{ key: 'reason.no-timeout', slots, label: 'no-timeout', ...dispensable }, ...lacking];
+  }
   return [
     { key: 'reason.timeout', slots: { ...slots, time: formatTime(timeout / MILLISECOND) }, ...dispensable },
-    ...gap,
+    ...lacking,
   ];
 }
 
@@ -240,6 +243,7 @@ function describeMessages({ node, part, reason }: RequestSite, { failure, findin
   }
   if (reason !== 'down' && reason !== 'paused') {
     // The backlog of an outage has moved on to the consumers by its end.
+    // `parts` has no brokers.
     const isAtBroker = !parts.some(({ name }) => failure.parts.includes(name));
     const isStopped = failure.fault === 'crash' || failure.fault === 'pause';
     if (isStopped && !isLost && isAtBroker) {
@@ -270,7 +274,7 @@ function describeTakenOut(place: RequestSite, { failure, stretch, parts }: Scene
 }
 
 /** Why a balancer's health check has let requests through to the failed instance. */
-function describeCheck(place: RequestSite, { failure, stretch, worldView }: Scene): Clause[] {
+function describeHealthCheck(place: RequestSite, { failure, stretch, worldView }: Scene): Clause[] {
   const node = place.caller ?? failure.target;
   const way = [...place.via, place.node];
   const caller = way[way.indexOf(node) - 1] ?? '';
@@ -286,7 +290,7 @@ function describeCheck(place: RequestSite, { failure, stretch, worldView }: Scen
   return isAnswering && failure.fault !== 'crash' ? [{ key: 'reason.blind-check', slots, kind: 'unchecked' }] : [];
 }
 
-/** A primary that waits for a failed replica is not slow itself. */
+/** Whether a primary only seems slow, because it waits for a failed replica to confirm its writes. */
 function awaitsReplica({ node, part, reason }: RequestSite, { failure, usual, worldView }: Scene): boolean {
   const { mode = 'asynchronous' } = objectIn(worldView.config(node, 'replication'));
   const hitsOther = failure.kind === 'node' && failure.target !== node && failure.parts.includes(part);
@@ -295,7 +299,8 @@ function awaitsReplica({ node, part, reason }: RequestSite, { failure, usual, wo
   );
 }
 
-function describeEnd(place: RequestSite, scene: Scene): Clause[] {
+/** What happens to the work at the place itself. The reason begins with these clauses. */
+function describeDirectCause(place: RequestSite, scene: Scene): Clause[] {
   const { part, node, reason, via } = place;
   if (hasSteppedDown(place, scene)) return [{ key: 'reason.steps-down', slots: { part }, kind: 'step-down' }];
   if (awaitsReplica(place, scene)) return [{ key: 'reason.replica', slots: { node } }];
@@ -315,7 +320,7 @@ function describeEnd(place: RequestSite, scene: Scene): Clause[] {
   return isQueue(place) ? describeQueue(place, scene) : describeCall(place, scene);
 }
 
-/** A blocked part blocks its callers in turn, while a place has only the innermost. */
+/** Names the callers on the way that have run out of workers, connections or servers, the innermost first. */
 function describeBlocked({ blocked, via, reason, part: callee }: RequestSite, { worldView, stretch }: Scene): Clause[] {
   const isStuck = (node: NodeId) =>
     !REFUSALS.includes(reason) && stretch.last.full.includes(node) && configOf(service, worldView, node)?.blocking;
@@ -340,15 +345,15 @@ function describeBacklog({ via, node }: RequestSite, { stretch, parts, worldView
   return rateOfJobs(stretch, 'expelled', nodes) > 0 ? [{ key: 'reason.expelled', slots: { part }, kind: 'poll' }] : [];
 }
 
-/** The search never fails a monitor, which stands for a cluster, but a primary may lose its link to it. */
+/** Whether the failure cuts a primary off from its failover monitor, and the primary is set to step down then. */
 function hasSteppedDown({ node }: RequestSite, { failure, worldView }: Scene): boolean {
   const { monitor, stepDown } = objectIn(worldView.config(node, 'replication'));
   const isCutOff = worldView.links.some(({ id, ends }) => id === failure.target && ends.some((end) => end === monitor));
   return isCutOff && Boolean(stepDown);
 }
 
-/** A cluster of RabbitMQ replicates only its quorum queues. */
-function describeLoneQueue(_place: RequestSite, { failure, worldView }: Scene): Clause[] {
+/** Says so if the failed broker is in a RabbitMQ cluster without quorum queues, the only ones that are replicated. */
+function describeClassicQueue(_place: RequestSite, { failure, worldView }: Scene): Clause[] {
   const {
     brokers = [],
     queues = [],
@@ -362,11 +367,12 @@ function describeLoneQueue(_place: RequestSite, { failure, worldView }: Scene): 
 }
 
 /** A consumer that goes on retrying a message. */
-function describeStuck({ via, node }: RequestSite, { failure: { fault }, worldView }: Scene): Clause[] {
+function describeMessageRetries({ via, node }: RequestSite, { failure: { fault }, worldView }: Scene): Clause[] {
   const { part = '', messageRetries: retries } = configOf(service, worldView, via[0] ?? node) ?? {};
   return retries && fault === 'errors' ? [{ key: 'reason.stuck', slots: { part, retries }, kind: 'retries' }] : [];
 }
 
+/** The clauses for one place: what happens there, how the harm spreads, and how the system reacts. */
 export function describePlace(place: RequestSite, scene: Scene): Clause[] {
   const { kind, group } = scene.finding;
   const { via, node, reason } = place;
@@ -381,9 +387,10 @@ export function describePlace(place: RequestSite, scene: Scene): Clause[] {
   const spread: Clause[] = isLost
     ? [{ key: givesUp ? 'reason.skips' : 'reason.expires', slots: origin }]
     : describeBlocked(place, scene);
-  const reactions = [describeTakenOut, describeCheck, describeBacklog, describeStuck, describeLoneQueue];
-  const reacted = reactions.flatMap((describe) => describe(place, scene));
-  return [...describeEnd(place, scene), ...spread, ...reacted, ...describeNewPrimary(scene)];
+  const ofChecks = [describeTakenOut, describeHealthCheck];
+  const ofMessaging = [describeBacklog, describeMessageRetries, describeClassicQueue];
+  const reacted = [...ofChecks, ...ofMessaging].flatMap((describe) => describe(place, scene));
+  return [...describeDirectCause(place, scene), ...spread, ...reacted, ...describeNewPrimary(scene)];
 }
 
 /** What requests still meet after the repair. */

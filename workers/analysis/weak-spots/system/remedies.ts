@@ -80,33 +80,36 @@ function roundUp(time: number, unit = 10 * MILLISECOND): number {
 
 const names = (parts: readonly Part[]): string => [...new Set(parts)].map(({ name }) => name).join(', ');
 
-const within = (prefix: string, set: Values) =>
+const prefixed = (prefix: string, set: Values) =>
   Object.entries(set).map(([key, value]) => [`${prefix}.${key}`, value] as const);
 
 /** Null if there is nothing to set. */
-function remedyOf(key: Key, slots: Values, settings: ReturnType<typeof within>, note?: Key): Remedy | null {
+function remedyOf(key: Key, slots: Values, settings: ReturnType<typeof prefixed>, note?: Key): Remedy | null {
   const set = Object.fromEntries(settings);
   return settings.length === 0 ? null : { title: { key, slots }, note: note && { key: note, slots }, set };
 }
 
-/** Where the options of the calls to a part are set: at each step, or else for the whole caller. */
+/**
+ * The calls to a part, each with the `prefix` under which `--set` changes its options: that of a step, or else the
+ * caller's name. A call `hasFallback` if it is optional or has an `otherwise`.
+ */
 function listCallSites({ parts, written }: Design, callee: Part) {
   return callersOf(parts, callee).flatMap((caller) => {
     const { name, is, endpoints } = caller;
     const given = objectIn(written[name]);
-    const siteAt = (prefix: string, options: JsonObject, isSpared = false) => ({
+    const siteAt = (prefix: string, options: JsonObject, hasFallback = false) => ({
       caller,
       callee,
       prefix,
       options,
-      isSpared,
+      hasFallback,
       optionOf: (key: string) => Number(options[key] ?? settingOf(caller, key)),
     });
     if (!endpoints || is === 'clients') return [siteAt(name, {})];
     type Sites = ReturnType<typeof siteAt>[];
-    const along = ({ to, options, otherwise }: PartCall, prefix: string, optional = options['optional']): Sites => [
+    const sitesOf = ({ to, options, otherwise }: PartCall, prefix: string, optional = options['optional']): Sites => [
       ...(endOf(to).part === callee.name ? [siteAt(prefix, options, Boolean(otherwise ?? optional))] : []),
-      ...(otherwise ? along(otherwise, `${prefix}.otherwise`, optional) : []),
+      ...(otherwise ? sitesOf(otherwise, `${prefix}.otherwise`, optional) : []),
     ];
     return endpoints.flatMap((endpoint) =>
       endpoint.steps.flatMap((step, at) => {
@@ -114,7 +117,7 @@ function listCallSites({ parts, written }: Design, callee: Part) {
           'parallel' in objectIn([given['steps'] ?? objectIn(given['endpoints'])[endpoint.name]].flat()[at]);
         const prefix = `${name}.${endpoint.name || 'steps'}.${at + 1}`;
         return 'calls' in step
-          ? step.calls.flatMap((call, index) => along(call, isParallel ? `${prefix}.${index + 1}` : prefix))
+          ? step.calls.flatMap((call, index) => sitesOf(call, isParallel ? `${prefix}.${index + 1}` : prefix))
           : [];
       }),
     );
@@ -124,17 +127,18 @@ function listCallSites({ parts, written }: Design, callee: Part) {
 type Site = ReturnType<typeof listCallSites>[number];
 
 /** The caller goes on if the call fails. */
-const isHidden = ({ isSpared, optionOf }: Site): boolean => isSpared || optionOf('async') > 0;
+const ignoresFailure = ({ hasFallback, optionOf }: Site): boolean => hasFallback || optionOf('async') > 0;
 
 /** The calls that are steps, and so have options of their own. */
 const listSteps = (design: Design, callee: Part): Site[] =>
   listCallSites(design, callee).filter(({ caller, prefix }) => prefix !== caller.name);
 
-const arrowOf = (sites: readonly Site[], { name: part }: Part) => ({
+const callSlotsOf = (sites: readonly Site[], { name: part }: Part) => ({
   caller: names(sites.map(({ caller }) => caller)),
   part,
 });
 
+/** Sets a timeout, derived from the healthy p99, on the calls to a part that have none or a longer one. */
 function timeout(design: Design, callee: Part): Remedy | null {
   const all = listCallSites(design, callee);
   const callees = all.flatMap(({ caller, prefix }) =>
@@ -147,11 +151,14 @@ function timeout(design: Design, callee: Part): Remedy | null {
   );
   const sites = all.filter(({ optionOf }) => (optionOf('timeout') || Infinity) > time);
   const settings = sites.flatMap(({ caller, prefix }) => {
+    // A caller that is `like` a real product has a separate timeout for connecting.
     const isGeneric = (caller.settings['like'] ?? 'generic') === 'generic';
-    return within(prefix, { timeout: writeDuration(time), ...(!isGeneric && { connectTimeout: writeDuration(time) }) });
+    const limit = writeDuration(time);
+    return prefixed(prefix, { timeout: limit, ...(!isGeneric && { connectTimeout: limit }) });
   });
-  const slots = { ...arrowOf(sites, callee), time: formatTime(time / MILLISECOND) };
-  return remedyOf('fix.timeout', slots, settings, sites.every(({ isSpared }) => isSpared) ? undefined : 'note.timeout');
+  const slots = { ...callSlotsOf(sites, callee), time: formatTime(time / MILLISECOND) };
+  const note = sites.every(({ hasFallback }) => hasFallback) ? undefined : 'note.timeout';
+  return remedyOf('fix.timeout', slots, settings, note);
 }
 
 /** Timeouts that outlast a slow answer, or a pause. */
@@ -162,12 +169,12 @@ function longerTimeout(design: Design, callee: Part): Remedy | null {
     Math.max(...GROWTH) * Math.min(PATIENCE_MIN, ...sites.map(({ optionOf }) => optionOf('timeout'))),
   );
   const shorter = sites.filter(({ optionOf }) => optionOf('timeout') < time);
-  return atCalls(shorter, callee, 'fix.patience', { timeout: writeDuration(time) }, 'note.patience');
+  return setAtCalls(shorter, callee, 'fix.patience', { timeout: writeDuration(time) }, 'note.patience');
 }
 
 function noRetries(design: Design, callee: Part): Remedy | null {
   const sites = listCallSites(design, callee).filter(({ optionOf }) => optionOf('retries') > 0);
-  return atCalls(sites, callee, 'fix.no-retry', { retries: 0 }, 'note.fewer-retries');
+  return setAtCalls(sites, callee, 'fix.no-retry', { retries: 0 }, 'note.fewer-retries');
 }
 
 /** What a balancer lacks to retry every failure at another server. */
@@ -181,16 +188,17 @@ function retrySettings(balancer: Part): Values {
   };
 }
 
-/** A consumer's calls are writes, and so is a call that leads to a message. */
+/** Whether a call may be or cause a write. A consumer's calls count as writes, and so does one that publishes. */
 function mayWrite(parts: readonly Part[], { caller, callee, options }: Site): boolean {
-  const reached = new Set([callee]);
-  const sources = new Set([caller]);
-  for (const part of reached) endsOf(parts, part, 'calls').forEach((next) => reached.add(next));
-  for (const part of sources) callersOf(parts, part).forEach((next) => sources.add(next));
+  const downstream = new Set([callee]);
+  const upstream = new Set([caller]);
+  for (const part of downstream) endsOf(parts, part, 'calls').forEach((next) => downstream.add(next));
+  for (const part of upstream) callersOf(parts, part).forEach((next) => upstream.add(next));
   const writes = (part: Part) => listCalls(part).some((call) => call.options['write']);
-  const sends = (part: Part) => settingOf(part, 'writes') || part.consumes?.length || (part !== caller && writes(part));
-  const isWrite = Boolean(options['write'] ?? [...sources].some(sends));
-  return isWrite || [...reached].some((part) => part.publishes?.length || writes(part));
+  const sendsWrites = (part: Part) =>
+    settingOf(part, 'writes') || part.consumes?.length || (part !== caller && writes(part));
+  const isWrite = Boolean(options['write'] ?? [...upstream].some(sendsWrites));
+  return isWrite || [...downstream].some((part) => part.publishes?.length || writes(part));
 }
 
 /** Whether a change lets a call fail that would have waited or been retried. A limit of 0 is none. */
@@ -204,36 +212,37 @@ function failsSooner(was: Site, now: Site): boolean {
   return limitsOf(now).some((limit, at) => limit > 0 && limit < (limitsOf(was)[at] || Infinity));
 }
 
-/** The work that the changed `parts` can lose or repeat, whichever remedy has changed them. A trial may show none. */
+/** Warnings of the work that the changed `parts` may lose or repeat, even if no trial has shown it. */
 export function listRisks(design: Design, parts: readonly Part[], remedies: readonly Remedy[]): Clause[] {
   const before = design.parts.flatMap((callee) => listCallSites(design, callee));
   const after = parts.flatMap((callee) => listCallSites({ ...design, parts }, callee));
   const isStricter = (now: Site): boolean => {
     const was = before.find(({ prefix, callee }) => prefix === now.prefix && callee.name === now.callee.name);
-    return was !== undefined && (now.isSpared !== was.isSpared || failsSooner(was, now));
+    return was !== undefined && (now.hasFallback !== was.hasFallback || failsSooner(was, now));
   };
   const failing = new Set(after.filter(isStricter));
   for (const site of failing) {
-    if (!isHidden(site)) after.filter(({ callee }) => callee === site.caller).forEach((next) => failing.add(next));
+    if (ignoresFailure(site)) continue;
+    after.filter(({ callee }) => callee === site.caller).forEach((next) => failing.add(next));
   }
   const losses = [...failing].flatMap((site): Clause[] => {
-    const slots = arrowOf([site], site.callee);
-    const key = site.isSpared && !mayWrite(parts, site) ? 'note.without' : 'note.drops';
-    if (isHidden(site)) return [{ key, slots }];
+    const slots = callSlotsOf([site], site.callee);
+    const key = site.hasFallback && !mayWrite(parts, site) ? 'note.without' : 'note.drops';
+    if (ignoresFailure(site)) return [{ key, slots }];
     return site.caller.consumes?.length ? [{ key: 'reason.skips', slots: { part: slots.caller } }] : [];
   });
-  const isRepeated = (site: Site): boolean =>
+  const mayRepeat = (site: Site): boolean =>
     (failing.has(site) || remedies.some(({ retried }) => retried?.name === site.callee.name)) &&
     ['retries', 'messageRetries'].some(site.optionOf) &&
     !listServing(parts, site.callee).every((part) => settingOf(part, 'idempotent') && !endsOf(parts, part, 'calls')[0]);
-  const repeats = after.some((site) => isRepeated(site) && mayWrite(parts, site));
+  const repeats = after.some((site) => mayRepeat(site) && mayWrite(parts, site));
   const isSet = (name: string): boolean => remedies.some(({ set }) => name in set);
-  const moved = parts.filter(({ name }) => ['count', 'failover', 'region'].some((key) => isSet(`${name}.${key}`)));
+  const rearranged = parts.filter(({ name }) => ['count', 'failover', 'region'].some((key) => isSet(`${name}.${key}`)));
   const grown = design.parts.flatMap((part) => describeGrowth(design, part, remedies));
-  return losses.concat(grown, moved.flatMap(describeFailover), repeats ? { key: 'note.twice' } : []);
+  return losses.concat(grown, rearranged.flatMap(describeFailover), repeats ? { key: 'note.twice' } : []);
 }
 
-/** A narrow part shields its callees, and keeps messages safe at the broker while those fail. */
+/** Warns that a part which the remedies enlarge loads its callees more and, as a consumer, drops messages faster. */
 function describeGrowth({ parts }: Design, part: Part, remedies: readonly Remedy[]): Clause[] {
   const raises = (key: string) => remedies.some(({ set }) => Number(set[`${part.name}.${key}`]) > numberOf(part, key));
   const callees = endsOf(parts, part, 'calls');
@@ -253,103 +262,110 @@ function retry(design: Design, callee: Part): Remedy | null {
   const retries = callee.is === 'database' ? PATIENT.retries : 1;
   const sites = listCallSites(design, callee);
   const set = sites.flatMap(({ caller, prefix, optionOf }) => {
-    if (caller.is === 'balancer') return within(prefix, retrySettings(caller));
+    if (caller.is === 'balancer') return prefixed(prefix, retrySettings(caller));
     const backOff = retries > 1 && !('backOff' in caller.settings) ? { backOff: PATIENT.backOff } : {};
-    return optionOf('retries') < retries ? [...within(prefix, { retries }), ...within(caller.name, backOff)] : [];
+    return optionOf('retries') < retries ? [...prefixed(prefix, { retries }), ...prefixed(caller.name, backOff)] : [];
   });
   const title = retries > 1 ? 'fix.retries' : 'fix.retry';
-  const remedy = remedyOf(title, { ...arrowOf(sites, callee), retries }, set, 'note.load');
+  const remedy = remedyOf(title, { ...callSlotsOf(sites, callee), retries }, set, 'note.load');
   return remedy && { ...remedy, retried: callee };
 }
 
-/** Sets the same values at each of some parts. `fix.set` names the first. */
-function atEach(parts: readonly Part[], key: Key, set: Values, note?: Key): Remedy | null {
-  const settings = parts.flatMap(({ name }) => within(name, set));
+/** A remedy that sets the same values at each of some parts. The title `fix.set` names only the first value. */
+function setAtParts(parts: readonly Part[], key: Key, set: Values, note?: Key): Remedy | null {
+  const settings = parts.flatMap(({ name }) => prefixed(name, set));
   const [setting = '', value = ''] = Object.entries(set)[0] ?? [];
   return remedyOf(key, { part: names(parts), setting, value, ...set }, settings, note);
 }
 
-/** Like `atEach`, at those parts that have the first of the settings, and have it off. */
+/** Like `setAtParts`, at those parts that have the first of the settings, and have it off. */
 function switchOn(parts: readonly Part[], key: Key, set: Values, note?: Key): Remedy | null {
   const isOff = (part: Part): boolean => !(settingOf(part, Object.keys(set)[0]!) ?? true);
-  return atEach(parts.filter(isOff), key, set, note);
+  return setAtParts(parts.filter(isOff), key, set, note);
 }
 
-/** Like `atEach`, at those parts whose values are higher. */
-function lower(parts: readonly Part[], key: Key, set: Record<string, number>, note?: Key): Remedy | null {
+/** Like `setAtParts`, at those parts whose values are higher. */
+function lowerAtParts(parts: readonly Part[], key: Key, set: Record<string, number>, note?: Key): Remedy | null {
   const isHigher = (part: Part): boolean => Object.entries(set).every(([name, value]) => numberOf(part, name) > value);
-  return atEach(parts.filter(isHigher), key, set, note);
+  return setAtParts(parts.filter(isHigher), key, set, note);
 }
 
-function atCalls(sites: readonly Site[], callee: Part, key: Key, set: Values, note?: Key): Remedy | null {
-  const settings = sites.flatMap(({ prefix }) => within(prefix, set));
-  return remedyOf(key, { ...arrowOf(sites, callee), ...set }, settings, note);
+function setAtCalls(sites: readonly Site[], callee: Part, key: Key, set: Values, note?: Key): Remedy | null {
+  const settings = sites.flatMap(({ prefix }) => prefixed(prefix, set));
+  return remedyOf(key, { ...callSlotsOf(sites, callee), ...set }, settings, note);
 }
 
 const asFact = (remedy: Remedy | null): Remedy | null => remedy && { ...remedy, isFact: true };
 
-/** Reads go around a cache. Another part is left out, unless it has replicas, a write, all calls or the only store. */
+/**
+ * Lets calls to a cache fall back to its origin, or makes calls to another part optional. No call is made optional that
+ * writes, or goes to a replicated store, to the caller's only callee or to its only database.
+ */
 function fallback(design: Design, callee: Part): Remedy | null {
   if (isReplicated(callee) || callee.is === 'raft') return null;
-  const needed = listSteps(design, callee).filter(({ isSpared }) => !isSpared);
+  const needed = listSteps(design, callee).filter(({ hasFallback }) => !hasFallback);
   const [origin] = callee.is === 'cache' ? (callee.calls ?? []) : [];
-  if (origin) return atCalls(needed, callee, 'fix.otherwise', { otherwise: origin }, 'note.otherwise');
+  if (origin) return setAtCalls(needed, callee, 'fix.otherwise', { otherwise: origin }, 'note.otherwise');
   const remains = (other: Part): boolean => other !== callee && (callee.is !== 'database' || other.is === 'database');
   const hasOthers = (caller: Part) => !caller.consumes?.length && endsOf(design.parts, caller, 'calls').some(remains);
   const dispensable = needed.filter(({ caller, options }) => !options['write'] && hasOthers(caller));
-  return asFact(atCalls(dispensable, callee, 'fix.optional', { optional: 'true' }, 'note.optional'));
+  return asFact(setAtCalls(dispensable, callee, 'fix.optional', { optional: 'true' }, 'note.optional'));
 }
 
-/** Half of a blocking caller's workers stay free for its other work. A call that waited for the pool would block one. */
+/** Limits the calls to a part by a pool that refuses quickly, so half of a blocking caller's workers stay free. */
 function bulkhead(design: Design, callee: Part): Remedy | null {
   const sites = listSteps(design, callee).filter(({ caller }) => settingOf(caller, 'blocking'));
   const workers = Math.min(...sites.map(({ caller }) => numberOf(caller, 'workers')));
-  const { length } = instancesOf(callee);
+  const calleeCount = instancesOf(callee).length;
   // No check of the healthy run sees a refused call that its caller ignores, so those get room for their random peaks.
-  const open = (design.healthy.rateOf(callee.name) * design.healthy.p99Of(callee.name)) / SECOND / length;
-  const peak = sites.some(isHidden) ? Math.ceil(open + 2 * Math.sqrt(open + 1)) : 0;
-  const pool = Math.max(peak, Math.ceil(workers / 2 / length));
-  const settings = sites.flatMap(({ caller, prefix }) => within(prefix, { pool }).concat(within(caller.name, NO_WAIT)));
-  return remedyOf('fix.bulkhead', { ...arrowOf(sites, callee), pool, ...NO_WAIT }, settings, 'note.bulkhead');
+  const openCalls = (design.healthy.rateOf(callee.name) * design.healthy.p99Of(callee.name)) / SECOND / calleeCount;
+  const peak = sites.some(ignoresFailure) ? Math.ceil(openCalls + 2 * Math.sqrt(openCalls + 1)) : 0;
+  const pool = Math.max(peak, Math.ceil(workers / 2 / calleeCount));
+  const settings = sites.flatMap(({ caller, prefix }) =>
+    prefixed(prefix, { pool }).concat(prefixed(caller.name, NO_WAIT)),
+  );
+  return remedyOf('fix.bulkhead', { ...callSlotsOf(sites, callee), pool, ...NO_WAIT }, settings, 'note.bulkhead');
 }
 
-function release(design: Design, callee: Part): Remedy | null {
+function releaseConnection(design: Design, callee: Part): Remedy | null {
   const holding = listSteps(design, callee).filter(({ options }) => options['hold']);
-  return atCalls(holding, callee, 'fix.release', { hold: 'false' }, 'note.release');
+  return setAtCalls(holding, callee, 'fix.release', { hold: 'false' }, 'note.release');
 }
 
 /** @param factor how many times the present instances are needed; at least one is added */
-function instances({ parts, healthy }: Design, part: Part, factor = 1): Remedy | null {
+function moreInstances({ parts, healthy }: Design, part: Part, factor = 1): Remedy | null {
   const { is, name } = part;
   if (isBroker(part)) {
     const quorum = settingOf(part, 'default_queue_type') === 'classic' ? { default_queue_type: 'quorum' } : {};
-    if (numberOf(part, 'brokers') >= 3) return atEach([part], 'fix.set', quorum, 'note.replicas');
-    return atEach([part], 'fix.brokers', { brokers: 3, ...quorum }, 'note.brokers');
+    if (numberOf(part, 'brokers') >= 3) return setAtParts([part], 'fix.set', quorum, 'note.replicas');
+    return setAtParts([part], 'fix.brokers', { brokers: 3, ...quorum }, 'note.brokers');
   }
   if (is === 'clients' || is === 'router') return null;
   const { max } = objectIn(part.settings['autoscaling']);
   const present = max ? healthy.instancesOf(name) : numberOf(part, 'count');
   if (is === 'database') {
-    if (present > 1 && numberOf(part, 'failover') === 0) return atEach([part], 'fix.failover', { failover: 'true' });
-    return asFact(atEach([part], 'fix.replica', { count: present + 1 }));
+    const lacksFailover = present > 1 && numberOf(part, 'failover') === 0;
+    if (lacksFailover) return setAtParts([part], 'fix.failover', { failover: 'true' });
+    return asFact(setAtParts([part], 'fix.replica', { count: present + 1 }));
   }
   const count = Math.max(present + (is === 'raft' ? 2 : 1), Math.ceil(factor * present));
   const set = max ? { 'count.min': count, ...(count > Number(max) && { 'count.max': count }) } : { count };
-  const narrow = endsOf(parts, part, 'consumes').filter((broker) => numberOf(broker, 'partitions') < count);
-  const settings = [...within(name, set), ...narrow.flatMap((each) => within(each.name, { partitions: count }))];
-  const note = narrow.length > 0 ? 'note.partitions' : undefined;
+  const shortOfPartitions = endsOf(parts, part, 'consumes').filter((broker) => numberOf(broker, 'partitions') < count);
+  const morePartitions = shortOfPartitions.flatMap((each) => prefixed(each.name, { partitions: count }));
+  const settings = [...prefixed(name, set), ...morePartitions];
+  const note = shortOfPartitions.length > 0 ? 'note.partitions' : undefined;
   const remedy = remedyOf(max ? 'fix.minimum' : 'fix.instances', { part: name, count }, settings, note)!;
   return { ...remedy, adds: { part: name, factor: count / present } };
 }
 
-/** The queue holds what the instance serves in about the time of a slow request. */
+/** Limits a part's queue to what one instance serves in about the time of a slow request. */
 function boundedQueue({ parts, healthy }: Design, part: Part): Remedy | null {
   const rate = healthy.rateOf(part.name) / healthy.instancesOf(part.name);
   const queueLimit = roundUp((rate * TIMEOUT_MARGIN * healthy.p99Of(part.name)) / SECOND, 1);
-  return callersOf(parts, part).length > 0 ? lower([part], 'fix.queue', { queueLimit }, 'note.refused') : null;
+  return callersOf(parts, part).length > 0 ? lowerAtParts([part], 'fix.queue', { queueLimit }, 'note.refused') : null;
 }
 
-/** Lets the usual load in, which is the share `used` of the limit. The rest is for its random peaks. */
+/** A rate limit of which the usual load takes the share `used`. The rest is for its random peaks. */
 function rateLimit({ healthy }: Design, part: Part, used: number): Remedy | null {
   const rate = healthy.rateOf(part.name) / (healthy.instancesOf(part.name) || numberOf(part, 'count'));
   const limit = Number(Math.ceil(rate / used).toPrecision(2));
@@ -358,21 +374,23 @@ function rateLimit({ healthy }: Design, part: Part, used: number): Remedy | null
 
 function readReplicas(database: Part): Remedy | null {
   const replicas = numberOf(database, 'count') + 1;
-  const settings = within(database.name, { count: replicas + 1, readFrom: 'replicas' });
+  const settings = prefixed(database.name, { count: replicas + 1, readFrom: 'replicas' });
   return asFact(remedyOf('fix.read-replicas', { part: database.name, replicas }, settings, 'note.stale'));
 }
 
+/** Detects a failed instance sooner: by a broker's heartbeats, a balancer's checks, or else a readiness check. */
 function healthCheck({ parts }: Design, part: Part): Remedy | null {
   if (callersOf(parts, part).length === 0) {
     const brokers = [part, ...endsOf(parts, part, 'consumes')];
-    const beating = brokers.filter((each) => numberOf(each, 'heartbeat') > HEARTBEAT);
-    const session = lower(brokers, 'fix.set', isBroker(part) ? BROKER_SESSION : CONSUMER_SESSION, 'note.session');
-    return session ?? atEach(beating, 'fix.set', { heartbeat: writeDuration(HEARTBEAT) }, 'note.session');
+    const withSlowHeartbeat = brokers.filter((each) => numberOf(each, 'heartbeat') > HEARTBEAT);
+    const shortSession = isBroker(part) ? BROKER_SESSION : CONSUMER_SESSION;
+    const session = lowerAtParts(brokers, 'fix.set', shortSession, 'note.session');
+    return session ?? setAtParts(withSlowHeartbeat, 'fix.set', { heartbeat: writeDuration(HEARTBEAT) }, 'note.session');
   }
   const balancers = callersOf(parts, part).filter(({ is }) => is === 'balancer');
   const isLax = (each: Part): boolean =>
     (numberOf(each, 'healthInterval') || Infinity) > SECOND || settingOf(each, 'healthCheck') === 'tcp';
-  if (balancers.length > 0) return atEach(balancers.filter(isLax), 'fix.health-check', QUICK_CHECK, 'note.check');
+  if (balancers.length > 0) return setAtParts(balancers.filter(isLax), 'fix.health-check', QUICK_CHECK, 'note.check');
   return switchOn([part], 'fix.readiness', READINESS, 'note.check');
 }
 
@@ -381,43 +399,44 @@ type Combination = readonly (Remedy | null)[];
 const hasSeveral = (part: Part): boolean => instancesOf(part).length > 1;
 
 /** The remedies at one part and its callers, alone and in the combinations that belong together. */
-function listAt(design: Design, part: Part, waits: Remedy | null): Combination[] {
+function listAt(design: Design, part: Part, timeouts: Remedy | null): Combination[] {
   const retries = retry(design, part);
-  const more = instances(design, part);
+  const more = moreInstances(design, part);
   // Only confirmations tell a publisher what to send again.
   const confirms = settingOf(part, 'confirms') === false && { confirms: 'true' };
   const resends = switchOn([part], 'fix.republish', { republish: 'true', ...confirms }, 'note.republish');
   return [
-    ...[waits, retries, more, resends].map((remedy) => [remedy]),
+    ...[timeouts, retries, more, resends].map((remedy) => [remedy]),
     [hasSeveral(part) && !isBroker(part) ? null : more, healthCheck(design, part), resends],
-    [waits, retries],
-    [waits, switchOn(callersOf(design.parts, part), 'fix.breaker', { breaker: FAILURES_IN_A_ROW }, 'note.breaker')],
-    [more, waits, retries, resends],
+    [timeouts, retries],
+    [timeouts, switchOn(callersOf(design.parts, part), 'fix.breaker', { breaker: FAILURES_IN_A_ROW }, 'note.breaker')],
+    [more, timeouts, retries, resends],
   ];
 }
 
 /** What keeps requests away from an instance that still answers a plain health check. */
 function listForBadInstance(design: Design, part: Part, fault: Spot['fault']): Combination[] {
   const balancers = callersOf(design.parts, part).filter(({ is }) => is === 'balancer');
-  const inTurn = balancers.filter((each) => fault === 'slow' && settingOf(each, 'policy') === 'round-robin');
+  const roundRobin = balancers.filter((each) => fault === 'slow' && settingOf(each, 'policy') === 'round-robin');
   return [
     [switchOn(balancers, 'fix.ejection', EJECTION, 'note.ejection')],
-    [atEach(inTurn, 'fix.policy', { policy: 'least-connections' }, 'note.attracts')],
+    [setAtParts(roundRobin, 'fix.policy', { policy: 'least-connections' }, 'note.attracts')],
     [healthCheck(design, part), switchOn([part], 'fix.deep-probe', { probe: '/' }, 'note.deep-probe')],
   ];
 }
 
 function enlarged(design: Design, part: Part, factor: number): Remedy | null {
-  if (part.is !== 'database') return instances(design, part, factor);
+  if (part.is !== 'database') return moreInstances(design, part, factor);
   const connections = roundUp(numberOf(part, 'connections') * factor, 1);
   const workers = Math.ceil(numberOf(part, 'workers') * factor);
   const title = workers > 0 ? 'fix.larger' : 'fix.connections';
-  return asFact(atEach([part], title, { connections, ...(workers > 0 && { workers }) }, 'note.larger'));
+  return asFact(setAtParts([part], title, { connections, ...(workers > 0 && { workers }) }, 'note.larger'));
 }
 
 function listForPool(part: Part): Combination[] {
-  const larger = GROWTH.map((growth) => [atEach([part], 'fix.pool', { pool: numberOf(part, 'pool') * growth })]);
-  return settingOf(part, 'pool') ? [...larger, [atEach([part], 'fix.set', { poolTimeout: '1s' }, 'note.refused')]] : [];
+  const larger = GROWTH.map((growth) => [setAtParts([part], 'fix.pool', { pool: numberOf(part, 'pool') * growth })]);
+  const limitedWait = setAtParts([part], 'fix.set', { poolTimeout: '1s' }, 'note.refused');
+  return settingOf(part, 'pool') ? [...larger, [limitedWait]] : [];
 }
 
 /** Pools that fit into a database's connections, also with all instances of an autoscaler or an update. */
@@ -425,7 +444,7 @@ function smallerPools({ parts }: Design, database: Part, isUpdate: boolean): Rem
   const callers = callersOf(parts, database);
   const countOf = (part: Part) => instancesOf(part).length + (isUpdate ? numberOf(part, 'maxSurge') || 0 : 0);
   const pool = Math.floor(numberOf(database, 'connections') / callers.reduce((sum, each) => sum + countOf(each), 0));
-  return pool > 0 ? lower(callers, 'fix.pool', { pool }, 'note.pool') : null;
+  return pool > 0 ? lowerAtParts(callers, 'fix.pool', { pool }, 'note.pool') : null;
 }
 
 function listForOverload(design: Design, part: Part, factor: number, path: readonly Part[]): Combination[] {
@@ -444,8 +463,9 @@ function listForOverload(design: Design, part: Part, factor: number, path: reado
 function listForRegion(design: Design, part: Part, lost: string): Combination[] {
   const other = design.regions.findLast((region) => region !== lost);
   if (other === undefined || isBroker(part)) return [];
-  const spread = remedyOf('fix.regions', { part: part.name, other }, within(part.name, { region: `${lost},${other}` }));
-  const more = hasSeveral(part) ? null : instances(design, part);
+  const inBothRegions = prefixed(part.name, { region: `${lost},${other}` });
+  const spread = remedyOf('fix.regions', { part: part.name, other }, inBothRegions);
+  const more = hasSeveral(part) ? null : moreInstances(design, part);
   return [
     [more, spread],
     [more, spread, retry(design, part)],
@@ -453,23 +473,23 @@ function listForRegion(design: Design, part: Part, lost: string): Combination[] 
 }
 
 function listForUpdate({ parts }: Design, part: Part): Combination[] {
-  if (controlPlaneOf(part) === null) return [[atEach([part], 'fix.rolling', READINESS, 'note.check')]];
+  if (controlPlaneOf(part) === null) return [[setAtParts([part], 'fix.rolling', READINESS, 'note.check')]];
   const isGentle = numberOf(part, 'maxUnavailable') === 0 && numberOf(part, 'maxSurge') === 1;
   const ramp = { slowStart: writeDuration(numberOf(part, 'warmUp')), policy: 'weighted-least-connections' };
   return [
-    [isGentle ? null : atEach([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 })],
+    [isGentle ? null : setAtParts([part], 'fix.surge', { maxUnavailable: 0, maxSurge: 1 })],
     [prolonged(part, 'gracePeriod')],
     [switchOn(settingOf(part, 'warmUp') ? callersOf(parts, part) : [], 'fix.slow-start', ramp, 'note.attracts')],
   ];
 }
 
-/** A stated time, several times as long. */
+/** Makes a duration several times as long; null unless the file states that setting. */
 function prolonged(part: Part, setting: string, note?: Key): Remedy | null {
   const time = roundUp(Math.max(PATIENCE_MIN, TIMEOUT_MARGIN * numberOf(part, setting) || 0));
-  return setting in part.settings ? atEach([part], 'fix.set', { [setting]: writeDuration(time) }, note) : null;
+  return setting in part.settings ? setAtParts([part], 'fix.set', { [setting]: writeDuration(time) }, note) : null;
 }
 
-/** Keys where the writes are made twice. A key at a caller does not stop the retry of an attempt that has failed. */
+/** Idempotency keys at the parts that make writes twice. A key at a caller would not stop a failed attempt's retry. */
 export function listIdempotent({ parts }: Design, { repeatedAt }: Spot): Remedy[] {
   const writers = parts.filter(({ name }) => repeatedAt?.includes(name));
   return [switchOn(writers, 'fix.idempotent', { idempotent: 'true' }, 'note.idempotent') ?? []].flat();
@@ -477,7 +497,7 @@ export function listIdempotent({ parts }: Design, { repeatedAt }: Spot): Remedy[
 
 function messageRetries(path: readonly Part[]): Remedy | null {
   const consumers = path.filter((part) => part.consumes?.length && numberOf(part, 'messageRetries') < MESSAGE_RETRIES);
-  return atEach(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, 'note.waits');
+  return setAtParts(consumers, 'fix.message-retries', { messageRetries: MESSAGE_RETRIES }, 'note.waits');
 }
 
 const countsFails = (part: Part): boolean => [settingOf(part, 'maxFails')].flat().some(Boolean);
@@ -496,7 +516,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   const callees = path.flatMap((part) => endsOf(design.parts, part, 'calls'));
   const entrances = named(target).flatMap((part) => endsOf(design.parts, part, 'calls'));
   // Against calls that fail at once a timeout does nothing.
-  const waits = (part: Part) => (isWaiting ? timeout(design, part) : null);
+  const timeoutIfWaiting = (part: Part) => (isWaiting ? timeout(design, part) : null);
   const isRetried = cause?.kind === 'retries' || queueing !== undefined || Boolean(spot.writesRepeated);
   const dispensable = path.filter((part) => fallback(design, part));
   const redundant = when(kind === 'region' || named(...spot.parts).some(hasSeveral), path.filter(hasSeveral));
@@ -504,34 +524,34 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
   // By cause: the parts at which it lies, and what is tried at each of them.
   const table: Record<string, readonly [at: readonly Part[], remedies: (part: Part) => Combination[]]> = {
     'no free connection': [callees, (part) => [[smallerPools(design, part, fault === 'deploy')]]],
-    'a connection is held during a call': [when(isWaiting, callees), (part) => [[release(design, part)]]],
+    'a connection is held during a call': [when(isWaiting, callees), (part) => [[releaseConnection(design, part)]]],
     'one callee blocks all workers': [when(isWaiting, path), (part) => [[bulkhead(design, part)]]],
-    'a call has no fallback': [dispensable, (part) => [[waits(part), fallback(design, part)]]],
+    'a call has no fallback': [dispensable, (part) => [[timeoutIfWaiting(part), fallback(design, part)]]],
     'a bad instance passes its checks': [
       when(['slow', 'errors', 'cut'].includes(fault), named(spot.parts[0]).filter(hasSeveral)),
       (part) => listForBadInstance(design, part, fault),
     ],
     'reads wait for a failover': [
       failing.filter((part) => isReplicated(part) && settingOf(part, 'readFrom') === 'primary'),
-      (part) => [[waits(part), atEach([part], 'fix.read', { readFrom: 'any' }, 'note.stale')]],
+      (part) => [[timeoutIfWaiting(part), setAtParts([part], 'fix.read', { readFrom: 'any' }, 'note.stale')]],
     ],
     'a batch outlasts the poll interval': [
       when(
         isWaiting || cause?.kind === 'poll',
         path.flatMap((part) => endsOf(design.parts, part, 'consumes')),
       ),
-      (part) => [[lower([part], 'fix.set', { 'max.poll.records': 10 })]],
+      (part) => [[lowerAtParts([part], 'fix.set', { 'max.poll.records': 10 })]],
     ],
     'an update takes instances out': [
       when(fault === 'deploy', named(...spot.parts)),
       (part) => listForUpdate(design, part),
     ],
-    'calls fail or wait': [failing, (part) => listAt(design, part, waits(part))],
+    'calls fail or wait': [failing, (part) => listAt(design, part, timeoutIfWaiting(part))],
     'a balancer marks all its servers as down': [
       when(isRetried || cause?.kind === 'blocked', path.filter(countsFails)),
-      (part) => [[atEach([part], 'fix.set', { maxFails: 0 }, 'note.stays')]],
+      (part) => [[setAtParts([part], 'fix.set', { maxFails: 0 }, 'note.stays')]],
     ],
-    'another instance could answer': [redundant, (part) => [[waits(part), retry(design, part)]]],
+    'another instance could answer': [redundant, (part) => [[timeoutIfWaiting(part), retry(design, part)]]],
     'a queue grows': [named(queueing), (part) => listForOverload(design, part, factor, path)],
     'clients send too much': [
       when(fault === 'burst', entrances),
@@ -545,27 +565,27 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     'a timeout is too short': [when(isRetried || fault === 'slow', failing), (part) => [[longerTimeout(design, part)]]],
     'a failover loses writes': [
       when(spot.loss !== null, failing.filter(isReplicated)),
-      (part) => [[atEach([part], 'fix.set', { replication: 'synchronous' }, 'note.replicas')]],
+      (part) => [[setAtParts([part], 'fix.set', { replication: 'synchronous' }, 'note.replicas')]],
     ],
     'callers keep to one instance': [
       path.filter((part) => settingOf(part, 'perConnection')),
-      (part) => [[atEach([part], 'fix.set', { perConnection: 'false' })]],
+      (part) => [[setAtParts([part], 'fix.set', { perConnection: 'false' })]],
     ],
     'a pool runs out': [when(isWaiting, path), listForPool],
     'a consumer gives up': [
       when(isLosing && !path.some(isBroker), failing),
-      (part) => [[messageRetries(path)], [messageRetries(path), instances(design, part)]],
+      (part) => [[messageRetries(path)], [messageRetries(path), moreInstances(design, part)]],
     ],
     'messages die with their consumer': [
       when(isLosing, having('no-ack')),
-      (part) => [[atEach([part], 'fix.acknowledge', { 'no-ack': 'false' }, 'note.republish')]],
+      (part) => [[setAtParts([part], 'fix.acknowledge', { 'no-ack': 'false' }, 'note.republish')]],
     ],
     'a slow callee holds workers': [
       when(
         fault === 'slow',
         path.filter((part) => part.consumes?.length || settingOf(part, 'blocking')),
       ),
-      (part) => GROWTH.map((growth) => [instances(design, part, growth)]),
+      (part) => GROWTH.map((growth) => [moreInstances(design, part, growth)]),
     ],
     'a region is lost': [
       when(kind === 'region', named(cause?.path.at(-1))),
@@ -575,7 +595,7 @@ export function listRemedies(design: Design, spot: Spot): Remedy[][] {
     'probes fail': [
       having('probe'),
       (part) => [
-        [atEach([part], 'fix.probe', { probe: '' }, 'note.stays')],
+        [setAtParts([part], 'fix.probe', { probe: '' }, 'note.stays')],
         [prolonged(part, 'killAfter', 'note.stays')],
       ],
     ],
