@@ -67,7 +67,7 @@ export function listRunGaps(kernel: Kernel, end: End): string[] {
   ];
 }
 
-/** All packets can arrive in time while the protocol fails at its job. */
+/** Warns if expectations on work are judged on packets, which can all arrive in time while the protocol fails. */
 export function packetWarnings(scenario: Scenario, registry: Registry): WrittenWarning[] {
   const ofWork = /^(delay\w+Ms|throughputPerS|reliability|onTime|late|outages|state)$/;
   const isJudged = scenario.expect?.some((text) => ofWork.test(parseExpectation(text)!.figure));

@@ -23,7 +23,7 @@ function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRun
   return failed === undefined ? null : { key: 'answer.check.same', args: { violation: failed } };
 }
 
-/** A finite job has too few units for a mean delay, so its time is that of its last message. */
+/** Compares when a finite job's last message arrives in each run. Such a job has too few units for a mean delay. */
 function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   const [usual, now] = [without.report(until).headline, changed.report(until).headline];
   const [before, after] = [usual.lastDoneAt, now.lastDoneAt ?? 0];
@@ -58,7 +58,7 @@ function tellCost(runs: TwoRuns, { findings }: Effect): Told {
 
 const packetsSent = ({ world }: Kernel): number[] => world.nodes.map(({ sent }) => sent);
 
-/** A warning alone is no proof: round-robin ignores weights, but still skips a server of weight 0. */
+/** Says that a changed setting is ignored, if its protocol warns so and every node sends as many packets as before. */
 function tellIgnored({ from, without, with: { kernel } }: TwoRuns): AnswerSentence | null {
   if (!isSameJson(packetsSent(kernel), packetsSent(without.kernel))) return null;
   const action = kernel.setup.interventions.findLast(({ at }) => at.time === from);

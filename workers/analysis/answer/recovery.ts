@@ -7,7 +7,7 @@ import { formatDelay } from '../runs/effect/words.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
-/** Work that still waits, fails or stays away would deny a recovery, even where it makes no outage. */
+/** Whether work still waits, fails or stays away at the end. That denies a recovery, even without an outage. */
 function leavesHarm({ without, with: changed, from, until }: TwoRuns, findings: readonly Finding[]): boolean {
   const report = changed.report(until);
   const { done, failed } = changed.workSince(until);
@@ -27,7 +27,7 @@ function endsOutage({ without, with: changed, from, until }: TwoRuns): boolean {
   return hasEnded && report.headline.recent.failed === 0 && findRecovery(without.report(until), from).isLasting;
 }
 
-/** Where the run without the change has bad work too, only a clear harm or a stall makes an outage the change's doing. */
+/** Says whether the change's outage lasts or when it ends; nothing if the outage is not clearly the change's doing. */
 export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): AnswerSentence[] {
   const { without, with: changed, from, until } = runs;
   const report = changed.report(until);

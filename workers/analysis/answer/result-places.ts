@@ -24,7 +24,7 @@ export function readResult({ without, with: changed, until }: TwoRuns) {
   };
 }
 
-/** Once the traffic has ended, a further action would test nothing. So earlier places with the same result count too. */
+/** The end of the run and, if its traffic has ended, the earlier places that have traffic and the same result. */
 export function listResultPlaces(runs: TwoRuns, earlier: readonly ResultReading[]): EventPlace[] {
   const end = readResult(runs);
   if (end.hasTraffic || runs.with.kernel.nextTime === null) return [end.place];

@@ -32,8 +32,11 @@ function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd 
   return { worldView, running, agreement: own?.kept.account.agreement ?? null, metric };
 }
 
-/** The highest first. The leader of a log below a broker would be taken for the leader of a partition. */
-function listTellers({ setup: { scenario, registry, interventions } }: Kernel): ClusterEntry[] {
+/**
+ * The clusters whose protocol declares a `result`, the highest layer first. A log below a broker is left out, because
+ * its leader would be taken for the leader of a partition.
+ */
+function listProtocolsWithResult({ setup: { scenario, registry, interventions } }: Kernel): ClusterEntry[] {
   const entries = splitIntoClusters(scenario, protocolsOf(scenario, registry), interventions);
   const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
   const isHidden = ({ protocol }: ClusterEntry): boolean => hasLeadersAbove(scenario, protocol.name, appearanceOf);
@@ -73,7 +76,7 @@ function tellTakeover({ without, with: changed }: TwoRuns): AnswerSentence | nul
   return taker && giver ? { key: 'answer.takeover', args: { node: taker.node, from: giver.node } } : null;
 }
 
-/** A service that publishes is no sender: it only passes on the work of its clients. */
+/** The running clients and producers. A service that publishes is none: it only passes on its clients' work. */
 function listSenders({ world, folds }: Kernel): string[] {
   const counted = folds.accounts(world)[0]?.account.entry?.protocol.name;
   const processes = world.processes.filter(({ name }) => name === counted);
@@ -84,7 +87,7 @@ function listSenders({ world, folds }: Kernel): string[] {
   });
 }
 
-/** A client or producer that only one run has stopped is why the amount of work differs. */
+/** Names a client or producer that is stopped in only one run, if the amount of work differs. */
 export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSentence | null {
   if (without.workSince(until).offered === changed.workSince(until).offered) return null;
   const isStopped = ({ worldView }: Kernel, id: string): boolean =>
@@ -98,7 +101,7 @@ export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSe
   return node ? { key: down ? 'answer.sender.down' : 'answer.sender.back', args: { node } } : null;
 }
 
-/** A scenario's requests name their server, so they do not find a new leader as a client would. */
+/** Says so if writes fail or hang while the scenario sends them all to one server that does not lead. */
 export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
   const { agreement, overdue } = changed.report(until).headline;
   if (overdue + changed.workSince(until).failed <= 0) return null;
@@ -112,34 +115,37 @@ export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSenten
   return node && !other && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node } } : null;
 }
 
-/** The steps tell one election, and the result tells only the last. */
+/** Counts the losses of the leader, if there are several: the steps tell one election, and the result only the last. */
 export function tellLostLeaders({ with: { kernel }, from }: TwoRuns): AnswerSentence | null {
   const { agreement, unavailable = [] } = kernel.folds.accounts(kernel.world)[0]?.kept.account ?? {};
   const count = unavailable.filter((period) => period.from > 0 && period.from >= from).length;
   return agreement?.on === 'leader' && count > 1 ? { key: 'answer.leader.lost', args: { count } } : null;
 }
 
+/** Each protocol's sentence on how the changed run ends, and whether it would be the same without the change. */
 export function listResults(changed: Kernel, unchanged: Kernel, until: Nanoseconds) {
-  return listTellers(changed).map((entry) => {
+  return listProtocolsWithResult(changed).map((entry) => {
     const without = endOf(unchanged, entry, until);
     const sentence = entry.result!(endOf(changed, entry, until), without);
-    return { sentence, hasHeld: isSameJson(sentence, entry.result!(without, without)) };
+    // `result` compares a run with a baseline. The baseline against itself gives the sentence for no change.
+    const sentenceIfUnchanged = entry.result!(without, without);
+    return { sentence, isUnchanged: isSameJson(sentence, sentenceIfUnchanged) };
   });
 }
 
 /**
- * The results that have changed, or else that of the highest protocol, which has held.
- * @param onlyNews a result that has held would be taken for this change's doing
+ * The results that have changed, or else the unchanged one of the highest protocol.
+ * @param onlyNews leaves an unchanged result out, where it would be taken for this change's doing
  */
 export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
   const results = listResults(runs.with.kernel, runs.without.kernel, runs.until);
-  const news = results.flatMap(({ sentence, hasHeld }) => (sentence && !hasHeld ? sentence : []));
+  const news = results.flatMap(({ sentence, isUnchanged }) => (sentence && !isUnchanged ? sentence : []));
   const member = tellNewMember(runs) ?? (news.length === 0 && tellTakeover(runs));
   if (member) news.unshift(member);
   if (news.length > 0) return news.slice(0, RESULTS_SHOWN);
   const node = findNewMember(runs);
   if (node) return [{ key: 'answer.joined', args: { node } }];
-  const held = results[0]?.sentence;
-  if (!held) return tellRoutes(runs);
-  return onlyNews ? [] : [held];
+  const unchanged = results[0]?.sentence;
+  if (!unchanged) return tellRoutes(runs);
+  return onlyNews ? [] : [unchanged];
 }

@@ -118,7 +118,7 @@ function* extend(runs: TwoRuns, goesOn: (report: WorkReport, elapsed: Nanosecond
   return conclude({ ...runs, until });
 }
 
-/** In a short run, work that hangs would not be late yet. */
+/** Extends short runs that still have work, until work that hangs would be late. */
 export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   return extend(
     runs,
@@ -126,14 +126,14 @@ export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   );
 }
 
-/** A silent fault does nothing until a timer ends. It keeps the changed run from rest, while the other is idle. */
+/** Extends the runs while a silent fault waits for a timer: the changed run is not at rest, and the other is idle. */
 export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {
   const { kernel } = runs.with;
   const patience = runs.without.kernel.world.foreground === 0 ? DETECTION_SETTLINGS * kernel.settling : 0;
   return extend(runs, (_report, elapsed) => !kernel.settled && elapsed < patience);
 }
 
-/** A sender doubles its wait with each try, so after a repair it may be silent for as long as the outage has lasted. */
+/** How long a sender may stay silent after a repair: as long as the outage has lasted, since it doubles each wait. */
 function longestBackOff({ with: changed, from, until }: TwoRuns): Nanoseconds {
   const isRepaired = changed.kernel.setup.interventions.some((each) => each.at.time === from && isRepair(each.do));
   const [outage] = outagesSince(changed.report(until), from);

@@ -82,14 +82,14 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
 function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   if (first.kind === 'lost' && first.size > 0) return first;
   // Clients that are stuck or dead have one bad unit each, and the news is that they send no more.
-  const silent = findings.find(
+  const stoppedSending = findings.find(
     ({ kind, size, group }) => kind === 'missing' && size > 0.5 && isSameGroup(first.group, group),
   );
   // Another group's harm and new failures come before a gain: failures alone may make the rest seem quicker.
   const failing = findings.find(({ without, with: changed }) => without.failed === 0 && changed.failed > 0);
   // Requests that fail send nothing on to other groups.
   const isStarved = first.kind === 'missing' && failing && !isSameGroup(failing.group, first.group);
-  if (!isStarved && (silent || first.size > 0)) return silent ?? first;
+  if (!isStarved && (stoppedSending || first.size > 0)) return stoppedSending ?? first;
   const harmed = findings.find((each) => isUnserved(each) && !isSameGroup(each.group, first.group));
   if (harmed) return harmed;
   return failing ? { ...failing, kind: 'lost', size: failing.with.failed / failing.with.judged } : first;
@@ -119,7 +119,7 @@ function hasUnclearDelay({ size, without: { delayMeanMs: before }, with: { delay
   return size === 0 && !!before && !!now && isNotable(before, now);
 }
 
-/** The delay of the few units that get through an outage says nothing, so no mean stands beside bad work. */
+/** The rows for one finding: its mean delay if `showsDelay`, and its counts if the bad or the offered work differs. */
 function listFigures(finding: Finding, findings: readonly Finding[], showsDelay: boolean): ComparedFigure[] {
   const { kind, without, with: now } = finding;
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
@@ -160,14 +160,14 @@ function figureOf(finding: Finding, findings: readonly Finding[]): ComparedFigur
   return { ...row, without: countHarmed(finding, 'without'), with: countHarmed(finding, 'with') };
 }
 
-/** An endpoint's work is that of its clients, and the told group's units have their rows already. */
+/** The other clear findings that get a row. Endpoints are left out: their work is that of their clients. */
 function listOthers(told: Finding, findings: readonly Finding[]): Finding[] {
   return findings
     .filter((each) => isClear(each) && each !== told && each.group.kind !== 'endpoint')
     .filter((each) => !isSameGroup(each.group, told.group) || (told.kind === 'missing' && each.kind === 'slower'));
 }
 
-/** A client that waits before it sends again has one late unit in an outage, too few for a finding. */
+/** Tells the longest wait if the runs differ in it widely. A client that waits has too few units for a finding. */
 function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]) {
   const records = readWork(runs);
   const waits = findings.flatMap(({ group }) => {
@@ -186,7 +186,7 @@ function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]) {
   return waits.find(({ harm }) => harm === 'waits') ?? (failsMore ? undefined : waits[0]);
 }
 
-/** Work that is stuck in only one run may change no count: it is not yet due, or it is late in both. */
+/** Tells how much work still waits, if all does, or if work is stuck in only one run and no count shows that. */
 function tellWaiting(runs: TwoRuns, finding: Finding, isStalled: boolean): AnswerSentence | null {
   const { kind, without, with: changed } = finding;
   const [before = noUnits, now = noUnits] = readWork(runs).map((record) => findGroup(record, finding.group)?.units);
@@ -211,7 +211,7 @@ function findHarm({ kind, size, without, with: changed }: Finding, { key }: Answ
   return countBad(changed) > 0 ? 'remains' : undefined;
 }
 
-/** The work that was under way at the change is judged, but is not sent anew. */
+/** A finding of missing work, without the work that was under way at the change: that was not offered anew. */
 function withNewOffers(finding: Finding, { underWay }: RunWatch): Finding {
   const earlier = findGroup(underWay, finding.group)?.units.offered ?? 0;
   const newOf = (counts: GroupCounts): GroupCounts => ({ ...counts, offered: Math.max(0, counts.offered - earlier) });
@@ -219,7 +219,7 @@ function withNewOffers(finding: Finding, { underWay }: RunWatch): Finding {
   return { ...finding, ...counts, size: missingShare([counts.without, counts.with]) };
 }
 
-/** A share of losses alone would suggest that all the rest is done. */
+/** After a sentence on losses, tells the late work too, lest all the rest seem to be done in time. */
 function tellLate({ kind, without, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
   if (kind !== 'lost' || !('all' in args)) return [];
   if (late > 0) return [{ key: 'answer.work.rest', args: { now: formatCount(late) } }];
@@ -260,7 +260,7 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   };
 }
 
-/** The work of a new subscriber has nothing to be compared with, so it is only counted. */
+/** Compares the work of two runs. If only a new subscriber's work differs, that is counted instead. */
 export function tellWork(runs: TwoRuns, findings: readonly Finding[]): Told {
   const hasNode = ({ kernel }: RunWatch, { group }: Finding): boolean => kernel.world.nodeIndices.has(group.name);
   const added = findings

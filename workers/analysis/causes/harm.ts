@@ -106,7 +106,7 @@ function meetsTarget(followed: Followed | null, targets: readonly string[]): boo
   return [...nodes, ...links].some((id) => targets.includes(id));
 }
 
-/** What a unit has met before the change is not the change's doing. */
+/** Whether one of a unit's reasons is a step before the change at `time`, and so is not the change's doing. */
 function wasHarmedBefore({ steps, reasons }: Followed, time: Nanoseconds): boolean {
   return steps.some(({ first, sentence }) => first.time < time && reasons.some((each) => isSameJson(each, sentence)));
 }
@@ -114,14 +114,14 @@ function wasHarmedBefore({ steps, reasons }: Followed, time: Nanoseconds): boole
 /** A failed check, and a result that names what is missing, are causes themselves. */
 const IS_CAUSE = /^answer\.(check\.fails|(?!work)\w+\.(none|down|paused|apart|duel|unlearnt|waiting))$/;
 
-/** Another route is also why packets take another time. */
+/** Whether the answer's sentences name the cause already. Another route counts as the cause of another delay. */
 function tellsCause(sentences: RunDifference['sentences']): boolean {
   const keys = sentences.map(({ key }) => key);
   const isRerouted = keys.includes('answer.route.via') && !keys.includes('answer.route.kept');
   return IS_CAUSE.test(keys[0] ?? '') || (isRerouted && keys.at(-1) === 'answer.work.delay');
 }
 
-/** The first outage that the change has caused, from where the run without it has none, if the run recovers. */
+/** The period of the first outage that only the changed run has, or has for notably longer; null unless it recovers. */
 function findOutage(usual: Kernel, changed: Kernel, { from, until }: RunDifference) {
   const reportOf = (kernel: Kernel) => kernel.folds.report(kernel.world, kernel.readingTime())!;
   const ends = outagesSince(reportOf(usual), from).map(({ to }) => to ?? Infinity);
@@ -134,6 +134,7 @@ function findOutage(usual: Kernel, changed: Kernel, { from, until }: RunDifferen
   return { from: Math.max(from, outage.from, ...ends.filter((end) => end < to)), to };
 }
 
+/** The sentences that explain an answer's harm, and a unit that shows it. Each pair has the unchanged run first. */
 export function* findCause(
   [unchanged, tape]: readonly [Tape, Tape],
   fates: readonly [Fates, Fates],

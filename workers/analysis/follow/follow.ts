@@ -59,7 +59,7 @@ const CANDIDATES_MAX = 200;
 /** Each earlier request costs a replay after each action. */
 const SENT_MAX = 8;
 
-/** A request that has not become a unit has a single event: its refusal, or its arrival at a frozen node. */
+/** The trace of a request that has not become a unit. Its one event is its refusal, or its arrival at a frozen node. */
 const traceRefusal = (tracer: Tracer): UnitTrace => ({
   read(notes, { input, node }, worldView) {
     if (input.kind !== 'wait') return tracer.readRequest?.(notes, node) ?? notes;
@@ -80,6 +80,7 @@ function startTrail(run: Run, { account, key }: Fate): Trail {
   });
 }
 
+/** Replays the unit's lifetime into a trail, and goes on while its trace says that its story is not over. */
 function* readTrail(run: Run, fate: Fate, sent: AddressedIntervention | undefined) {
   const first = (sent && (yield* run.tape.eventOf(sent.id, run.until))) ?? 0;
   const isRefused = fate.key === REFUSED;
@@ -105,8 +106,8 @@ function* findTimers({ tape, wording }: Run, fate: Fate, trail: Trail, spans: Fo
   const last = trail.visits.at(-1)?.event.time ?? time;
   if (how !== 'done') return last > time ? yield* tellTimers(tape, { from: time, to: last }, wording) : null;
   // A unit that has mostly waited for a timer of its own has not waited for those of others.
-  const isOwn = spans.some(({ timer, duration }) => timer && 2 * duration >= delayOf(fate));
-  return isOwn ? null : yield* tellTimers(tape, { from: since, to: time }, wording);
+  const waitsForOwnTimer = spans.some(({ timer, duration }) => timer && 2 * duration >= delayOf(fate));
+  return waitsForOwnTimer ? null : yield* tellTimers(tape, { from: since, to: time }, wording);
 }
 
 function chooseVerdict({ key, how, receivers }: Fate, { trace }: Trail) {
@@ -119,13 +120,13 @@ function explainByState({ isAboutDelay }: Run, { trace }: Trail, { worldView }: 
   return isAboutDelay && isDone ? null : trace.explain?.(worldView, isDone);
 }
 
-/** A message that nobody is meant to read waits whatever has failed. */
+/** The reason for a message that waits in a queue without a consumer, which it would do whatever has failed. */
 function explainNoConsumer({ tape: { head, setup } }: Run, { account, group, how }: Fate): FateReason[] | null {
   const isUnread = head.folds.accounts(head.world)[account]?.account.headline.isUnread?.(setup.scenario, group);
   return how === 'waiting' && isNamed(group) && isUnread ? [{ says: facts.noConsumer, args: {} }] : null;
 }
 
-/** A fault says nothing about a unit that it has not harmed. */
+/** The faults on a unit's way at its start; none for a quick unit, unless the question is about its delay. */
 function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trail) {
   if (delayOf(fate) < DEADLINE_MIN && !isAboutDelay) return [];
   const start = yield* tape.kernelAt(trail.visits[0]?.event.event ?? 0);
@@ -139,20 +140,20 @@ function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting
   return atStart.filter((fault) => suspects.some((id) => idsIn(fault).includes(id)));
 }
 
-/** A client tries one server after another, and none of those tries says why all of them fail. */
+/** The reason "no leader" for a unit that is not done. None of the client's single tries would show it. */
 function* explainByLeader({ tape }: Run, { how, time }: Fate): Pausable<FateReason[]> {
   if (how === 'done') return [];
   const { folds, world } = yield* kernelBefore(tape, time);
   return folds.report(world, time)?.lacking === 'leader' ? [{ says: facts.leaderless, args: {} }] : [];
 }
 
-/** A request's delay begins only when its node takes it up. */
+/** Tells how long a user's request waited before its node took it up, which is not part of its delay. */
 function explainStart({ since }: Fate, sent: AddressedIntervention | undefined): FateReason[] {
   if (sent?.do.kind !== 'request' || sent.at.time >= since) return [];
   return [{ says: facts.before, args: { node: sent.do.node, time: formatDelay(since - sent.at.time) } }];
 }
 
-/** At the unit's end, unless its steps go on after that. */
+/** Where the verdict is shown: at the unit's end, or at its last step if that is later. */
 function placeAnswer(steps: Followed['steps'], end: EventPlace): Followed['answerAt'] {
   const told = steps.at(-1)?.last;
   return told ? { ...(end.event > told.event ? end : told), run: null } : null;
@@ -166,20 +167,20 @@ function* explainFate(
 ) {
   const { key, how } = fate;
   const loss = listChecks(trail).find(({ args }) => findLostKey(run, args['invariant'], args) === key);
-  const stated = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
+  const reasonsFromState = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
   const faults = chooseFaults(run, atStart, listFaults(kernel, nodesOf(trail)));
   const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay };
-  const found = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
+  const reasonsFromTrail = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
-  const timers = stated || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
-  const reasons = [stated ?? [...found, ...(yield* explainByLeader(run, fate))], timers ?? []].flat();
-  return { verdict, reasons };
+  const timers = reasonsFromState || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
+  const reasons = reasonsFromState ?? [...reasonsFromTrail, ...(yield* explainByLeader(run, fate))];
+  return { verdict, reasons: [reasons, timers ?? []].flat() };
 }
 
-function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {
+function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {
   if (!counted || !tracerOf(run, counted.account)) return null;
   const { account, key, since, how } = counted;
   const { setup } = run.tape;
@@ -218,6 +219,7 @@ function* tell(run: Run, counted: Fate | undefined, sent?: AddressedIntervention
   };
 }
 
+/** The fate of the unit that a packet carries just after an event. */
 function* findCarried(run: Run, packet: string, event: number): Pausable<Fate | undefined> {
   const now = yield* run.tape.kernelAt(event + 1);
   if (!now) return undefined;
@@ -239,7 +241,7 @@ function findLastAction({ tape: { setup }, earlier }: Run) {
 
 const wordsOf = ({ verdict, steps }: Followed) => [verdict, ...steps.map(({ sentence }) => sentence)];
 
-/** An action that changes a unit's story is one of its steps, even if the unit never comes near it. */
+/** Inserts the action at the event `actedAt` as a step, unless a step covers it or none comes before it. */
 function* withActionStep({ tape, wording }: Run, followed: Followed, actedAt: number): Pausable<Followed> {
   const { steps } = followed;
   const isTold = steps.some(({ first, last }) => first.event <= actedAt && actedAt <= last.event);
@@ -252,7 +254,7 @@ function* withActionStep({ tape, wording }: Run, followed: Followed, actedAt: nu
   return { ...followed, steps: steps.toSpliced(at + 1, 0, { ...before, ...makeStep([action], tape.setup, wording) }) };
 }
 
-/** A unit's story is told if the last action changes it. Any other action has its own answer. */
+/** The unit's story, or null if the user's last action has not changed it: that action then gets its own answer. */
 function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed | null> {
   const last = findLastAction(run);
   if (!last || !followed) return followed;
@@ -261,7 +263,7 @@ function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed 
   if ((end?.event ?? -1) < actedAt) return null;
   const others = run.tape.setup.interventions.filter((each) => each !== last && !isSameAction(each, last));
   const unchanged = { ...run, tape: run.tape.fork(others) };
-  const without = yield* tell(unchanged, yield* findFate(unchanged, followed.unit));
+  const without = yield* followFate(unchanged, yield* findFate(unchanged, followed.unit));
   if (without && isSameJson(wordsOf(followed), wordsOf(without))) return null;
   return yield* withActionStep(run, followed, actedAt);
 }
@@ -269,7 +271,7 @@ function* tellIfChanged(run: Run, followed: Followed | null): Pausable<Followed 
 function* followSent(run: Run, ids: readonly string[]): Pausable<Followed | null> {
   const requests = run.tape.setup.interventions.filter(({ id }) => ids.includes(id));
   for (const sent of requests.slice(-SENT_MAX).reverse()) {
-    const followed = yield* tell(run, yield* findSent(run, sent), sent);
+    const followed = yield* followFate(run, yield* findSent(run, sent), sent);
     if (sent === findLastAction(run)) return followed;
     const changed = yield* tellIfChanged(run, followed);
     if (changed) return changed;
@@ -297,8 +299,8 @@ export function* follow(
   const run = { tape, wording, until, earlier, tracers: wording.tracers ?? {}, isAboutDelay, suspects };
   if (!tracerOf(run, findRequestAccount(tape))) return null;
   if ('sent' in query) return yield* followSent(run, query.sent);
-  if ('packet' in query) return yield* tell(run, yield* findCarried(run, query.packet, query.event));
-  if ('example' in query) return yield* tell(run, yield* findExample(run, query));
-  const followed = yield* tell(run, yield* findFate(run, query.unit));
+  if ('packet' in query) return yield* followFate(run, yield* findCarried(run, query.packet, query.event));
+  if ('example' in query) return yield* followFate(run, yield* findExample(run, query));
+  const followed = yield* followFate(run, yield* findFate(run, query.unit));
   return query.hasActed ? yield* tellIfChanged(run, followed) : followed;
 }

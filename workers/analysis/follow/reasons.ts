@@ -31,7 +31,7 @@ export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, ki
 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
-/** The largest share of the delay, after what has held the unit up, or else with the faults at its start. */
+/** Names the largest share of the delay, with the first obstacle, or else with the faults at the unit's start. */
 function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
@@ -41,9 +41,9 @@ function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
   const [largest] = [...sums.values()].sort((a, b) => b.duration - a.duration);
   if (!largest) return [];
   const { kind, where, duration } = largest;
-  const inTime = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
-  const met = ['timer', 'retry', 'wait'].includes(kind) ? inTime : path;
-  const causes = listObstacles(met, trail, [...STOPS, 'hold']).slice(0, 1);
+  const visitsToEnd = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
+  const searched = ['timer', 'retry', 'wait'].includes(kind) ? visitsToEnd : path;
+  const causes = listObstacles(searched, trail, [...STOPS, 'hold']).slice(0, 1);
   const share = {
     says: shares[kind],
     args: { where, time: formatDelay(duration), node: [...new Set(nodesOf({ visits: path }))] },
@@ -58,7 +58,7 @@ function latencyOf(visit: UnitVisit | undefined): number {
   return flight ? flight.arrive - flight.transmitEnd : Number.NaN;
 }
 
-/** A quorum that has lost a near member waits for a distant one. */
+/** The reasons if a copy to a near member was lost, so that the quorum had to wait for a distant one. */
 function explainQuorum({ trail, path, spans }: UnitStory): FateReason[] | undefined {
   const nearer = trail.visits.filter((visit) => latencyOf(visit) < latencyOf(path.at(-1)));
   const lostCopy = happeningsIn(nearer).find(({ source }) => source === 'lost');
@@ -68,7 +68,7 @@ function explainQuorum({ trail, path, spans }: UnitStory): FateReason[] | undefi
   return [lostCopy, { says: facts.awaited, args: { node, from: input.from } }];
 }
 
-/** That a confirmed write is lost matters more than its delay. */
+/** The reasons for a unit that is done: its `loss` after it was confirmed, or else its failed check and its delay. */
 export function explainDone(story: UnitStory, loss: Happening | undefined): FateReason[] {
   const { trail } = story;
   const delay = (story.isAboutDelay && explainQuorum(story)) || explainDelay(story);
@@ -106,7 +106,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       arrival && event.input.kind === 'receive' && happenings.length + departures.length > 0,
   );
   const lastReceipt = new Map(received.map(({ node, event }) => [node, event.event]));
-  const lasting = visits.filter(
+  const notMadeGood = visits.filter(
     ({ arrival, event }) =>
       !arrival || event.input.kind === 'receive' || (lastReceipt.get(arrival.to) ?? -1) < event.event,
   );
@@ -116,7 +116,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       (input.kind === 'drop' ? input.to : input.kind === 'wait' && node) === visits[0]?.node,
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
-  const [obstacle, ...later] = listObstacles(isAnswered ? visits.slice(answerLostAt) : lasting, trail);
+  const [obstacle, ...later] = listObstacles(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;
   const end = later.findLast(
@@ -134,6 +134,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
   return withNearFaults(own, trail, kernel);
 }
 
+/** Adds the faults near the place that the reasons name. Without reasons, it first says where the unit was last. */
 function withNearFaults(own: readonly FateReason[], trail: Trail, kernel: Kernel): FateReason[] {
   const { visits } = trail;
   const held = own.length === 0 ? findHeld(trail) : undefined;
@@ -141,10 +142,10 @@ function withNearFaults(own: readonly FateReason[], trail: Trail, kernel: Kernel
   const faults = place ? listFaultsNamed(kernel, place) : listFaults(kernel, nodesOf(trail));
   if (held) return [{ says: facts.held, args: held }, ...faults];
   // Beside a fault, its last step would read as a reason too.
-  const isTelling = ({ key }: Happening): boolean =>
+  const readsAsReason = ({ key }: Happening): boolean =>
     faults.length > 0 ? trail.roles[key] === 'hold' : !PROGRESS.includes(trail.roles[key]);
-  const telling = own.length === 0 ? happeningsIn(visits).slice(-1).filter(isTelling) : [];
+  const lastStep = own.length === 0 ? happeningsIn(visits).slice(-1).filter(readsAsReason) : [];
   const [node, ...others] = new Set(nodesOf(trail));
-  const isAtStart = node && others.length + own.length + telling.length === 0;
-  return [...(isAtStart ? [{ says: facts.unsent, args: { node } }] : own), ...telling, ...faults];
+  const isAtStart = node && others.length + own.length + lastStep.length === 0;
+  return [...(isAtStart ? [{ says: facts.unsent, args: { node } }] : own), ...lastStep, ...faults];
 }

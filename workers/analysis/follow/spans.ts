@@ -22,8 +22,10 @@ function findUnread(visits: readonly UnitVisit[]): UnitVisit | undefined {
 }
 
 export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate): UnitVisit[] {
-  const inTime = visits.filter((visit) => (event === null ? visit.event.time <= time : visit.event.event <= event));
-  const last = (event === null && (findBusy(inTime) ?? findUnread(inTime))) || inTime.at(-1);
+  const visitsToEnd = visits.filter((visit) =>
+    event === null ? visit.event.time <= time : visit.event.event <= event,
+  );
+  const last = (event === null && (findBusy(visitsToEnd) ?? findUnread(visitsToEnd))) || visitsToEnd.at(-1);
   const path = [];
   for (let visit = last; visit; visit = visit.previous) path.push(visit);
   // An open unit that a node has dropped waits where it came from.
@@ -32,7 +34,7 @@ export function findCriticalPath({ visits, roles }: Trail, { event, time }: Fate
   return [...path.reverse(), ...(isDropped && sender ? [sender] : [])];
 }
 
-function onTheWay(
+function stretchesInTransit(
   from: Station,
   { flight, to }: Departure,
   { event: { input, time } }: Station,
@@ -65,7 +67,8 @@ function stretchesTo(visit: Station, nameOf: NameOf): Stretch[] {
   const { previous, arrival, event } = visit;
   if (!previous) return [{ where: nameOf(visit.node), kind: 'wait', to: event.time }];
   if (arrival) {
-    return onTheWay(previous, arrival, visit, nameOf).map((each) => ({ ...each, to: Math.min(each.to, event.time) }));
+    const inTransit = stretchesInTransit(previous, arrival, visit, nameOf);
+    return inTransit.map((each) => ({ ...each, to: Math.min(each.to, event.time) }));
   }
   if (previous.activity) return [{ where: nameOf(previous.node), kind: previous.activity, to: event.time }];
   const { node, process, input } = event;

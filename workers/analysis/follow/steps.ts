@@ -45,13 +45,13 @@ function listHappenings({ visits, actions }: Trail, path: readonly UnitVisit[]):
     const to = event.input.kind === 'hop' && departures[0]?.flight?.to;
     return to ? [{ source: 'note', key: isPaused ? 'hop.paused' : 'hop', args: { node, to }, event }] : [];
   });
-  // One round of a loop tells it.
+  // Of a routing loop, only the first round is told.
   const newHops = hops.filter((hop) => hop === hops.find(({ args }) => isSameJson(args, hop.args)));
   const all = [...actions.filter(isOnItsWay), ...newHops, ...visits.flatMap(({ happenings }) => happenings)];
   return all.sort((a, b) => a.event.event - b.event.event);
 }
 
-/** Each retransmission has a number of its own: `Segment 45`, `Segment 46`. */
+/** Strips the number from a lost message's name, so that retransmissions (`Segment 45`, `Segment 46`) are alike. */
 function withoutMessageNumber(happening: Happening): Happening {
   const [message = null] = String(happening.args['message']).split(' ');
   return happening.source === 'lost' ? { ...happening, args: { ...happening.args, message } } : happening;
@@ -81,7 +81,7 @@ function groupLike(happenings: readonly Happening[], wording: FamilySteps): Grou
   return groups;
 }
 
-/** The first and the last stay, then what holds the unit up, then its critical path. A repetition counts less. */
+/** Keeps `STEPS_MAX` groups. It prefers the first and the last, then new kinds, hold-ups, and the critical path. */
 function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly UnitVisit[]): Group[] {
   const critical = new Set(path.map(({ event }) => event));
   const told = new Set<string>();
@@ -89,9 +89,11 @@ function chooseGroups(groups: readonly Group[], { roles }: Trail, path: readonly
     const [{ source, key, event }] = group;
     const id = `${nameOf(group[0])} ${event.node}`;
     const holdsUp = source !== 'note' || ['queue', 'obstacle', 'retry'].includes(roles[key] ?? '');
-    const ranks = [at === 0 || at === groups.length - 1, key !== 'hop' && !told.has(id), holdsUp, critical.has(event)];
+    const isFirstOrLast = at === 0 || at === groups.length - 1;
+    // Each criterion outweighs all later ones together.
+    const criteria = [isFirstOrLast, key !== 'hop' && !told.has(id), holdsUp, critical.has(event)];
     told.add(id);
-    return { group, weight: ranks.reduce((weight, holds) => 2 * weight + Number(holds), 0) };
+    return { group, weight: criteria.reduce((weight, holds) => 2 * weight + Number(holds), 0) };
   });
   const best = weighed.toSorted((a, b) => b.weight - a.weight).slice(0, STEPS_MAX);
   return weighed.filter((each) => best.includes(each)).map(({ group }) => group);
@@ -121,7 +123,7 @@ function withoutNumbers(step: KeyStep | undefined): string {
   return JSON.stringify(step?.sentence, (_slot, value: unknown) => (typeof value === 'number' ? 0 : value));
 }
 
-/** Each step lights the whole way so far. */
+/** The steps of a unit, in order. Each highlights the whole way so far. */
 export function listSteps(trail: Trail, path: readonly UnitVisit[], setup: Setup, wording: FamilySteps): KeyStep[] {
   const groups = chooseGroups(groupLike(listHappenings(trail, path), wording), trail, path);
   const steps = groups.map((group) => {

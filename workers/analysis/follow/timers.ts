@@ -13,7 +13,7 @@ import { nameOf } from '../key-steps/wording.ts';
 /** A timer is named if it takes this share of the outage. */
 const SHARE_MIN = 1 / 8;
 
-/** A timer without a note has found nothing to do. */
+/** The names by which an event may be worded: its notes, and its timer unless that has found nothing to do. */
 function listNames({ input, process, effects }: TapeEvent): string[] {
   const notes = effects.filter((effect) => effect.kind === 'note').map(nameOf);
   return input.kind === 'timer' && notes.length > 0
@@ -40,7 +40,10 @@ function keepCausalPast(moments: readonly Moment[]): Moment[] {
   return past.reverse();
 }
 
-/** A timer is charged with the time since the one before it. That includes messages, so no figure is told. */
+/**
+ * A sentence that names the timers for which a period has mostly waited, or null. A timer is charged with the time
+ * since the one before it. That includes messages, so no figure is told.
+ */
 export function* tellTimers(
   tape: Tape,
   { from, to }: { readonly from: Nanoseconds; readonly to: Nanoseconds },

@@ -45,7 +45,7 @@ export class Trail {
     this.roles = roles;
   }
 
-  /** @param isEnd the event ends the unit */
+  /** Adds a visit if the event concerns the unit. @param isEnd the event ends the unit */
   see(event: TapeEvent, kernel: Kernel, isEnd = false): void {
     const all = happeningsOf(event, kernel);
     const notes = this.trace.read(
@@ -80,7 +80,7 @@ export class Trail {
     });
   }
 
-  /** A unit that is queued again, or whose taker has failed, has spent the time between at that taker. */
+  /** What a visit without a packet follows: the node's last visit, or its taker's if the unit is back from there. */
   #findLastPlace(node: NodeId | null, activity: Activity | undefined): UnitVisit | undefined {
     const own = this.#atNode.get(node) ?? this.visits.at(-1);
     const taker = this.#atNode.get(this.#takers.get(node) ?? node);
@@ -88,7 +88,7 @@ export class Trail {
     return taker && isBack && !own?.activity ? taker : own;
   }
 
-  /** A reply, such as a consumer's rejection, need not name the unit. It links two events that do. */
+  /** Counts a received reply as the unit's packet if its sender's last visit has sent it: it need not name the unit. */
   #adoptReply({ input }: TapeEvent): void {
     if (input.kind !== 'receive' || this.senders.has(input.packet)) return;
     const sender = this.#atNode.get(input.from);
@@ -109,7 +109,7 @@ export class Trail {
     for (const { packet } of visit.departures) this.senders.set(packet, visit);
   }
 
-  /** A unit that its receiver takes up has left its sender's queue. */
+  /** Records that a receiver has taken the unit up, so that it is no longer in its sender's queue. */
   #leaveQueue(sender: UnitVisit, taker: NodeId | null): void {
     this.#takers.set(sender.node, taker);
     for (const visit of [sender, this.#atNode.get(sender.node)]) {
@@ -117,7 +117,7 @@ export class Trail {
     }
   }
 
-  /** A node that dies or freezes works on nothing, and serves no queue. */
+  /** Records an action. A crash or pause of a node that holds the unit, or that ends it, is a visit instead. */
   #seeAction(action: Happening, isEnd: boolean): void {
     if (this.visits.length === 0 || action.key === 'action.request') return;
     const previous = this.#atNode.get(String(action.args['node']));
@@ -138,9 +138,9 @@ export class Trail {
   }
 
   #activityAfter(node: NodeId | null, happenings: readonly Happening[]): Activity | undefined {
-    const since = happenings.findLast(({ key }) => this.roles[key]);
-    if (!since) return this.#atNode.get(node)?.activity;
-    const kind = this.roles[since.key];
+    const lastWithRole = happenings.findLast(({ key }) => this.roles[key]);
+    if (!lastWithRole) return this.#atNode.get(node)?.activity;
+    const kind = this.roles[lastWithRole.key];
     return kind === 'queue' || kind === 'work' ? kind : undefined;
   }
 

@@ -63,6 +63,7 @@ function judgeOpen(kernel: Kernel, time: Nanoseconds): Fate[] {
 export class Fates {
   readonly kernel: Kernel;
   readonly ended = new Map<string, Fate>();
+  /** The fates that the accounts have reported since the last `take`. */
   #heard: Fate[] = [];
 
   constructor(kernel: Kernel) {
@@ -102,7 +103,7 @@ export function countsInFigures({ folds, world }: Kernel): (fate: Fate) => boole
   return (fate) => counted.some(({ index, account }) => index === fate.account && !account.detailOf(fate.group));
 }
 
-/** Also the messages of a broker behind the requests that the figures count. */
+/** Like `countsInFigures`, but also true for the messages of a broker behind the counted requests. */
 function countsAsWork(kernel: Kernel): (fate: Fate) => boolean {
   const isCounted = countsInFigures(kernel);
   const judged = kernel.folds.judgedAccounts(kernel.world).map(({ index }) => index);
@@ -151,7 +152,7 @@ const notesOf = ({ effects }: TapeEvent) => effects.filter((effect) => effect.ki
 
 const OUTCOMES_WORST_FIRST = ['failed', 'waiting', 'done'];
 
-/** Reads on until a message has ended at all its receivers. @returns their fates, the worst first */
+/** Replays until a message has ended at all its receivers. @returns their fates, the worst first */
 function* readFates(run: TracedRun, fates: Fates, known: readonly (UnitName | Fate)[]): Pausable<Fate[]> {
   if (!known[0]) return [];
   const { account, since } = known[0];
@@ -180,16 +181,16 @@ export function* findFate(run: TracedRun, unit: UnitName): Pausable<Fate | undef
 /** The event in which a node handles a user's request, or else that in which the request begins to wait there. */
 function* findRequestEvent(run: TracedRun, { id, at }: AddressedIntervention) {
   const tracer = tracerOf(run, findRequestAccount(run.tape));
-  const own: { readonly asked: TapeEvent; readonly key?: string }[] = [];
+  const sightings: { readonly asked: TapeEvent; readonly key?: string }[] = [];
   yield* replayUntil(yield* kernelBefore(run.tape, at.time, { folds: 'invariants' }), run.until, (event) => {
-    if (event.by === id && event.input.kind !== 'intervention') own.push({ asked: event });
-    const { input, node } = own.at(-1)?.asked ?? {};
+    if (event.by === id && event.input.kind !== 'intervention') sightings.push({ asked: event });
+    const { input, node } = sightings.at(-1)?.asked ?? {};
     if (input?.kind !== 'request' || event.node !== node) return false;
     const [key] = notesOf(event).flatMap((note) => tracer?.begins?.(input.request, note) ?? []);
-    if (key) own.push({ asked: event, key });
+    if (key) sightings.push({ asked: event, key });
     return key !== undefined || !tracer?.begins;
   });
-  return own.at(-1);
+  return sightings.at(-1);
 }
 
 /** The fate of a user's request; undefined if it is handled, and neither begins a unit nor is refused. */
@@ -198,11 +199,11 @@ export function* findSent(run: TracedRun, sent: AddressedIntervention): Pausable
   if (!asked) return undefined;
   const { time, event, input, node } = asked;
   const account = findRequestAccount(run.tape);
-  const unnamed = { account, key: REFUSED, place: '', group: '', since: time, count: 1, isLate: false, event };
-  if (input.kind === 'wait') return { ...unnamed, how: 'waiting', time: run.until };
+  const withoutUnit = { account, key: REFUSED, place: '', group: '', since: time, count: 1, isLate: false, event };
+  if (input.kind === 'wait') return { ...withoutUnit, how: 'waiting', time: run.until };
   const tracer = tracerOf(run, account);
   const notes = tracer?.readRequest?.(notesOf(asked), node) ?? notesOf(asked);
-  if (notes.some((note) => tracer?.roles?.[note.key] === 'refusal')) return { ...unnamed, how: 'failed', time };
+  if (notes.some((note) => tracer?.roles?.[note.key] === 'refusal')) return { ...withoutUnit, how: 'failed', time };
   const kernel = (yield* run.tape.kernelAt(event))!;
   const before = new Set(listOpen(kernel, time).map(idOf));
   const fates = new Fates(kernel);

@@ -33,7 +33,7 @@ export type Candidate = {
   readonly isBelow: boolean;
 };
 
-/** The notes of a user's algorithm all have one key, and carry their own key and text. */
+/** A happening's kind: its sentence, or else its key and form. The notes of a user's code carry their key in `args`. */
 export function kindOf(happening: Happening, sentences: Sentences): string {
   const { key, args } = happening;
   const wording = wordingOf(happening, sentences);
@@ -51,8 +51,9 @@ function subjectOf(happening: Happening, sentences: Sentences): string {
     .join();
 }
 
-/** Happenings of one name are alike. */
-const namer = (sentences: Sentences) => (each: Happening) => `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
+/** Gives a key that happenings of the same kind and subject share. */
+const likenessKey = (sentences: Sentences) => (each: Happening) =>
+  `${kindOf(each, sentences)} ${subjectOf(each, sentences)}`;
 
 /** Tests whether a run has the same happening at the same time. */
 export function occursIn({ happenings }: HappeningsRead): (happening: Happening) => boolean {
@@ -89,7 +90,7 @@ function newsAgainst(
   sentences: Sentences,
 ): (happening: Happening) => boolean {
   const until = Math.min(run.until, other.until);
-  const nameOf = namer(sentences);
+  const nameOf = likenessKey(sentences);
   const surplus = new Map<string, number>();
   const add = ({ happenings }: HappeningsRead, amount: number): void => {
     for (const name of happenings.filter(({ event }) => event.time <= until).map(nameOf)) {
@@ -113,7 +114,7 @@ function newsAgainst(
 
 /** For what happens once in each run, and over a second apart: its time in the other run. */
 function shiftAgainst(run: HappeningsRead, other: HappeningsRead | undefined, sentences: Sentences) {
-  const nameOf = namer(sentences);
+  const nameOf = likenessKey(sentences);
   const [own, usual] = [run, other].map((reading) => {
     const times = new Map<string, Nanoseconds | undefined>();
     for (const each of reading?.happenings.filter(({ source }) => source === 'note') ?? []) {
@@ -174,11 +175,12 @@ function countShared({ result }: HappeningsRead, happening: Happening, sentences
   return [...slots].filter((slot) => Object.values(result).some((value) => value === happening.args[slot])).length;
 }
 
-/** A timer that was due at the instant of an action still fires, and knows nothing of it. */
+/** Whether a happening comes from a timer that was set before an action and fires at its instant, so is no effect. */
 function wasDue({ event: { input, time, cause } }: Happening, { event: action }: Happening): boolean {
   return input.kind === 'timer' && time === action.time && cause !== null && cause < action.event;
 }
 
+/** Ranks happenings of one kind: by the values `shared` with the result, then as `news`, then by the action. */
 function rankAmongLike(happening: Happening, action: Happening | undefined, news: number, shared: number): number {
   if (action && wasDue(happening, action)) return 0;
   const target = action?.args['node'];
@@ -187,11 +189,11 @@ function rankAmongLike(happening: Happening, action: Happening | undefined, news
   return 6 * shared + 3 * news + Number(isAfter) + Number(namesTarget);
 }
 
-/** A healthy run also has waiting work, and handshakes below its subject. */
+/** Whether a happening is told only if it is news. A healthy run also has waiting work and handshakes. */
 const needsNews = ({ source }: Happening, note: NoteRank | undefined): boolean =>
   note ? note.isTransport : source === 'stuck';
 
-/** Elsewhere in the network, a retransmission may be news by chance. */
+/** Tests whether a happening names a node that the action hits. Elsewhere, a retransmission may be news by chance. */
 function nearTo(action: Happening | undefined, { scenario }: Setup): (happening: Happening) => boolean {
   const targets: unknown[] = [action?.args['node'] ?? action?.args['link'] ?? []].flat();
   const nodes = targets.flatMap((id) => scenario.topology.links.find((link) => link.id === id)?.ends ?? id);

@@ -39,7 +39,7 @@ export function findChangedMembers(before: Setup, after: Setup): ChangedMembers 
   return { added: peers.filter((id) => !known.has(id)), peers };
 }
 
-/** In a system, the requests of all other parts would hide what an instance does that joins or leaves. */
+/** The instances that an action adds to a system, and their peers. Other parts' requests would hide what they do. */
 export function findChangedInstances(
   action: Intervention,
   { scenario, interventions }: Setup,

@@ -87,13 +87,13 @@ function findAction(request: StepsRequest): Action[] | undefined {
   );
 }
 
-function inTime(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySteps {
+function inTimeOrder(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySteps {
   const steps = unordered.toSorted((a, b) => a.last.time - b.last.time);
   const step = steps.at(-1);
   return { steps, answerAt: step ? { ...step.last, run: step.run } : null, leadsToEnd };
 }
 
-function withEdit(steps: readonly KeyStep[], { added = [], peers = [] }: Partial<ChangedMembers> = {}): KeyStep[] {
+function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Partial<ChangedMembers> = {}): KeyStep[] {
   const start = { event: 0, time: 0 };
   const lit = { nodes: added.length > 0 ? added : peers, links: [], packets: [], labels: [] };
   const edit = { run: null, first: start, last: start, ...lit, sentence: startsAgain(added), reason: null };
@@ -128,7 +128,8 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
       ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
       : findByRule(tapes, { from, to }, action, wording, members);
     const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
-    return inTime(hasOtherMembers || action?.[0]?.unedited ? withEdit(steps, members) : steps, rests || isNamedEnd);
+    const isEdit = hasOtherMembers || action?.[0]?.unedited;
+    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, rests || isNamedEnd);
   }
   const named = yield* namedFor(request, actedAt);
   if (!named) return yield* byRule();
@@ -139,5 +140,5 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
     if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }
-  return inTime(found, isAnsweredAtEnd(request));
+  return inTimeOrder(found, isAnsweredAtEnd(request));
 }

@@ -65,7 +65,7 @@ class StepSearch {
   }
 }
 
-/** Checks and metrics are half of an event's cost, and few steps ask for them. */
+/** The fewest folds that the named steps need. Checks and metrics are half of an event's cost. */
 function foldsFor(named: readonly NamedStep[], setup: Setup): NonNullable<Setup['folds']> {
   if (named.some(({ facts }) => facts)) return 'metrics';
   return named.some(({ note }) => note?.startsWith('check.')) ? 'invariants' : leastFolds(setup);

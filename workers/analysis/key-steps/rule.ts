@@ -51,7 +51,7 @@ export type Action = {
 /** A run, and the same run without its action if it has one. */
 type Readings = [HappeningsRead, ...HappeningsRead[]];
 
-/** A story ends where a rule is broken. */
+/** Collects a run's happenings up to a time. It stops early at a violation, at `EVENTS_MAX`, or once it `isOver`. */
 function* read(kernel: Kernel, until: Nanoseconds, isOver = (): boolean => false): Pausable<HappeningsRead> {
   const [start, broken] = [kernel.world.event, kernel.world.violations.length];
   const findStuck = watchStuckWork(kernel);
@@ -63,7 +63,7 @@ function* read(kernel: Kernel, until: Nanoseconds, isOver = (): boolean => false
   return { happenings, until: isCutShort ? kernel.world.time : until, rests: !isCutShort && kernel.nextTime === null };
 }
 
-/** The protocol's own timeouts may outlast a short scenario. Like the answer, the steps wait for them. */
+/** Reads beyond the scenario's end while an outage lasts, as the answer does: timeouts may outlast a short scenario. */
 function readToRecovery(kernel: Kernel, { from, to }: Period): Pausable<HappeningsRead> {
   const { world, folds, setup, settling } = kernel;
   let due = deadlineAfter(from, setup.scenario);
@@ -105,10 +105,10 @@ function* readWithAndWithout(tape: Tape, { from, to }: Period, action: Action | 
   const unchanged = yield* start(action?.unedited ?? tape, earlier);
   const without = yield* read(unchanged, run.until);
   const results = action && run.rests ? listResults(changed, unchanged, run.until) : [];
-  return [{ ...run, result: results.find(({ hasHeld }) => !hasHeld)?.sentence?.args }, without];
+  return [{ ...run, result: results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args }, without];
 }
 
-/** What the new members do. Without any, or if they are idle and only repeat one note, what their peers do. */
+/** Narrows the readings to the new members, or to their peers if there are none or they only repeat one note. */
 function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMembers, setup: Setup): Readings {
   const run = withoutSideEffects(whole, setup);
   const takePart = (nodes: readonly string[]): boolean =>
@@ -117,7 +117,7 @@ function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMe
   return nodes ? [narrowTo(nodes, run), ...others.map((other) => narrowTo(nodes, other))] : [run, ...others];
 }
 
-/** A finite job that comes to rest is told to its end, but without the packets that other faults lose. */
+/** The candidates that follow from the action. A finite job that rests keeps its routine too, but no old losses. */
 function keepEffects(
   found: readonly Candidate[],
   run: HappeningsRead,
@@ -140,12 +140,12 @@ function keepEffects(
 const withoutNumbers = ({ sentence, nodes }: KeyStep): string =>
   JSON.stringify('en' in sentence ? sentence.en : sentence).replaceAll(/(?<![\w-])[\d.,]+/g, '') + nodes.join();
 
-/** What both runs do at the same time is told once. After an action, so is what differs only in a number. */
-function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], isActed: boolean): KeyStep[] {
+/** Merges the steps of runs A and B. A shared step is told once; after an action, also if only a number differs. */
+function joinRuns([a = [], b]: readonly (readonly KeyStep[])[], hasAction: boolean): KeyStep[] {
   if (!b) return [...a];
   const isIn = (steps: readonly KeyStep[], { last, sentence, reason }: KeyStep): boolean =>
     steps.some((other) => isSameJson([last.time, sentence, reason], [other.last.time, other.sentence, other.reason]));
-  const isRepeated = (step: KeyStep): boolean => isActed && a.map(withoutNumbers).includes(withoutNumbers(step));
+  const isRepeated = (step: KeyStep): boolean => hasAction && a.map(withoutNumbers).includes(withoutNumbers(step));
   return [
     ...a.map((step): KeyStep => ({ ...step, run: isIn(b, step) ? null : 'A' })),
     ...b.filter((step) => !isIn(a, step) && !isRepeated(step)).map((step): KeyStep => ({ ...step, run: 'B' })),
@@ -162,12 +162,12 @@ function isAlike(told: readonly Candidate[], [run, without]: Readings, setup: Se
 }
 
 /** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
-function explainAction(happening: Happening, setup: Setup, isIdle: boolean): Partial<StepWording> {
+function explainAction(happening: Happening, setup: Setup, changesNoStep: boolean): Partial<StepWording> {
   const { input } = happening.event;
   const says = wordingOf(happening, {})?.says;
   if (input.kind !== 'intervention' || !says) return {};
   if (setup.scenario.interventions.some(({ id }) => id === input.intervention.id)) return { says: asScripted(says) };
-  return isIdle ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
+  return changesNoStep ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
 /** @param action in each run, if the period begins with a user's action */
@@ -179,13 +179,13 @@ export function* findByRule(
   members?: ChangedMembers,
 ): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean }> {
   const readings: Readings[] = [];
-  const isActed = action !== undefined;
+  const hasAction = action !== undefined;
   for (const [at, tape] of tapes.entries()) {
     const whole = yield* readWithAndWithout(tape, period, action?.[at]);
     readings.push(members ? followMembers(whole, members, tape.setup) : whole);
   }
   const all = readings.map(([run, ...without], at) => {
-    const beside = (!isActed && readings[1 - at]?.slice(0, 1)) || [];
+    const beside = (!hasAction && readings[1 - at]?.slice(0, 1)) || [];
     return listCandidates(run, [...without, ...beside], tapes[at]!.setup, sentences, members?.peers);
   });
   // A run that begins again with other members repeats the earlier actions.
@@ -194,15 +194,15 @@ export function* findByRule(
   const candidates = all.map((each, at) =>
     action ? keepEffects(each, readings[at]![0], action[at]!, sentences, isFinite) : each.filter(isTold),
   );
-  const isIdle =
-    isActed &&
+  const changesNoStep =
+    hasAction &&
     tapes.every(({ setup }, at) =>
       isAlike(chooseBest(all[at]!, STEPS_FEW, KEY_STEPS_MAX), readings[at]!, setup, sentences),
     );
   // What the action causes shares no step with what happens anyway.
   const compared = readings.map(([run, without]) => ({
     run,
-    isUsual: isActed && without ? happensAnyway(run, without, sentences) : () => false,
+    isUsual: hasAction && without ? happensAnyway(run, without, sentences) : () => false,
   }));
   const tell = (most: number): KeyStep[] => {
     const lists = tapes.map(({ setup }, at) => {
@@ -213,8 +213,8 @@ export function* findByRule(
         members: [happening],
         wording: {
           ...wordingOf(happening, sentences),
-          ...(isActed && explainAction(happening, setup, isIdle)),
-          ...(isActed && usualTime !== undefined && { why: usuallyAt(usualTime) }),
+          ...(hasAction && explainAction(happening, setup, changesNoStep)),
+          ...(hasAction && usualTime !== undefined && { why: usuallyAt(usualTime) }),
         },
         isLike: (other: Happening) =>
           other.event.time - happening.event.time <= STEP_LENGTH_MAX &&
@@ -223,7 +223,7 @@ export function* findByRule(
       }));
       return makeSteps(chosen, run.happenings, setup, labels);
     });
-    const joined = joinRuns(lists, isActed);
+    const joined = joinRuns(lists, hasAction);
     return joined.length > KEY_STEPS_MAX ? tell(most - 1) : joined;
   };
   return { steps: tell(KEY_STEPS_MAX), rests: readings.every(([run]) => run.rests) };

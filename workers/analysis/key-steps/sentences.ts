@@ -17,13 +17,13 @@ export const changesNothing = {
 };
 export const isIgnored = { en: 'This setting is ignored here.', zh: '这项设置在这里不起作用。' };
 
-/** An edit is no event, but it is where its steps begin. */
+/** The sentence of the first step after an edit, which has no event of its own. */
 export function startsAgain(added: readonly string[]): InEachLanguage {
   if (added.length === 0) return { en: 'The run starts again, with this change.', zh: '应用这项改动，从头运行。' };
   return { en: `The run starts again, with ${added.join(', ')} added.`, zh: `加入 ${added.join('、')}，从头运行。` };
 }
 
-/** An event of the scenario must not be taken for the user's action, or for its effect. */
+/** Marks a sentence as the scenario's event, so that it is not taken for the user's action or its effect. */
 export function asScripted(says: StepWording['says']): InEachLanguage {
   return { en: `Scenario event: ${textInLanguage('en', says)}`, zh: `场景预设：${textInLanguage('zh', says)}` };
 }

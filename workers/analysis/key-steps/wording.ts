@@ -15,7 +15,7 @@ type Language = keyof InEachLanguage;
 
 const LISTED_MAX = 5;
 
-/** A form of a note may say the opposite of the plain note, so it never borrows that sentence. */
+/** The key of a happening's sentence: `KEY_FORM` if it has a form, which may say the opposite of the plain note. */
 export const nameOf = ({ key, args: { form } }: Pick<Happening, 'key' | 'args'>): string =>
   typeof form === 'string' ? `${key}_${form}` : key;
 

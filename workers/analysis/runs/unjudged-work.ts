@@ -26,7 +26,7 @@ function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds)
   return judge(history, [], time).outages.length > outages.length;
 }
 
-/** Requests to a paused or dead part wait outside its queue. */
+/** Whether an expectation on a part's `waiting` misses requests: those to a paused or dead part wait elsewhere. */
 function hasHiddenQueue({ worldView }: Kernel, parts: readonly string[], expectation: string): boolean {
   const { group, figure } = parseExpectation(expectation)!;
   const nodes = figure === 'waiting' ? worldView.nodes.filter((node) => partOfNode(node, parts) === group) : [];
@@ -34,6 +34,7 @@ function hasHiddenQueue({ worldView }: Kernel, parts: readonly string[], expecta
   return isDown || nodes.some((node) => worldView.isPaused(node));
 }
 
+/** Warnings for the expectations that hold only because work that still waits is not counted. */
 export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
   const { scenario } = kernel.setup;
   if (!scenario.expect?.length) return [];

@@ -51,7 +51,7 @@ export function isUnawaited({ kind, unit }: WorkGroup): boolean {
 
 export const losesFailed = (group: WorkGroup): boolean => isUnawaited(group) && !group.hasDeadLetters;
 
-/** Two designs are compared under the shorter of their deadlines, so the other's late units are counted anew. */
+/** A group's counts under a deadline. If that is shorter than the group's own, its late units are counted anew. */
 export function countUnits(
   { units, overdueAfter }: Pick<GroupRecord, 'units' | 'overdueAfter'>,
   deadline: Nanoseconds,
