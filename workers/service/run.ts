@@ -213,6 +213,7 @@ export class Run {
     return (this.#prepared = start(this.#keyframes));
   }
 
+  /** Hands over the prepared tape, once, if it has this scenario and these interventions apart from their targets. */
   #takePrepared(setup: Setup): Tape | null {
     const tape = this.#prepared;
     const inputsOf = ({ scenario, interventions }: Setup) => [interventions.map(withoutTarget), scenario];

@@ -3,7 +3,7 @@ import { isObject, type JsonObject } from '../util/json.ts';
 import type { ShortForm } from './short.ts';
 
 /** The document with one instance more or fewer. An autoscaler's limits move instead. Null if the part cannot have that many. */
-export function withInstance({ document, kinds }: ShortForm, name: string, more: 1 | -1): JsonObject | null {
+export function withInstance({ document, kinds }: ShortForm, name: string, change: 1 | -1): JsonObject | null {
   const parts = document['parts'] as JsonObject;
   const written = parts[name] ?? null;
   const part: JsonObject = isObject(written) ? written : { is: written };
@@ -15,9 +15,9 @@ export function withInstance({ document, kinds }: ShortForm, name: string, more:
         (limit) => [limit, given[limit] ?? autoscaling?.[limit]?.default] as const,
       )
     : [[key, given ?? setting.default] as const];
-  const counts = limits.map(([limit, count]) => [limit, Number(count) + more] as const);
+  const counts = limits.map(([limit, count]) => [limit, Number(count) + change] as const);
   if (!counts.every(([, count]) => count >= 1 && count <= setting.maximum!)) return null;
-  const moved = Object.fromEntries(counts);
-  const set = isObject(given) ? { [key]: { ...given, ...moved } } : moved;
+  const changedCounts = Object.fromEntries(counts);
+  const set = isObject(given) ? { [key]: { ...given, ...changedCounts } } : changedCounts;
   return { ...document, parts: { ...parts, [name]: { ...part, ...set } } };
 }

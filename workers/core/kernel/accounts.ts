@@ -373,10 +373,10 @@ export function reportWork(
 
 /** The periods of groups that share one throughput. The stall of one counts only if no other is served meanwhile. */
 function listOwnPeriods(groups: readonly GroupReading[]): Period[] {
-  const isSilent = ({ from, to }: Period, { periods, tally }: GroupReading): boolean =>
+  const isUnservedIn = ({ from, to }: Period, { periods, tally }: GroupReading): boolean =>
     (tally.history.lastDoneAt ?? 0) <= from ||
     periods.some((own) => own.state === 'stalled' && own.from <= (to ?? Infinity) && from <= (own.to ?? Infinity));
   return groups
     .flatMap(({ periods }) => periods)
-    .filter((period) => period.state !== 'stalled' || groups.every((group) => isSilent(period, group)));
+    .filter((period) => period.state !== 'stalled' || groups.every((group) => isUnservedIn(period, group)));
 }

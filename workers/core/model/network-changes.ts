@@ -13,17 +13,17 @@ export type EdgeList = {
 export function changesBetween(before: Topology, after: Topology): readonly NetworkChange[] {
   const nodes = new Set(after.nodes.map(({ id }) => id));
   const links = new Set(after.links.map(({ id }) => id));
-  const known = new Set(before.nodes.map(({ id }) => id));
-  const joined = new Map(before.links.map((link) => [link.id, link]));
+  const oldNodes = new Set(before.nodes.map(({ id }) => id));
+  const oldLinks = new Map(before.links.map((link) => [link.id, link]));
   const stays = ({ id, ends }: LinkSpec): boolean => links.has(id) && ends.every((end) => nodes.has(end));
   return [
     ...before.links.flatMap((link): NetworkChange[] =>
       stays(link) || !link.ends.every((end) => nodes.has(end)) ? [] : [{ kind: 'remove-link', link: link.id }],
     ),
     ...before.nodes.flatMap(({ id }): NetworkChange[] => (nodes.has(id) ? [] : [{ kind: 'remove-node', node: id }])),
-    ...after.nodes.flatMap((node): NetworkChange[] => (known.has(node.id) ? [] : [{ kind: 'add-node', node }])),
+    ...after.nodes.flatMap((node): NetworkChange[] => (oldNodes.has(node.id) ? [] : [{ kind: 'add-node', node }])),
     ...after.links.flatMap((link): NetworkChange[] => {
-      const old = joined.get(link.id);
+      const old = oldLinks.get(link.id);
       if (!old) return [{ kind: 'add-link', link }];
       const [there, back] = link.directions;
       if (JSON.stringify(old.directions) === JSON.stringify(link.directions)) return [];
@@ -39,31 +39,31 @@ export function changesBetween(before: Topology, after: Topology): readonly Netw
  */
 export function applyEdgeList({ nodes, links }: Topology, plan: EdgeList): Topology {
   const byLabel = new Map(nodes.map((node) => [node.label, node]));
-  const taken = new Set(nodes.map(({ id }) => id));
+  const nodeIds = new Set(nodes.map(({ id }) => id));
   const named = plan.nodes.map((label): NodeSpec => {
     const known = byLabel.get(label);
     if (known) return known;
-    const { id } = newNode((candidate) => taken.has(candidate));
-    taken.add(id);
+    const { id } = newNode((candidate) => nodeIds.has(candidate));
+    nodeIds.add(id);
     return { id, label };
   });
   const idOf = new Map(named.map(({ id, label }) => [label, id]));
-  const left = [...links];
-  const names = new Set(links.map(({ id }) => id));
+  const unmatched = [...links];
+  const linkIds = new Set(links.map(({ id }) => id));
   return {
     nodes: named,
     links: plan.links.map(({ ends: [a, b], costs }): LinkSpec => {
       const [from, to] = [idOf.get(a) ?? a, idOf.get(b) ?? b];
-      const at = left.findIndex(
+      const at = unmatched.findIndex(
         ({ ends }) => (ends[0] === from && ends[1] === to) || (ends[0] === to && ends[1] === from),
       );
-      const [old] = at < 0 ? [] : left.splice(at, 1);
+      const [old] = at < 0 ? [] : unmatched.splice(at, 1);
       if (!old) {
-        const link = newLink((id) => names.has(id), from, to, [
+        const link = newLink((id) => linkIds.has(id), from, to, [
           { ...defaultDirection, cost: costs[0] },
           { ...defaultDirection, cost: costs[1] },
         ]);
-        names.add(link.id);
+        linkIds.add(link.id);
         return link;
       }
       const [there, back] = old.ends[0] === from ? costs : [costs[1], costs[0]];
@@ -85,7 +85,7 @@ export function renamedIn(
 ): { readonly node: NodeId; readonly label: string } | null {
   if (nodes.length !== plan.nodes.length) return null;
   const gone = nodes.filter(({ label }) => !plan.nodes.includes(label));
-  const come = plan.nodes.filter((label) => !nodes.some((node) => node.label === label));
-  const [node, label] = [gone[0], come[0]];
+  const added = plan.nodes.filter((label) => !nodes.some((node) => node.label === label));
+  const [node, label] = [gone[0], added[0]];
   return gone.length === 1 && node && label !== undefined ? { node: node.id, label } : null;
 }

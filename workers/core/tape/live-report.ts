@@ -16,6 +16,7 @@ const EVENTS_AHEAD = 10_000;
 /** A period keeps its start for many readings, and finding the world there takes a replay. */
 const starts = new WeakMap<Tape, PeriodStart>();
 
+/** The world just before `from`. It is cached: a period keeps its start for many readings, and a replay is slow. */
 function* findStart(tape: Tape, from: Nanoseconds) {
   const known = starts.get(tape);
   if (known?.from === from) return known;
@@ -25,13 +26,13 @@ function* findStart(tape: Tape, from: Nanoseconds) {
   return start;
 }
 
-/** The last start or end of a period by a time; 0 if there is none. Where only the work has ended, nothing got better. */
-function lastChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
+/** The last start or end of an unhealthy period up to a time, or 0. An end only for lack of work does not count. */
+function lastStateChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
   const changes = periods.flatMap(({ from, to, hasStopped }) => (hasStopped ? [from] : [from, to ?? Infinity]));
   return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
 }
 
-/** An outage of the whole run, with the counts of an earlier report. */
+/** An outage that the tape's end knows, as it stood at an earlier report: with those counts, and perhaps not over. */
 function outageSoFar(
   { from, to, cause, hasStopped }: RunOutage,
   { headline, outages }: WorkReport,
@@ -48,35 +49,41 @@ function outageSoFar(
   return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: [] }, ...known]), ...begun };
 }
 
-/** @param isShort in such a period, a few answers or a gap between two give no rate yet */
-function withRate(headline: HeadlineReading, isShort: boolean): HeadlineReading {
+/** Sets the recent throughput; to null before any work, or if a period that has just begun has too few units. */
+function withRate(headline: HeadlineReading, hasJustBegun: boolean): HeadlineReading {
   const { recent, offered } = headline;
-  const isUnknown = offered === 0 || (isShort && !hasEnoughForRate(recent));
+  const isUnknown = offered === 0 || (hasJustBegun && !hasEnoughForRate(recent));
   const rate = recent.done === 0 ? 0 : recent.throughputPerS;
   // An outage begins with a failure, which alone would read as 0%.
   const unmeasured = isUnknown && recent.done === 0 && { reliability: null, onTime: null, delayP99Ms: null };
   return { ...headline, recent: { ...recent, ...unmeasured, throughputPerS: isUnknown ? null : rate } };
 }
 
-/** The recent figures never reach back across the start or the end of an outage, so they mix no good times with bad. */
+/**
+ * The work report at the playhead, with the outages that the tape's end knows in hindsight. Its recent figures never
+ * reach back across the start or the end of an outage, so they mix no good times with bad.
+ */
 export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseconds): Pausable<WorkReport> {
-  const plain = folds.report(world, time)!;
+  const atPlayhead = folds.report(world, time)!;
   // A finite job has a result, and no outages.
-  if (folds.subject.resultMetrics) return { ...plain, outages: [] };
+  if (folds.subject.resultMetrics) return { ...atPlayhead, outages: [] };
   const { outages, periods, ownPeriods } = tape.reportAtEnd(time)!;
   const begun = outages.filter(({ from }) => from <= time);
-  const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, plain, periods)) };
+  const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, atPlayhead, periods)) };
   // Without a leader, the stall begins after the answers that were still under way.
-  const isBlocked = plain.lacking !== null && stateAt(ownPeriods, plain.headline).state === 'stalled';
-  const silentFrom = isBlocked ? (plain.headline.lastDoneAt ?? -1) + 1 : 0;
-  const edge = Math.min(time, Math.max(lastChange(periods, time), silentFrom));
-  const from = Math.max(edge, windowBefore(time, folds.subject.window));
+  const isStalledWithoutAgreement =
+    atPlayhead.lacking !== null && stateAt(ownPeriods, atPlayhead.headline).state === 'stalled';
+  const silentFrom = isStalledWithoutAgreement ? (atPlayhead.headline.lastDoneAt ?? -1) + 1 : 0;
+  const stateSince = Math.min(time, Math.max(lastStateChange(periods, time), silentFrom));
+  const recentFrom = Math.max(stateSince, windowBefore(time, folds.subject.window));
   // The packets of a large network are not worth a replay.
-  const report = hasOngoingWork(folds.subject) ? folds.report(world, time, yield* findStart(tape, from))! : plain;
-  const isStall = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
+  const report = hasOngoingWork(folds.subject)
+    ? folds.report(world, time, yield* findStart(tape, recentFrom))!
+    : atPlayhead;
+  const isStalled = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
   const { recent } = report.headline;
-  const isShort = edge > 0 && edge === recent.period.from && !(isStall && recent.done === 0);
-  return { ...report, ...hindsight, headline: withRate(report.headline, isShort) };
+  const hasJustBegun = stateSince > 0 && stateSince === recent.period.from && !(isStalled && recent.done === 0);
+  return { ...report, ...hindsight, headline: withRate(report.headline, hasJustBegun) };
 }
 
 /** Whether all work that was offered by a time is scored, and can be part of no outage that is still unknown. */
@@ -88,20 +95,20 @@ function isJudged({ folds, world }: Kernel, time: Nanoseconds): boolean {
 }
 
 /** Computes until the work around a time has met or missed its deadline, so that its outages are known. */
-function* lookAhead(tape: Tape, { world, folds, setup }: Kernel, time: Nanoseconds, givesWay: () => boolean) {
+function* lookAhead(tape: Tape, { world, folds, setup }: Kernel, time: Nanoseconds, shouldStopEarly: () => boolean) {
   const deadline = folds.headline(world, time)?.overdueAfter ?? 0;
   const until = Math.min(setup.scenario.horizon, time + 2 * deadline);
   while (tape.events < world.event + EVENTS_AHEAD && (tape.nextTime ?? Infinity) <= until) {
-    if (givesWay() || isJudged(tape.head, time) || !tape.advance(until)) return;
+    if (shouldStopEarly() || isJudged(tape.head, time) || !tape.advance(until)) return;
     if (tape.events % PAUSE_EVENTS === 0) yield;
   }
 }
 
-/** The strip's report, with the metrics, the charts and a system's load over the same period. */
-export function* measureLive(tape: Tape, kernel: Kernel, time: Nanoseconds, givesWay = () => false) {
+/** The live work report, with the metrics, the charts and a system's load over the same period. */
+export function* measureLive(tape: Tape, kernel: Kernel, time: Nanoseconds, shouldStopEarly = () => false) {
   const { world, folds, worldView } = kernel;
   const isOngoing = hasOngoingWork(folds.subject);
-  if (isOngoing) yield* lookAhead(tape, kernel, time, givesWay);
+  if (isOngoing) yield* lookAhead(tape, kernel, time, shouldStopEarly);
   const work = yield* reportLive(tape, kernel, time);
   const start =
     isOngoing || folds.systemFold(world) ? yield* findStart(tape, work.headline.recent.period.from) : undefined;

@@ -44,7 +44,7 @@ function checksOff({ folds, worldView }: Kernel): readonly boolean[] {
   return folds.checks.invariants.map((invariant) => invariant.isOff?.(worldView) ?? false);
 }
 
-/** The folds that a run's events depend on: a mistake in a user's invariant halts the run. */
+/** The fewest folds that give the same events: a user's code needs its invariants, whose mistakes halt the run. */
 export function leastFolds({ scenario, registry }: Setup): 'invariants' | 'none' {
   return protocolsOf(scenario, registry).some(({ code }) => code) ? 'invariants' : 'none';
 }
@@ -151,7 +151,7 @@ export class Tape {
     return event;
   }
 
-  /** A reader must not miss an event, so the tape goes on with a copy of its kernel. */
+  /** If the head is a kernel of `readFrom`, goes on with a copy, so that its reader misses no event. */
   #takeHeadBack(): void {
     if (this.#head.observer) this.#head = new Kernel(this.setup, copyWorld(this.#head.world));
   }
@@ -178,7 +178,7 @@ export class Tape {
     return reader;
   }
 
-  /** @param head stands at the tape's end, and becomes its head */
+  /** Makes a kernel at the tape's end its head, and samples the live metrics that are due before the next event. */
   #beginStep(head: Kernel, until: Nanoseconds): void {
     const { world, folds } = head;
     this.#hadRested = this.#head.world.rested;

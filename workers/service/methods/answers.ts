@@ -46,7 +46,7 @@ function withoutDropped(tape: Tape, { edit, interventions }: BranchInfo): Tape {
     : tape.fork(tape.setup.interventions.filter((each) => !dropped.has(actionIdOf(each))));
 }
 
-/** Events name their action, so the edits get the ids that a run gives to its first ones. */
+/** Keeps a tape with these edits ready. They get the ids of a run's first edits, because events name their action. */
 function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[]): Tape {
   const { tape } = run.branch(0)!;
   let { interventions } = tape.setup;

@@ -31,9 +31,10 @@ function listRequests(tape: Tape, tracers: Tracers): OfferedRequest[] {
   });
 }
 
-/** A unit that still waits gets the time of the protocols' timeouts, within so many events. */
+/** The most events, by an estimate, that `followToEnd` adds to the run. */
 const FURTHER_EVENTS_MAX = 100_000;
 
+/** Follows a unit, and if it still waits, again with the time of the protocols' timeouts added. */
 function* followToEnd(...[tape, query, wording, until, earlier]: Parameters<typeof follow>): ReturnType<typeof follow> {
   const followed = yield* follow(tape, query, wording, until, earlier);
   if (followed?.outcome !== 'waiting' || 'example' in query) return followed;

@@ -88,8 +88,8 @@ export function playingMethods(service: Service) {
       const time = hasEnded ? Math.max(world.time, playhead ?? 0) : kernel.readingTime(playhead);
       const readAt = Math.min(kernel.readingTime(playhead), playhead === undefined ? Infinity : time);
       // Steps and answers go before the look ahead. The page measures again if an earlier outage turns up.
-      const givesWay = (): boolean => jobs.has(Urgency.keySteps, Urgency.comparison);
-      const measuring = measureLive(tape, kernel, Math.max(readAt, time), givesWay);
+      const shouldStopEarly = (): boolean => jobs.has(Urgency.keySteps, Urgency.comparison);
+      const measuring = measureLive(tape, kernel, Math.max(readAt, time), shouldStopEarly);
       const live = await jobs.newest(`${job}/report`, Urgency.answer, measuring);
       if (!live) return null;
       return {

@@ -8,6 +8,7 @@ import type { NoteArgs } from '../event.ts';
 
 export type TemplateMark = 'n' | 'h' | 'v' | 'b';
 
+/** `listed` is the `+` or `*` after the slot's name, or empty. */
 export type TemplateSlot = { readonly slot: string; readonly listed: string } & (
   | { readonly kind: 'slot' }
   | { readonly kind: 'plural'; readonly one: string; readonly other: string }

@@ -121,6 +121,7 @@ export function isOverdue(history: History, units: Units, time: Nanoseconds): bo
   return ageOf(history, units, time) > deadlineOf(history.terms);
 }
 
+/** Whether all units offered up to a time are scored, and no outage is building up. */
 export function isClearUntil({ score, strictScore, line }: History, time: Nanoseconds): boolean {
   return score.points === 0 && strictScore === null && (tableFirst(line)?.value.since ?? Infinity) > time;
 }
@@ -138,13 +139,13 @@ function isQuiet({ open, offers, firstOfferedAt, lastOfferedAt, lastEndAt }: His
   return open === 0 && now - lastEndAt > Math.max(DEADLINE_MIN, gaps);
 }
 
-/** An outage ends with the last unit of a group that has stopped offering. */
-function stopped({ score, lastDoneAt, lastDoneLateAt, lastEndAt }: History): Score {
+/** The score of a group that has stopped offering work: its outage ends with its last unit. */
+function scoreAtStop({ score, lastDoneAt, lastDoneLateAt, lastEndAt }: History): Score {
   return closedAtStop(withSilence(score, lastDoneAt, lastEndAt), lastEndAt, lastDoneLateAt);
 }
 
-/** An outage that was over does not go on with the harm of a later fault. */
-function beforeHarm({ faults }: History, score: Score, from: Nanoseconds): Score {
+/** Closes an outage that is over if a fault lies between its end and new harm at `from`: that is another outage. */
+function closeIfNewFault({ faults }: History, score: Score, from: Nanoseconds): Score {
   const end = score.outage?.to ?? Infinity;
   return isOver(score) && faults.some(({ time }) => end <= time && time <= from) ? closed(score, end) : score;
 }
@@ -156,7 +157,7 @@ function findBlamed(met: readonly Fault[], lastDoneAt: Nanoseconds | null, end: 
   return met.toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** When bad units should have ended. Those that were still in time when something broke went wrong only then. */
+/** The time from which bad units count as an outage: when they were due, or when a later break hit them. */
 function findDue({ terms, faults, lastDoneAt }: History, { since }: Units, end: Nanoseconds): Nanoseconds {
   const deadline = deadlineOf(terms);
   const latest = Math.min(end, since + deadline);
@@ -171,13 +172,13 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   if (!hasEnded(units)) {
     const due = findDue(history, units, now);
     const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
-    return withBad(beforeHarm(history, score, due), { at, from: due, count, how: 'late', hasHung });
+    return withBad(closeIfNewFault(history, score, due), { at, from: due, count, how: 'late', hasHung });
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
   if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
   const from = how === 'lost' ? end : findDue(history, units, end);
-  const before = beforeHarm(history, score, from);
+  const before = closeIfNewFault(history, score, from);
   const next = withBad(before, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
@@ -201,7 +202,7 @@ function placeOf(time: Nanoseconds, number: number): string {
   return String.fromCharCode(time / THREE_WORDS, time / TWO_WORDS, time / WORD, time, number / WORD, number);
 }
 
-/** Work after a silence continues an outage only if that ended in a failure, and nothing has changed since. */
+/** Whether work after a silence ends the old outage: the last unit was done, or a fault or repair has come since. */
 function beginsAfresh(history: History, now: Nanoseconds): boolean {
   const { lastDoneAt, lastEndAt, faults } = history;
   return isQuiet(history, now) && (lastDoneAt === lastEndAt || faults.some(({ time }) => time >= lastEndAt));
@@ -209,7 +210,7 @@ function beginsAfresh(history: History, now: Nanoseconds): boolean {
 
 /** @returns the units' key in `History.line` */
 export function recordOffer(history: History, since: Nanoseconds, count: number): string {
-  if (history.score.outage && beginsAfresh(history, since)) changeScores(history, () => stopped(history));
+  if (history.score.outage && beginsAfresh(history, since)) changeScores(history, () => scoreAtStop(history));
   const place = placeOf(Math.max(0, since), history.offers);
   history.line = tableSet(history.line, place, { place, since, count });
   history.offers += count;
@@ -261,7 +262,7 @@ export type Verdict = {
   readonly overdueAt: (units: Units) => Nanoseconds;
 };
 
-/** A run may end before its backlog has reached the deadline, so a growing backlog counts as late in advance. */
+/** Whether a growing backlog counts as late already, since the run may end before it reaches the deadline. */
 function isLateInAdvance(history: History, open: readonly Units[], now: Nanoseconds): boolean {
   const { terms, offers } = history;
   const waiting = open.filter((units) => ageOf(history, units, now) > terms.unloaded);
@@ -301,7 +302,7 @@ export function judge(history: Readonly<History>, open: readonly Units[], now: N
   const isStrict = isLateInAdvance(history, open, now);
   const hasStopped = isQuiet(history, now);
   return {
-    outages: outagesOf(hasStopped ? stopped(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),
+    outages: outagesOf(hasStopped ? scoreAtStop(history) : scoreSoFar(history, isStrict, now), lastDoneAt, now),
     // Packets are done without an offer, and are no work.
     otherwise: offers === 0 || lastDoneAt === null || hasStopped ? 'idle' : 'healthy',
     overdueAt: ({ since }) => Math.max(since, startedAt) + (isStrict ? terms.unloaded : deadlineOf(terms)),

@@ -91,7 +91,7 @@ export function measureWork(groups: readonly Outcomes[], period: Span): Measured
   };
 }
 
-/** A window leaves out its first instant: with both ends it would count periodic work once too often. */
+/** The start of the window that ends at `time`. It omits its first instant, or periodic work would count twice. */
 export const windowBefore = (time: Nanoseconds, window: Nanoseconds): Nanoseconds => Math.max(0, time - window + 1);
 
 export const isCutShort = ({ from, to }: Span, window: Nanoseconds): boolean => from > windowBefore(to, window);

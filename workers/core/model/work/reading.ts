@@ -117,15 +117,15 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   const recent = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
   const periods = outages.flatMap((outage) => periodsOf(outage, time));
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
-  const reach = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
-  const told = outages.map((outage) => {
-    const cause = causeOf(faults, outage.firstAt - reach, outage.from);
+  const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
+  const runOutages = outages.map((outage) => {
+    const cause = causeOf(faults, outage.firstAt - lookBack, outage.from);
     const { from, to, hasStopped } = outage;
     const stop = hasStopped && (history.lastDoneAt ?? 0) <= (to ?? time) && { hasStopped };
     return { from, to, ...splitLateUnits(outage, open, time), cause, groups: [], ...stop };
   });
   const hasBacklog = whole.waits.some((wait) => wait <= deadlineOf(history.terms));
-  return { name, whole, recent, hasBacklog, otherwise, periods, outages: told, tally, open };
+  return { name, whole, recent, hasBacklog, otherwise, periods, outages: runOutages, tally, open };
 }
 
 /** The recent work of groups that are measured together. In a stall there are no answers, so all waits are the delays. */

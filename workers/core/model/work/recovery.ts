@@ -5,10 +5,10 @@ import { SECOND, type Nanoseconds } from '../time.ts';
 /** A repair can cause an outage of its own, such as an election, so a fault is over only after so long without one. */
 export const CALM = 2 * SECOND;
 
-/** The outages of a fault. One that begins after the repair and a calm has another cause. */
+/** The outages that last beyond `from`, but none from the first calm after the repair on: those have another cause. */
 export function outagesSince({ outages }: WorkReport, from: Nanoseconds, repair = Infinity): readonly RunOutage[] {
-  const other = outages.find((outage, at) => outage.from > CALM + Math.max(repair, outages[at - 1]?.to ?? 0));
-  return outages.filter((outage) => (outage.to ?? Infinity) > from && outage.from < (other?.from ?? Infinity));
+  const firstUnrelated = outages.find((outage, at) => outage.from > CALM + Math.max(repair, outages[at - 1]?.to ?? 0));
+  return outages.filter((outage) => (outage.to ?? Infinity) > from && outage.from < (firstUnrelated?.from ?? Infinity));
 }
 
 /**
@@ -22,9 +22,9 @@ export function findRecovery(report: WorkReport, from: Nanoseconds, repair = Inf
   const outages = outagesSince(report, from, repair);
   const end = Math.max(from, ...outages.map(({ to }) => to ?? Infinity));
   const agreedAt = agreement?.value ? Math.max(from, agreement.since) : null;
-  const isReady = agreedAt !== null && lastOfferedAt <= agreedAt;
-  const hasServed = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
+  const agreesWithoutWork = agreedAt !== null && lastOfferedAt <= agreedAt;
+  const hasServedSinceAgreement = agreedAt !== null && (lastDoneAt ?? 0) > agreedAt;
   const hasNewWork = Math.min(lastOfferedAt, lastDoneAt ?? 0) >= end && !outages.some(({ hasStopped }) => hasStopped);
-  const hasRecovered = end === from || hasNewWork || isReady || hasServed;
-  return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !isReady };
+  const hasRecovered = end === from || hasNewWork || agreesWithoutWork || hasServedSinceAgreement;
+  return { at: hasRecovered ? end : Infinity, isLasting: end === Infinity && !agreesWithoutWork };
 }

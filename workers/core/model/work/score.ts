@@ -124,8 +124,8 @@ export function recounted(score: Score, at: Nanoseconds, failed: number, late: n
 }
 
 /**
- * Until the score is down to 0, its outage is over only if too many good units have followed for chance: at the
- * outage's failure rate, they would have included ALARM bad ones.
+ * Whether the outage is over: so many good units have followed that, at the outage's failure rate, they would have
+ * included ALARM bad ones.
  */
 export function isOver({ points, outage }: Score): boolean {
   return outage !== null && (FULL - points) * outage.bad >= ALARM * outage.all;

@@ -87,7 +87,10 @@ export class TallyDraft {
   readonly #now: Nanoseconds;
   readonly #window: Nanoseconds;
 
-  /** Updates the statistics to the current time. */
+  /**
+   * Takes a tally to change in place, and advances it to `now`.
+   * @param faults the run's faults and repairs so far, by which the history dates and divides outages
+   */
   constructor(tally: Tally, now: Nanoseconds, window: Nanoseconds, faults: History['faults']) {
     this.tally = tally;
     this.tally.history.faults = faults;
