@@ -1,4 +1,3 @@
-/** Changes what runs on a drawn network. */
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { factsOfBranch } from '../state/branches.ts';
@@ -16,7 +15,7 @@ function listChangesInRun({ player, store }: Session) {
   return frame && shown ? changesBetween(shown.scenario.topology, topologyOfFrame(frame)) : [];
 }
 
-/** @param trafficAt where the playhead goes if the new run has traffic */
+/** Changes the protocols that run on a drawn network. If the new run has traffic, the playhead goes to `trafficAt`. */
 export async function chooseRuns(session: Session, chosen: Runs, trafficAt: Nanoseconds): Promise<void> {
   await session.edit({ kind: 'draw', do: { kind: 'run', runs: chosen, changes: listChangesInRun(session) } });
   const { runs, topology } = session.store.getState().info.scenario;

@@ -4,21 +4,22 @@ import { translate } from '../../base/i18n/text.ts';
 import { sessionNames } from '../state/session-names.ts';
 import type { NodeAt, Session } from '../state/types.ts';
 
+/** The offered requests that a node accepts in its current state and role; none while it is down. */
 export function requestsAt({ store }: Session, { spec, up, processes }: NodeAt): readonly OfferedRequest[] {
-  const isTaken = ({ action, glyphs, notInRoles }: OfferedRequest): boolean =>
+  const isAccepted = ({ action, glyphs, notInRoles }: OfferedRequest): boolean =>
     action.node === spec.id &&
     processes.some(
       ({ process, view }) =>
         process === action.process && (glyphs?.includes(view.glyph) ?? true) && !notInRoles?.includes(view.role ?? ''),
     );
-  return (up && store.getState().requestOffers?.requests.filter(isTaken)) || [];
+  return (up && store.getState().requestOffers?.requests.filter(isAccepted)) || [];
 }
 
 export function requestLabel(session: Session, { verb, value = '' }: OfferedRequest): string {
   return `${translate(`request.${verb}`)} ${sessionNames(session).node(value)}`.trim();
 }
 
-/** The inspector gives way to the request's steps. */
+/** Sends a request, and hides the inspector to make room for the request's steps. */
 export async function sendRequest(session: Session, action: OfferedRequest['action']): Promise<void> {
   await session.act(action);
   session.store.setState({ asksOnly: true });
@@ -26,7 +27,7 @@ export async function sendRequest(session: Session, action: OfferedRequest['acti
 
 const latestQueries = new WeakMap<Session['store'], FollowQuery>();
 
-/** Stores the unit's name, by which it is found again after further actions. */
+/** Finds the request or message that `query` means, and stores its name, by which later branches find it again. */
 export async function startFollowing({ store, simulator, player }: Session, query: FollowQuery): Promise<void> {
   const { info, branch, branches } = store.getState();
   latestQueries.set(store, query);

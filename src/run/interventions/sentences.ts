@@ -139,7 +139,7 @@ export function changeText({ kind, id }: Mark, names: DisplayNames): string | nu
   return kind === 'routes' || kind === 'new-leader' ? translate(`timeline.mark.${kind}`, { node: id }, names) : null;
 }
 
-/** A request that is only a verb, such as `publish`, may have texts of its own. */
+/** A request's text as the last part of a text key: a bare verb, such as `publish`, may have texts of its own. */
 export const plainRequest = (request: unknown): string => String(request).toLowerCase();
 
 export function actionText(action: Action, names: DisplayNames, together: readonly Action[] = [action]): string {
@@ -147,8 +147,8 @@ export function actionText(action: Action, names: DisplayNames, together: readon
   const [cut, otherCut] = action.kind === 'partition' ? action.cuts : [];
   if (cut && !otherCut) return actionText({ kind: 'cut', ...cut }, names);
   const { key, args } = actionLabel(action, names);
-  const plain = `${key}.${plainRequest(args['request'])}`;
-  if (hasText(plain)) return translate(plain, args, names);
+  const verbKey = `${key}.${plainRequest(args['request'])}`;
+  if (hasText(verbKey)) return translate(verbKey, args, names);
   const node = findCommonEnd(args['links'], names.scenario?.());
   if (node) return translate(runtimeKey(`${key}.at`), { ...args, node }, names);
   return translate(key, { ...args, ...listTargets(action, together) }, names);

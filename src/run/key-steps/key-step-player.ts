@@ -62,9 +62,9 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     };
   }
 
-  /** "Auto" stands still while the steps are sought, or it might play past the first. */
-  awaitSteps(areSought: boolean): void {
-    this.#awaitsSteps = areSought;
+  /** Holds "Auto" still while the worker computes the steps, or playback might pass the first one. */
+  awaitSteps(arePending: boolean): void {
+    this.#awaitsSteps = arePending;
   }
 
   load(found: KeySteps, actedAt: Nanoseconds | null): void {

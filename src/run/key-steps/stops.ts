@@ -19,7 +19,7 @@ export function listStops(runs: readonly Screen[], { steps, answerAt }: KeySteps
   return hasAnswer && answerAt ? [...ofSteps, { ...answerAt, run: runOf(runs, answerAt), step }] : ofSteps;
 }
 
-/** The steps of one run, as those of A or B. */
+/** Marks all steps, and the place of the answer, as belonging to the side-by-side run A or B. */
 export function inRun<Found extends KeySteps>(found: Found, run: KeyStep['run']): Found {
   const { steps, answerAt } = found;
   return { ...found, steps: steps.map((step) => ({ ...step, run })), answerAt: answerAt && { ...answerAt, run } };

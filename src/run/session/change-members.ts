@@ -17,7 +17,7 @@ export async function planMembers(session: Session, runs: readonly Session[], ac
   return planRedrawing(action, scenario, all, topologyOfFrame(frame), frame.playhead.event >= 0);
 }
 
-/** At 0 s, and beside the list of its weak spots, the user means the design. */
+/** Plans adding or removing a system's instances. At 0 s, or while weak spots are listed, the user means the design. */
 async function planInstances(session: Session, runs: readonly Session[], action: Intervention): Promise<Plan> {
   const { simulator, store, player } = session;
   const meansDesign = player.playhead.time === 0 || runs.some((run) => run.store.getState().showsWeakSpots);

@@ -7,10 +7,10 @@ import { branchWithAncestors, continuesAction, findBranch, placeOf } from '../st
 import type { OpenSession } from './session.ts';
 
 /** The branches that one action of the user has made, in one run or in both. */
-export type Made = { readonly run: OpenSession; readonly branch: BranchId }[];
+export type ActionBranches = { readonly run: OpenSession; readonly branch: BranchId }[];
 
-function listActions(run: OpenSession): Made[] {
-  const actions: Made[] = [];
+function listActions(run: OpenSession): ActionBranches[] {
+  const actions: ActionBranches[] = [];
   for (const info of run.store.getState().branches.slice(1)) {
     if (!continuesAction(info)) actions.push([]);
     actions.at(-1)?.push({ run, branch: info.branch });
@@ -18,49 +18,51 @@ function listActions(run: OpenSession): Made[] {
   return actions;
 }
 
-/** A branch's interventions with their targets, which an action loses once a part of it is removed. */
-function listAsMade({ store }: OpenSession, branch = store.getState().branch): AddressedIntervention[] {
-  const line = branchWithAncestors(store.getState().branches, branch);
-  const aimed = line.flatMap(({ interventions }) => interventions.filter(({ target }) => target));
-  return line[0]!.interventions.map(
-    (one) => aimed.find((each) => each.id === one.id && isSameAction(each, one)) ?? one,
+/** A branch's interventions, each with its original target, which is dropped when a part of its action is removed. */
+function listWithTargets({ store }: OpenSession, branch = store.getState().branch): AddressedIntervention[] {
+  const ancestry = branchWithAncestors(store.getState().branches, branch);
+  const targeted = ancestry.flatMap(({ interventions }) => interventions.filter(({ target }) => target));
+  return ancestry[0]!.interventions.map(
+    (one) => targeted.find((each) => each.id === one.id && isSameAction(each, one)) ?? one,
   );
 }
 
 /** A branch's edit, and the intervention that the edit adds or removes. */
-function readEdit({ run, branch }: Made[number]) {
+function readEdit({ run, branch }: ActionBranches[number]) {
   const { edit, parent } = findBranch(run.store.getState().branches, branch)!;
-  if (edit?.kind === 'remove') return { edit, subject: listAsMade(run, parent!).find(({ id }) => id === edit.id) };
+  if (edit?.kind === 'remove') return { edit, subject: listWithTargets(run, parent!).find(({ id }) => id === edit.id) };
   return { edit, subject: edit?.kind === 'add' ? { id: '', ...edit } : undefined };
 }
 
-function isSameEdit(one: Made[number], other: Made[number]): boolean {
+function isSameEdit(one: ActionBranches[number], other: ActionBranches[number]): boolean {
   const a = readEdit(one);
   const b = readEdit(other);
   if (!a.subject || !b.subject) return isSameJson(a.edit, b.edit);
   return a.edit?.kind === b.edit?.kind && isSameAction(a.subject, b.subject);
 }
 
-export function mergeActions(first: OpenSession, second: OpenSession): Made[] {
-  const areSame = (a: Made, b: Made) => a.some((one) => b.some((other) => isSameEdit(one, other)));
+/** Both runs' actions in one list, in order. An action that both runs have becomes a single entry. */
+export function mergeActions(first: OpenSession, second: OpenSession): ActionBranches[] {
+  const areSame = (a: ActionBranches, b: ActionBranches) => a.some((one) => b.some((other) => isSameEdit(one, other)));
   const actions = listActions(first);
-  let next = 0;
+  let insertAt = 0;
   for (const made of listActions(second)) {
     const same = actions.find((each) => each.every(({ run }) => run === first) && areSame(each, made));
     if (same) same.push(...made);
-    else actions.splice(next, 0, made);
-    next = actions.indexOf(same ?? made) + 1;
+    else actions.splice(insertAt, 0, made);
+    insertAt = actions.indexOf(same ?? made) + 1;
   }
   return actions;
 }
 
-/** An intervention in the other run. The last one of an action stands for all that is left of that action there. */
+/** The interventions in `beside` that match intervention `id`: their whole action, if `id` is alone in its own. */
 export async function listCounterparts(run: OpenSession, branch: BranchId, id: string, beside: OpenSession) {
-  const own = listAsMade(run, branch);
+  const own = listWithTargets(run, branch);
   const one = own.find((each) => each.id === id);
   if (!one || beside.closed) return [];
-  const same = listAsMade(beside).filter((each) => isSameAction(one, each));
-  if (own.every((each) => each === one || !isSameAction(one, each))) return same;
+  const same = listWithTargets(beside).filter((each) => isSameAction(one, each));
+  const isAloneInAction = own.every((each) => each === one || !isSameAction(one, each));
+  if (isAloneInAction) return same;
   const { other } = await run.simulator.shareActions({ ...placeOf(run), branch }, placeOf(beside), one.at.time, [
     { do: one.do },
   ]);

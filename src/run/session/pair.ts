@@ -18,7 +18,7 @@ import type { Source } from '../state/source.ts';
 import { currentStop, type Stop } from '../playback/shared-clock.ts';
 import type { SessionState } from '../state/types.ts';
 import { haveSameLayers } from '../state/layers.ts';
-import type { Made } from './match-actions.ts';
+import type { ActionBranches } from './match-actions.ts';
 
 /** The answer needs the settings of many protocols, which the first picture does without. */
 async function appliesToOneRun(action: Intervention, scenario: Scenario): Promise<boolean> {
@@ -31,7 +31,8 @@ const loadMatching = () => importWithRetry(() => import('./match-actions.ts'));
 const openBeside = ({ client, options }: OpenSession, source: Source) =>
   createSession(client, source, { ...options, waits: true });
 
-type Turned = readonly [run: OpenSession, stop: Stop | null];
+/** A run, and where its playhead should go; null if the run has stayed on its branch. */
+type RunTarget = readonly [run: OpenSession, stop: Stop | null];
 
 /**
  * Opens a second run of a session's scenario with other parameter values, repeats the first run's interventions in it,
@@ -79,11 +80,11 @@ export class Pair {
   /** The focused run, which the panels and the caption describe, and the number of the user's latest action. */
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
   /** The actions of both runs, the earliest first. Undo and Redo take one at a time. */
-  private readonly actions: Made[] = [];
-  /** The instances of which the user has been told that a fault spares them. */
+  private readonly actions: ActionBranches[] = [];
+  /** The instances that only one run has and that escape a fault, as far as the user has been told of them. */
   private spared: readonly string[] = [];
   /** The number of actions from before the comparison. */
-  private earlier = 0;
+  private actionsBefore = 0;
   private stops: readonly (() => void)[] = [];
   private sharing = false;
 
@@ -111,8 +112,8 @@ export class Pair {
       await this.track(second, (run) => this.repeat(run, repeated.edits));
       leftOut.push(...this.listLeftOut(repeated));
     }
-    await this.tell(first, leftOut);
-    this.earlier = this.actions.length;
+    await this.warnOfDifferences(first, leftOut);
+    this.actionsBefore = this.actions.length;
     this.join();
   }
 
@@ -121,8 +122,8 @@ export class Pair {
     const [first, second] = this.runs;
     this.actions.push(...(await loadMatching()).mergeActions(first, second));
     // Two runs that end in different actions are compared for that difference.
-    if (this.lastDone().length < 2) this.earlier = this.actions.length;
-    await this.tell(first, []);
+    if (this.lastDone().length < 2) this.actionsBefore = this.actions.length;
+    await this.warnOfDifferences(first, []);
     this.join();
   }
 
@@ -146,6 +147,7 @@ export class Pair {
     return run === this.runs[0] ? this.runs[1] : this.runs[0];
   }
 
+  /** Applies actions to `run` and their counterparts to the other run, as one undo step. */
   async act(run: OpenSession, asked: readonly Action[]): Promise<void> {
     const beside = this.other(run);
     const { own, other, leftOut } = await this.shareActions(run, this.withIds(asked), run.player.playhead.time);
@@ -157,9 +159,10 @@ export class Pair {
     this.actions.push([]);
     await this.perform(run, (each) => each.record(each === run ? own : repeated));
     const acted = this.actions.at(-1)!.some((each) => each.run === run) ? run : beside;
-    await this.tell(acted, this.listLeftOut({ own, other: repeated, leftOut }));
+    await this.warnOfDifferences(acted, this.listLeftOut({ own, other: repeated, leftOut }));
   }
 
+  /** Applies an edit to `run` and, unless `alone`, its counterpart to the other run. */
   async edit(run: OpenSession, asked: BranchEdit, alone: boolean): Promise<void> {
     const edit = asked.kind === 'add' ? this.withIds([asked])[0]! : asked;
     const repeated = alone ? null : await this.planEdit(run, edit, placeOf(run).branch);
@@ -167,13 +170,13 @@ export class Pair {
     await this.perform(run, (each) =>
       each === run ? each.history.edit(edit) : this.repeat(each, repeated?.edits ?? []),
     );
-    if (repeated) await this.tell(run, this.listLeftOut(repeated));
+    if (repeated) await this.warnOfDifferences(run, this.listLeftOut(repeated));
   }
 
   /** Undoes the latest action, or redoes the one that was undone last, in every run that has the action. */
   turn(way: 'undo' | 'redo'): void {
-    const hit = way === 'undo' ? this.lastDone() : this.lastUndone();
-    this.go(this.runs.map((run) => [run, hit.includes(run) ? run.history[way]() : null]));
+    const affected = way === 'undo' ? this.lastDone() : this.lastUndone();
+    this.go(this.runs.map((run) => [run, affected.includes(run) ? run.history[way]() : null]));
   }
 
   /**
@@ -187,12 +190,12 @@ export class Pair {
     return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
   }
 
-  /** The runs that the latest action of this comparison has hit. An edit of one run is what is compared. */
+  /** The runs changed by the latest action since the comparison began. An edit of only one design does not count. */
   actedIn(): readonly OpenSession[] {
-    return this.lastDone().filter((run, _at, hit) => {
+    return this.lastDone().filter((run, _at, affected) => {
       const { edit, branch } = branchOf(run);
-      const isAction = edit !== null && (edit.kind !== 'draw' || hit.length > 1);
-      return isAction && (this.numberOf(run, branch) ?? 0) > this.earlier;
+      const isAction = edit !== null && (edit.kind !== 'draw' || affected.length > 1);
+      return isAction && (this.numberOf(run, branch) ?? 0) > this.actionsBefore;
     });
   }
 
@@ -220,39 +223,40 @@ export class Pair {
     this.other(closing ?? this.store.getState().focused).close();
   }
 
+  /** Does `work` in both runs as the latest action, and moves their playheads. The user has acted in `lead`. */
   private async perform(lead: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<void> {
-    const shared = (): string => this.common(lead, placeOf(lead).branch);
+    const shared = (): string => this.sharedHistory(lead, placeOf(lead).branch);
     const before = shared();
-    const turned = await Promise.all(this.runs.map((run) => this.track(run, work)));
-    for (const [run, stop] of turned) if (!stop) run.store.setState({ undone: [] });
+    const targets = await Promise.all(this.runs.map((run) => this.track(run, work)));
+    for (const [run, stop] of targets) if (!stop) run.store.setState({ undone: [] });
     this.store.setState({ actions: this.actions.length });
     // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
     // applied to only one run, the other run must switch to a branch without those later actions too.
-    this.go(turned.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
+    this.go(targets.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
   }
 
-  /** Counts the branches that `work` makes to the latest action. */
-  private async track(run: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<Turned> {
+  /** Does `work` in a run, and records the branches that it creates as part of the latest action. */
+  private async track(run: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<RunTarget> {
     const { length } = run.store.getState().branches;
     const stop = await work(run);
     for (const { branch } of run.store.getState().branches.slice(length)) this.actions.at(-1)!.push({ run, branch });
     return [run, stop];
   }
 
-  /** What only one run has got of the latest action: the other lacks its target, or has refused it. */
+  /** The latest action's interventions that only one run got, because the other lacks their target or refused them. */
   private listLeftOut({ own, other, leftOut }: SharedActions): readonly Intervention[] {
     const { size } = new Set(this.actions.at(-1)!.map(({ run }) => run));
     if (size === 0) return [];
     return size === 1 && other.length > 0 ? own.map((action) => action.do) : leftOut;
   }
 
-  /** Says where the faults of the two runs differ. @param leftOut what only `run` has got */
-  private async tell(run: OpenSession, leftOut: readonly Intervention[]): Promise<void> {
+  /** Tells the user of instances that newly escape a fault, and of the `leftOut` interventions that only `run` got. */
+  private async warnOfDifferences(run: OpenSession, leftOut: readonly Intervention[]): Promise<void> {
     if (this.runs.some(({ closed }) => closed)) return;
     const { focused } = this.store.getState();
-    const known = this.spared;
+    const alreadyTold = this.spared;
     if (isSystem(scenarioOf(run))) this.spared = await run.simulator.listSpared(placeOf(run), placeOf(this.other(run)));
-    const nodes = this.spared.filter((node) => !known.includes(node));
+    const nodes = this.spared.filter((node) => !alreadyTold.includes(node));
     if (nodes.length > 0) focused.store.setState({ problem: { key: 'members.spared', args: { nodes } } });
     if (leftOut.length === 0) return;
     const { tellLeftOut } = await importWithRetry(() => import('./left-out.ts'));
@@ -262,9 +266,9 @@ export class Pair {
   /**
    * Moves both runs to their new targets. A run without a target stays where it is if its time matches the other run's.
    */
-  private go(turned: readonly Turned[]): void {
+  private go(targets: readonly RunTarget[]): void {
     const stops = new Map<Screen, Stop>();
-    for (const [run, stop] of turned) if (stop) stops.set(run.player.screen, stop);
+    for (const [run, stop] of targets) if (stop) stops.set(run.player.screen, stop);
     const [first] = stops.values();
     if (!first) return;
     for (const screen of this.runs.map(({ player }) => player.screen)) {
@@ -277,56 +281,56 @@ export class Pair {
    * Switches the other run to a branch that corresponds to the current branch of `lead`, meaning that both have the
    * same history of actions applied to both runs. Does nothing if the branches already correspond.
    */
-  private follow(lead: OpenSession): Turned {
+  private follow(lead: OpenSession): RunTarget {
     const other = this.other(lead);
     const { branches, branch } = other.store.getState();
-    const wanted = this.common(lead, placeOf(lead).branch);
-    if (this.common(other, branch) === wanted) return [other, null];
+    const wanted = this.sharedHistory(lead, placeOf(lead).branch);
+    if (this.sharedHistory(other, branch) === wanted) return [other, null];
     const ofDesign = branches.filter((info) => sourceBranch(branches, info.branch) === sourceBranch(branches, branch));
-    const counterpart = ofDesign.findLast((info) => this.common(other, info.branch) === wanted);
+    const counterpart = ofDesign.findLast((info) => this.sharedHistory(other, info.branch) === wanted);
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 
   /** The serial numbers of the actions leading to `branch` that were applied to both runs, joined into a string. */
-  private common(run: OpenSession, branch: BranchId): string {
-    const line = branchWithAncestors(run.store.getState().branches, branch);
-    const numbers = new Set(line.flatMap((info) => this.numberOf(run, info.branch) ?? []));
+  private sharedHistory(run: OpenSession, branch: BranchId): string {
+    const ancestry = branchWithAncestors(run.store.getState().branches, branch);
+    const numbers = new Set(ancestry.flatMap((info) => this.numberOf(run, info.branch) ?? []));
     return [...numbers].filter((number) => this.actions[number - 1]!.some((each) => each.run !== run)).join(' ');
   }
 
-  /** The branch on the way to `last` that has the actions up to this number. */
+  /** The nearest of `last` and its ancestors that includes no action after action `number`. */
   branchAfter(run: OpenSession, last: BranchId, number: number): BranchId {
-    const line = branchWithAncestors(run.store.getState().branches, last);
-    return line.find(({ branch }) => (this.numberOf(run, branch) ?? 0) <= number)?.branch ?? 0;
+    const ancestry = branchWithAncestors(run.store.getState().branches, last);
+    return ancestry.find(({ branch }) => (this.numberOf(run, branch) ?? 0) <= number)?.branch ?? 0;
   }
 
-  /** The place of a branch's action in the list, from 1. */
+  /** The serial number, from 1, of the action that created a branch; undefined if no listed action did. */
   numberOf(run: OpenSession, branch: BranchId): number | undefined {
     return (
       this.actions.findIndex((made) => made.some((each) => each.run === run && each.branch === branch)) + 1 || undefined
     );
   }
 
-  /** An intervention has one id in both runs, by which a saved comparison finds it again. */
+  /** Gives each action an id that neither run uses. Both runs get that id, so a saved comparison can match them. */
   private withIds<One extends Action>(actions: readonly One[]): One[] {
-    const known = this.runs.flatMap((run) => branchOf(run).interventions);
-    const used = known.reduce((highest, { id }) => Math.max(highest, parseInt(id.slice(1)) || 0), this.actions.length);
-    return actions.map((action, index) => ({ id: `i${used + index + 1}`, ...action }));
+    const existing = this.runs.flatMap((run) => branchOf(run).interventions);
+    const lastUsed = existing.reduce((max, { id }) => Math.max(max, parseInt(id.slice(1)) || 0), this.actions.length);
+    return actions.map((action, index) => ({ id: `i${lastUsed + index + 1}`, ...action }));
   }
 
-  /** The other run gets no change of a setting in which the runs may differ. */
+  /** Finds the other run's counterparts of `own`. A change of a setting in which the runs may differ has none. */
   private async shareActions(
     run: OpenSession,
     own: readonly Action[],
     time: number,
     branch = placeOf(run).branch,
   ): Promise<SharedActions> {
-    const isCompared = own[0] && (await appliesToOneRun(own[0].do, scenarioOf(run)));
-    if (isCompared || this.other(run).closed) return { own, other: [], leftOut: [] };
+    const isComparedSetting = own[0] && (await appliesToOneRun(own[0].do, scenarioOf(run)));
+    if (isComparedSetting || this.other(run).closed) return { own, other: [], leftOut: [] };
     return run.simulator.shareActions({ ...placeOf(run), branch }, placeOf(this.other(run)), time, own);
   }
 
-  /** The `edits` that stand in the other run for an edit of the branch `parent`. */
+  /** Translates an edit of `run`'s branch `parent` into the `edits` that do the same in the other run. */
   private async planEdit(run: OpenSession, edit: BranchEdit, parent: BranchId) {
     const noActions = { own: [], other: [], leftOut: [] };
     if (edit.kind === 'draw') return { ...noActions, edits: [edit] };
@@ -339,7 +343,7 @@ export class Pair {
     return { ...shared, edits: shared.other.map((each): BranchEdit => ({ ...each, kind: 'add', at })) };
   }
 
-  /** Makes edits as a part of the latest action. */
+  /** Applies edits to a run as part of the latest action. @returns where its playhead should go */
   private async repeat(run: OpenSession, edits: readonly BranchEdit[]): Promise<Stop | null> {
     const hasBegun = this.actions.at(-1)!.some((each) => each.run === run);
     let stop: Stop | null = null;

@@ -130,6 +130,7 @@ export class OpenSession implements Session {
     setTimeout(() => void this.showBeginning().catch(() => {}), FIRST_PICTURE);
   }
 
+  /** Draws the network in its initial state, unless the first frame has arrived by now. */
   private async showBeginning(): Promise<void> {
     if (this.closed || this.player.frame()) return;
     const request = { run: this.run, branch: this.state.branch, first: 0, length: 1, watch: null };

@@ -27,7 +27,7 @@ export const declaredScenarioOf = (state: SessionState): DeclaredScenario => ({
   appearanceOf,
 });
 
-/** An instance that has joined is of its original's part. Outside a system, a node stands for itself. */
+/** The name of a node's part; for an instance that has joined, its original's part. Outside a system, the node's id. */
 export function partOf(node: NodeId, { info, branches, branch }: SessionState): string {
   return lookUp(info.parts ?? {}, originalOf(node, findBranch(branches, branch)!.interventions)) ?? node;
 }

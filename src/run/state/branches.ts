@@ -77,6 +77,7 @@ export function isDrawn(action: Intervention): action is NetworkChange | Extract
   return ['add-node', 'remove-node', 'add-link', 'remove-link', 'set-link', 'redraw'].includes(action.kind);
 }
 
+/** Whether a branch belongs to the same action of the user as its parent, so that both are undone together. */
 export const continuesAction = (info: BranchInfo | undefined): boolean => 'continues' in (info?.edit ?? {});
 
 /** Whether a branch only renames a node, so that switching to it need not move the playhead. */
@@ -121,13 +122,14 @@ export function trunkAt(
   const line = branchWithAncestors(branches, branch);
   // An edit holds from the start, so no action lies before it. The interventions that it has kept stay with it.
   const root = line.find(({ edit }) => edit?.kind === 'draw') ?? line.at(-1);
-  const own = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
+  const ignored = new Set([...(root?.interventions ?? []), ...staying].map(({ id }) => id));
   // A fault that has begun keeps its end, which the same action has added.
   for (const { edit, interventions } of line.filter(continuesAction)) {
-    if (edit?.kind === 'add' && compareAddresses(edit.at, at) < 0) for (const { id } of interventions) own.add(id);
+    const hasBegun = edit?.kind === 'add' && compareAddresses(edit.at, at) < 0;
+    if (hasBegun) for (const { id } of interventions) ignored.add(id);
   }
   const trunk = line.find(({ interventions }) =>
-    interventions.every((each) => own.has(each.id) || compareAddresses(each.at, at) < 0 || isFollowUp(each)),
+    interventions.every((each) => ignored.has(each.id) || compareAddresses(each.at, at) < 0 || isFollowUp(each)),
   );
   return trunk?.branch ?? root?.branch ?? branch;
 }

@@ -157,6 +157,7 @@ class RunMeasures implements MeasuresStore {
   }
 }
 
+/** Whether an earlier request already asks for all that a new one does. */
 function covers(asked: MeasuresRequest, { run, branch, event, time, outages, parts }: MeasuresRequest): boolean {
   const isSame = asked.run === run && asked.branch === branch && asked.event === event && asked.time === time;
   return isSame && asked.outages === outages && parts.every((part) => asked.parts.includes(part));

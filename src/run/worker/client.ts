@@ -265,10 +265,11 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     openedIn.set(result.value.run, connection);
     return result;
   };
+  /** Makes a method that passes its arguments to the worker's method `name`, by way of `send`. */
   const forward = <Name extends keyof Simulator>(name: Name, send = ask) =>
     ((...args: unknown[]) => send((remote) => Reflect.apply(remote[name], remote, args))) as Simulator[Name];
-  /** For a method whose first argument is a run. */
-  const ofRun = <Name extends keyof Simulator>(name: Name, send = ask) =>
+  /** Like `forward`, for a method whose first argument is a run. A call for a closed or lost run is not sent. */
+  const forwardForRun = <Name extends keyof Simulator>(name: Name, send = ask) =>
     ((run: string, ...args: unknown[]) =>
       askOf(run, (remote) => Reflect.apply(remote[name], remote, [run, ...args]), send)) as Simulator[Name];
 
@@ -277,7 +278,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       hello: (version) => ask((remote) => remote.hello(version)),
       open: (request) => askToOpen((remote) => remote.open(request)),
       offers: forward('offers'),
-      shortForm: ofRun('shortForm'),
+      shortForm: forwardForRun('shortForm'),
       readShort: forward('readShort', askAny),
       restoreCut: forward('restoreCut', askAny),
       nodeChallenges: forward('nodeChallenges'),
@@ -286,37 +287,37 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       summarize: forward('summarize', askAny),
       openFile: (request) => askToOpen((remote) => remote.openFile(request)),
       chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
-      locate: ofRun('locate'),
-      interrupt: ofRun('interrupt'),
+      locate: forwardForRun('locate'),
+      interrupt: forwardForRun('interrupt'),
       progress: forward('progress', poll),
       stop: (task) => greeting.then(() => connection.stop(task)),
-      branch: ofRun('branch'),
+      branch: forwardForRun('branch'),
       selectTargets: (...args) => askOf(args[0].run, (remote) => remote.selectTargets(...args)),
       shareActions: (...args) => askOf(args[0].run, (remote) => remote.shareActions(...args)),
       listSpared: (...args) => askOf(args[0].run, (remote) => remote.listSpared(...args)),
       planInstances: (...args) => askOf(args[0].run, (remote) => remote.planInstances(...args)),
-      index: ofRun('index', poll),
-      computeTo: ofRun('computeTo'),
-      inspect: ofRun('inspect'),
-      measure: ofRun('measure'),
-      detours: ofRun('detours'),
-      keySteps: ofRun('keySteps', askInBackground),
-      answer: ofRun('answer', askInBackground),
-      requests: ofRun('requests', askInBackground),
-      follow: ofRun('follow', askInBackground),
-      consequence: ofRun('consequence'),
-      why: ofRun('why'),
-      trials: ofRun('trials'),
-      operations: ofRun('operations'),
-      steps: ofRun('steps'),
-      packets: ofRun('packets'),
-      packet: ofRun('packet'),
-      simulate: ofRun('simulate'),
-      capture: ofRun('capture'),
-      digest: ofRun('digest'),
-      findings: ofRun('findings'),
-      export: ofRun('export'),
-      share: ofRun('share'),
+      index: forwardForRun('index', poll),
+      computeTo: forwardForRun('computeTo'),
+      inspect: forwardForRun('inspect'),
+      measure: forwardForRun('measure'),
+      detours: forwardForRun('detours'),
+      keySteps: forwardForRun('keySteps', askInBackground),
+      answer: forwardForRun('answer', askInBackground),
+      requests: forwardForRun('requests', askInBackground),
+      follow: forwardForRun('follow', askInBackground),
+      consequence: forwardForRun('consequence'),
+      why: forwardForRun('why'),
+      trials: forwardForRun('trials'),
+      operations: forwardForRun('operations'),
+      steps: forwardForRun('steps'),
+      packets: forwardForRun('packets'),
+      packet: forwardForRun('packet'),
+      simulate: forwardForRun('simulate'),
+      capture: forwardForRun('capture'),
+      digest: forwardForRun('digest'),
+      findings: forwardForRun('findings'),
+      export: forwardForRun('export'),
+      share: forwardForRun('share'),
       openLink: (link) => askToOpen((remote) => remote.openLink(link)),
       openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
       readRecording: forward('readRecording', askAny),
@@ -332,10 +333,10 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
       findFixes: forward('findFixes'),
       tryFailure: forward('tryFailure'),
       writeReport: forward('writeReport'),
-      planSuggestion: ofRun('planSuggestion'),
-      planLesson: ofRun('planLesson'),
-      judgeTask: ofRun('judgeTask'),
-      markLesson: ofRun('markLesson'),
+      planSuggestion: forwardForRun('planSuggestion'),
+      planLesson: forwardForRun('planLesson'),
+      judgeTask: forwardForRun('judgeTask'),
+      markLesson: forwardForRun('markLesson'),
       close(run) {
         closed.add(run);
         openedIn.delete(run);

@@ -12,12 +12,9 @@ export type Search = {
   readonly run: (work: (search: Search) => Promise<unknown>) => Promise<boolean>;
 };
 
-/**
- * @param failed the key of the problem that an unexpected error becomes
- * @param most the maximum number of concurrent jobs
- */
-export function createSearch(failed: string, onEnd: (problem: Problem | null) => void, most?: number): Search {
-  const pool = startWorkerPool(most);
+/** Starts a pool of workers for one search. An unexpected error ends it with the problem `errorKey`. */
+export function createSearch(errorKey: string, onEnd: (problem: Problem | null) => void, jobsMax?: number): Search {
+  const pool = startWorkerPool(jobsMax);
   let isOver = false;
   const end = (problem: Problem | null): void => {
     if (isOver) return;
@@ -39,7 +36,7 @@ export function createSearch(failed: string, onEnd: (problem: Problem | null) =>
         end(null);
         return true;
       } catch (error) {
-        end({ key: isCodeStopped(error) ? 'code.stopped' : failed, args: {} });
+        end({ key: isCodeStopped(error) ? 'code.stopped' : errorKey, args: {} });
         return false;
       }
     },
