@@ -32,7 +32,7 @@ function useRequestOffers(session: Session): void {
   }, [store, requestOffers]);
 }
 
-/** A protocol without requests may still be used at the selected node, as by "Shortest path from here". */
+/** For a protocol without requests: the first change offered at the selected node, like "Shortest path from here". */
 function ChangeButton({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const { scenario } = useStore(session.store, ({ info }) => info);

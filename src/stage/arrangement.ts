@@ -45,7 +45,7 @@ const BESIDE = 60;
 const CLOSEST = { given: 5, drawn: 3 };
 /** Marks up to this far beyond the edge count as visible (px). */
 const EDGE = 20;
-/** The offsets that lanes try (px). If none helps, they return to the first. */
+/** How far `fitLanes` tries moving the lanes down (px). The last 0 moves them back if no offset helps. */
 const LANE_TOPS = [0, 8, 16, 28, 44, 0];
 
 /** Nodes in lanes need no forces, so these are loaded on use. */
@@ -213,11 +213,11 @@ export class Arrangement {
       (hasGrown && !sheet.places && !nodes[0]!.drawn && meshLayout(nodes, links, clients))
     ) {
       const spread = this.size.width < ROOMY_WIDTH ? STRETCH : 1;
-      // Members that have joined a drawing get its gaps afterwards, as they do on a stage that has seen them join.
+      // Lay out only the drawn nodes. Those that joined later go into the gaps, as they did when they joined.
       const drawn = nodes.filter((node) => node.drawn);
-      const first = drawn.length > nodes.length / 2 && nodes.length <= LABELLED_MAX ? drawn : nodes;
+      const laidOut = drawn.length > nodes.length / 2 && nodes.length <= LABELLED_MAX ? drawn : nodes;
       this.stops.layout = layOut(
-        first,
+        laidOut,
         links,
         ({ positions, places }) => {
           sheet.stretch = places && this.size.height > this.size.width ? spread : 1;
@@ -235,7 +235,7 @@ export class Arrangement {
   }
 
   /** Finds a place for each node that has none yet, and draws the scene. */
-  private placeJoined(frame: Frame, fits: boolean): void {
+  private placeJoined(frame: Frame, fitsCamera: boolean): void {
     const { sheet } = this.parts;
     const nodes = frame.nodes.map((node) => node.spec);
     const links = frame.links.map((link) => link.spec);
@@ -249,7 +249,7 @@ export class Arrangement {
       placeInGaps(inRegions, sheet.positions, this.known, BESIDE);
       placeBesideNeighbours(nodes, links, sheet.positions, BESIDE);
     }
-    this.takeUp(new Scene(nodes, links, sheet.positions), fits);
+    this.takeUp(new Scene(nodes, links, sheet.positions), fitsCamera);
   }
 
   /**
@@ -388,8 +388,9 @@ export class Arrangement {
     this.placed = transform;
     this.parts.layers.all.style.transform = '';
     // A small network keeps its level of detail at any zoom; in a large one, the visible nodes decide.
-    const seen = nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter((node) => this.isInView(node, EDGE)).length;
-    this.placeMarks(transform, seen);
+    const visibleCount =
+      nodes.length <= LABELLED_MAX ? nodes.length : nodes.filter((node) => this.isInView(node, EDGE)).length;
+    this.placeMarks(transform, visibleCount);
     if (this.scene.detail === 'full' && !this.scene.lanes && this.lacksRoom()) {
       this.scene.detail = 'compact';
       this.scene.place(transform);
@@ -397,9 +398,10 @@ export class Arrangement {
     this.parts.layers.land.setAttribute('transform', `${svgTransform(transform)} scale(1 ${this.parts.sheet.stretch})`);
   }
 
-  private placeMarks(transform: Transform, seen: number): void {
+  /** Chooses the level of detail for this many visible nodes, and positions the marks at that level. */
+  private placeMarks(transform: Transform, visibleCount: number): void {
     const { scene, size } = this;
-    const detail = detailFor(Math.max(seen, 1), size.width, size.height);
+    const detail = detailFor(Math.max(visibleCount, 1), size.width, size.height);
     const isTight = detail === 'full' && isCramped(size) && scene.nodes.some(({ kind }) => kind.outline === 'disc');
     scene.detail = scene.lanes?.scaled(transform.k, scene.nodes) ?? (isTight ? 'compact' : detail);
     this.search?.resize(scene.nodes, transform.k, size);
@@ -407,14 +409,17 @@ export class Arrangement {
     scene.place(transform);
   }
 
-  /** The nodes are measured at the closest zoom, where they are largest. */
+  /** The margins for fitting the camera. Places the marks at the closest zoom, to measure them at their largest. */
   private measureInsets(): Insets {
     this.placeMarks({ ...identity, k: CLOSEST.given }, this.scene.nodes.length);
     const hasTables = this.parts.chunk()?.events.some(({ view }) => (view?.table?.length ?? 0) > 1);
     return insetsOf(this.scene, this.size, this.bars, hasTables);
   }
 
-  /** The network moves only when a control or the edge would cover a node; one that the user has arranged, only for a key step. */
+  /**
+   * Stores the controls' areas, and fits the network again if one covers a node, or a key step needs all in view. A
+   * network that the user has arranged moves only at a key step.
+   */
   setControls(controls: readonly Box[], isAtStep = false): void {
     this.controls = controls;
     this.bars = measureBars(controls, this.size);

@@ -40,7 +40,7 @@ import type { Splits } from './scene/split.ts';
 /** Time budget of one batch of redraws after a camera move (ms). */
 const CATCHING_UP = 8;
 
-const unsplit: Splits = { list: [], marks: [], inSheet: new Map() };
+const NO_SPLITS: Splits = { list: [], marks: [], inSheet: new Map() };
 
 export type PictureParts = {
   readonly root: HTMLElement;
@@ -66,7 +66,7 @@ export class StagePicture {
   held: { readonly packet: PacketId; readonly at: Point } | null = null;
   /** Links that the user has just cut; their cracks are animated. */
   readonly opening = new Set<LinkId>();
-  splits = unsplit;
+  splits = NO_SPLITS;
   private readonly parts: PictureParts;
   private readonly groups;
   private readonly dragLayers;
@@ -273,7 +273,7 @@ export class StagePicture {
     return { nodes: all ? null : touched, links: touched };
   }
 
-  /** Draws what lies over and between the marks, except for its labels. */
+  /** Draws the cracks and overlays, and returns each layer's labels, which are drawn once they have been placed. */
   private drawOverlays(
     frame: Frame,
     state: SessionState,
@@ -282,7 +282,7 @@ export class StagePicture {
   ): LayerLabels[] {
     const { scene, search, version, size, controls } = arrangement;
     const { appearance, opening } = this;
-    this.splits = this.cuts?.find(frame, state, { scene, version, size, controls, queues }, appearance) ?? unsplit;
+    this.splits = this.cuts?.find(frame, state, { scene, version, size, controls, queues }, appearance) ?? NO_SPLITS;
     // The first frame without cuts must still run, to erase the previous cuts.
     const cuts = appearance.apart || this.wasApart ? this.cuts : null;
     this.wasApart = appearance.apart;
@@ -293,20 +293,20 @@ export class StagePicture {
     });
     if (state.litStep) this.keyStep.want();
     const layers = [search, this.keyStep, this.clients, this.groups, this.gossip, this.arrows, this.regions];
-    const submissions = layers.flatMap((layer) => layer?.draw(scene, frame, size) ?? []);
-    return cuts ? [...submissions, cuts.submit(this.splits, frame, scene, appearance)] : submissions;
+    const layerLabels = layers.flatMap((layer) => layer?.draw(scene, frame, size) ?? []);
+    return cuts ? [...layerLabels, cuts.labelsOf(this.splits, frame, scene, appearance)] : layerLabels;
   }
 
   private drawMarks(frame: Frame, state: SessionState, arrangement: Arrangement): void {
     const { scene, size, lanes } = arrangement;
-    const ofLanes = lanes?.draw(size.width);
-    const queues = ofLanes?.taken ?? [];
+    const laneLayer = lanes?.draw(size.width);
+    const queues = laneLayer?.taken ?? [];
     const taken = [...arrangement.controls, ...queues];
-    const overlays = this.drawOverlays(frame, state, arrangement, queues).concat(ofLanes ?? []);
+    const overlays = this.drawOverlays(frame, state, arrangement, queues).concat(laneLayer ?? []);
     const detail = lanes ? scene.detail : wordDetailFor(scene.detail, size.width, size.height);
-    const ofNodes = nodeLabels(scene, this.appearance, detail);
-    const ofLinks = linkLabels(scene, this.appearance, detail);
-    const labels = [...ofNodes, ...ofLinks, ...overlays.flatMap((overlay) => overlay.labels)];
+    const labelsOfNodes = nodeLabels(scene, this.appearance, detail);
+    const labelsOfLinks = linkLabels(scene, this.appearance, detail);
+    const labels = [...labelsOfNodes, ...labelsOfLinks, ...overlays.flatMap((overlay) => overlay.labels)];
     const lines = overlays.flatMap((overlay) => overlay.lines ?? []);
     const obstacles = [
       ...arrangement.controls,
@@ -315,8 +315,8 @@ export class StagePicture {
     ];
     const placement = this.placeLabels(labels, arrangement, obstacles, lines);
     for (const overlay of overlays) overlay.draw?.(placement);
-    this.drawNetwork(frame, arrangement, placedWords(ofNodes, placement));
-    this.links.drawTexts(withPlaces(ofLinks, placement));
+    this.drawNetwork(frame, arrangement, placedWords(labelsOfNodes, placement));
+    this.links.drawTexts(withPlaces(labelsOfLinks, placement));
     const boxes = [...placement.values()].map(({ box }) => box);
     this.drawPackets(frame, state, scene, [...taken, ...boxes]);
   }

@@ -20,14 +20,17 @@ function command(id: IdsUnder<'selection.do.'>, icon: IconName, keys: string, on
   return { id, name: translate(`selection.do.${id}`), icon, shortcut: printed(keys), isIntervention, onSelect };
 }
 
-function actOn({ session, nodesOf, targetOf }: Board, ids: readonly string[], kind: 'crash' | 'restart') {
+function crashOrRestart({ session, nodesOf, targetOf }: Board, ids: readonly string[], kind: 'crash' | 'restart') {
   const actions = ids.flatMap((id) => {
     const nodes = nodesOf([id]);
     const group = targetOf?.(id);
-    const hit = nodes.filter(({ up }) => up === (kind === 'crash')).map(({ spec }) => spec.id);
-    // The only instance of a part fails alone: more instances are the remedy for that.
-    const isAlone = group?.part !== undefined && nodes.length === 1;
-    return hit.map((node) => ({ do: { kind, node }, ...(group && { target: isAlone ? { node } : group }) }));
+    const affected = nodes.filter(({ up }) => up === (kind === 'crash')).map(({ spec }) => spec.id);
+    // Target a part's only instance as a node, so that instances added as a remedy do not fail with it.
+    const isOnlyInstance = group?.part !== undefined && nodes.length === 1;
+    return affected.map((node) => ({
+      do: { kind, node },
+      ...(group && { target: isOnlyInstance ? { node } : group }),
+    }));
   });
   return session.actTogether(actions);
 }
@@ -51,7 +54,7 @@ export function listFaults(board: Board, ids: readonly string[]): Command[] {
   // A part stands for all its instances.
   const hasInstances = nodes.length > ids.length;
   const crash = command(hasInstances ? 'crash-all' : 'crash', 'crash', restarts.length > 0 ? '' : 'K', () =>
-    actOn(board, ids, 'crash'),
+    crashOrRestart(board, ids, 'crash'),
   );
   const running = nodes.filter((node) => node.up && !isOnStandby(node));
   const crashOne = running.slice(0, 1).map(({ spec: { id: node } }) => ({
@@ -61,7 +64,7 @@ export function listFaults(board: Board, ids: readonly string[]): Command[] {
   return [
     ...(hasInstances && ids.length === 1 ? crashOne : []),
     ...(crashes.length > 0 ? [crash] : []),
-    ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => actOn(board, ids, 'restart'))] : []),
+    ...(restarts.length > 0 ? [command('restart', 'restart', 'K', () => crashOrRestart(board, ids, 'restart'))] : []),
     ...(links.length > 0 ? [isolation] : []),
   ];
 }

@@ -1,4 +1,4 @@
-/** The menu items with which a node is used, and not broken. */
+/** The items of a node's menu that send a request, change a setting or start traffic. */
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { translate } from '../../base/i18n/text.ts';
 import type { MenuItem } from '../../base/ui/Menu.tsx';
@@ -16,7 +16,7 @@ export function listRequestItems(session: Session, node: NodeAt): MenuItem[] {
   const { scenario } = store.getState().info;
   const { id } = node.spec;
   const others = (player.frame()?.nodes ?? []).map(({ spec }) => spec).filter((spec) => spec.id !== id);
-  const toOthers = (name: string, choose: (to: NodeId) => unknown): MenuItem => ({
+  const submenuOfOtherNodes = (name: string, choose: (to: NodeId) => unknown): MenuItem => ({
     id: name,
     name,
     icon: 'right',
@@ -25,16 +25,16 @@ export function listRequestItems(session: Session, node: NodeAt): MenuItem[] {
   const requests = requestsAt(session, node).flatMap((offer) => {
     const { action, nodeField = '' } = offer;
     const sendTo = (to: NodeId) => sendRequest(session, { ...action, request: { ...action.request, [nodeField]: to } });
-    const other = nodeField
-      ? [toOthers(translate('request.other', { verb: translate(`request.${offer.verb}`) }), sendTo)]
+    const toOtherNode = nodeField
+      ? [submenuOfOtherNodes(translate('request.other', { verb: translate(`request.${offer.verb}`) }), sendTo)]
       : [];
-    return [item(requestLabel(session, offer), () => sendRequest(session, action)), ...other];
+    return [item(requestLabel(session, offer), () => sendRequest(session, action)), ...toOtherNode];
   });
   const sendTraffic = (first: NodeId) =>
     chooseRuns(session, { ...scenario.runs, sender: id, first }, player.playhead.time);
   return [
     ...requests,
     ...offeredChangesAt(scenario, id, translate).map(({ name, action }) => item(name, () => session.act(action))),
-    ...(scenario.runs?.traffic ? [toOthers(translate('request.traffic'), sendTraffic)] : []),
+    ...(scenario.runs?.traffic ? [submenuOfOtherNodes(translate('request.traffic'), sendTraffic)] : []),
   ];
 }

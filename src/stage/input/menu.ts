@@ -135,7 +135,7 @@ function verbOf(context: StageContext, { id, icon, shortcut, intervention, cuts 
   };
 }
 
-const isRare = ({ id }: Verb): boolean => ['stop', 'power-failure', 'crash-lost', 'stop-clock'].includes(id);
+const isRareFault = ({ id }: Verb): boolean => ['stop', 'power-failure', 'crash-lost', 'stop-clock'].includes(id);
 
 function submenu(id: 'faults' | 'edit', icon: 'crash' | 'pen', items: readonly Verb[]): Verb[] {
   return items.length === 0 ? [] : [{ id, name: translate(`stage.menu.${id}`), icon, isIntervention: true, items }];
@@ -152,9 +152,9 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
   const edits = listEdits(context.board, [node]).filter(({ id }) => hasCopies || id === 'remove');
   return [
     ...(at ? listRequestItems(context.session, at) : []),
-    ...faults.filter((verb) => !isRare(verb)),
+    ...faults.filter((verb) => !isRareFault(verb)),
     ...listFaults(context.board, [node]).filter(({ id }) => id === 'cut-off' || id === 'reconnect'),
-    ...submenu('faults', 'crash', faults.filter(isRare)),
+    ...submenu('faults', 'crash', faults.filter(isRareFault)),
     ...edits.filter(({ id }) => id === 'duplicate'),
     ...submenu('edit', 'pen', [
       ...edits.filter(({ id }) => id !== 'duplicate'),

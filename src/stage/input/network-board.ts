@@ -41,7 +41,7 @@ export function networkBoard(session: Session): Board {
     },
     copy(ids) {
       const originals = specsOf(ids);
-      const copied = momentOf(session);
+      const copied = currentNetwork(session);
       return (at) => void duplicate(stages.get(session)!, originals, copied, at);
     },
     remove: (ids) => void session.act(removalOf(specsOf(ids))),
@@ -56,7 +56,7 @@ export function listKeyTargets({ board, focus }: StageContext): readonly NodeId[
   return focused.kind === 'node' ? groupOf(board, focused.id) : [];
 }
 
-function momentOf({ store, player }: Session): NetworkNow {
+function currentNetwork({ store, player }: Session): NetworkNow {
   const state = store.getState();
   return {
     scenario: declaredScenarioOf(state),
@@ -73,7 +73,7 @@ async function duplicate(
 ): Promise<void> {
   const { session, board } = stage;
   const { pasteOf } = await importWithRetry(() => import('../../../workers/io/members/paste.ts'));
-  const action = pasteOf(originals, copied, momentOf(session));
+  const action = pasteOf(originals, copied, currentNetwork(session));
   if (!action) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
   const [before, { branch }] = [new Set(board.all()), session.store.getState()];
   await session.act(action);
@@ -96,6 +96,7 @@ const COPY_STEP = { x: 10, y: 6 };
 /** A small node grows to this size when it shows a value, such as its distance (px). */
 const GROWN = { halfWidth: 28, halfHeight: 16 };
 
+/** A node's rectangle, at least as large as the node becomes when it shows a value. */
 function outlineOf({ box }: NodeMark) {
   const { x, y } = box;
   const halfWidth = Math.max(box.halfWidth, GROWN.halfWidth);

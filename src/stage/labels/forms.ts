@@ -25,7 +25,7 @@ export function measureLine(text: string, size: number, isBold = false): Extent 
   return { halfWidth: measureText(text, size, isBold) / 2 + 2, halfHeight: size / 2 + 1 };
 }
 
-/** At each of the `gaps`: on one side of a box (1 is the right), above, below, on the other side, and at the corners. */
+/** A label that tries places around a box, at each gap: on `side` (1 is right), above, below, opposite, the corners. */
 export function around(box: Box, size: Extent, gaps: readonly number[], side = 1): LabelForm {
   const ring = (gap: number): Point[] => {
     const across = box.halfWidth + gap + size.halfWidth;
@@ -40,12 +40,12 @@ export function around(box: Box, size: Extent, gaps: readonly number[], side = 1
 
 const FRACTIONS = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
-/** On a way, near its middle. */
+/** A label that tries places on a path, from its middle outwards. */
 export function along(pointAt: (fraction: number) => Point, size: Extent): LabelForm {
   return { ...size, places: () => FRACTIONS.map(pointAt) };
 }
 
-/** Beside a way that has no room on it. */
+/** A label that tries places `gap` px above, left of, below and right of a path, from its middle outwards. */
 export function alongside(pointAt: (fraction: number) => Point, size: Extent, gap: number): LabelForm {
   const sides = ({ x, y }: Point): Point[] =>
     [-1, 1].flatMap((side) => [

@@ -71,7 +71,7 @@ export type LayerLabels = {
   readonly draw?: (placement: LabelMap) => void;
 };
 
-/** The costs of each later place, of leaving the last one, of a px of covered line, and of a px² taken from another label. */
+/** The costs of: each step down the list of places, moving, a px of covered line, a px² taken from another label. */
 const COST = { later: 1, moving: 30, line: 4, displacing: 0.3 };
 /** A label at the very edge would look cut off (px). */
 const EDGE = 3;
@@ -83,20 +83,22 @@ export function gapTo(label: Box, { box, round }: Body): number {
   return (dx > 0 && dy > 0 ? Math.hypot(dx, dy) : Math.max(dx, dy)) - (round ? box.halfWidth : 0);
 }
 
+/** Whether a label's box covers no body, and no other body is nearer to it than its nearest owner. */
 function clearsBodies(box: Box, { owners }: Label, { bodies }: Room): boolean {
-  const least = owners ? Math.min(...owners.map((owner) => gapTo(box, owner))) : 0;
-  return least >= 0 && bodies.every((body) => gapTo(box, body) >= least);
+  const ownerGap = owners ? Math.min(...owners.map((owner) => gapTo(box, owner))) : 0;
+  return ownerGap >= 0 && bodies.every((body) => gapTo(box, body) >= ownerGap);
 }
 
+/** Whether at least one owner has no dividing line between itself and the box, and no such line crosses the box. */
 function isOnOwnSide(box: Box, { owners }: Label, { lines }: Room): boolean {
-  const isParted = (owner: Body): boolean =>
+  const isCutOffFrom = (owner: Body): boolean =>
     lines.some(
       ({ divides, from, to }) => divides && (crossSegments(box, owner.box, from, to) ?? lengthInside(box, from, to)),
     );
-  return !owners?.every(isParted);
+  return !owners?.every(isCutOffFrom);
 }
 
-/** A label that reaches over the edge moves inwards. Null if its middle is out of view, or it is too large. */
+/** A label's box around a point, moved inwards from the edge. Null if the point is off stage or the box too large. */
 function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width, height }: Size): Box | null {
   const fits = Math.min(width / 2 - halfWidth, height / 2 - halfHeight) >= EDGE;
   if (!fits || Math.min(x, y, width - x, height - y) < 0) return null;
@@ -105,6 +107,7 @@ function boxOnStage({ x, y }: Point, { halfWidth, halfHeight }: Extent, { width,
   return { x: within(x, halfWidth, width), y: within(y, halfHeight, height), halfWidth, halfHeight };
 }
 
+/** How much of the lines a box covers (px), weighted by their widths. Infinity if it covers a solid line. */
 function coveredLength(box: Box, { on }: Label, { lines }: Room): number {
   let length = 0;
   for (const { id, from, to, halfWidth, isSolid } of lines) {
@@ -115,36 +118,38 @@ function coveredLength(box: Box, { on }: Label, { lines }: Room): number {
   return length;
 }
 
-function findPlace(label: Label, room: Room, earlier: LabelMap, before: LabelMap): LabelPlace | undefined {
-  const last = before.get(label.id);
-  const waiting = [...before].flatMap(([id, { box }]) => (id === label.id || earlier.has(id) ? [] : box));
+/** The cheapest free place of the first form that has one. `earlier` has the labels already placed in this pass. */
+function findPlace(label: Label, room: Room, earlier: LabelMap, previous: LabelMap): LabelPlace | undefined {
+  const previousPlace = previous.get(label.id);
+  const heldByLaterLabels = [...previous].flatMap(([id, { box }]) => (id === label.id || earlier.has(id) ? [] : box));
   let best: LabelPlace | undefined;
-  let least = Infinity;
+  let leastCost = Infinity;
   for (const [form, shape] of label.forms.entries()) {
     for (const [place, point] of shape.places(earlier).entries()) {
-      const base = place * COST.later - (form === last?.form && place === last.place ? COST.moving : 0);
-      const box = base < least && boxOnStage(point, shape, room);
+      const baseCost =
+        place * COST.later - (form === previousPlace?.form && place === previousPlace.place ? COST.moving : 0);
+      const box = baseCost < leastCost && boxOnStage(point, shape, room);
       if (!box || room.taken.some((other) => overlap(box, other) > 0)) continue;
       if (!shape.mayCoverBodies && !(clearsBodies(box, label, room) && isOnOwnSide(box, label, room))) continue;
       const covered = coveredLength(box, label, room);
       if (covered > 0 && shape.mustClearLines) continue;
-      const cost = base + covered * COST.line + totalOverlap(box, waiting) * COST.displacing;
-      if (cost < least) best = { box, form, place };
-      least = Math.min(least, cost);
+      const cost = baseCost + covered * COST.line + totalOverlap(box, heldByLaterLabels) * COST.displacing;
+      if (cost < leastCost) best = { box, form, place };
+      leastCost = Math.min(leastCost, cost);
     }
     if (best) break;
   }
   return best;
 }
 
-/** @param before the last frame's placement, from which labels move only for a clearly better place */
-export function placeLabels(labels: readonly Label[], room: Room, before: LabelMap = new Map()): LabelMap {
+/** Places labels in order of priority. A label leaves its place in the `previous` frame only for a much better one. */
+export function placeLabels(labels: readonly Label[], room: Room, previous: LabelMap = new Map()): LabelMap {
   const placement = new Map<string, LabelPlace>();
   const taken = [...room.taken];
   const lines = [...room.lines];
   const rank = ({ priority }: Label): number => PRIORITIES.indexOf(priority);
   for (const label of labels.toSorted((a, b) => rank(a) - rank(b))) {
-    const placed = findPlace(label, { ...room, taken, lines }, placement, before);
+    const placed = findPlace(label, { ...room, taken, lines }, placement, previous);
     if (!placed) continue;
     placement.set(label.id, placed);
     taken.push(placed.box);

@@ -36,7 +36,7 @@ export function coveredByBand(scene: Scene): readonly Box[] {
   return frame ? [{ ...frame, y: frame.y - TITLE / 2, halfHeight: frame.halfHeight + TITLE / 2 }] : [];
 }
 
-/** The lines to a node end at its words if those stand in their way. */
+/** The shape at which lines to a node end: its label if that stands above it, in their way, or else the node. */
 function endOf({ spec, box }: NodeMark, placement: LabelMap): Body {
   const words = placement.get(labelIdOf(spec.id))?.box;
   const isAbove = words && words.y < box.y - box.halfHeight;

@@ -243,8 +243,8 @@ function drawWordsAbove(
 }
 
 /**
- * A queue's caption, if it fits into `room` (px) beside the name. In its place, a bare length would be taken for the
- * caption's number, so it stands there only if the cells do not show it.
+ * A queue's caption if it fits into `room` (px) beside the name, or its length if it has none. A caption that does not
+ * fit becomes the length only if the cells do not show that, since it could be misread.
  */
 function captionOf({ name, says, length, cells }: Queue, room: number): string {
   if (!says) return String(length);

@@ -27,15 +27,15 @@ export function lanesOf(plan: LanePlan): Lanes {
   };
 }
 
-/** In a drawn network, boxes may stand side by side. */
+/** Narrows the servers' boxes so that neighbours in a row do not overlap, as they might in a drawn network. */
 function narrowBoxes(sizes: LaneSizes, nodes: readonly NodeMark[], scale: number): LaneSizes {
   const homes = nodes.filter(({ kind }) => kind.outline === 'box').map(({ home }) => home);
-  let pitch = Infinity;
+  let leastDistance = Infinity;
   for (const { x, y } of homes) {
     const beside = homes.filter((other) => other.x > x && Math.abs(other.y - y) * scale < 2 * sizes.boxHalfHeight);
-    pitch = Math.min(pitch, ...beside.map((other) => (other.x - x) * scale));
+    leastDistance = Math.min(leastDistance, ...beside.map((other) => (other.x - x) * scale));
   }
-  const width = Math.max(BOX.least, pitch - BOX.gap);
+  const width = Math.max(BOX.least, leastDistance - BOX.gap);
   return { ...sizes, boxHalfWidth: Math.min(sizes.boxHalfWidth, width / 2) };
 }
 

@@ -84,7 +84,7 @@ export function mountLines(svg: SVGSVGElement): LineLayer {
   };
 }
 
-/** Each server's status, queue and its length, and the headings above the first. */
+/** The areas for labels to avoid: each server's status, queue and queue length, and the headings above the top one. */
 export function coveredByLines(servers: readonly { box: Box; slots: Slots; line: RequestQueue | null }[]): Box[] {
   const highest = Math.min(...servers.map(({ box }) => box.y));
   return servers.flatMap(({ box: { x, y, halfWidth, halfHeight }, slots, line }) => {
@@ -203,7 +203,7 @@ function rateText(rate: number, label: string, width: number): string {
   return fits ? whole : String(Math.round(rate));
 }
 
-/** A queue is drawn again only when it is another object. */
+/** Caches each paused server's queue, because a new object makes the queue be drawn again. */
 const pausedLines = new WeakMap<RequestQueue, RequestQueue>();
 
 /** A server's queue. A paused server serves nothing, and what reaches it waits unread at the end of its link. */

@@ -94,16 +94,19 @@ export function drawLogs(
     height: Math.min(CHIP, 2 * halfHeight - 2),
   };
   // A frame of one line has chips for all its logs.
-  const led = logs.filter(({ look, isStale }) => look === 'solid' && (isRoomy || isStale || halfHeight > CHIP + GAP));
-  const others = logs.filter((log) => !led.includes(log));
+  const rowLogs = logs.filter(
+    ({ look, isStale }) => look === 'solid' && (isRoomy || isStale || halfHeight > CHIP + GAP),
+  );
+  const others = logs.filter((log) => !rowLogs.includes(log));
   drawChips(others, groupOf, chips, isRoomy ? halfHeight : chips.middle + CHIP);
   const top = (isRoomy ? 2 : 23) - halfHeight;
   const [start, height] = [isRoomy ? chips.right + PAD : left, halfHeight - 2 - top];
   // Where rows would be too low for letters, the logs stand in two columns, with their short names.
-  const columns = led.length > 1 && height < led.length * (LETTERS + GAP) && !led.some((log) => log.isStale) ? 2 : 1;
-  const [width, pitch] = [(right - start) / columns, height / Math.max(1, Math.ceil(led.length / columns))];
+  const isCrowded = rowLogs.length > 1 && height < rowLogs.length * (LETTERS + GAP);
+  const columns = isCrowded && !rowLogs.some((log) => log.isStale) ? 2 : 1;
+  const [width, pitch] = [(right - start) / columns, height / Math.max(1, Math.ceil(rowLogs.length / columns))];
   if (pitch < GAP + 1) return;
-  led.forEach((log, at) => {
+  rowLogs.forEach((log, at) => {
     const x = start + (at % columns) * width;
     const row = { left: x, right: x + width, middle: top + (Math.floor(at / columns) + 0.5) * pitch, height: pitch };
     // Committed offsets refer to the new leader's records.

@@ -28,7 +28,7 @@ export { outgrows, rowsIn } from './frames.ts';
 let planTiers: typeof Tiers.planTiers | undefined;
 let band: typeof Band | undefined;
 
-/** Loads a queue of tickets, or the layered layout for a system. @returns null if it is there, or is not needed */
+/** Loads the code that draws tickets or lays out a system. @returns null if it is loaded already, or is not needed */
 export function loadLayout(scenario: Scenario): Promise<void> | null {
   if (!band && hasTickets(scenario)) return importWithRetry(() => import('./band.ts')).then((all) => void (band = all));
   if (planTiers || scenario.topology.nodes[0]?.column === undefined) return null;

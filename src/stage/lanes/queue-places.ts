@@ -40,8 +40,8 @@ export function measureRoomBeside({ box, spec }: NodeMark, nodes: readonly NodeM
 }
 
 /** The index of the first visible cell. The last cells are shown, unless that would hide the one in progress. */
-export function firstVisibleCell(cells: readonly QueueCell[], fitting: number): number {
-  const last = Math.max(0, cells.length - fitting);
+export function firstVisibleCell(cells: readonly QueueCell[], slotsFitting: number): number {
+  const last = Math.max(0, cells.length - slotsFitting);
   const working = cells.findIndex(({ state }) => state === 'works');
   return working < 0 ? last : Math.min(working, last);
 }
@@ -56,17 +56,17 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: N
   const isCrowded = queues.length > 1 && queues.length * ROW > room.high && queues.every(({ says }) => says);
   const pitch = isCrowded ? LINE : room.isCrossed ? ROW + 2 * LINE : ROW;
   // Where room is short, two small slots with numbers are more useful than two without.
-  const isShort =
+  const hasSmallSlots =
     queues.every(({ cells }) => cells.every(({ text }) => text.length <= 2)) &&
     room.wide - box.halfWidth >= NEAR + 2 * (SMALL_PLACE + GAP);
-  const [width, height] = isRoomy ? [PLACE, 22] : isShort ? [SMALL_PLACE, 18] : [PLAIN, 14];
-  const start = box.halfWidth + (isRoomy ? 16 : isShort ? NEAR : 12);
+  const [width, height] = isRoomy ? [PLACE, 22] : hasSmallSlots ? [SMALL_PLACE, 18] : [PLAIN, 14];
+  const start = box.halfWidth + (isRoomy ? 16 : hasSmallSlots ? NEAR : 12);
   // Leave room beside the cells for the ellipsis of hidden messages.
-  const fitting = Math.min(
+  const slotsFitting = Math.min(
     FREE_MAX,
     Math.floor((room.wide - start - (width === SMALL_PLACE ? 0 : DOTS)) / (width + GAP)),
   );
-  if (fitting < 1) return [];
+  if (slotsFitting < 1) return [];
   const areaOf = (y: number, length: number, half: number): Box =>
     boxBetween(box.x + start, box.y + y - half, box.x + start + length, box.y + y + half);
   const labelOf = (y: number, text: string): TextLabel => {
@@ -90,8 +90,8 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: N
     const caption =
       says && isRoomy ? labelOf(isCrowded ? y : y + 22, translate(runtimeKey(says.key), says.args ?? {})) : undefined;
     if (isCrowded) return { caption };
-    drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, fitting, width, height);
-    const slots = Math.min(fitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));
+    drawPlaces(group.append('g').attr('transform', `translate(${start} ${y})`), queue, slotsFitting, width, height);
+    const slots = Math.min(slotsFitting, Math.max(queue.length, queue.cells.length, queue.room ?? 0));
     // Small slots have their ellipsis below them.
     const below = width === SMALL_PLACE ? 4 : 0;
     return { caption, area: areaOf(y + below, slots * (width + GAP) + DOTS, height / 2 + below) };
@@ -102,13 +102,13 @@ export function drawQueuesBeside(group: Group, queues: readonly Queue[], mark: N
 function drawPlaces(
   row: Group,
   { cells, room = 0, length }: Queue,
-  fitting: number,
+  slotsFitting: number,
   width: number,
   height: number,
 ): void {
-  const first = firstVisibleCell(cells, fitting);
-  const shown = cells.slice(first, first + fitting);
-  const places = Math.max(shown.length, Math.min(fitting, room));
+  const first = firstVisibleCell(cells, slotsFitting);
+  const shown = cells.slice(first, first + slotsFitting);
+  const places = Math.max(shown.length, Math.min(slotsFitting, room));
   const isSmall = width === SMALL_PLACE;
   const left = first > 0 && !isSmall ? DOTS : 0;
   for (let place = 0; place < places; place += 1) {

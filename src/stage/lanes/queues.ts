@@ -26,7 +26,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
   const layer = select(svg).append('g').attr('class', 'queues').attr('aria-hidden', 'true');
   const captions = layer.append('g');
   const drawn = new WeakMap<SVGGElement, Drawn>();
-  const covered = new WeakMap<SVGGElement, readonly Beside[]>();
+  const slots = new WeakMap<SVGGElement, readonly Beside[]>();
   let hues: ReadonlyMap<string, string> = new Map();
   return {
     draw(scene, { nodes }, width) {
@@ -53,7 +53,7 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
           const content = last?.queues === queues ? last.content : JSON.stringify(queues);
           drawn.set(this, { queues, content, box: mark.box, rest });
           if (last?.box === mark.box && last.content === content && last.rest === rest) return;
-          covered.delete(this);
+          slots.delete(this);
           const group = select<SVGGElement, unknown>(this);
           group
             .attr('transform', `translate(${mark.box.x.toFixed(1)} ${mark.box.y.toFixed(1)})`)
@@ -68,9 +68,9 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
               { ...mark, spec: { ...mark.spec, label } },
               widestLabelInColumn(mark, scene.nodes),
             );
-          } else covered.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width)));
+          } else slots.set(this, drawQueuesBeside(group, queues, mark, measureRoomBeside(mark, scene.nodes, width)));
         });
-      const beside = groups.nodes().flatMap((group) => covered.get(group) ?? []);
+      const beside = groups.nodes().flatMap((group) => slots.get(group) ?? []);
       const labels = beside.flatMap(({ caption }) => caption ?? []);
       return {
         labels,

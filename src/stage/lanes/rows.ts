@@ -11,6 +11,7 @@ import type { Lanes, LinkMark, MarkSize, NodeMark, TicketRow } from '../scene/sc
 import type { FrameSize } from './frames.ts';
 import { NARROW, type LanePlan } from './plan.ts';
 
+/** Whether a protocol draws a row of tickets: numbered cards that show the order in which clients wait. */
 export const hasTickets = ({ processes }: Scenario): boolean =>
   processes.some(({ protocol, config }) => appearanceOf(protocol)?.drawsTickets?.(config));
 

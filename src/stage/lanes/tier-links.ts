@@ -15,7 +15,7 @@ type End = Box & TierSlot;
 /** The length of link that a packet or the mark of a cut needs (px). */
 const PACKET = 16;
 
-/** @param bowMax the room behind each tier (px) */
+/** Returns a function that routes a link between tiers of nodes. `bowMax` is the room behind each tier (px). */
 export function routeLinks(places: ReadonlyMap<NodeId, TierSlot>, bowMax: number, isDown: boolean): Lanes['curveOf'] {
   const turn = (point: Point): Point => (isDown ? { x: point.y, y: point.x } : point);
   const boxOf = ({ box }: NodeMark): Box =>

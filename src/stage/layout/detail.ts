@@ -47,7 +47,7 @@ export function glyphRadius(detail: Detail): number {
   return detail === 'dot' ? 4.5 : 6;
 }
 
-/** A crack is as large as the marks beside it. */
+/** The factor by which a cut's crack is scaled, to match the size of the nodes at this level of detail. */
 export function crackScale(detail: Detail): number {
   return detail === 'full' ? 1 : detail === 'dot' ? 0.4 : 0.7;
 }

@@ -23,11 +23,12 @@ const CLEARANCE = 10;
 const CIRCLE = `M0 ${-BADGE}a${BADGE} ${BADGE} 0 1 0 .01 0z`;
 const SIGNS = { both: 'M-3-3l6 6m0-6l-6 6', oneWay: 'M-4 0h5l-2-2m2 2l-2 2M3.5-3v6' };
 
+/** Mounts the layers that draw cuts: their cracks, badges and labels, and the notes on the resulting partitions. */
 export function mountCuts(links: SVGSVGElement, over: HTMLElement, heal: (group: CutGroup) => void) {
   const drawing = select(over).append('svg').attr('class', 'scene').attr('aria-hidden', 'true');
   // A label may lie on an intact link, so a line leads to its cut, below all nodes and words.
   const pointers = select(links).insert('path', '.linktexts').attr('class', 'cutpointer');
-  const submit = (splits: Splits, frame: Frame, scene: Scene, appearance: Appearance): LayerLabels => {
+  const labelsOf = (splits: Splits, frame: Frame, scene: Scene, appearance: Appearance): LayerLabels => {
     const { selection } = appearance.attention;
     const gaps = findGaps(splits, appearance);
     const pills = pillLabels(splits, gaps, selection?.kind === 'link' ? selection.id : null, scene.detail !== 'full');
@@ -56,9 +57,10 @@ export function mountCuts(links: SVGSVGElement, over: HTMLElement, heal: (group:
       },
     };
   };
-  return { find: splitter(), cracks: mountCracks(links), submit };
+  return { find: splitter(), cracks: mountCracks(links), labelsOf };
 }
 
+/** The point at which each cut link is drawn as broken. */
 function findGaps({ list, inSheet }: Splits, appearance: Appearance): ReadonlyMap<LinkMark, Point> {
   const gaps = new Map<LinkMark, Point>();
   for (const link of list.flatMap(({ links }) => links)) {

@@ -17,11 +17,11 @@ const PILLS_MAX = 3;
 const BUTTON = 22;
 const ICON = 33;
 
-/** `pointsAt`: the cut, unless the label lies on a crack of the sheet. */
+/** A cut's label. A line leads from it to the cut at `pointsAt`; null if it lies on the crack across its links. */
 type Pill = Label & { readonly group: CutGroup; readonly link: LinkMark; readonly pointsAt: Point | null };
 type PlacedPill = Pill & LabelPlace;
 
-function onCrack(crack: SheetCrack, size: Extent, near: Point): LabelForm {
+function formOnCrack(crack: SheetCrack, size: Extent, near: Point): LabelForm {
   return {
     ...size,
     places: () => [near, ...pointsAlong(crack).toSorted((a, b) => distance(a, near) - distance(b, near))],
@@ -38,8 +38,8 @@ export function pillLabels(
   selected: string | null,
   isSmall: boolean,
 ): Pill[] {
-  const button = BUTTON + measureText(translate('stage.heal'), 12, true);
-  const whole = button + ICON + measureText(translate('stage.cut'), 12);
+  const buttonWidth = BUTTON + measureText(translate('stage.heal'), 12, true);
+  const fullWidth = buttonWidth + ICON + measureText(translate('stage.cut'), 12);
   return splits.list.flatMap(({ group, crack, links }, rank): Pill[] => {
     const chosen = links.find(({ spec }) => spec.id === selected);
     const isPartition = crack !== null || (rank === 0 && links.length > 1);
@@ -49,11 +49,11 @@ export function pillLabels(
     if (!gap) return [];
     const formOf = (width: number): LabelForm => {
       const size = { halfWidth: width / 2, halfHeight: 13 };
-      if (crack) return onCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
+      if (crack) return formOnCrack(crack, size, ownPart(splits, rank) ?? crack.line.at(-1) ?? gap);
       return around({ ...gap, halfWidth: 16, halfHeight: 28 }, size, [8, 40, 80, 120]);
     };
-    const widths = isSmall || group.time === null ? [button] : [whole, button];
-    const forms = [...widths.map((width) => ({ ...formOf(width), mustClearLines: true })), formOf(button)];
+    const widths = isSmall || group.time === null ? [buttonWidth] : [fullWidth, buttonWidth];
+    const forms = [...widths.map((width) => ({ ...formOf(width), mustClearLines: true })), formOf(buttonWidth)];
     const id = `cut ${group.key} ${link.spec.id}`;
     return [{ id, priority: 'cut', forms, on: group.key, group, link, pointsAt: crack ? null : gap }];
   });

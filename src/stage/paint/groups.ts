@@ -29,7 +29,7 @@ function groupsIn(frame: Frame): ReadonlyMap<string, readonly NodeId[]> {
   return members;
 }
 
-/** A group's name stands outside its outline, at the topmost node that has room. */
+/** The label with a group's name, which tries the places around each of its nodes, the topmost node first. */
 function labelGroup(text: string, owners: readonly NodeMark[]): TextLabel {
   const forms = owners
     .toSorted((a, b) => a.box.y - b.box.y)

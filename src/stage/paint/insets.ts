@@ -16,7 +16,7 @@ export const AROUND = { node: 6, region: 18 };
 /** From the middle of a small node, its name, the cracks of its links and a group's outline reach this far (px). */
 const REACH = 28;
 /** The room between the controls and the nodes, and the height that a network keeps before it gives any (px). */
-const AIR = { usual: 10, table: 66 };
+const CONTROL_GAP = { usual: 10, table: 66 };
 const HEIGHT_PER_NODE = 30;
 
 /** Whether a stage, such as half of one above a drawer, has no room for roles and logs beside its discs. */
@@ -41,6 +41,7 @@ export function isCrowdedMesh({ nodes: { length }, links }: Scene): boolean {
 /** How far the controls reach into a stage from above and from below (px). */
 export type Bars = Pick<Insets, 'top' | 'bottom'>;
 
+/** How far the controls reach into the upper and the lower half of the stage, each from its edge. */
 export function measureBars(controls: readonly Box[], { width, height }: Size): Bars {
   const inside = controls.filter(({ x, halfWidth }) => Math.abs(x - width / 2) < width / 2 + halfWidth);
   const reach = (depthOf: (box: Box) => number): number =>
@@ -48,33 +49,33 @@ export function measureBars(controls: readonly Box[], { width, height }: Size): 
   return { top: reach(({ y }) => y), bottom: reach(({ y }) => height - y) };
 }
 
-/** What no control may cover. A large disc has the room for its rings in its own box. */
+/** The area around a node that no control may cover. A large disc's box already includes the room for its rings. */
 export function roomAround({ box, round, disc }: NodeMark, { lanes }: Scene): Box {
   const ring = round && disc < box.halfWidth ? 1 : AROUND.node - 1;
   return padded(box, Math.max(ring, lanes ? 0 : REACH - box.halfHeight));
 }
 
-/** The margins of a fitted network. Its nodes are whole and clear of the controls; words get what the stage can spare. */
+/** The margins around a fitted network: enough for whole nodes clear of the controls, and for labels if room allows. */
 export function insetsOf(scene: Scene, size: Size, bars: Bars, hasTables = false): Insets {
   const { nodes, lanes } = scene;
   const reach = (half: 'halfWidth' | 'halfHeight'): number =>
     Math.max(...nodes.map((node) => roomAround(node, scene)[half])) + (hasRegions(scene) ? AROUND.region : 1);
   const hasBlocks = nodes.some(({ outline }) => outline === 'disc');
   const share = size.width < ROOMY_WIDTH || isCramped(size) ? WORDS.share / 2 : WORDS.share;
-  const side = Math.max(
+  const sideMargin = Math.max(
     // A server's queue length stands beside its box.
     reach('halfWidth') + (nodes.some(({ outline }) => outline === 'box') ? REACH : AROUND.node),
     Math.min(hasBlocks ? BLOCK_ROOM : WORDS.room, share * size.width),
   );
   // A narrow stage has no room for tables beside its nodes, so they go above and below.
-  const wanted = hasTables && size.width < 4 * BLOCK_ROOM ? AIR.table : AIR.usual;
-  const spare = size.height - bars.top - bars.bottom - 2 * reach('halfHeight') - nodes.length * HEIGHT_PER_NODE;
-  const air = Math.max(0, Math.min(wanted, spare / 2));
-  const beyond = (bar: number): number =>
+  const wantedGap = hasTables && size.width < 4 * BLOCK_ROOM ? CONTROL_GAP.table : CONTROL_GAP.usual;
+  const spareHeight = size.height - bars.top - bars.bottom - 2 * reach('halfHeight') - nodes.length * HEIGHT_PER_NODE;
+  const gap = Math.max(0, Math.min(wantedGap, spareHeight / 2));
+  const marginFor = (bar: number): number =>
     Math.max(
-      bar + air + reach('halfHeight'),
+      bar + gap + reach('halfHeight'),
       Math.min(WORDS.room, (isLowForDiscs(scene, size) ? 0 : WORDS.share) * (size.height - bars.top)),
     );
   const band = lanes?.band ? lanes.band.height + lanes.band.above : 0;
-  return { top: beyond(bars.top) + band, right: side, bottom: beyond(bars.bottom), left: side };
+  return { top: marginFor(bars.top) + band, right: sideMargin, bottom: marginFor(bars.bottom), left: sideMargin };
 }

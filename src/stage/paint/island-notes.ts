@@ -10,7 +10,7 @@ import { countIslands, type IslandCount } from '../scene/split.ts';
 type IslandLabel = Label & IslandCount;
 type IslandNote = IslandLabel & LabelPlace;
 
-/** Each island's note stands beside one of its nodes, the lowest if possible. Frames leave no room for notes. */
+/** A note for each island (voters that reach each other), beside its lowest node with room. None among framed nodes. */
 export function islandLabels(islands: Islands | null, frame: Frame, scene: Scene): IslandLabel[] {
   if (!islands || islands.list.length < 2 || scene.nodes.some(({ outline }) => outline === 'frame')) return [];
   return countIslands(islands, frame).map((count, at) => {
@@ -63,7 +63,7 @@ const DOTS_MAX = 15;
 const PITCH = 9.6;
 const BAR = 5;
 
-/** One row of dots cannot show the two majorities of joint consensus. */
+/** The width of a note's dots; 0 for too many voters, or for joint consensus, whose two majorities need two rows. */
 function widthOfDots({ island, of }: IslandCount): number {
   return of > DOTS_MAX || island.shares.length > 1 ? 0 : of * PITCH + BAR;
 }

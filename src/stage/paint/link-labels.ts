@@ -14,48 +14,49 @@ import { translate } from '../../base/i18n/text.ts';
 /** Font size of costs (px). */
 const COST_SIZE = 11;
 /** Beyond this many links there is no room for their costs. */
-const PRICED_MAX = 60;
+const LABELLED_LINKS_MAX = 60;
 /** Up to this many links show their costs even on a phone. */
-const PRICED_ALWAYS = 10;
+const ALWAYS_LABELLED_LINKS = 10;
 
-export type LinkLabel = Label & Price & { readonly size: number };
+export type LinkLabel = Label & LinkWords & { readonly size: number };
 
-/** A cost that does not fit is omitted: the link's accessible name and the inspector have it. */
+/** The labels with the links' costs. Without room they are omitted; the inspector and accessible names have them. */
 export function linkLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly LinkLabel[] {
-  const isRoomy = detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= PRICED_ALWAYS);
-  if (!isRoomy || !labelsAll(scene.detail) || scene.links.length > PRICED_MAX) return [];
+  const isRoomy =
+    detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= ALWAYS_LABELLED_LINKS);
+  if (!isRoomy || !labelsAll(scene.detail) || scene.links.length > LABELLED_LINKS_MAX) return [];
   const size = scene.faces?.costSize ?? COST_SIZE;
-  return pricesOf(scene, appearance).map((price) => {
-    const { spec, curve } = price.link;
+  return listLinkWords(scene, appearance).map((words) => {
+    const { spec, curve } = words.link;
     const way = (fraction: number) => pointAt(curve, fraction);
-    const extent = measureLine(price.text, size);
+    const extent = measureLine(words.text, size);
     // A search is about the costs, so it keeps them all.
     const mustClearLines = !appearance.search;
     // A label would hide a short link.
     const onLink = distance(curve.from, curve.to) > 4 * extent.halfWidth ? [along(way, extent)] : [];
     const forms = [...onLink, alongside(way, extent, 6)].map((form) => ({ ...form, mustClearLines }));
-    return { ...price, id: `link ${spec.id}`, priority: 'cost', on: spec.id, forms, size };
+    return { ...words, id: `link ${spec.id}`, priority: 'cost', on: spec.id, forms, size };
   });
 }
 
-type Price = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
+type LinkWords = { readonly link: LinkMark; readonly text: string; readonly strong: boolean };
 
 /** The text on links: relation, cost and loss. Costs are omitted if every hop costs 1. */
-function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
+function listLinkWords(scene: Scene, appearance: Appearance): readonly LinkWords[] {
   const states = scene.links.flatMap((link) => {
     const state = appearance.linkAt(link.spec.id)?.state;
     return state ? [{ link, state }] : [];
   });
-  const allAlike = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
+  const areAllCostsOne = states.every(({ state }) => state.directions.every((direction) => direction.cost === 1));
   const hasRegions = scene.nodes.some(({ spec }) => spec.region);
-  const prices = states.flatMap(({ link, state }) => {
+  const texts = states.flatMap(({ link, state }) => {
     // A cut link shows no cost, and the link being tried shows its cost in the sum.
     if (cutOf(state)?.oneWay === null || appearance.search?.classOfLink(link.spec.id) === 'trying') return [];
     const loss = Math.max(...state.directions.map((direction) => direction.loss));
     const parts = [
       appearance.relationOn(link.spec),
       appearance.search?.sumOf(link.spec, state.directions) ??
-        (allAlike ? '' : costText(state.directions.map((direction) => direction.cost))),
+        (areAllCostsOne ? '' : costText(state.directions.map((direction) => direction.cost))),
       appearance.attention.showsLatency && !appearance.search ? latencyText(state.directions, hasRegions) : '',
       loss > 0 ? translate('stage.link.loss', { percent: Number((loss * 100).toPrecision(3)) }) : '',
     ];
@@ -63,19 +64,19 @@ function pricesOf(scene: Scene, appearance: Appearance): readonly Price[] {
     const text = parts.filter((part) => part !== '').join(' | ');
     return text ? [{ link, text, strong: appearance.isOnWay(link.spec.id) }] : [];
   });
-  return hasRegions ? withoutRepeats(scene, prices) : prices;
+  return hasRegions ? withoutRepeats(scene, texts) : texts;
 }
 
 /** If all links between two regions have the same text, only the first and the last show it, to avoid clutter. */
-function withoutRepeats({ nodes }: Scene, prices: readonly Price[]): readonly Price[] {
+function withoutRepeats({ nodes }: Scene, texts: readonly LinkWords[]): readonly LinkWords[] {
   const regions = new Map(nodes.map(({ spec }) => [spec.id, spec.region]));
-  const pairs = grouped(prices, ({ link: { spec } }) => {
+  const pairs = grouped(texts, ({ link: { spec } }) => {
     const [from, to] = spec.ends.map((end) => regions.get(end) ?? end).sort();
     return JSON.stringify(from === to ? spec.id : [from, to]);
   });
   return [...pairs.values()].flatMap((all) => {
     const areAlike = new Set(all.map(({ text }) => text)).size === 1;
-    return areAlike ? all.filter((_price, at) => at === 0 || at === all.length - 1) : all;
+    return areAlike ? all.filter((_words, at) => at === 0 || at === all.length - 1) : all;
   });
 }
 

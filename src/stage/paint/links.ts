@@ -148,14 +148,14 @@ function drawBody(
   addPath(group, 'hit', whole);
   const cut = appearance.cut === null ? null : { at: appearance.cut, gap: gapOf(curve, appearance.cut, 19 * scale) };
   const gap = appearance.oneWay === null ? (cut?.gap ?? null) : null;
-  const left = gap
+  const remaining = gap
     ? pathOf(piece(curve, 0, gap.start)) + pathOf(piece(curve, gap.end, Math.max(gap.end, until)))
     : seen;
   if (appearance.selected) {
-    addPath(group, 'selring', left);
-    addPath(group, 'selgap', left);
+    addPath(group, 'selring', remaining);
+    addPath(group, 'selgap', remaining);
   }
-  addPath(group, 'net', gap ? left + looseEnd(curve, gap.start) + looseEnd(curve, gap.end) : seen);
+  addPath(group, 'net', gap ? remaining + looseEnd(curve, gap.start) + looseEnd(curve, gap.end) : seen);
   if (cut && crack) {
     const angle = upright(angleAt(curve, cut.at));
     const place = pointAt(curve, cut.at);

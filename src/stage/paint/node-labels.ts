@@ -26,7 +26,7 @@ export function measureWords({ text, value, block }: NodeWords, detail: Detail):
   return { width, halfHeight: size / 2 + 1, lower: -4 };
 }
 
-/** A name that is not inside its node is dropped last. */
+/** The next shorter form of a node's words; null if there is none. A name outside its node is kept the longest. */
 function shorten({ inside, spec }: NodeMark, { text, value, block }: NodeWords): NodeWords | null {
   if (block) return block.painter.shorten(text, block, inside);
   if (!inside && text === spec.name && text !== spec.label) return { text: spec.label, value, block };
@@ -34,6 +34,7 @@ function shorten({ inside, spec }: NodeMark, { text, value, block }: NodeWords):
   return inside ? { text: '', value, block } : { text, value: '', block };
 }
 
+/** The forms of a node's label, from the full words to the shortest. `side` is tried first: 1 right, −1 left. */
 function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: number): NodeForm[] {
   if (!words) return [];
   const { width, halfHeight, lower } = measureWords(words, scene.detail);
@@ -49,7 +50,7 @@ function listForms(node: NodeMark, words: NodeWords | null, scene: Scene, side: 
   return [{ ...size, places, words, lower, mustClearLines }, ...listForms(node, shorter, scene, side)];
 }
 
-/** The area of the selected node's ring. A large disc has that room in its own box. */
+/** The area of the ring around the selected node, for labels to avoid. None if the node's box includes the ring. */
 export function ringsOfSelection(scene: Scene, { attention: { selection } }: Appearance): Box[] {
   const node = selection?.kind === 'node' && scene.node(selection.id);
   return node && !(node.round && node.disc < node.box.halfWidth) ? [padded(node.box, AROUND.node)] : [];
@@ -59,10 +60,10 @@ export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail)
   const { named } = appearance;
   const names = new AccessibleNames(appearance);
   const nodes = labelsAll(scene.detail) ? scene.nodes : named.flatMap((id) => scene.node(id) ?? []);
-  const middle = mean(nodes.map(({ box }) => box.x));
+  const centreX = mean(nodes.map(({ box }) => box.x));
   return nodes.flatMap((node): NodeLabel[] => {
     // The inner side of a cluster's server is full of links and packets.
-    const side = node.outline === 'disc' && !scene.lanes && node.box.x < middle ? -1 : 1;
+    const side = node.outline === 'disc' && !scene.lanes && node.box.x < centreX ? -1 : 1;
     const forms = listForms(node, names.of(node, detail), scene, side);
     const shortest = forms.at(-1);
     if (!shortest) return [];
@@ -73,7 +74,7 @@ export function nodeLabels(scene: Scene, appearance: Appearance, detail: Detail)
   });
 }
 
-/** Text is aligned towards its node. */
+/** The position of a label's text relative to its node, anchored at the end that is nearer to the node. */
 function offsetOf({ x, y, halfWidth }: Box, node: Box, lower: number): LabelOffset {
   const half = halfWidth - HALO;
   const dx = x - node.x;
@@ -82,7 +83,7 @@ function offsetOf({ x, y, halfWidth }: Box, node: Box, lower: number): LabelOffs
   return dx > 0 ? { dx: dx - half, dy, anchor: 'start' } : { dx: dx + half, dy, anchor: 'end' };
 }
 
-/** A node is drawn again when its offset is another object. */
+/** Keeps the same offset object for the same box, because a new object makes the node be drawn again. */
 const offsets = weakCache<LabelOffset>();
 
 /** By node, the words that have found a place. */

@@ -214,7 +214,7 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
     const width = measureText(title, 13, true);
     const room = 2 * box.halfWidth - 8;
     const x = Math.min(12 - box.halfWidth, -Math.min(width, room) / 2);
-    condense(addText(group, 'code2', x, Math.min(4.5, 19 - box.halfHeight), title), width, room);
+    squeezeToFit(addText(group, 'code2', x, Math.min(4.5, 19 - box.halfHeight), title), width, room);
     return;
   }
   if (outline === 'box') {
@@ -228,11 +228,12 @@ function drawInside(element: SVGGElement, { outline, spec, disc, box }: NodeMark
   const size = disc >= LARGE && fits(17) ? 'large' : disc >= MIDDLE && fits(14) ? 'middle' : 'little';
   const twoLines = badge !== '' && disc >= MIDDLE;
   const name = addText(group, outline === 'tag' ? 'code' : `nid ${size}`, 0, twoLines ? -1 : 4.5, spec.label);
-  condense(name, measureText(spec.label, disc ? 11 : 12, true), 2 * (disc || box.halfWidth - 3) - 2);
-  if (twoLines) condense(addText(group, 'nterm', 0, disc >= LARGE ? 14 : 10, badge), textWidth(badge, 11), 1.6 * disc);
+  squeezeToFit(name, measureText(spec.label, disc ? 11 : 12, true), 2 * (disc || box.halfWidth - 3) - 2);
+  if (!twoLines) return;
+  squeezeToFit(addText(group, 'nterm', 0, disc >= LARGE ? 14 : 10, badge), textWidth(badge, 11), 1.6 * disc);
 }
 
-function condense(text: ReturnType<typeof addText>, width: number, room: number): void {
+function squeezeToFit(text: ReturnType<typeof addText>, width: number, room: number): void {
   if (width > room) text.attr('textLength', room).attr('lengthAdjust', 'spacingAndGlyphs');
 }
 
@@ -264,7 +265,7 @@ function drawWords(
   }
 }
 
-/** Assistive tools and scripts press the middle of a button. With words beside the node, that lies outside its body. */
+/** Draws a line from a node to the middle of node and label together, where assistive tools and scripts press it. */
 function drawBridge(element: SVGGElement, box: Box, place: LabelOffset, { width, halfHeight, lower }: BlockSize): void {
   const left = place.dx - width * { start: 0, middle: 0.5, end: 1 }[place.anchor];
   const middle = (half: number, from: number, length: number): number =>

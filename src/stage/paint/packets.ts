@@ -127,8 +127,8 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
       if (dense) density?.paint(context, colours);
       else places = drawFiltered(context, frame, scene, colours, options);
       drawTorn(context, frame.torn, scene, colours);
-      const tags = labelsAll(scene.detail) ? scene.nodes.flatMap(({ box, round }) => (round ? [] : box)) : [];
-      for (const box of [...options.taken, ...tags]) pale(context, box, HIDDEN_BY);
+      const boxedNodes = labelsAll(scene.detail) ? scene.nodes.flatMap(({ box, round }) => (round ? [] : box)) : [];
+      for (const box of [...options.taken, ...boxedNodes]) fadeBox(context, box, HIDDEN_BY);
       label(frame, scene, colours, options);
       if (options.held) drawHeld(context, options.held.at, scene.glyphRadius * HELD_RING, colours.cut);
       const chosen = options.selected === null ? undefined : places.find((place) => place.packet === options.selected);
@@ -139,7 +139,7 @@ export function mountPackets(canvas: HTMLCanvasElement, moving: SVGSVGElement, r
   };
 }
 
-function pale(context: CanvasRenderingContext2D, { x, y, halfWidth, halfHeight }: Box, by: number): void {
+function fadeBox(context: CanvasRenderingContext2D, { x, y, halfWidth, halfHeight }: Box, by: number): void {
   context.save();
   context.globalCompositeOperation = 'destination-out';
   context.globalAlpha = by;
@@ -162,7 +162,7 @@ function drawFiltered(
     flights: frame.flights.filter(({ packet }) => matching.has(packet) === wanted),
   }));
   const behind = drawGlyphs(context, others!, scene, colours, options);
-  pale(context, EVERYWHERE, DIMMED_BY);
+  fadeBox(context, EVERYWHERE, DIMMED_BY);
   return [...behind, ...drawGlyphs(context, shown!, scene, colours, options)];
 }
 

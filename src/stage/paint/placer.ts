@@ -19,6 +19,7 @@ export function drawTexts(group: Group, className: string, labels: readonly Text
     .text(({ text }) => text);
 }
 
+/** The segments of a polyline, as lines that labels should keep off. */
 export function linesThrough(
   id: string,
   points: readonly Point[],
@@ -28,7 +29,7 @@ export function linesThrough(
   return points.slice(1).map((to, at) => ({ id, from: points[at] ?? to, to, halfWidth, ...rules }));
 }
 
-/** In a large network, no place is clear of links, and among dots none is clear of nodes. */
+/** The obstacles for labels. A large network's links and dots are ignored, because no place is clear of them. */
 export function roomOf(scene: Scene, size: Size, taken: readonly Box[], lines: readonly StageLine[] = []): Room {
   const links = labelsAll(scene.detail) ? scene.links : [];
   return {
@@ -42,9 +43,9 @@ export function roomOf(scene: Scene, size: Size, taken: readonly Box[], lines: r
 /** `version` changes when a node moves. */
 type Arranged = { readonly scene: Scene; readonly version: number; readonly size: Size };
 
-/** Keeps a stage's placement until a label or an obstacle changes. */
+/** Returns a function that places a stage's labels, and reuses its result until a label or an obstacle changes. */
 export function labelPlacer() {
-  let seen: readonly unknown[] = [];
+  let lastInputs: readonly unknown[] = [];
   let placement: LabelMap = new Map();
   return (
     labels: readonly Label[],
@@ -58,12 +59,12 @@ export function labelPlacer() {
     for (const { id, priority, forms } of labels) {
       for (const { halfWidth, halfHeight } of forms) inputs.push(id, priority, halfWidth, halfHeight);
     }
-    if (inputs.length !== seen.length || inputs.some((input, at) => input !== seen[at])) {
+    if (inputs.length !== lastInputs.length || inputs.some((input, at) => input !== lastInputs[at])) {
       // Places that were chosen on a stage of another size are not worth keeping.
-      const before = seen.includes(size) ? placement : undefined;
+      const before = lastInputs.includes(size) ? placement : undefined;
       placement = labels.length > 0 ? placeLabels(labels, roomOf(scene, size, taken, lines), before) : new Map();
     }
-    seen = inputs;
+    lastInputs = inputs;
     return placement;
   };
 }

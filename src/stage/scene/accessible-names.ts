@@ -117,7 +117,7 @@ function joinDistanceAndBadge(distance: number | string | undefined, badge: stri
   return /^\p{L}/u.test(badge) ? `${distance} · ${badge}` : String(distance);
 }
 
-/** The name that the steps and the answer use, unless it stands inside the node. */
+/** A node's full name, to write beside it; empty if the label inside the node already says the same. */
 function nameBeside({ inside, spec: { label, name = label } }: NodeMark): string {
   return inside && name === label ? '' : name;
 }

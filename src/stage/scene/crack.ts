@@ -143,10 +143,10 @@ function jagged(points: readonly Point[], depthMax = TOOTH_DEPTH): readonly Poin
   return line;
 }
 
-export function touches(line: readonly Point[], nodes: readonly Box[], clear: number): boolean {
+export function touches(line: readonly Point[], boxes: readonly Box[], clearance: number): boolean {
   return line.slice(1).some((point, at) => {
     const before = line[at] ?? point;
-    return nodes.some((box) => lengthInside(padded(box, clear), before, point) > 0);
+    return boxes.some((box) => lengthInside(padded(box, clearance), before, point) > 0);
   });
 }
 

@@ -16,16 +16,16 @@ export type CutMark = Cut & { readonly isBadge: boolean; readonly area: readonly
 const badgeAt = (curve: Curve, at: number): Box => ({ ...pointAt(curve, at), halfWidth: BADGE, halfHeight: BADGE });
 const isClear = (box: Box, bodies: readonly Body[]): boolean => bodies.every((body) => gapTo(box, body) >= 0);
 
-/** The fraction nearest to `at` where a link is behind no node. */
+/** The fraction of a link near `at` where a badge is clear of all nodes, or is covered the least. */
 export function findOpenPlace(curve: Curve, at: number, nodes: readonly Body[]): number {
-  const roomAt = (fraction: number): number =>
+  const clearanceAt = (fraction: number): number =>
     Math.min(0, ...nodes.map((node) => gapTo(badgeAt(curve, fraction), node)));
-  if (roomAt(at) === 0) return at;
-  const scores = FRACTIONS.map((fraction) => roomAt(fraction) - Math.abs(fraction - at));
+  if (clearanceAt(at) === 0) return at;
+  const scores = FRACTIONS.map((fraction) => clearanceAt(fraction) - Math.abs(fraction - at));
   return FRACTIONS[scores.indexOf(Math.max(...scores))]!;
 }
 
-/** A crack that would touch a node, a control or an earlier mark becomes a badge. A large network has no clear places. */
+/** Marks each cut with a crack, or with a small badge if a crack would touch something. None in a large network. */
 export function placeCutMarks(cuts: readonly Cut[], scene: Scene, controls: readonly Box[] = []): CutMark[] {
   if (!labelsAll(scene.detail)) return [];
   const scale = crackScale(scene.detail);

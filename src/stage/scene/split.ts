@@ -61,6 +61,7 @@ export function splitter(): (
   };
 }
 
+/** Finds one crack through each group's cut links, or else a mark for each of its links. */
 function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged, islands: Islands | null): Splits {
   if (groups.length === 0) return none;
   const { scene, size, controls, queues = [] } = arranged;
@@ -69,27 +70,28 @@ function splitsOf(groups: readonly CutGroup[], frame: Frame, arranged: Arranged,
   const list = groups.map((group): Split => {
     const links = group.links.flatMap((id) => scene.link(id) ?? []);
     const cuts = links.flatMap((link) => cutPoint(link, frame) ?? []);
-    const through = links.every(
+    const divides = links.every(
       ({
         spec: {
           ends: [a, b],
         },
       }) => apart(a, b),
     );
-    const crack = cuts.length === links.length ? sheetCrack(cuts, through, room) : null;
+    const crack = cuts.length === links.length ? sheetCrack(cuts, divides, room) : null;
     return {
       group,
       links,
-      crack: crack && !crossesWhole(crack, frame, scene) ? crack : through ? rowCrack(links, apart, arranged) : null,
+      crack: crack && !crossesWhole(crack, frame, scene) ? crack : divides ? rowCrack(links, apart, arranged) : null,
     };
   });
   const states = new Map(frame.links.map(({ spec, state }) => [spec.id, cutOf(state)]));
-  const single = list.flatMap(({ links, crack }) => (crack ? [] : links));
+  const linksWithoutCrack = list.flatMap(({ links, crack }) => (crack ? [] : links));
   const marks = placeCutMarks(
-    single.map((link) => ({ link, ...states.get(link.spec.id)! })),
+    linksWithoutCrack.map((link) => ({ link, ...states.get(link.spec.id)! })),
     scene,
     [...controls, ...queues],
   );
+  // Where each link is cut, unless it draws a crack of its own.
   const inSheet = new Map(
     list.flatMap(({ links, crack }) =>
       crack ? links.map((link) => [link.spec.id, placeOn(link, crack, frame)] as const) : [],

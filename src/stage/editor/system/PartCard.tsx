@@ -48,16 +48,16 @@ function findMost({ count = 1 }: JsonObject, kind: KindOfPart | undefined, nodes
   return kind?.settings['maxSurge'] && nodes > Number(count) ? nodes : null;
 }
 
-/** The marks of weak spots are about the design, without the instances that join or leave. */
-function countInstances({ editing, form, frame, card }: Props, isMarked: boolean): number {
+/** Counts a card's instances without monitors: at the playhead, or as designed while weak spots are marked. */
+function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: boolean): number {
   const ids =
-    isMarked || !frame
+    showsWeakSpots || !frame
       ? listInstances(form, card)
       : listNodes(editing.session, form, frame, card).map(({ spec }) => spec.id);
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
-/** The load of a stopped instance would make it look idle or at work. */
+/** How many instances are down, or else paused; null if none. Shown in place of the load, which would mislead. */
 function describeStopped(crashed: number, paused: number, text: Translate): string | null {
   if (crashed > 0) return text('system.down', { count: crashed });
   return paused > 0 ? text('system.paused', { count: paused }) : null;

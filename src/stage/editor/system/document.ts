@@ -25,8 +25,8 @@ export function listOf(value: Json | undefined): readonly Json[] {
 export const namesOf = (value: Json | undefined): readonly string[] =>
   listOf(value).flatMap((item) => (typeof item === 'string' || typeof item === 'number' ? [String(item)] : []));
 
-/** Omitted if empty. A single item has no brackets, unless it replaces a list. */
-const written = (items: readonly Json[], replaced: Json | undefined): Json | undefined =>
+/** A list as the document writes it: undefined if empty, and a single item bare, unless it replaces a list. */
+const toShortList = (items: readonly Json[], replaced: Json | undefined): Json | undefined =>
   items.length > (Array.isArray(replaced) ? 0 : 1) ? items : items[0];
 
 /** The object with a value at a path of keys; undefined removes the value. */
@@ -72,7 +72,7 @@ export function withEnds(document: JsonObject, { part, kind }: Omit<Arrow, 'end'
   const given = partsOf(document).get(part) ?? {};
   const ends = listEnds(given, kind);
   if (isSameJson(change(ends), ends)) return document;
-  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, written(change(ends), given[kind]));
+  if (!hasEndsInSteps(given, kind)) return withSetting(document, part, kind, toShortList(change(ends), given[kind]));
   const changed = changeEndsInSteps(given, kind, (end) => change([end])[0], change(ends).slice(ends.length));
   return withValue(document, ['parts', part], changed);
 }
@@ -204,7 +204,7 @@ function withMembers(document: JsonObject, change: ChangeNames): JsonObject {
     (changed, [region, members]) =>
       typeof members === 'number' || isSameJson(change(namesOf(members)), namesOf(members))
         ? changed
-        : withValue(changed, ['regions', region], written(change(namesOf(members)), members) ?? []),
+        : withValue(changed, ['regions', region], toShortList(change(namesOf(members)), members) ?? []),
     document,
   );
 }
@@ -249,7 +249,7 @@ function declareRegion(document: JsonObject, region: string): JsonObject {
 export function inRegions(document: JsonObject, name: string, regions: readonly string[]): JsonObject {
   const declared = regionsOf(document).reduce(declareRegion, document);
   const unlisted = withMembers(declared, (members) => members.filter((member) => !belongsTo(member, name)));
-  return withSetting(unlisted, name, 'region', written(regions, partsOf(document).get(name)?.['region']));
+  return withSetting(unlisted, name, 'region', toShortList(regions, partsOf(document).get(name)?.['region']));
 }
 
 export function withRegion(document: JsonObject, name: string): JsonObject {
@@ -295,25 +295,25 @@ export function renamed(document: JsonObject, from: string, to: string, kinds: K
     const isOwn = partOfEnd(name) === from || (belongsTo(name, from) && !isTaken(document, name));
     return isOwn ? to + name.slice(from.length) : name;
   };
-  const inKey = (key: string): string => key.replace(/[^/]+/g, (name) => (name === from ? to : name));
-  const inAccepted = (item: Json): Json =>
-    Array.isArray(item) ? inValues(item) : splitAccepted(document, item).map(rename).join('-');
-  const inExpectation = (text: string): string =>
+  const renameInKey = (key: string): string => key.replace(/[^/]+/g, (name) => (name === from ? to : name));
+  const renameInAccepted = (item: Json): Json =>
+    Array.isArray(item) ? renameInValues(item) : splitAccepted(document, item).map(rename).join('-');
+  const renameInExpectation = (text: string): string =>
     text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text;
-  const inValues = (value: Json): Json => {
+  const renameInValues = (value: Json): Json => {
     if (typeof value === 'string') return rename(value);
-    if (Array.isArray(value)) return value.map(inValues);
+    if (Array.isArray(value)) return value.map(renameInValues);
     if (!isObject(value)) return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, inner]) => [key, key === 'set' ? inner : inValues(inner)]),
+      Object.entries(value).map(([key, inner]) => [key, key === 'set' ? inner : renameInValues(inner)]),
     );
   };
   const entries = Object.entries(withReferences(document, kinds, (all) => all.map(rename))).map(([key, value]) => {
-    if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, inValues(value)];
-    if (key === 'accept') return [key, written(listOf(value).map(inAccepted), value) ?? value];
-    if (key === 'expect') return [key, written(namesOf(value).map(inExpectation), value) ?? value];
+    if (['events', 'workload', 'links', 'opening'].includes(key)) return [key, renameInValues(value)];
+    if (key === 'accept') return [key, toShortList(listOf(value).map(renameInAccepted), value) ?? value];
+    if (key === 'expect') return [key, toShortList(namesOf(value).map(renameInExpectation), value) ?? value];
     if (!['parts', 'regions', 'positions'].includes(key) || !isObject(value)) return [key, value];
-    return [key, Object.fromEntries(Object.entries(value).map(([name, inner]) => [inKey(name), inner]))];
+    return [key, Object.fromEntries(Object.entries(value).map(([name, inner]) => [renameInKey(name), inner]))];
   });
   return Object.fromEntries(entries);
 }
@@ -344,16 +344,16 @@ function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly 
 /** Restores what `accept`, `regions` and `positions` said of parts that were cut. */
 function withMentions(document: JsonObject, source: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
   const afterCut = without(source, names, kinds);
-  const isBack = (owners: readonly string[]): boolean =>
+  const isRestored = (owners: readonly string[]): boolean =>
     owners.some((name) => names.includes(name)) &&
     owners.every((name) => names.includes(name) || isTaken(document, name));
-  const accepted = listOf(filterAccepted(source, isBack));
+  const accepted = listOf(filterAccepted(source, isRestored));
   const all = [...listOf(document['accept']), ...accepted];
-  const isAsBefore = isSameJson(all.map(canonicalText).sort(), listOf(source['accept']).map(canonicalText).sort());
+  const isAsInSource = isSameJson(all.map(canonicalText).sort(), listOf(source['accept']).map(canonicalText).sort());
   const positions = Object.entries(objectOf(source['positions'])).filter(([card]) => names.includes(partOfEnd(card)));
   return {
     ...positions.reduce((changed, [card, position]) => withValue(changed, ['positions', card], position), document),
-    ...(accepted.length > 0 && { accept: (isAsBefore && source['accept']) || all }),
+    ...(accepted.length > 0 && { accept: (isAsInSource && source['accept']) || all }),
     ...(source['regions'] && isSameJson(document['regions'], afterCut['regions']) && { regions: source['regions'] }),
   };
 }

@@ -17,7 +17,7 @@ export function withJoined(session: Session, form: ShortForm, frame: Frame | nul
   return { ...form, instances: [...form.instances, ...joined] };
 }
 
-/** A part's control plane is none of its instances. */
+/** The ids of a card's instances, without the part's control plane. */
 export function listInstances({ instances }: ShortForm, card: Card): string[] {
   return instances
     .filter(({ part, region, isControlPlane }) => part === card.part && region === card.region && !isControlPlane)
@@ -37,7 +37,7 @@ export function isReconfigured(session: Session, nodes: readonly string[], frame
   });
 }
 
-/** A database's monitor fails with its part, but serves no request. */
+/** Whether a node is a database's monitor, which fails with its part but serves no request. */
 export const isMonitor = ({ instances }: ShortForm, node: string): boolean =>
   instances.some((each) => each.id === node && each.isMonitor);
 
@@ -46,7 +46,7 @@ export function listNodes(session: Session, form: ShortForm, frame: Frame | null
   return frame?.nodes.filter(({ spec }) => ids.includes(spec.id)) ?? [];
 }
 
-/** Empty for a call that passes routers. */
+/** The links between the instances of a call's two parts; empty if the call passes through routers. */
 export function listLinks(session: Session, form: ShortForm, frame: Frame | null, { from, to }: Call): LinkAt[] {
   const { instances } = withJoined(session, form, frame);
   const sides = [from, to].map(

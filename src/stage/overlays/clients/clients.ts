@@ -43,6 +43,7 @@ function writesOf(workload: Workload): ReadonlyMap<NodeId, readonly Write[]> {
   return writes;
 }
 
+/** A tag for each running server that a client writes to, which quotes the latest write if the server has taken it. */
 function listClients(workload: Workload, { playhead, nodes }: Frame, { detail }: Scene): MarkedEntry[] {
   return [...writesIn(workload, () => writesOf(workload))].flatMap(([id, writes]) => {
     const latest = writes.findLast(({ time }) => time <= playhead.time);
@@ -50,15 +51,16 @@ function listClients(workload: Workload, { playhead, nodes }: Frame, { detail }:
     // The kernel makes no request of a server that is down.
     if (!latest || !server?.up) return [];
     const { time, data } = latest;
-    const isTaken = playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
-    if (!isTaken && latest === writes.at(-1)) return [];
-    const isQuoted = isTaken && detail === 'full' && data.length <= DATA_MAX;
+    const isJustAccepted =
+      playhead.time < time + QUOTED_FOR && server.processes.some(({ view }) => view.lastWrite === data);
+    if (!isJustAccepted && latest === writes.at(-1)) return [];
+    const isQuoted = isJustAccepted && detail === 'full' && data.length <= DATA_MAX;
     const text = isQuoted ? translate('stage.client.writes', { data }) : translate('stage.client');
     return [{ node: id, text, className: '' }];
   });
 }
 
-/** Even places are above the node, and odd ones below. */
+/** The label of a node's tag number `at`. Its places alternate above and below; the far ones clear the earlier tags. */
 function labelTag(tag: MarkedEntry, node: NodeMark, at: number): Label & MarkedEntry {
   const { x, y, halfHeight } = node.box;
   const near = halfHeight + HALF_HEIGHT + 1;
@@ -70,7 +72,7 @@ function labelTag(tag: MarkedEntry, node: NodeMark, at: number): Label & MarkedE
 
 export function mountClients(svg: SVGSVGElement, { store }: Session): DrawnLayer {
   const layer = select(svg).append('g').attr('class', 'clients').attr('aria-hidden', 'true');
-  let written = '[]';
+  let drawnKey = '[]';
   return {
     draw(scene, frame) {
       const { info, markedEntries } = store.getState();
@@ -84,9 +86,9 @@ export function mountClients(svg: SVGSVGElement, { store }: Session): DrawnLayer
         labels,
         draw(placement) {
           const placed = withPlaces(labels, placement);
-          const next = JSON.stringify(placed.map(({ text, className, box }) => [text, className, box]));
-          if (next === written) return;
-          written = next;
+          const key = JSON.stringify(placed.map(({ text, className, box }) => [text, className, box]));
+          if (key === drawnKey) return;
+          drawnKey = key;
           layer.selectChildren().remove();
           for (const { text, className, box, place } of placed) {
             const tag = layer.append('g').attr('class', className).attr('transform', `translate(${box.x} ${box.y})`);

@@ -109,7 +109,7 @@ function drawRings(group: Group, rings: readonly Ring[]): void {
 export function mountGossip(svg: SVGSVGElement): DrawnLayer {
   const group = select(svg).append('g').attr('class', 'gossip').attr('aria-hidden', 'true');
   const arrows = group.append('g');
-  let written = '';
+  let drawnKey = '';
   let drawn: LabelMap | undefined;
   return {
     draw(scene, frame) {
@@ -118,19 +118,19 @@ export function mountGossip(svg: SVGSVGElement): DrawnLayer {
           up && gossip ? [{ node: spec.id, gossip }] : [],
         ),
       );
-      const cut = frame.links.flatMap(({ spec, state }) => (state.cut.includes(null) ? [] : [spec.ends]));
+      const cutLinkEnds = frame.links.flatMap(({ spec, state }) => (state.cut.includes(null) ? [] : [spec.ends]));
       const told = holders.flatMap(({ node, gossip: { from } }): readonly Told[] => {
         // An old arrow would seem to cross a cut.
-        if (from === null || cut.some((ends) => ends.includes(from) && ends.includes(node))) return [];
+        if (from === null || cutLinkEnds.some((ends) => ends.includes(from) && ends.includes(node))) return [];
         const path = arrowOf(scene, from, node);
         return path === null ? [] : [{ node, path }];
       });
       const rings = ringsOf(scene, holders);
       const labels = labelsAll(scene.detail) ? labelCounts(rings, holders, scene) : [];
       const draw = (placement: LabelMap): void => {
-        const next = JSON.stringify([told, rings, holders.length]);
-        if (next === written && placement === drawn) return;
-        written = next;
+        const key = JSON.stringify([told, rings, holders.length]);
+        if (key === drawnKey && placement === drawn) return;
+        drawnKey = key;
         drawn = placement;
         arrows
           .selectAll<SVGPathElement, Told>('path')

@@ -40,7 +40,7 @@ function sizeOf(text: string, scene: Scene) {
   return { halfWidth: measureText(text, fontSizeIn(scene), true) / 2 + 8, halfHeight: fontSizeIn(scene) - 2 };
 }
 
-/** What has happened in the step's nodes up to an event. */
+/** A label for each node of the step, with the latest thing that has happened there up to `event`. */
 function labelCauses(step: KeyStep | null, event: number, scene: Scene): StepLabel[] {
   const past = step?.labels.filter((label) => label.event <= event);
   const texts = new Map(past?.map(({ node, text }) => [node, text[currentLanguage()]]));
@@ -54,7 +54,7 @@ function labelCauses(step: KeyStep | null, event: number, scene: Scene): StepLab
 
 type Passage = NonNullable<KeyStep['way']>[number];
 
-/** An arrow along a link, or up to a cross. */
+/** The shape of an arrow along a link. If the packet is lost, the arrow ends there in a cross instead of a head. */
 function shapeArrow({ link, from, lostAt }: Passage, scene: Scene, className: string, name = '') {
   const { curve, spec, line } = scene.link(link)!;
   const isForward = spec.ends[0] === from;
@@ -76,6 +76,7 @@ function shapeArrow({ link, from, lostAt }: Passage, scene: Scene, className: st
 
 type Arrow = ReturnType<typeof shapeArrow>;
 
+/** The arrow of one message on one link, with that message's colour and name. */
 function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene): Arrow {
   const { hue, hollow } = glyphOf(message, process);
   const className = classes(`k-${hue}`, {
@@ -85,7 +86,7 @@ function shapeHop({ flight, message, process, lostAt }: Hop, scene: Scene): Arro
   return shapeArrow({ ...flight, lostAt }, scene, className, messageLabel(message, process));
 }
 
-/** Only the first of equal names takes another label's place. */
+/** Labels each arrow with its message's name. Repeats of a name get the lowest priority, and are limited in number. */
 function labelArrows(arrows: readonly Arrow[], scene: Scene): StepLabel[] {
   return arrows.flatMap(({ link, name, className, way, tipAt }, at): StepLabel[] => {
     const repeats = arrows.slice(0, at).filter((other) => other.name === name).length;
@@ -100,7 +101,7 @@ function labelArrows(arrows: readonly Arrow[], scene: Scene): StepLabel[] {
   });
 }
 
-/** The way of a followed unit, in one colour. `hops` add the messages that a connection has carried. */
+/** Arrows along the `way` of the followed request or message, and along any further links that its `hops` use. */
 function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): Arrow[] {
   const carried = hops
     .map(({ flight }): Passage => flight)
@@ -115,8 +116,8 @@ function shapeWay(way: readonly Passage[], hops: readonly Hop[], scene: Scene): 
     .map((passage) => shapeArrow(passage, scene, classes('k-teal followed', { lost: passage.lostAt !== undefined })));
 }
 
-/** Packets pass behind labels. At a step they stand still, and labels keep off them. */
-function listPackets({ flights, torn, playhead }: Frame, scene: Scene): StageLine[] {
+/** The packets as short lines for labels to avoid, since packets stand still at a key step and would stay hidden. */
+function packetObstacles({ flights, torn, playhead }: Frame, scene: Scene): StageLine[] {
   const flying = flights
     .slice(0, NAMED_MAX)
     .map(({ flight }) => ({ ...flight, position: positionAt(flight, playhead.time).head }));
@@ -132,7 +133,7 @@ function listPackets({ flights, torn, playhead }: Frame, scene: Scene): StageLin
   });
 }
 
-const standsAtUnit = (step: KeyStep | null, event: number): boolean =>
+const isAtEndOfFollowedStep = (step: KeyStep | null, event: number): boolean =>
   step?.way !== undefined && step.last.event === event;
 
 function drawArrow(below: Group, above: Group, { className, shaft, tip, tipAt }: Arrow): void {
@@ -173,18 +174,18 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
     .style('pointer-events', 'none');
   const above = svg.append('g').attr('class', 'stepmessages');
   let lit: { readonly step?: KeyStep | null; readonly scene?: Scene } = {};
-  let written = '';
+  let drawnKey = '';
   return {
     draw(scene, frame) {
       const { playhead } = frame;
       const { litStep: step = null, hidden, followedUnit, playing, showsKeyStep } = store.getState();
       markCells(root, followedUnit?.view);
-      const resting = showsKeyStep && !playing ? listPackets(frame, scene) : [];
-      if (!step && !lit.step && resting.length === 0) return undefined;
+      const restingPackets = showsKeyStep && !playing ? packetObstacles(frame, scene) : [];
+      if (!step && !lit.step && restingPackets.length === 0) return undefined;
       if (step !== lit.step || scene !== lit.scene) dimOthers(root, step, scene);
       lit = { step, scene };
       root.classList.toggle('atstep', step !== null);
-      root.classList.toggle('atunit', standsAtUnit(step, playhead.event));
+      root.classList.toggle('atunit', isAtEndOfFollowedStep(step, playhead.event));
       const hops = listHops(player.chunk()!, new Set(step?.packets), playhead.event, scene, hidden);
       const named = hops.length > NAMED_MAX ? [] : hops;
       const arrows = step?.way ? shapeWay(step.way, hops, scene) : named.map((hop) => shapeHop(hop, scene));
@@ -194,14 +195,14 @@ export function mountKeyStep(root: HTMLElement, layers: Layers, { store, player 
         // A label would hide where an arrow leads.
         taken: arrows.map(({ way }) => ({ ...way(1), halfWidth: TIP, halfHeight: TIP })),
         lines: [
-          ...resting,
+          ...restingPackets,
           ...arrows.flatMap(({ link, shaft }) => linesThrough(`arrow ${link}`, chords(shaft), 2, { isSolid: true })),
         ],
         draw(placement) {
           const placed = withPlaces(labels, placement);
-          const next = JSON.stringify([arrows, placed.map(({ forms, form, box }) => [forms[form]!.name, box])]);
-          if (next === written) return;
-          written = next;
+          const key = JSON.stringify([arrows, placed.map(({ forms, form, box }) => [forms[form]!.name, box])]);
+          if (key === drawnKey) return;
+          drawnKey = key;
           for (const group of [below, above]) group.selectChildren().remove();
           for (const arrow of arrows) drawArrow(below, above, arrow);
           for (const label of placed) drawLabel(below, above, label, fontSizeIn(scene));

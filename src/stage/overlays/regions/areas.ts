@@ -28,7 +28,7 @@ function enclose(region: string, boxes: readonly Box[], margin: number): Box {
   return { x: (left + right) / 2, y: (top + bottom) / 2, halfWidth, halfHeight: (bottom - top) / 2 };
 }
 
-/** The corners of an area, from the upper left one. Only the top has room for a name; below, it lies on the outline. */
+/** The places that a region's name tries: left, right and centre; inside the top, on the bottom, below, then above. */
 export function placesOfName({ around: { x, y, halfWidth, halfHeight } }: Area, halfOfName: number): Point[] {
   const aside = halfWidth - CORNER - halfOfName;
   const rows = [REGION_HEAD / 2 - halfHeight, halfHeight, halfHeight + REGION_HEAD / 2, -halfHeight - REGION_HEAD / 2];

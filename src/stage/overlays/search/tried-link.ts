@@ -34,7 +34,7 @@ export function drawTried(
   const angle = angleAt(curve, forward ? 1 : 0) + (forward ? 0 : Math.PI);
   addPath(layer, 'arrowhead', `M0 0L${-length} ${half}V${-half}z`).attr('transform', turnedAt(tip, angle));
   if (tried.outcome === 'refused') strike(layer, link, forward ? 0.8 : 0.2);
-  return size ? submitSum(layer, scene, tried, link, size) : undefined;
+  return size ? labelSum(layer, scene, tried, link, size) : undefined;
 }
 
 /** Strikes out the link of a replaced path. */
@@ -74,18 +74,18 @@ function partsOf({ distance, cost, sum, known, outcome }: TriedLink, from: strin
 const LETTERS = { large: [29, 13], middle: [24, 12], small: [16, 0] } as const;
 
 function layOutSum(parts: readonly Part[], name: FaceSize['name']) {
-  const [letters, words] = LETTERS[name];
-  const gap = letters * 0.4;
+  const [numberSize, captionSize] = LETTERS[name];
+  const gap = numberSize * 0.4;
   const widths = parts.map(({ text, unit }) =>
-    Math.max(measureText(text, letters, true), words ? measureText(unit, words) : 0),
+    Math.max(measureText(text, numberSize, true), captionSize ? measureText(unit, captionSize) : 0),
   );
   const halfWidth = widths.reduce((sum, width) => sum + width + gap, gap) / 2;
-  const halfHeight = words ? letters * 0.85 + words * 0.55 : letters * 0.85;
-  return { letters, words, gap, widths, size: { halfWidth, halfHeight } };
+  const halfHeight = captionSize ? numberSize * 0.85 + captionSize * 0.55 : numberSize * 0.85;
+  return { numberSize, captionSize, gap, widths, size: { halfWidth, halfHeight } };
 }
 
-/** On another link, a sum would be read as that link's, so it is rather written small. */
-function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): LayerLabels {
+/** The label with the tried link's sum. It shrinks rather than cover another link, whose sum it would seem to be. */
+function labelSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark, { name }: FaceSize): LayerLabels {
   const parts = partsOf(tried, scene.node(tried.from)?.spec.label ?? '', scene.node(tried.to)?.spec.label ?? '');
   const usual = layOutSum(parts, name);
   const small = layOutSum(parts, 'small');
@@ -96,26 +96,27 @@ function submitSum(layer: Group, scene: Scene, tried: TriedLink, link: LinkMark,
       ...form,
       mustClearLines: true,
     }));
-  const large = formsOf(usual);
+  const usualForms = formsOf(usual);
   const overNodes: LabelForm = { ...along(way, small.size), mayCoverBodies: true };
   const lastResorts = [alongside(way, small.size, 12), overNodes];
   const id = `sum ${tried.link}`;
   return {
-    labels: [{ id, priority: 'step', on: tried.link, forms: [...large, ...formsOf(small), ...lastResorts] }],
+    labels: [{ id, priority: 'step', on: tried.link, forms: [...usualForms, ...formsOf(small), ...lastResorts] }],
     draw(placement) {
       const placed = placement.get(id);
-      if (placed) drawSum(layer, parts, placed.form < large.length ? usual : small, placed.box);
+      if (placed) drawSum(layer, parts, placed.form < usualForms.length ? usual : small, placed.box);
     },
   };
 }
 
 type SumLayout = ReturnType<typeof layOutSum>;
 
-function drawSum(layer: Group, parts: readonly Part[], { letters, words, gap, widths }: SumLayout, box: Box): void {
+function drawSum(layer: Group, parts: readonly Part[], layout: SumLayout, box: Box): void {
+  const { numberSize, captionSize, gap, widths } = layout;
   const { x, y, halfWidth, halfHeight } = box;
   const group = layer.append('g').attr('class', 'sum').attr('transform', `translate(${x} ${y})`);
   addRect(group, null, -halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight).attr('rx', 10);
-  const baseline = words ? letters * 0.35 - words * 0.6 : letters * 0.35;
+  const baseline = captionSize ? numberSize * 0.35 - captionSize * 0.6 : numberSize * 0.35;
   let left = gap - halfWidth;
   parts.forEach(({ text, className, unit }, at) => {
     const width = widths[at] ?? 0;
@@ -123,10 +124,10 @@ function drawSum(layer: Group, parts: readonly Part[], { letters, words, gap, wi
     if (className.includes('won')) {
       addRect(group, 'wins', left - gap / 2, 5 - halfHeight, width + gap, 2 * halfHeight - 10).attr('rx', 5);
     }
-    const fontSize = className === 'sign' ? letters * 0.75 : letters;
+    const fontSize = className === 'sign' ? numberSize * 0.75 : numberSize;
     addText(group, className, middle, baseline, text).style('font-size', `${fontSize}px`);
-    if (words) {
-      addText(group, 'unit', middle, baseline + words * 1.45, unit).style('font-size', `${words}px`);
+    if (captionSize) {
+      addText(group, 'unit', middle, baseline + captionSize * 1.45, unit).style('font-size', `${captionSize}px`);
     }
     left += width + gap;
   });
