@@ -88,7 +88,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   useEffect(() => {
     if (asking === null) tellDone();
   }, [asking]);
-  const opener = (id: NonNullable<typeof asking>, name: TextKey, icon: IconName): MenuItem => ({
+  const dialogItem = (id: NonNullable<typeof asking>, name: TextKey, icon: IconName): MenuItem => ({
     id,
     name: text(name),
     icon,
@@ -119,10 +119,11 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     },
   ];
   const run = pair && (pair.runs[0] === session ? 'A' : 'B');
-  const alone = hasSettings ? [opener('compare', charts ? 'app.compare' : 'app.compare.settings', 'beside')] : [];
+  const compareKey = charts ? 'app.compare' : 'app.compare.settings';
+  const compareItems = hasSettings ? [dialogItem('compare', compareKey, 'beside')] : [];
   const besides: readonly MenuItem[] = run
     ? [{ id: 'separate', name: text('app.separate', { run }), icon: 'beside', onSelect: separate }]
-    : alone;
+    : compareItems;
   const runAnew = async (request: OpenRequest): Promise<void> => {
     const { scenario } = session.store.getState().info;
     if (!scenario.opening.beside && !pair) return settle(request, scenario);
@@ -150,15 +151,15 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       ? [{ id: 'redraw', name: text('app.redraw'), icon: 'plus', onSelect: () => drawOn(session) } as const]
       : []),
     ...lessonItems(session, text, separate),
-    opener('settings', 'parameters.title', 'pen'),
-    opener('experiment', 'app.experiment', 'table'),
+    dialogItem('settings', 'parameters.title', 'pen'),
+    dialogItem('experiment', 'app.experiment', 'table'),
     ...(offersWeakSpots(session.store.getState()) && !pair ? [weakSpots] : []),
-    opener('hunt', 'app.hunt', 'search'),
-    opener('explore', 'app.explore', 'fork'),
-    { ...opener('share', 'app.share', 'share'), separated: true },
+    dialogItem('hunt', 'app.hunt', 'search'),
+    dialogItem('explore', 'app.explore', 'fork'),
+    { ...dialogItem('share', 'app.share', 'share'), separated: true },
     { id: 'svg', name: text('app.picture.svg'), icon: 'save', onSelect: () => void savePicture(session, 'svg') },
     { id: 'png', name: text('app.picture.png'), icon: 'save', onSelect: () => void savePicture(session, 'png') },
-    opener('animation', 'animation.title', 'play'),
+    dialogItem('animation', 'animation.title', 'play'),
     {
       id: 'large',
       name: text(large ? 'app.size.usual' : 'app.size.large'),
@@ -166,9 +167,9 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
       separated: true,
       onSelect: () => setPreference('large', !large),
     },
-    { ...opener('palette', 'app.find', 'search'), shortcut: keyName('K', 'command') },
+    { ...dialogItem('palette', 'app.find', 'search'), shortcut: keyName('K', 'command') },
     { id: 'help', name: text('app.help'), icon: 'about', onSelect: () => window.open(guideAddress(language)) },
-    { ...opener('shortcuts', 'app.shortcuts', 'about'), shortcut: '?' },
+    { ...dialogItem('shortcuts', 'app.shortcuts', 'about'), shortcut: '?' },
     {
       id: 'keys',
       name: text(singleKeys ? 'app.single-keys.off' : 'app.single-keys.on'),

@@ -25,17 +25,17 @@ type Props = Pick<StageProps, 'pair' | 'deferredUi'> & {
   readonly children: ReactNode;
 };
 
-/** A phone shows one of two runs at a time. */
+/** The stage of the run, or those of two side-by-side runs. A phone shows one of the two at a time, with a switch. */
 export function RunStages({ session, pair, deferredUi, sheet, children }: Props): ReactNode {
   const { followFaults } = deferredUi;
   const [first, second] = pair?.runs ?? [session];
   useEffect(() => followFaults(first), [followFaults, first]);
   useEffect(() => second && followFaults(second), [followFaults, second]);
-  const isInTurn = useMedia(PHONE) && !embedding;
-  const drawn = pair && !isInTurn ? pair.runs : [session];
+  const showsOneAtATime = useMedia(PHONE) && !embedding;
+  const drawn = pair && !showsOneAtATime ? pair.runs : [session];
   return (
     <section className={classes('stage', { two: drawn.length > 1 })}>
-      {pair && isInTurn ? <RunSwitch pair={pair} /> : null}
+      {pair && showsOneAtATime ? <RunSwitch pair={pair} /> : null}
       {sheet}
       {drawn.map((run) => (
         <RetryBoundary key={run.number}>

@@ -6,7 +6,7 @@ function wantsDetails({ selection, drawer, tool, asked, lesson }: SessionState):
   return selection !== null || drawer !== 'closed' || tool === 'add' || Boolean(asked ?? lesson);
 }
 
-/** The jump to a followed unit is no step of the user's. */
+/** Whether the user has just chosen a request to follow. The playhead's jump to it does not count as stepping. */
 function followsUnit({ following, branches }: SessionState): boolean {
   return Boolean(following?.unit) && following?.since === branches.length;
 }

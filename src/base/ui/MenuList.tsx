@@ -46,7 +46,7 @@ export function MenuList(props: MenuProps): ReactNode {
 
 type LevelProps = MenuProps & { readonly open: (submenu: string | null) => void };
 
-/** Arrows, Home, End and typing move; Esc and a click outside close. */
+/** A menu or one of its submenus. Arrows, Home, End and typing move; Esc and a click outside close. */
 function Level({ title, items, at, close, preview, open }: LevelProps): ReactNode {
   const list = usePopover(at, close);
   const typed = useRef<TypeaheadState>({ text: '', time: 0 });

@@ -19,7 +19,7 @@ export function ActivityKey({
 }): ReactNode {
   const text = useText();
   const { processes, family } = session.store.getState().info.scenario;
-  const own = (kind: string): TextKey | undefined =>
+  const protocolTextKey = (kind: string): TextKey | undefined =>
     [...processes.map(({ protocol }) => protocol), family].map((name) => `${name}.activity.${kind}`).find(hasText);
   const entry = (kind: string, name: TextKey | undefined): ReactNode =>
     name && (
@@ -39,10 +39,10 @@ export function ActivityKey({
           <path d="M0 0V6" />
         </pattern>
       </svg>
-      {entry('waits', own('waits') ?? 'activity.waits')}
-      {entry('pauses', own('pauses'))}
-      {entry('works', own('works') ?? 'activity.works')}
-      {entry('held', own('held'))}
+      {entry('waits', protocolTextKey('waits') ?? 'activity.waits')}
+      {entry('pauses', protocolTextKey('pauses'))}
+      {entry('works', protocolTextKey('works') ?? 'activity.works')}
+      {entry('held', protocolTextKey('held'))}
       {rows.some(({ ladder }) => ladder) ? (
         <span title={text('activity.band.how')}>
           <svg width={22} height={12} aria-hidden="true" className="ladder">
@@ -55,7 +55,7 @@ export function ActivityKey({
         <svg width={12} height={12} aria-hidden="true">
           <path className="cross" d="M2 2L10 10M10 2L2 10" />
         </svg>
-        {text(own('lost') ?? 'activity.lost')}
+        {text(protocolTextKey('lost') ?? 'activity.lost')}
       </span>
     </div>
   );

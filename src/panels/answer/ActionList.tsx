@@ -8,23 +8,25 @@ import { branchWithAncestors, continuesAction, findBranch } from '../../run/stat
 import type { Session } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
 
-/** The actions that lead to a branch, each by its own last branch. Edits before the first have built the design. */
+/** The actions that lead to `last`, oldest first, each as its final branch. Initial edits of the design are omitted. */
 function listActions(branches: readonly BranchInfo[], last: BranchId): BranchInfo[] {
-  const line = branchWithAncestors(branches, last);
-  const first = line.findLastIndex(({ edit }) => edit && (edit.kind !== 'draw' || edit.do.kind === 'settings'));
-  return line.filter((_info, at) => at === 0 || (at <= first && !continuesAction(line[at - 1]))).reverse();
+  const ancestry = branchWithAncestors(branches, last);
+  const isAction = ({ edit }: BranchInfo) => edit && (edit.kind !== 'draw' || edit.do.kind === 'settings');
+  const oldestActionAt = ancestry.findLastIndex(isAction);
+  const endsAction = (at: number): boolean => at <= oldestActionAt && !continuesAction(ancestry[at - 1]);
+  return ancestry.filter((_info, at) => at === 0 || endsAction(at)).reverse();
 }
 
-/** The branch that was left for an earlier action. It outlives the card, which a change of layout mounts anew. */
+/** Each run's newest branch while an earlier action is shown. Not React state: a layout change remounts the card. */
 const latestBranches = new WeakMap<Session, BranchId>();
 
 type Listed = { readonly session: Session; readonly info: BranchInfo; readonly number: number };
 
-/** The last branch of a run's list. */
+/** The branch at which a run's list ends: the remembered one if the current branch leads to it, else the current. */
 function findLatest(session: Session): BranchId {
   const { branches, branch } = session.store.getState();
-  const left = latestBranches.get(session) ?? branch;
-  return findBranch(branchWithAncestors(branches, left), branch) ? left : branch;
+  const remembered = latestBranches.get(session) ?? branch;
+  return findBranch(branchWithAncestors(branches, remembered), branch) ? remembered : branch;
 }
 
 /** The actions of one run, or of either of two, each once. */
@@ -34,15 +36,15 @@ function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] 
   const all = pair.runs.flatMap((run) =>
     listIn(run).map((info) => ({ session: run, info, number: pair.numberOf(run, info.branch) ?? 0 })),
   );
-  const made = all.filter(({ number }, at) => number > 0 && all.findIndex((other) => other.number === number) === at);
-  return made.sort((a, b) => a.number - b.number);
+  const isFirstOfAction = ({ number }: Listed, at: number) => all.findIndex((other) => other.number === number) === at;
+  return all.filter((each, at) => each.number > 0 && isFirstOfAction(each, at)).sort((a, b) => a.number - b.number);
 }
 
-/** `isFirst`: the answer covers all earlier actions too. */
-type Props = { readonly session: Session; readonly isFirst: boolean; readonly children: ReactNode };
+/** `hidesEarlier`: the answer covers all earlier actions too. */
+type Props = { readonly session: Session; readonly hidesEarlier: boolean; readonly children: ReactNode };
 
 /** The other actions around the one that is answered. A click shows the run as it was after that action. */
-export function ActionList({ session, isFirst, children }: Props): ReactNode {
+export function ActionList({ session, hidesEarlier, children }: Props): ReactNode {
   const text = useText();
   const { pair } = use(CompareContext);
   useStore(session.store, (state) => state.branch);
@@ -76,7 +78,7 @@ export function ActionList({ session, isFirst, children }: Props): ReactNode {
   const at = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
   return (
     <>
-      {isFirst || at < 0 ? null : list(text('answer.earlier'), actions.slice(0, at))}
+      {hidesEarlier || at < 0 ? null : list(text('answer.earlier'), actions.slice(0, at))}
       {children}
       {list(text('answer.later'), actions.slice(at + 1))}
     </>

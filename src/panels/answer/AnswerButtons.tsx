@@ -30,14 +30,14 @@ function repairOf(action: Intervention): Repair | null {
 
 const targetOf = ({ kind: _kind, ...target }: Intervention) => target;
 
-/** An event of the scenario may have made the repair already, or have crashed a frozen node. */
+/** Whether a repair still applies. A scenario's event may have made it already, or have crashed the paused node. */
 function isNeeded(repair: Repair, { index, followed }: SessionState): boolean {
   const past = index?.marks.flatMap((mark) => (followed && mark.time <= followed.fault.time && mark.do) || []) ?? [];
-  const last = past.findLast((action) => isSameJson(targetOf(repairOf(action) ?? action), targetOf(repair)));
-  return !last || repairOf(last)?.kind === repair.kind;
+  const lastOnTarget = past.findLast((action) => isSameJson(targetOf(repairOf(action) ?? action), targetOf(repair)));
+  return !lastOnTarget || repairOf(lastOnTarget)?.kind === repair.kind;
 }
 
-/** Offered while the user's fault is the last one before the playhead. */
+/** A button that repairs the last fault. Shown once the user has caused a fault, as long as a repair is needed. */
 export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const text = useText();
   const followed = useStore(session.store, (state) => state.followed);

@@ -66,28 +66,30 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
   );
 }
 
+/** The answer itself: null if nothing has been changed, undefined while it is computed or if that has failed. */
 const valueOf = ({ answer }: Asked): BranchAnswer | null | undefined => (answer?.ok ? answer.value : undefined);
 
 const hasNoChange = (asked: Asked): boolean => asked.actedIn.length === 0 && valueOf(asked) === null;
 
-/** The question stays until the answer turns out to be about something else. */
+/** The scenario's question, or a general heading if the answer is about another action, or else a hint. */
 function Heading({ asked, question }: { readonly asked: Asked; readonly question: string }): ReactNode {
   const text = useText();
   if (hasNoChange(asked) && question === '') return <Hint session={asked.session} />;
   const answer = valueOf(asked);
   const { suggestion } = asked.session.store.getState().info.scenario;
   // The same action at another moment may not be what the question is about.
-  const isUnanswered = answer && (!answer.isSuggested || (suggestion?.answer !== undefined && !answer.written));
-  const isOther = asked.actedIn.length > 0 || question === '' || isUnanswered;
-  return <h2>{keepUnits(isOther ? text('answer.question') : question)}</h2>;
+  const missesQuestion = answer && (!answer.isSuggested || (suggestion?.answer !== undefined && !answer.written));
+  const isGeneral = asked.actedIn.length > 0 || question === '' || missesQuestion;
+  return <h2>{keepUnits(isGeneral ? text('answer.question') : question)}</h2>;
 }
 
+/** The change that is answered, in the list of the user's earlier and later actions. */
 function Actions({ runs, asked }: Pick<FooterProps, 'runs' | 'asked'>): ReactNode {
   const { session, isOfPair, actedIn } = asked;
   const answer = valueOf(asked);
   const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
   return (
-    <ActionList session={change.session} isFirst={change.isOfPair || answer?.isSuggested === true}>
+    <ActionList session={change.session} hidesEarlier={change.isOfPair || answer?.isSuggested === true}>
       <Change runs={runs} {...change} />
     </ActionList>
   );
@@ -95,7 +97,7 @@ function Actions({ runs, asked }: Pick<FooterProps, 'runs' | 'asked'>): ReactNod
 
 type StoryProps = FooterProps & { readonly focused: Session; readonly followed: Followed | null | undefined };
 
-/** The steps and the fate of a followed unit, or else the steps and the answer of the last action. */
+/** The steps and outcome of the followed request or message, or else the steps and answer of the last action. */
 function Story({ focused, followed, ...props }: StoryProps): ReactNode {
   const { runs, asked } = props;
   if (followed !== null) {
@@ -128,7 +130,7 @@ function Story({ focused, followed, ...props }: StoryProps): ReactNode {
   );
 }
 
-/** Null where nothing has been changed; 0 while the answer is being computed. */
+/** The time of the answered action. Null if nothing has been changed; 0 while the answer is being computed. */
 function timeOfAction(answer: BranchAnswer | null | undefined): number | null {
   return answer === null ? null : (answer?.from ?? 0);
 }
@@ -153,6 +155,7 @@ function Footer({ runs, asked: { session, answer, isOfPair }, compareSettings }:
 
 type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: readonly Session[] };
 
+/** The key steps of an action in side-by-side runs, with a separate answer for each run in `actedIn`. */
 function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
   const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
@@ -160,12 +163,12 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
     const answer = answers[at];
     return { session, letter, answer, value: answer?.ok ? answer.value : undefined };
   });
-  const told = inEach.filter(({ session }) => actedIn.includes(session));
-  const last = told.at(-1);
+  const actedRuns = inEach.filter(({ session }) => actedIn.includes(session));
+  const last = actedRuns.at(-1);
   // Both sentences come before the tables, so that the whole answer fits a screen.
   const footer = (
     <>
-      {told.map(({ session, letter, value }) => (
+      {actedRuns.map(({ session, letter, value }) => (
         <div key={letter} className="answerinrun">
           <RunLabel session={session} />
           {value ? <Figures runs={[]} answer={value} /> : null}
@@ -183,7 +186,7 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
       followed={null}
       footer={footer}
     >
-      {told.map(({ session, letter, answer }) => (
+      {actedRuns.map(({ session, letter, answer }) => (
         <div key={letter} className="answerinrun" aria-busy={answer === undefined}>
           <RunLabel session={session} />
           <Paragraph session={session} answer={answer} />
@@ -212,14 +215,14 @@ function Sentence({ answer }: SentenceProps): ReactNode {
   const names = use(NamesContext);
   if (!answer) return text('answer.working');
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
-  const tell = (reasons: BranchAnswer['cause'] = []) =>
+  const sentencesOf = (reasons: BranchAnswer['cause'] = []) =>
     keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
   return (
     answer.value && (
       <>
-        {tell(answer.value.cause)}
+        {sentencesOf(answer.value.cause)}
         <AnswerText answer={answer.value} />
-        {tell(answer.value.afterword)}
+        {sentencesOf(answer.value.afterword)}
       </>
     )
   );

@@ -15,8 +15,8 @@ type Props = { readonly answer: RunDifference; readonly headings: readonly [Reac
 
 /** A metric's label, without the unit at its end if the formatted value already has a unit. */
 function metricName(name: string): string {
-  const whole = translateOr(`answer.figure.${name}`, translateOr(`metric.${name}`, name));
-  return /\d$/.test(formatFigure(name, 1)) ? whole : whole.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
+  const label = translateOr(`answer.figure.${name}`, translateOr(`metric.${name}`, name));
+  return /\d$/.test(formatFigure(name, 1)) ? label : label.replace(/\s*[(（][^()（）]{1,8}[)）]$/u, '');
 }
 
 /** Figures, each without and with the action. Figures over different periods have a heading each. */
@@ -25,16 +25,20 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
   const text = useText();
   const language = useLanguage();
   // A run that has not come to rest may still change after the comparison, as when a long timer expires.
-  const goesOn = stoppedAt !== null || (!written && shownAt?.at(-1)?.time === until);
-  const period = goesOn ? text('answer.until', { from: formatEdge(from), time: formatEdge(stoppedAt ?? until) }) : null;
+  const mayGoOn = stoppedAt !== null || (!written && shownAt?.at(-1)?.time === until);
+  const period = mayGoOn
+    ? text('answer.until', { from: formatEdge(from), time: formatEdge(stoppedAt ?? until) })
+    : null;
   if (figures.length === 0) return period && <p className="hint">{period}</p>;
   // A run that comes to rest never reaches the end of the comparison.
-  const rests = (shownAt?.at(-1)?.time ?? until) < until;
-  const span = text(rests ? 'answer.since' : 'answer.period', { from: formatEdge(from), until: formatEdge(until) });
-  const whole = text(rests ? 'answer.whole-run' : 'answer.up-to', { time: formatEdge(until) });
+  const endsEarly = (shownAt?.at(-1)?.time ?? until) < until;
+  const edges = { from: formatEdge(from), until: formatEdge(until) };
+  const sinceAction = text(endsEarly ? 'answer.since' : 'answer.period', edges);
+  const sinceStart = text(endsEarly ? 'answer.whole-run' : 'answer.up-to', { time: edges.until });
   const cell = ({ name }: ComparedFigure, value: FigureValue): string =>
     formatFigure(name, value ?? text('answer.none'));
-  const periods = figures.map((_figure, at) => (written && !(from > 0 && tracks?.[at]?.isSinceAction) ? whole : span));
+  const countsFromAction = (at: number) => !written || (from > 0 && tracks?.[at]?.isSinceAction);
+  const periods = figures.map((_figure, at) => (countsFromAction(at) ? sinceAction : sinceStart));
   return (
     <table className="answerfigures">
       <thead>
@@ -71,7 +75,7 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
   );
 }
 
-/** Rounded down like the start of an outage, which would otherwise seem to precede its fault. */
+/** Formats a period's start or end, rounded down as outages are, so that no outage seems to precede its fault. */
 function formatEdge(time: number): string {
   return time < SECOND ? formatDuration(time) : shortInstant(time);
 }

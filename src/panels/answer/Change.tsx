@@ -27,13 +27,13 @@ type Props = {
   readonly isOfPair: boolean;
 };
 
-/** The label of the scenario's button, if that has made the branch. */
+/** The label of the scenario's suggestion button, if pressing it created this branch; otherwise null. */
 function findButtonLabel(session: Session, branch: BranchId): string | null {
   const state = session.store.getState();
   const { scenario } = state.info;
   const { suggestion = {} } = scenario;
-  const isMade = branch === state.suggestedBranch && branch !== untouchedBranch(state) && changesRun(suggestion);
-  return isMade ? suggestionLabel(suggestion, scenario, longNames(session), false) : null;
+  const isFromButton = branch === state.suggestedBranch && branch !== untouchedBranch(state) && changesRun(suggestion);
+  return isFromButton ? suggestionLabel(suggestion, scenario, longNames(session), false) : null;
 }
 
 /**
@@ -46,8 +46,8 @@ export function describeChange(
   answer?: Props['answer'],
   before?: Scenario,
 ): string {
-  const pressed = findButtonLabel(session, branch);
-  if (pressed) return pressed;
+  const buttonLabel = findButtonLabel(session, branch);
+  if (buttonLabel) return buttonLabel;
   const { branches, info } = session.store.getState();
   const { scenario } = factsOfBranch(branches, branch) ?? info;
   const { edit, parent = null } = findBranch(branches, branch) ?? {};

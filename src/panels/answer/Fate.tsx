@@ -19,7 +19,7 @@ import '../follow/follow.css';
 
 type Props = { readonly session: Session; readonly followed: Followed };
 
-/** The example that the user has asked for. After a further action the unit may no longer be one. */
+/** The query by which the user chose an example to follow, such as the slowest. Undefined after a further action. */
 function exampleOf({ store }: Session) {
   const { following, branch } = store.getState();
   const chosenBy = following && branch < following.since && following.chosenBy;
@@ -31,17 +31,17 @@ export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNo
   const request =
     sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request, longNames(session).node);
   const { example, from = 0, to = 0 } = exampleOf(session) ?? {};
-  const key = `follow.question.${example}`;
-  const question = text(hasText(key) ? key : 'follow.question', {
+  const exampleKey = `follow.question.${example}`;
+  const question = text(hasText(exampleKey) ? exampleKey : 'follow.question', {
     from: formatDuration(from - (from % MICROSECOND)),
     to: formatDuration(to),
   });
-  const plain = `follow.question.named.${plainRequest(request)}`;
+  const verbKey = `follow.question.named.${plainRequest(request)}`;
   const stop = (): void =>
     session.store.setState(({ branches }) => ({ following: { unit: null, since: branches.length } }));
   return (
     <div className="followheading">
-      <h2>{request ? text(hasText(plain) ? plain : 'follow.question.named', { request }) : question}</h2>
+      <h2>{request ? text(hasText(verbKey) ? verbKey : 'follow.question.named', { request }) : question}</h2>
       <IconButton
         icon="close"
         name={text('follow.stop')}
@@ -54,6 +54,7 @@ export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNo
   );
 }
 
+/** Says what became of the followed request or message, and why. */
 export function Fate({ session, followed: { verdict, reasons } }: Props): ReactNode {
   const language = useLanguage();
   const sentences = reasons.map((reason) => keyStepText(reason, longNames(session)));
@@ -71,7 +72,7 @@ export function FateBeside({ session, followed: { unit } }: Props): ReactNode {
   return beside?.unit.since === unit.since ? <Fate session={session} followed={beside} /> : null;
 }
 
-/** The next move (a repair, or after the slowest request a typical one), and where its time went. */
+/** A button for the next move (a repair, or a typical request after the slowest), and the delay's breakdown. */
 export function FollowFooter({ session, followed: { spans } }: Props): ReactNode {
   const chosenBy = exampleOf(session);
   return (

@@ -9,6 +9,7 @@ export function untouchedBranch({ branches, branch }: SessionState): BranchId {
   return sourceBranch(branches, branch)?.branch ?? 0;
 }
 
+/** Marks a suggestion's later intervention as continuing its `first`, so that one Undo takes back both. */
 function asOneAction(edit: BranchEdit, first: BranchEdit): BranchEdit {
   return edit.kind === 'add' && first.kind === 'add' && edit !== first ? { ...edit, continues: true } : edit;
 }

@@ -27,13 +27,16 @@ export function useScenarioBefore(): Scenario | undefined {
   return source?.kind === 'scenario' ? source.before : undefined;
 }
 
-/** Whether two side-by-side runs are still as their scenario opened them, with its question not asked yet. */
-function isWaiting(a: Session, b: Session, isAsked: boolean): boolean {
+/**
+ * Whether two runs that their scenario opened side by side have nothing to answer yet: both are unchanged, and the
+ * question needs an action first, or only compares them and that comparison is not wanted yet.
+ */
+function hasNothingToAnswer(a: Session, b: Session, wantsComparison: boolean): boolean {
   const first = a.store.getState();
   const second = b.store.getState();
   const { suggestion, opening } = first.info.scenario;
   if (a === b || !suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
-  return !suggestion.compares || changesRun(suggestion) || !isAsked;
+  return !suggestion.compares || changesRun(suggestion) || !wantsComparison;
 }
 
 function useActedIn(): readonly Session[] {
@@ -54,10 +57,10 @@ function useActedIn(): readonly Session[] {
 export function useActionAnswer(session: Session, actedIn: readonly Session[]): Asked['answer'] {
   const run = useStore(session.store, ({ info }) => info.run);
   const branch = useStore(session.store, (now) => now.branch);
-  const isAsked = actedIn.includes(session);
+  const hasActed = actedIn.includes(session);
   const ask = useCallback(
-    async () => (isAsked ? session.simulator.answer(run, branch, { kind: 'without' }) : NOTHING),
-    [session, run, branch, isAsked],
+    async () => (hasActed ? session.simulator.answer(run, branch, { kind: 'without' }) : NOTHING),
+    [session, run, branch, hasActed],
   );
   return useAsync(session, ask);
 }
@@ -72,31 +75,31 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   const isAboutOneRun = first === second || (suggestion !== undefined && !suggestion.compares && !!opening.beside);
   const session = isAboutOneRun && suggestion?.in !== 'B' ? first : second;
   const before = useScenarioBefore();
-  // Subscribe to the state that `isWaiting` and the request read.
+  // Subscribe to the state that `hasNothingToAnswer` and the request read.
   const [run, branch] = [useStore(session.store, ({ info }) => info.run), useStore(session.store, (now) => now.branch)];
   const [firstRun, firstBranch] = [
     useStore(first.store, ({ info }) => info.run),
     useStore(first.store, (now) => now.branch),
   ];
-  const isAsked = useStore(first.store, (now) => now.suggestedBranch !== undefined);
-  // An answer that is computed right after the steps makes the tapes. After the click it would compute them again.
-  const isDue = useStore(first.store, (now) => isAsked || Boolean(now.keySteps));
+  const isButtonPressed = useStore(first.store, (now) => now.suggestedBranch !== undefined);
+  // Compute ahead, once the key steps are there: the answer's events then become the tapes, and are computed only once.
+  const shouldCompute = useStore(first.store, (now) => isButtonPressed || Boolean(now.keySteps));
   const acted = useActedIn();
   const isOwnAction = acted.length > 0 && !(suggestion && changesRun(suggestion));
-  const waits = isOwnAction || isWaiting(first, second, isDue);
-  const isHidden = isWaiting(first, second, isAsked);
+  const skipsComputing = isOwnAction || hasNothingToAnswer(first, second, shouldCompute);
+  const isHidden = hasNothingToAnswer(first, second, isButtonPressed);
   const ask = useCallback(async (): Promise<Result<BranchAnswer | null>> => {
     const without: Compared = { kind: 'without', ...(before && { before }) };
     const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
-    return waits ? NOTHING : session.simulator.answer(run, branch, compared);
-  }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, waits]);
+    return skipsComputing ? NOTHING : session.simulator.answer(run, branch, compared);
+  }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, skipsComputing]);
   const answer = useAsync(session, ask);
-  const isUnchanged = waits || isHidden || (isAboutOneRun && branch === 0 && !before);
+  const isUnchanged = skipsComputing || isHidden || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
   return { session, answer: isUnchanged ? NOTHING : answer, isOfPair: !isAboutOneRun, actedIn };
 }
 
-/** Hands a written answer to the strip, and tells the views whose story is shown. @param first run A, or the only run */
+/** Stores the author's answer for the strip of figures, and whether the action is unsuggested. `first` is run A. */
 export function useAnswerInStrip({ session, answer, isOfPair, actedIn }: Asked, first: Session): void {
   const tellsOwnAction = actedIn.length > 0 || (answer?.ok === true && answer.value?.isSuggested === false);
   useEffect(() => {

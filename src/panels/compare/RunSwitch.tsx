@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Pair } from '../../run/session/pair.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 
-/** Chooses which of two runs is on the stage. A key step turns to its own run. */
+/** Buttons that choose which of two runs is on the stage. A key step of one run also switches to that run. */
 export function RunSwitch({ pair }: { readonly pair: Pair }): ReactNode {
   const focused = useStore(pair.store, (state) => state.focused);
   useEffect(() => {

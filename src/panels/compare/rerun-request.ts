@@ -48,14 +48,14 @@ export function rerunRequestOfPair(
     ...only(at === asked ? set : byHand, true),
   }));
   const [ofFirst = {}, ofSecond = {}] = own;
-  const beside = changedFrom(ofFirst, ofSecond);
+  const beside = pickChanged(ofFirst, ofSecond);
   return {
     ...request,
     scenario: { ...withoutSuggestion(first), bugs: [], opening: { ...first.opening, beside } },
-    set: { ...common, ...changedFrom(parameterValues(first), ofFirst) },
+    set: { ...common, ...pickChanged(parameterValues(first), ofFirst) },
   };
 }
 
-function changedFrom(before: JsonObject, values: JsonObject): JsonObject {
+function pickChanged(before: JsonObject, values: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(values).filter(([name, value]) => !hasSameJsonText(before[name], value)));
 }

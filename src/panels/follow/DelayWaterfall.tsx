@@ -19,12 +19,14 @@ const isNetwork = ({ kind, where }: DelaySpan): boolean =>
 const sumOf = (spans: readonly DelaySpan[]): number => spans.reduce((sum, span) => sum + span.duration, 0);
 const formatSum = (spans: readonly DelaySpan[]): string => formatFigure('Ms', sumOf(spans) / MILLISECOND);
 
+/** Groups spans into rows. Consecutive spans on one link share a row; with `joinsLinks`, those on any links do. */
 function listRows(spans: readonly DelaySpan[], joinsLinks = false): Row[] {
   const rows: Row[] = [];
   let start = 0;
   for (const span of spans) {
-    const last = rows.at(-1)?.spans;
-    if (last && isNetwork(span) && isNetwork(last[0]) && (joinsLinks || last[0].where === span.where)) last.push(span);
+    const rowSpans = rows.at(-1)?.spans;
+    const continuesOnNetwork = rowSpans && isNetwork(span) && isNetwork(rowSpans[0]);
+    if (continuesOnNetwork && (joinsLinks || rowSpans[0].where === span.where)) rowSpans.push(span);
     else rows.push({ start, spans: [span] });
     start += span.duration;
   }
@@ -71,11 +73,12 @@ function RowName({ spans }: Row): ReactNode {
   if (kind !== 'transmission' && kind !== 'propagation' && !isNetwork(spans[0])) {
     return text(`follow.span.${kind}`, { where });
   }
-  const stations = spans.flatMap((span) => span.where.split(' → '));
-  const way = stations.filter((name, at) => at === 0 || (at % 2 === 1 && name !== stations[at - 2]));
+  const linkEnds = spans.flatMap((span) => span.where.split(' → '));
+  // The ends alternate between sender and receiver. Keep the first sender, and each receiver that is no repeat.
+  const route = linkEnds.filter((name, at) => at === 0 || (at % 2 === 1 && name !== linkEnds[at - 2]));
   return (
     <details>
-      <summary>{(way.length > 2 * ROWS_MAX ? [...way.slice(0, ROWS_MAX), '…'] : way).join(' → ')}</summary>
+      <summary>{(route.length > 2 * ROWS_MAX ? [...route.slice(0, ROWS_MAX), '…'] : route).join(' → ')}</summary>
       {NETWORK.map((part) => (
         <div key={part}>
           {text(`follow.link.${part}`)} {formatSum(spans.filter((span) => span.kind === part))}

@@ -15,7 +15,7 @@ export function FollowButton({ session, query }: Props): ReactNode {
       type="button"
       className="btn"
       onClick={() => {
-        // The button goes, with the answer or the drawer that it is in.
+        // Move the focus to the card, because this button disappears with its answer or drawer.
         document.querySelector<HTMLElement>('.answercard')?.focus();
         pair?.focus(pair.runs[session === pair.runs[0] ? 0 : 1]);
         void startFollowing(session, query);

@@ -8,24 +8,24 @@ import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
 
-/** The requests that were sent after the user's last choice, or else that choice. */
+/** What to follow: the requests sent since the user's last choice or edit, or else that choice; null for nothing. */
 function queryOf({
   branches,
   branch,
   following,
 }: Pick<SessionState, 'branches' | 'branch' | 'following'>): FollowQuery | null {
-  const line = branchWithAncestors(branches, branch);
-  const before = line.find((info) => info.branch < (following?.since ?? 1) || info.edit?.kind === 'draw');
-  const sent = (line[0]?.interventions ?? [])
-    .filter((each) => each.do.kind === 'request' && !before?.interventions.some(({ id }) => id === each.id))
+  const ancestry = branchWithAncestors(branches, branch);
+  const baseline = ancestry.find((info) => info.branch < (following?.since ?? 1) || info.edit?.kind === 'draw');
+  const sent = (ancestry[0]?.interventions ?? [])
+    .filter((each) => each.do.kind === 'request' && !baseline?.interventions.some(({ id }) => id === each.id))
     .map(({ id }) => id);
   if (sent.length > 0) return { sent };
   // After an edit, the card tells what the edit has changed.
-  if (!following?.unit || (before?.branch ?? 0) >= following.since) return null;
+  if (!following?.unit || (baseline?.branch ?? 0) >= following.since) return null;
   return { unit: following.unit, hasActed: branch >= following.since };
 }
 
-/** The unit that is followed in the current branch: null if none is, and undefined while it is sought. */
+/** The request or message followed in the current branch: null if none is, undefined while the worker looks for it. */
 export function useFollowed(session: Session): Followed | null | undefined {
   const { store, simulator } = session;
   const letter = useRuns(session).find((each) => each.session === session)?.letter ?? null;
@@ -33,12 +33,12 @@ export function useFollowed(session: Session): Followed | null | undefined {
   const branch = useStore(store, (state) => state.branch);
   const following = useStore(store, (state) => state.following);
   const { pair } = use(CompareContext);
-  const isCompared = pair?.actedIn().every((each) => each !== session) ?? false;
+  const isUnchangedInPair = pair?.actedIn().every((each) => each !== session) ?? false;
   const query = useMemo(() => {
     const found = queryOf({ branches: store.getState().branches, branch, following });
     // A request from before a comparison is not what the two runs differ in.
-    return isCompared && found && 'sent' in found ? null : found;
-  }, [store, branch, following, isCompared]);
+    return isUnchangedInPair && found && 'sent' in found ? null : found;
+  }, [store, branch, following, isUnchangedInPair]);
   const ask = useCallback(async () => {
     const found = query && (await simulator.follow(run, branch, query));
     return found && inRun(found.isTimed ? found : { ...found, spans: [] }, letter);

@@ -8,7 +8,7 @@ import type { Session, SessionState } from '../../run/state/types.ts';
 
 type Query = Extract<FollowQuery, { example: string }>;
 
-/** A delay's examples are of its own period, if that has any. A failure may lie further back. */
+/** The requests that a figure offers to follow: harmed ones of the whole run, or a slow and a typical recent one. */
 function listExamples(
   figure: string,
   { recent, done, failed, overdue, time }: HeadlineReading,
@@ -23,8 +23,8 @@ function listExamples(
   return [{ example: 'slowest', ...period }, ...(recent.done > 0 ? [{ example: 'typical', ...period } as const] : [])];
 }
 
-/** The time at which a check first reports a unit as lost. */
-function findLoss({ index, requestOffers }: SessionState): number {
+/** The time at which a check reports a request or message as lost; Infinity if none does. */
+function timeOfFirstLoss({ index, requestOffers }: SessionState): number {
   const checks = [...(index?.losses ?? []), ...(index?.violations ?? [])];
   return checks.find(({ invariant }) => requestOffers?.losses?.includes(invariant))?.time ?? Infinity;
 }
@@ -38,7 +38,7 @@ type Props = {
 /** Leads from a figure to one of the requests behind it. */
 export function FollowButtons({ session, figure, reading }: Props): ReactNode {
   const canFollow = useStore(session.store, ({ requestOffers }) => requestOffers?.canFollow);
-  const lostAt = useStore(session.store, findLoss);
+  const lostAt = useStore(session.store, timeOfFirstLoss);
   const examples = canFollow && reading ? listExamples(figure, reading, lostAt) : [];
   if (examples.length === 0) return null;
   return (

@@ -8,7 +8,7 @@ import { titleOfTotal, type Figure } from './figures.ts';
 import { plainFigure } from './result-figures.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
-/** @param metric named as in `expect` */
+/** A metric's value minus `start`; null if it is no number. Named as in `expect`: `METRIC` or `GROUP.METRIC`. */
 function readMetric(metric: string, { report, metrics }: RunHeadline, start = 0): FigureValue {
   const group = report?.groups.find(({ name }) => name === metric.replace(/\.[^.]*$/, '') && name !== metric);
   const all: { readonly [name: string]: unknown } = group ?? {

@@ -29,8 +29,8 @@ export type Figure = {
 
 const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
-/** While nothing is done, the period's delays are only waits and timeouts, which would be mistaken for response times. */
-const isSilent = ({ recent }: HeadlineReading): boolean => recent.done === 0 && recent.delayP99Ms !== null;
+/** Whether the period has delays but nothing done. Such waits and timeouts would be mistaken for response times. */
+const hasOnlyWaits = ({ recent }: HeadlineReading): boolean => recent.done === 0 && recent.delayP99Ms !== null;
 
 function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
@@ -45,10 +45,10 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     format: inMilliseconds,
     shown(reading) {
       const { recent } = reading;
-      if (isSilent(reading)) return { number: text('headline.none-done'), unit: '' };
+      if (hasOnlyWaits(reading)) return { number: text('headline.none-done'), unit: '' };
       return recent.delayP99Ms === null ? null : latency(recent.delayP99Ms * MILLISECOND);
     },
-    isAlarming: isSilent,
+    isAlarming: hasOnlyWaits,
     formula: ({ delayMeanMs, overdueAfter }) =>
       delayMeanMs === null
         ? ''
@@ -143,7 +143,7 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
   };
 }
 
-/** Beside the figures of the last moments, a protocol's count says that it is a total, unless it has another scope. */
+/** A protocol's metric, with "so far" in place of a missing unit, unless the metric names a scope of its own. */
 function totalFigure(id: string, metric: string, text: Translate): Figure {
   const figure = metricFigure(id, metric, text);
   const shown = (reading: HeadlineReading): Amount | null => {

@@ -25,7 +25,7 @@ export const stateIcons: { readonly [state in WorkState]: IconName } = {
   idle: 'clock',
 };
 
-/** `last 1 s`. A start time would be taken for that of the state or the outage beside it. */
+/** Names a measured period by its length, as in `last 1 s`: a start time could be mistaken for an outage's. */
 export function periodName({ from, to }: MeasuredWork['period'], window: Nanoseconds, text: Translate): string {
   if (from === to && to > 0) return text('headline.now');
   if (isCutShort({ from, to }, window)) {
@@ -34,7 +34,7 @@ export function periodName({ from, to }: MeasuredWork['period'], window: Nanosec
   return to < window ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
 }
 
-/** The last word of a count's text key. */
+/** The last part of a count's text key: the fate itself, except that `overdue` may become `backlogged`. */
 export function wordFor<Fate extends string>(fate: Fate, now: HeadlineReading) {
   return fate === 'overdue' ? overdueWord(now) : fate;
 }
@@ -50,7 +50,7 @@ export function outageCounts(outage: RunOutage, now: HeadlineReading, text: Tran
 /** `look` chooses the icon and the colour. `counts` stand beside the word, or in its place. */
 type StateWords = { readonly look: WorkState; readonly word?: string; readonly counts?: string };
 
-/** @returns null if the period has no work, or all of it was served */
+/** The state that a period's counts of requests or messages show. Null if there are none, or no sign of trouble. */
 function describeWork(
   work: MeasuredWork,
   isInOutage: boolean,
@@ -60,23 +60,23 @@ function describeWork(
   const { done, failed, overdue, pending } = work;
   const named = (look: WorkState) => ({ look, word: text(`headline.state.${look}`) });
   const late = work.late + overdue;
-  const all = done + failed + overdue;
-  if (all + pending === 0) return null;
+  const total = done + failed + overdue;
+  if (total + pending === 0) return null;
   if (isInOutage && work.throughputPerS === 0) return named('stalled');
   if (failed + late > 0) {
-    // Reliability counts late work as done, so the first count is of the units that it misses.
-    const [first, second] = (['failed', 'overdue', 'late'] as const).filter((fate) => work[fate] > 0);
-    const share = text(`headline.${work.reliability === null ? 'new' : 'bad'}.${wordFor(first!, now)}`, {
-      count: formatCount(work[first!]),
-      all: formatCount(all),
+    // Failed and overdue work comes first: it lowers reliability, whereas late work counts as done.
+    const [worst, next] = (['failed', 'overdue', 'late'] as const).filter((fate) => work[fate] > 0);
+    const share = text(`headline.${work.reliability === null ? 'new' : 'bad'}.${wordFor(worst!, now)}`, {
+      count: formatCount(work[worst!]),
+      all: formatCount(total),
     });
-    const more =
-      failed > 0 && second ? [text(`headline.new.${wordFor(second, now)}`, { count: formatCount(work[second]) })] : [];
-    const counts = [share, ...more].join(text('stage.separator'));
+    const secondCount =
+      failed > 0 && next ? [text(`headline.new.${wordFor(next, now)}`, { count: formatCount(work[next]) })] : [];
+    const counts = [share, ...secondCount].join(text('stage.separator'));
     if (!isInOutage) return { look: 'falling-behind', counts };
     const look = failed >= late ? 'failing' : 'falling-behind';
     // Two counts leave no room for their summary.
-    return more.length > 0 ? { look, counts } : { ...named(look), counts };
+    return secondCount.length > 0 ? { look, counts } : { ...named(look), counts };
   }
   return done === 0
     ? {
@@ -90,7 +90,7 @@ export function hasOutage(report: WorkReport, group: string): boolean {
   return periodsOfGroup(report, group).some((period) => covers(period, report.headline.time));
 }
 
-/** An outage that the strip's own counts do not show: that of a group behind them, or of work that is still waiting. */
+/** Describes an outage that the main counts do not show: nodes disagree, a group suffers, or work is still waiting. */
 function describeOutage(report: WorkReport, text: Translate): StateWords {
   if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
   const affected = report.groups.filter(({ name }) => hasOutage(report, name));
@@ -106,7 +106,7 @@ function describeOutage(report: WorkReport, text: Translate): StateWords {
   return { look: 'falling-behind', word: group ? text('headline.in-groups', { groups: group, counts }) : counts };
 }
 
-/** A period without harm is not healthy while earlier work is still overdue. */
+/** The state when the period shows no trouble: healthy or idle, or falling behind if earlier work is still overdue. */
 function describeCalm(now: HeadlineReading, text: Translate): StateWords {
   if (now.overdue > 0) return { look: 'falling-behind', counts: countOverdue(now, text) };
   const look = now.recent.done > 0 ? 'healthy' : 'idle';
@@ -121,15 +121,16 @@ function countOverdue(now: HeadlineReading, text: Translate): string {
 function describeFact(report: WorkReport, text: Translate): string {
   const { headline, outages, lacking } = report;
   const { overdue, failed, recent } = headline;
-  const last = outages.at(-1);
+  const lastOutage = outages.at(-1);
   if (lacking) {
     return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${lacking}.none`);
   }
-  if (last?.to === null) return text('headline.lasting', { time: shortInstant(last.from) });
+  if (lastOutage?.to === null) return text('headline.lasting', { time: shortInstant(lastOutage.from) });
   if (overdue > recent.overdue) return countOverdue(headline, text);
   // An outage's last timeouts and late work come after its end, and would seem to deny that end.
-  if (last && recent.failed + recent.late + recent.overdue === 0 && findRecovery(report, last.from).at < Infinity) {
-    return text('headline.ended', { time: shortInstant(last.to) });
+  const hasRecentHarm = recent.failed + recent.late + recent.overdue > 0;
+  if (lastOutage && !hasRecentHarm && findRecovery(report, lastOutage.from).at < Infinity) {
+    return text('headline.ended', { time: shortInstant(lastOutage.to) });
   }
   return failed > recent.failed ? text('headline.earlier.failed', { count: formatCount(failed - recent.failed) }) : '';
 }
@@ -144,9 +145,9 @@ export function describeState(
   text: Translate,
 ): StateWords & { detail: string } {
   const isInOutage = report.outages.at(-1)?.to === null;
-  const isOwn = report.ownPeriods.some((period) => covers(period, report.headline.time));
+  const isCountedWorkInOutage = report.ownPeriods.some((period) => covers(period, report.headline.time));
   const state: StateWords =
-    describeWork(report.headline.recent, isOwn, report.headline, text) ??
+    describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text) ??
     (isInOutage ? describeOutage(report, text) : describeCalm(report.headline, text));
   const fact = describeFact(report, text);
   const detail = fact === state.counts ? '' : fact;

@@ -159,7 +159,7 @@ function Entry({ row, index, isDown, mark, hueOf, ...place }: EntryProps): React
 }
 
 function Box({ x, width, height, label }: Place & { readonly label: string }): ReactNode {
-  const lines = height >= 2 * LINE && textWidth(label, 11, true) > width ? halve(label) : [label];
+  const lines = height >= 2 * LINE && textWidth(label, 11, true) > width ? splitInTwoLines(label) : [label];
   return (
     <>
       <rect x={x - width / 2} y={-height / 2} width={width} height={height} rx={6} />
@@ -177,8 +177,7 @@ function Box({ x, width, height, label }: Place & { readonly label: string }): R
   );
 }
 
-/** Two lines with equally many words. */
-function halve(label: string): string[] {
+function splitInTwoLines(label: string): string[] {
   const words = label.split(' ');
   const middle = Math.ceil(words.length / 2);
   return [words.slice(0, middle).join(' '), words.slice(middle).join(' ')].filter(Boolean);

@@ -32,7 +32,7 @@ export function linesOf({ ranges }: MessageRow): number {
   return again + dropped > 0 ? 2 : 1;
 }
 
-/** The words before, in and after the frame, so that it crosses none. */
+/** Places words left of, inside and right of the marked column's frame, so that its edges cross no word. */
 function placeAroundFrame(words: readonly Word[], { frame, left, width }: Grid): Word[] {
   const starts = frame ? [left, frame.x - frame.width / 2, frame.x + frame.width / 2] : [left];
   return starts.flatMap((from, at) => {

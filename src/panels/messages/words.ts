@@ -10,7 +10,7 @@ const optional = (key: string): string => (hasText(key) ? translate(key) : '');
 
 export type Word = { readonly text: string; readonly isBad: boolean; readonly x: number };
 
-/** A word is wider than its message, so a reason is named only if the lost neighbours have it too. */
+/** The word below a message, such as "lost". A reason is wide, so it is named only if lost neighbours share it. */
 export function wordOf({ cell, counts }: Slot, neighbours: readonly (Slot | null)[]): Omit<Word, 'x'> {
   const bad = (text: string) => ({ text, isBad: true });
   const reason = optional(`messages.reason.${cell.reason}`);

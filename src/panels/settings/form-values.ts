@@ -44,12 +44,12 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
   };
 }
 
-/** A request as an edit of the open run, which keeps its actions. An edit can neither restore a rule nor read a trace. */
+/** A request as an edit of the open run, which keeps its actions. Null if it restores a rule or sets a trace. */
 export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRequest): BranchEdit | null {
   const hasTrace = scenario.parameters.some(({ name, type }) => type === 'trace' && name in set);
   if (hasTrace || scenario.bugs.some((bug) => !bugs.includes(bug))) return null;
   const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
-  // An edit is named by what it sets.
+  // An edit's label lists what it sets, so an otherwise empty edit includes the seed.
   const isEmpty = Object.keys(set).length + added.length === 0;
   const reseeded = seed !== undefined && (isEmpty || seed !== scenario.seed) && { seed };
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };

@@ -52,7 +52,7 @@ export function setByHand({ store, player }: Session): JsonObject {
   return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.chunk())));
 }
 
-/** Whether the user's actions can be repeated under other settings. A change of a setting would override those. */
+/** Whether the user has actions to repeat under new settings, and none of them would override a setting. */
 export function hasActionsToKeep({ store }: Session): boolean {
   const { info, branches, branch } = store.getState();
   const scripted = new Set(info.scenario.interventions.map(({ id }) => id));

@@ -112,7 +112,7 @@ export function Sequence({ session, view, width, height }: StageViewProps): Reac
   );
 }
 
-/** The messages or states of one row may come at different times. */
+/** The time of a row's first item, after `≥` if its last item comes at another time. */
 function timeOf(row: readonly Item[]): string {
   const [first, last] = [formatDuration(row[0]!.time), formatDuration(row.at(-1)!.time)];
   return first === last ? first : `≥ ${first}`;

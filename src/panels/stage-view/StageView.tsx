@@ -29,14 +29,14 @@ const SHARED_HEIGHT_MIN = 350;
 
 type Props = { readonly session: Session; readonly stageHeight: number };
 
-/** A followed unit without a view of its own has its waterfall on the stage, where that has room for it. */
+/** The view beside the network: the delay waterfall of a followed request without a view, if it fits, or `RunView`. */
 export function StageView({ session, stageHeight }: Props): ReactNode {
   const text = useText();
   const spans = useStore(session.store, ({ followedUnit, lessonView, drawer, info }) =>
     (lessonView ?? followedUnit?.view ?? info.scenario.runs) || drawer !== 'closed' ? undefined : followedUnit?.spans,
   );
-  const isFull = [useRuns(session).length > 1, useMedia(PHONE), useShowsParts(session), embedding].some(Boolean);
-  if (!spans?.length || isFull) return <RunView session={session} stageHeight={stageHeight} />;
+  const lacksRoom = [useRuns(session).length > 1, useMedia(PHONE), useShowsParts(session), embedding].some(Boolean);
+  if (!spans?.length || lacksRoom) return <RunView session={session} stageHeight={stageHeight} />;
   return (
     <figure className="stageview" aria-label={text('stage-view.waterfall')}>
       <DelayWaterfall spans={spans} />
@@ -44,22 +44,23 @@ export function StageView({ session, stageHeight }: Props): ReactNode {
   );
 }
 
-function tellsOwnStory({ tellsOwnAction, followedUnit, info }: SessionState): boolean {
+/** Whether the user follows a request, or has made an unsuggested action in a scenario that names no view. */
+function showsUsersSubject({ tellsOwnAction, followedUnit, info }: SessionState): boolean {
   return followedUnit !== undefined || (tellsOwnAction === true && !info.scenario.view);
 }
 
-/** The scenario's own mark would pass for a followed unit, or for the subject of the user's own action. */
+/** The lesson's view, or the followed request's, or the scenario's: unmarked if the user has chosen another subject. */
 function useView({ store }: Session) {
   const usual = viewOfScenario(useStore(store, ({ info }) => info.scenario));
   const followed = useStore(store, (now) => now.followedUnit);
-  const isOwnStory = useStore(store, tellsOwnStory);
+  const isUsersSubject = useStore(store, showsUsersSubject);
   const { mark: _mark, ...unmarked } = usual;
-  return useStore(store, (now) => now.lessonView) ?? followed?.view ?? (isOwnStory ? unmarked : usual);
+  return useStore(store, (now) => now.lessonView) ?? followed?.view ?? (isUsersSubject ? unmarked : usual);
 }
 
-/** The user's own action needs the network more than the scenario's view. */
+/** Whether the network matters more than the view: the user has chosen a subject that has no view of its own. */
 function needsNetwork(now: SessionState): boolean {
-  return tellsOwnStory(now) && !(now.lessonView ?? now.followedUnit?.view);
+  return showsUsersSubject(now) && !(now.lessonView ?? now.followedUnit?.view);
 }
 
 /** The view that explains a run, beside or below its network. */
@@ -74,17 +75,18 @@ function RunView({ session, stageHeight }: Props): ReactNode {
   // The cards of a system show its loads themselves, and leave room only for a view that the file names.
   const hasCards = useShowsParts(session) && !scenario.view && !embedding;
   const isEnlarged = useStore(session.store, ({ enlarged }) => enlarged && isPhone);
-  const givesWay = useStore(session.store, needsNetwork);
+  const prefersNetwork = useStore(session.store, needsNetwork);
   const isLowFrame = useMedia(LOW) && Boolean(embedding);
-  const showsTwo = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
+  const showsBothRuns = useStore(session.store, (now) => !isPair && showsAnswer(now) && originalBranch(now) !== null);
   // Zeros are a result beside the original run, and the author of a file needs to see a mistyped id.
-  const isBlank = useIsBlank(sessions, view) && !showsTwo && view !== scenario.view;
+  const isBlank = useIsBlank(sessions, view) && !showsBothRuns && view !== scenario.view;
   const kind = kinds[view.kind];
   if (!kind || [hasCards, isEnlarged, isBlank].includes(true)) return null;
   const { Body, isWide = false } = kind;
   const isMain = scenario.topology.nodes.length <= 2;
   const needsHeight = isWide || isMain || isPair || isPhone;
-  const fillsPhone = [showsTwo, stageHeight < SHARED_HEIGHT_MIN, givesWay && !isMain && !kind.isGeneral].includes(true);
+  const isIrrelevant = prefersNetwork && !isMain && !kind.isGeneral;
+  const fillsPhone = [showsBothRuns, stageHeight < SHARED_HEIGHT_MIN, isIrrelevant].includes(true);
   const isCramped = (isLowFrame && needsHeight) || (isPhone && fillsPhone);
   // Above an open drawer there is height only for one network with a view beside it.
   if (hasDrawer && !isPhone && needsHeight) return null;
@@ -121,14 +123,14 @@ function InTurn({ session, isMain, isCramped, children }: TurnProps): ReactNode 
   const isAtStep = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
   const { store } = useRuns(session)[0]!.session;
   const chosen = useStore(store, (now) => now.showsView);
-  const givesWay = useStore(session.store, needsNetwork);
+  const prefersNetwork = useStore(session.store, needsNetwork);
   // Also behind the switch: so small a network has no room for logs beside its nodes.
   useEffect(() => {
     session.store.setState({ hasStageView: true });
     return () => session.store.setState({ hasStageView: false });
   }, [session]);
   if (!isCramped) return children;
-  const showsView = chosen ?? (isMain || (isAtStep && !givesWay));
+  const showsView = chosen ?? (isMain || (isAtStep && !prefersNetwork));
   return (
     <>
       {showsView ? <div className="viewcover">{children}</div> : null}

@@ -10,7 +10,7 @@ import { DelayWaterfall } from '../follow/DelayWaterfall.tsx';
 import { NothingYet } from '../shared/NothingYet.tsx';
 import type { StageViewProps } from '../shared/stage-view.ts';
 
-/** A request of the last whole second, so that it stays long enough to be read. A recorded trace brings its own. */
+/** The delay waterfall of a recorded request, or else of one from the last whole second, so that it stays readable. */
 export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
   const text = useText();
   const { simulator, store } = session;
@@ -19,8 +19,8 @@ export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
   const { time = 0, lastOfferedAt = 0, lastDoneAt, overdue = 0 } = work?.headline ?? {};
   // A request from before the last action would pass for its effect.
   const actedAt = useStore(store, ({ branches }) => findBranch(branches, branch)?.forkTime ?? 0);
-  const lastNewsAt = overdue > 0 ? time : Math.max(lastOfferedAt, lastDoneAt ?? 0, actedAt);
-  const to = Math.floor(Math.min(time, lastNewsAt + SECOND) / SECOND) * SECOND;
+  const lastActivityAt = overdue > 0 ? time : Math.max(lastOfferedAt, lastDoneAt ?? 0, actedAt);
+  const to = Math.floor(Math.min(time, lastActivityAt + SECOND) / SECOND) * SECOND;
   const example = view.id === 'slowest' || view.id === 'failed' ? view.id : 'typical';
   const ask = useCallback(async () => {
     const followed = await simulator.follow(run, branch, {
@@ -29,12 +29,12 @@ export function StageWaterfall({ session, view }: StageViewProps): ReactNode {
       to,
       isForView: true,
     });
-    const examples = {
+    const exampleByOutcome = {
       failed: 'failed',
       waiting: 'waiting',
       done: example === 'failed' ? 'typical' : example,
     } as const;
-    return followed && { spans: followed.spans, example: examples[followed.outcome], to, branch };
+    return followed && { spans: followed.spans, example: exampleByOutcome[followed.outcome], to, branch };
   }, [simulator, run, branch, to, example]);
   const found = useAsync(session, ask);
   const [shown, show] = useState(found);

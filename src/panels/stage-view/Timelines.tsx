@@ -74,7 +74,7 @@ export function StageActivity({ session, view, width, height }: StageViewProps):
   );
 }
 
-/** An axis does not follow the playhead beyond this time, where it would be empty. */
+/** The time after which a lane is empty, and the axis stops following the playhead; Infinity if it has no end. */
 function endOf(lane: Lane): number {
   if (lane.kind === 'spans') return lane.spans.at(-1)?.until ?? Infinity;
   return lane.kind === 'marks' ? (lane.marks.at(-1) ?? 0) : Infinity;

@@ -163,7 +163,7 @@ export function chooseRows(items: readonly Item[], room: number, isTold?: (item:
   return kept.map((at, place) => ({ items: rows[at]!, isAfterGap: at > (kept[place - 1] ?? -1) + 1 }));
 }
 
-/** Two labels would not fit beside each other, so each part of a row gets a line. The first one `begins` its row. */
+/** The newest rows that fit `room` lines, each part on its own line. On a row's first line, `begins` is that row. */
 export function chooseLines(
   items: readonly Item[],
   nodes: readonly NodeId[],

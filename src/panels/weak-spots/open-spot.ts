@@ -28,8 +28,8 @@ async function branchSpot(session: Session, { id, fault, kind, target }: Spot): 
   // The failure comes last, because the answer is about the last edit, and the playhead goes there.
   const inOrder = added.toSorted((a, b) => Number(a.at.time === from) - Number(b.at.time === from));
   const isLostRegion = kind === 'region' && fault === 'crash' && isSystem(start!.scenario);
-  const aim = isLostRegion && ({ target: { region: target, withoutClients: true } } as const);
-  for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action, ...aim });
+  const regionTarget = isLostRegion && ({ target: { region: target, withoutClients: true } } as const);
+  for (const { at, do: action } of inOrder) await session.edit({ kind: 'add', at, do: action, ...regionTarget });
   designCheckOf(session).setState({ opened: session.store.getState().branch });
 }
 

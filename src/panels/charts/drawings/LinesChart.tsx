@@ -36,13 +36,13 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const runOf = ({ letter }: DrawnLine): RunChart<'lines'> => runs.find((run) => run.letter === letter)!;
   const nameOf = (each: DrawnLine): string => withRun(runOf(each).run, lineName(each.line, runOf(each).names, text));
   // Reserve room for the longest name, so that the axis does not move when another line becomes the highest.
-  const names = Math.max(...whole.map((each) => labelWidth(nameOf(each))), 0);
+  const nameWidth = Math.max(...whole.map((each) => labelWidth(nameOf(each))), 0);
   const most = Math.max(0, ...whole.map(({ line }) => highest(line)));
   // The top tick may be longer than the highest value: 100% above 97%.
   const topTick = valueScale(most, unit, [1, 0]).domain()[1] ?? 0;
-  const ticks = Math.max(...[most, topTick].map((value) => labelWidth(formatAmount(value, unit))));
-  const left = unit === 'time' ? 54 : Math.max(30, 12 + ticks);
-  const right = size.width - Math.max(names + 10, HALF_A_TICK);
+  const tickWidth = Math.max(...[most, topTick].map((value) => labelWidth(formatAmount(value, unit))));
+  const left = unit === 'time' ? 54 : Math.max(30, 12 + tickWidth);
+  const right = size.width - Math.max(nameWidth + 10, HALF_A_TICK);
   const [top, bottom] = [16, size.height - 22];
   const periods = runs.flatMap(({ chart }) => chart.period ?? []);
   const x =
@@ -50,10 +50,10 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
   const [from, until] = x.domain() as [number, number];
   const endOf = (line: ChartLine): number => Math.min(group.now, until, line.until ?? Infinity);
   const drawn = whole.map((each) => ({ ...each, line: within(each.line, from, until) }));
-  const beside = (group.scaledWith ?? []).flatMap((chart) =>
+  const otherRunLines = (group.scaledWith ?? []).flatMap((chart) =>
     chart.kind === 'lines' && !chart.period ? chart.lines : [],
   );
-  const y = scaleOf([...drawn.map(({ line }) => line), ...beside], unit, periods.length > 0, [bottom, top]);
+  const y = scaleOf([...drawn.map(({ line }) => line), ...otherRunLines], unit, periods.length > 0, [bottom, top]);
   // The labels of marks take the room of the faint lines' names.
   const explained = runs.length === 1 && runs[0]?.chart.marks !== undefined && size.width >= EXPLAINED_WIDTH;
   const labelled = drawn.filter(
@@ -65,7 +65,7 @@ export function LinesChart({ group, size, looked }: Props): ReactNode {
     bottom + 4,
   );
   // Hues distinguish two runs, or else the lines of a single run.
-  const hued = runs.length === 1 ? [...beside, ...runs[0]!.chart.lines] : [];
+  const hued = runs.length === 1 ? [...otherRunLines, ...runs[0]!.chart.lines] : [];
   const hues = huesOf([...new Set(hued.map(({ name }) => name))]);
   const hueOf = ({ name }: ChartLine, letter: DrawnLine['letter']): string =>
     hues.has(name) ? `hued ${hues.get(name)}` : hueOfRun(letter);

@@ -18,7 +18,7 @@ const LOG_MIN = 64;
 type Row = RunChart<'readers'> & { readonly log: ChartOf<'readers'>['logs'][number] };
 type Word = readonly [text: string, className?: string];
 
-function wordsOf({ log, run, names }: Row, markedKey: string | null, text: Translate) {
+function cellsOfRow({ log, run, names }: Row, markedKey: string | null, text: Translate) {
   const nobody: Word = [text('charts.nobody'), 'missing'];
   const name: Word = [withRun(run, logName(log, text)), 'rowname'];
   const consumers = log.consumers.map(({ node, position }): Word => [
@@ -35,7 +35,7 @@ function wordsOf({ log, run, names }: Row, markedKey: string | null, text: Trans
 }
 
 /** The columns that fit, and the left edge of the logs after them. */
-function layOutColumns(rows: readonly ReturnType<typeof wordsOf>[], width: number, text: Translate) {
+function layOutColumns(rows: readonly ReturnType<typeof cellsOfRow>[], width: number, text: Translate) {
   let left = 4;
   const columns = (['log', 'lag', 'consumers', 'leader', 'followers'] as const).flatMap((id) => {
     const heading = text(`charts.column.${id}`);
@@ -59,18 +59,19 @@ export function ReadersChart({ group, size, markedKey }: Props): ReactNode {
     .flatMap((run) => run.chart.logs.map((log): Row => ({ ...run, log })))
     .toSorted((a, b) => a.chart.logs.indexOf(a.log) - b.chart.logs.indexOf(b.log));
   // Rows that do not fit appear only in the table.
-  const most = Math.floor((size.height - HEAD) / ROW_MIN);
-  const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
+  const rowsMax = Math.floor((size.height - HEAD) / ROW_MIN);
+  const shown = rows.length > rowsMax ? rows.slice(0, rowsMax - 1) : rows;
   const hidden = rows.length - shown.length;
-  const pitch = Math.min(ROW_MAX, (size.height - HEAD) / Math.max(1, shown.length + Math.sign(hidden)));
-  const words = shown.map((row) => wordsOf(row, markedKey, text));
+  const rowHeight = Math.min(ROW_MAX, (size.height - HEAD) / Math.max(1, shown.length + Math.sign(hidden)));
+  const words = shown.map((row) => cellsOfRow(row, markedKey, text));
   const { columns, left } = layOutColumns(words, size.width, text);
-  const first = Math.min(...shown.map(({ log }) => log.start));
-  const beside = (group.scaledWith ?? []).flatMap((chart) => (chart.kind === 'readers' ? chart.logs : []));
-  const last = Math.max(first + 1, ...shown.map(({ log }) => log.end), ...beside.map(({ end }) => end));
-  const x = scaleLinear([first, last], [left, size.width - labelWidth(formatCount(last)) - 10]);
+  const firstOffset = Math.min(...shown.map(({ log }) => log.start));
+  const otherRunLogs = (group.scaledWith ?? []).flatMap((chart) => (chart.kind === 'readers' ? chart.logs : []));
+  const ends = [...shown.map(({ log }) => log.end), ...otherRunLogs.map(({ end }) => end)];
+  const lastOffset = Math.max(firstOffset + 1, ...ends);
+  const x = scaleLinear([firstOffset, lastOffset], [left, size.width - labelWidth(formatCount(lastOffset)) - 10]);
   // A short bar has no room for names below it.
-  const lines = size.width - left < 3 * LOG_MIN ? 0 : Math.floor((pitch - BAR - 8) / LINE);
+  const lines = size.width - left < 3 * LOG_MIN ? 0 : Math.floor((rowHeight - BAR - 8) / LINE);
   return (
     <ChartFrame size={size} className="chart readers" hiddenRows={hidden}>
       {columns.map((column) => (
@@ -79,7 +80,7 @@ export function ReadersChart({ group, size, markedKey }: Props): ReactNode {
         </text>
       ))}
       {shown.map((row, at) => (
-        <g key={at} className={hueOfRun(row.letter)} transform={`translate(0 ${HEAD + at * pitch})`}>
+        <g key={at} className={hueOfRun(row.letter)} transform={`translate(0 ${HEAD + at * rowHeight})`}>
           {columns.map((column) => (
             <text key={column.id} className={hueOfRun(row.letter)} x={column.x} y={BAR + 2}>
               {words[at]?.[column.id].map(([word, className]: Word, place) => (
