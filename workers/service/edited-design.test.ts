@@ -252,3 +252,13 @@ test('the example of an edit has met its harm, and not the earlier crash', async
   await edit(design(1));
   expect(JSON.stringify((await answer()).cause)).toMatch(/in the queue at db/);
 });
+
+test('the steps of an edit leave out the packets that an earlier crash loses', async () => {
+  const { act, edit, simulator, run, branches } = await open(shop({ count: 2 }));
+  await act(crash('api-1'));
+  const faster = { is: 'clients', rate: '50/s', calls: 'api' };
+  await edit({ until: '3s', parts: { users: faster, api: { is: 'service', count: 2 } } });
+  const { steps } = (await simulator.keySteps(run, branches.length - 1))!;
+  expect(steps.length).toBeGreaterThan(1);
+  expect(JSON.stringify(steps)).not.toContain('is down, so a packet');
+});

@@ -249,8 +249,8 @@ export function listCandidates(
 }
 
 /**
- * Keeps the effects of an action, and the sending of a packet that it loses. Other events would read as effects too.
- * @param isAlone whether the run has no other action, whose effects those events could be
+ * Keeps the effects of an action. Other events would read as effects too.
+ * @param isAlone whether the run has no other action; then the sending of a packet that it loses is kept as well
  */
 export function withoutRoutine(candidates: readonly Candidate[], isAlone: boolean): readonly Candidate[] {
   const loss = candidates.find(({ happening, isNews }) => isNews && happening.source === 'lost')?.happening.event.input;
@@ -258,7 +258,7 @@ export function withoutRoutine(candidates: readonly Candidate[], isAlone: boolea
   if (isAlone && !hasEffects) return candidates;
   const sendsLost = ({ event }: Happening): boolean =>
     loss?.kind === 'drop' && event.effects.some((effect) => effect.kind === 'send' && effect.packet === loss.packet);
-  return candidates.filter(({ happening, isNews }) => isNews || sendsLost(happening));
+  return candidates.filter(({ happening, isNews }) => isNews || (isAlone && sendsLost(happening)));
 }
 
 /** If the weightiest news comes a few times and ends at other nodes, as a change of leader may, its end is told too. */

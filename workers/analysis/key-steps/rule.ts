@@ -26,7 +26,7 @@ import {
   type Candidate,
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
-import { asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
+import { asEarlierAction, asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { happeningsOf, type Happening, type HappeningsRead } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
@@ -117,6 +117,9 @@ function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMe
   return nodes ? [narrowTo(nodes, run), ...others.map((other) => narrowTo(nodes, other))] : [run, ...others];
 }
 
+const isLostToFault = ({ happening: { key } }: Candidate): boolean =>
+  ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
+
 /** The candidates that follow from the action. A finite job that rests keeps its routine too, but no old losses. */
 function keepEffects(
   found: readonly Candidate[],
@@ -125,13 +128,13 @@ function keepEffects(
   sentences: Sentences,
   isFinite: boolean,
 ) {
-  // After an edit, the run repeats the earlier actions.
+  // After an edit, the run repeats the earlier faults, and their losses.
   const isEarlier = ({ happening: { event } }: Candidate): boolean => without.some(({ id }) => id === event.by);
   // The scenario may have an event at the action's own address.
   const start =
     found.find((each) => each.happening.source === 'action' && !isEarlier(each))?.happening.event.event ?? 0;
   const all = unedited
-    ? found.filter((each) => each.happening.source !== 'action' || !isEarlier(each))
+    ? found.filter((each) => (each.happening.source === 'action' ? !isEarlier(each) : !isLostToFault(each)))
     : found.filter(({ happening }) => happening.event.event >= start);
   if (run.rests && isFinite) return all.filter(({ happening, isNews }) => isNews || happening.source !== 'lost');
   return withLastTurn(withoutRoutine(all, without.length === 0), run, sentences);
@@ -161,12 +164,19 @@ function isAlike(told: readonly Candidate[], [run, without]: Readings, setup: Se
   );
 }
 
-/** Among the steps after a user's action, an action says that it is the scenario's, or that it has changed nothing. */
-function explainAction(happening: Happening, setup: Setup, changesNoStep: boolean): Partial<StepWording> {
+/** Among the steps after a user's action, any other action says whose it is, and this one if it has changed nothing. */
+function explainAction(
+  happening: Happening,
+  setup: Setup,
+  { without }: Action,
+  changesNoStep: boolean,
+): Partial<StepWording> {
   const { input } = happening.event;
   const says = wordingOf(happening, {})?.says;
   if (input.kind !== 'intervention' || !says) return {};
-  if (setup.scenario.interventions.some(({ id }) => id === input.intervention.id)) return { says: asScripted(says) };
+  const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
+  if (setup.scenario.interventions.some(isThis)) return { says: asScripted(says) };
+  if (without.some(isThis)) return { says: asEarlierAction(says) };
   return changesNoStep ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
@@ -213,7 +223,7 @@ export function* findByRule(
         members: [happening],
         wording: {
           ...wordingOf(happening, sentences),
-          ...(hasAction && explainAction(happening, setup, changesNoStep)),
+          ...(hasAction && explainAction(happening, setup, action[at]!, changesNoStep)),
           ...(hasAction && usualTime !== undefined && { why: usuallyAt(usualTime) }),
         },
         isLike: (other: Happening) =>

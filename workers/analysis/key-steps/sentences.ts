@@ -28,6 +28,14 @@ export function asScripted(says: StepWording['says']): InEachLanguage {
   return { en: `Scenario event: ${textInLanguage('en', says)}`, zh: `场景预设：${textInLanguage('zh', says)}` };
 }
 
+/** Marks a sentence as an action that the user has made before, for a later time of the run. */
+export function asEarlierAction(says: StepWording['says']): InEachLanguage {
+  return {
+    en: `Your earlier action: ${textInLanguage('en', says)}`,
+    zh: `你之前的操作：${textInLanguage('zh', says)}`,
+  };
+}
+
 export function usuallyAt(time: Nanoseconds): InEachLanguage {
   const shown = formatFigure('Ms', time / MILLISECOND);
   return { en: `Without the action, this happens at ${shown}.`, zh: `没有这个操作时，这一步发生在 ${shown}。` };
