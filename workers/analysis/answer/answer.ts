@@ -66,8 +66,12 @@ const hasOutage = (runs: TwoRuns): boolean => outagesSince(runs.with.report(runs
 
 /** @returns longer runs if the protocol's timers bring news, or else null */
 function* outlastTimers(runs: TwoRuns): Pausable<TwoRuns | null> {
-  if (hasOutage(runs)) return yield* outlastFailover(runs);
   const results = tellResults(runs);
+  const hasOtherResults = (longer: TwoRuns): boolean => !isSameJson(results, tellResults(longer));
+  if (hasOutage(runs)) {
+    const { longer, hasEnded } = yield* outlastFailover(runs);
+    return hasEnded || hasOtherResults(longer) ? longer : null;
+  }
   const longer = yield* outlastDetection(runs);
-  return hasOutage(longer) || !isSameJson(results, tellResults(longer)) ? longer : null;
+  return hasOutage(longer) || hasOtherResults(longer) ? longer : null;
 }

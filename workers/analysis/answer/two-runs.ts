@@ -142,8 +142,8 @@ function longestBackOff({ with: changed, from, until }: TwoRuns): Nanoseconds {
 
 const isInOutage = (run: RunWatch, time: Nanoseconds): boolean => outagesSince(run.report(time), time).length > 0;
 
-/** Waits for the protocol's own timeouts. @returns the longer runs if either ends an outage, or else null */
-export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
+/** Extends the runs while an outage waits for the protocol's own timeouts, and says if that ends one in either run. */
+export function* outlastFailover(runs: TwoRuns): Pausable<{ readonly longer: TwoRuns; readonly hasEnded: boolean }> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
@@ -153,5 +153,5 @@ export function* outlastFailover(runs: TwoRuns): Pausable<TwoRuns | null> {
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const hasEnded =
     !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
-  return longer.until > runs.until && hasEnded ? longer : null;
+  return { longer, hasEnded: longer.until > runs.until && hasEnded };
 }
