@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { newLink } from '../../../core/model/new-elements.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 
 test('`try` prints each expected result with the suggestion and without', async () => {
@@ -97,14 +98,33 @@ test('`try --with` refuses a misspelt target', async () => {
 });
 
 /** @param actions each with its time, its kind, and its node or link */
-async function answerTo(scenario: string, actions: readonly string[], ...options: string[]): Promise<string> {
+async function tryActions(scenario: string, actions: readonly string[], ...options: string[]) {
   const listed = actions.map((action) => {
     const [at, kind, id] = action.split(' ');
     return { at, do: kind === 'cut' || kind === 'restore' ? { kind, link: id } : { kind, node: id } };
   });
   const file = temporaryFile('actions.json', JSON.stringify(listed));
-  return JSON.parse((await say(['try', scenario, '--with', file, '--json', ...options])).out).answer;
+  return JSON.parse((await say(['try', scenario, '--with', file, '--json', ...options])).out);
 }
+
+const answerTo = async (...args: Parameters<typeof tryActions>): Promise<string> => (await tryActions(...args)).answer;
+const stepsOf = async (...args: Parameters<typeof tryActions>): Promise<string[]> =>
+  (await tryActions(...args)).keySteps.map(({ text }: { text: string }) => text);
+
+test('an answer waits for the dead interval also if the traffic is lost anyway', async () => {
+  const answer = await answerTo('routing-abilene', ['10.3s cut DNVR-KSCY', '10.4s crash HSTN', '30s pause IPLS']);
+  expect(answer).not.toContain('same routes');
+});
+
+test('a step that is an earlier action of the user says so', async () => {
+  const steps = await stepsOf('broker-work-queue', ['1900ms crash w2', '1s cut shop-broker']);
+  expect(steps).toContain('Your earlier action: w2 crashes.');
+});
+
+test('a timeout that an earlier pause causes is no step of a crash', async () => {
+  const steps = await stepsOf('message-slow-subscriber', ['249ms pause print', '7s crash orders']);
+  expect(steps.join()).not.toContain('gives up on message 36');
+});
 
 test('a frozen broker is the cause, and the messages that it no longer loses are no gain', async () => {
   const answer = await answerTo('message-slow-subscriber', ['1s cut orders-mail', '2s pause orders']);
@@ -291,4 +311,22 @@ test('a restarted router is said to be reached again, and its periodic updates a
 
 test('a fault that no request reaches is not taken for the cause of their failures', async () => {
   expect(await answerTo('system-checkout', ['3s crash cache', '4125ms pause db'])).toMatch(/even so.*cache is down/);
+});
+
+test('a missing majority is not counted while the servers disagree on the voters', async () => {
+  const others = ['S2', 'S3', 'S4', 'S5'];
+  const links = others.map((node) => ({ kind: 'add-link', link: newLink(() => false, node, 'S6') }));
+  const join = {
+    kind: 'redraw',
+    changes: [{ kind: 'add-node', node: { id: 'S6', label: 'S6' }, like: 'S3' }, ...links],
+  };
+  const actions = [
+    { at: '1s', do: { kind: 'partition', cuts: others.map((node) => ({ link: `S1-${node}` })) } },
+    { at: '2s', do: join },
+    { at: '3s', do: { kind: 'crash', node: 'S2' } },
+    { at: '4s', do: { kind: 'crash', node: 'S3' } },
+    { at: '5s', do: { kind: 'crash', node: 'S5' } },
+  ];
+  const { out } = await say(['try', 'raft-election', '--with', temporaryFile('join.json', JSON.stringify(actions))]);
+  expect(out).toContain('No leader has a majority.');
 });

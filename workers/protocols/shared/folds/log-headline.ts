@@ -221,10 +221,12 @@ function listVoters({ running, agreement }: RunEnd): NodeId[] {
   return [...new Set([...votersOld, ...voters])].sort();
 }
 
+/** Counts the missing majority only if the running servers agree on the voters. */
 function tellNoLeader({ protocol }: Cluster, { worldView, running }: RunEnd): AnswerSentence {
   const servers = worldView.nodes.filter((node) => worldView.config(node, protocol) !== undefined);
-  const voters = running.find(({ view }) => view.voters?.length)?.view.voters ?? servers;
-  const missing = findMissingQuorum(worldView, voters, servers);
+  const [voters = servers, ...others] = running.flatMap(({ view }) => (view.voters?.length ? [view.voters] : []));
+  const isAgreed = others.every((other) => other.join() === voters.join());
+  const missing = isAgreed && findMissingQuorum(worldView, voters, servers);
   return missing ? { key: `answer.majority.${missing.why}`, args: missing } : { key: 'answer.majority.none', args: {} };
 }
 
