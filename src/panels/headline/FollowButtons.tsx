@@ -26,7 +26,7 @@ function listExamples(
 /** The time at which a check reports a request or message as lost; Infinity if none does. */
 function timeOfFirstLoss({ index, requestOffers }: SessionState): number {
   const checks = [...(index?.losses ?? []), ...(index?.violations ?? [])];
-  return checks.find(({ invariant }) => requestOffers?.losses?.includes(invariant))?.time ?? Infinity;
+  return Math.min(...checks.flatMap(({ invariant, time }) => (requestOffers?.losses?.includes(invariant) ? time : [])));
 }
 
 type Props = {
