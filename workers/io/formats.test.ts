@@ -21,7 +21,7 @@ test('docs/format-list.md lists the formats', async () => {
   );
   const page = `# List of formats
 
-A file is read as the first of these formats that recognises its content. The ending decides only where none does. Any of them may be packed
+A file is read as the first of these formats that recognises its content. If none does, the file name’s ending decides. Any file may be compressed
 with gzip. [File formats](file-formats.md) describes them; this page is written from \`workers/io/formats.ts\`.
 
 | format | holds | usual endings |

@@ -39,11 +39,11 @@ Of the others, only the counts are known, and later changes are not checked agai
 | --- | --- | --- | --- | --- |
 ${results.map(rowOf).join('\n')}
 
-For \`tcp\`, the cases that are not recorded were counted as differing only if their run gave no warning.
+\`tcp\` has “at most” because an unrecorded case counted as differing only if Netsplit gave no warning.
 
 ## Known differences
 
-Where the last column names a warning, a run that may be affected gives it. The misses of [\`patroni\`](#a-databases-failover), [\`kafka\`](#kafka), [\`faults\`](#single-failures) and [\`prediction\`](#predictions-from-a-trace) are listed below.
+Where the last column names a warning, Netsplit gives it in runs that may be affected. The differing cases of [\`patroni\`](#a-databases-failover), [\`kafka\`](#kafka), [\`faults\`](#single-failures) and [\`prediction\`](#predictions-from-a-trace) are listed below.
 
 | Suite | Difference | Warning |
 | --- | --- | --- |
@@ -69,43 +69,43 @@ namespaces of its own. The exit status is 1 if a case differs and its run gives 
 ## etcd
 
 Each member runs in a network namespace, with an \`election-timeout\` of 2 or 3 s. Up to three faults strike at once: SIGKILL, SIGTERM, SIGSTOP, or a router that drops packets
-(one link or all links of a member, in one or both directions, or a partition). A leader's SIGTERM is sent last. Elections are random, so a case agrees if etcd's outcome is among those of 24 seeds:
+(one link or all links of a member, in one or both directions, or a partition). A leader's SIGTERM is sent last. Elections are random, so a case agrees if etcd's outcome is among Netsplit's with 24 seeds:
 
 - **Who serves** a write, a linearizable and a serializable read after 7 election timeouts, and whether all do after the repair: exactly.
 - **The term** of each member: exactly if it stays, and otherwise within 1.
-- **The time to a new leader**: from a quarter of an election timeout below the least of the seeds to half of one above the most, and two more for each split vote in etcd.
+- **The time to a new leader**: from a quarter of an election timeout below Netsplit's shortest to half a timeout above its longest, plus two timeouts for each split vote in etcd.
 
 ${summaryOf(results, 'etcd')}
 
 Not compared: the time of recovery and the terms after a repair, which depend on when TCP connects again; the latency of requests; snapshots; faults that follow each other.
 Debian and conda-forge have only etcd 3.4, so PreVote, the default since 3.5, is turned on by its flag. A case is run again if the machine takes over a quarter of an election timeout to make its cuts.
 
-\`etcd-members\` has each change of membership once. Not compared: a change within 5 s of a silent failure or of a repair. For so long after a repair etcd still refuses, and Netsplit does not.
+\`etcd-members\` tries each change of membership once. Not compared: a change within 5 s of a silent failure or of a repair. For that long after a repair etcd still refuses changes, unlike Netsplit.
 
 ## A database's failover
 
-Three PostgreSQL servers run under Patroni, with one etcd. Two clients write a numbered row every 250 ms, and turn to the next server after an error or 1 s. One of them stays with a primary that is cut off from all.
+Three PostgreSQL servers run under Patroni, with one etcd. Two clients write a numbered row every 250 ms, and turn to the next server after an error or 1 s. When the primary is cut from all, the near client stays on its side, and the far client does not.
 The primary's processes get SIGKILL or SIGSTOP, its Patroni gets SIGTERM, or a router drops its packets, for 4 s or until well after the cluster has reacted.
-\`ttl\` is 21 to 30 s, and \`loop_wait\` and \`retry_timeout\` are a third of it, as by default. Synchronous is \`synchronous_mode\` with both standbys, not strict.
+\`ttl\` is 21 to 30 s, and \`loop_wait\` and \`retry_timeout\` are a third of it, as by default. “Synchronous” means \`synchronous_mode\` with both standbys, not strict.
 
-The model is a [\`database\` part](systems.md#failover). It is given two times: as \`failover\` what the lock has left at the fault, and as \`fallback\` PostgreSQL's \`wal_sender_timeout\` of 60 s.
+The model is a [\`database\` part](systems.md#failover). Its \`failover\` is the time from the fault until Patroni's leader lock expires, and its \`fallback\` is PostgreSQL's \`wal_sender_timeout\` of 60 s.
 The model is not tuned to the last 20 cases, which all agree. The first 50 ran on an overloaded machine. The table gives the outage of the client that fared worse.
 
 ${summaryOf(results, 'patroni')}
 
 Remaining differences:
 
-- **A frozen primary can take the lock back.** Over etcd's v3 API, Patroni 3.0.2 renews its lock without checking who holds it. In one of two long freezes, the primary woke and displaced its successor, and 134 synchronous writes were lost. Netsplit never does this. The source of Patroni 4.1.6 has the check, and so has 3.0.2 for the v2 API, which the suite therefore uses.
+- **A frozen primary can take the lock back.** Over etcd's v3 API, Patroni 3.0.2 renews its lock without checking who holds it. In one of two long freezes, the primary woke and displaced its successor, and 134 synchronous writes were lost. Netsplit never does this. Patroni 4.1.6's source checks the holder, as does 3.0.2 for the v2 API, which the suite therefore uses.
 - **A real failover** takes up to 4 s longer. The standbys spend 2 s of that trying to reach a silent primary.
-- **The pause of 3.4 s** in an asynchronous cut from the standbys has no cause in the servers' logs. The machine was overloaded, and two other such cases had none.
+- **The pause of 3.4 s** in an asynchronous cut from the standbys has no cause in the servers' logs. The machine was overloaded, and two other such cases had no pause.
 - **Not compared:** faults of standbys and of etcd, several faults, restarts, reads, \`failsafe_mode\`, the watchdog, and \`semi-synchronous\`, which follows MySQL's manual. A former primary that restarts in Netsplit takes writes until it hears of its successor or steps down.
 
 ## Routing while it converges
 
-A ping runs five times a second over the shorter of two paths. A link of that path is cut, or its router loses power or gets SIGTERM; the neighbours lose the carrier, or notice nothing.
+A ping runs five times a second over the shorter of two paths. A link of that path is cut, or its router loses power or gets SIGTERM; the neighbours lose the carrier, or notice nothing (“silent”).
 In some BGP cases the withdrawal meets a link that loses all packets for 0.5 s, and in some OSPF cases a router has other timers than its neighbours.
 Netsplit runs with its defaults, and FRR is given the same timers. A case agrees if the path has the same length before and after, and FRR loses traffic for as long as Netsplit
-does at one of 31 phases of its timers, within 2 s (RIP, whose updates come at random times: 10 s).
+does in one of 31 runs with differently phased timers, within 2 s (RIP, whose updates come at random times: 10 s).
 
 ${summaryOf(results, 'convergence')}
 
@@ -117,34 +117,34 @@ areas, shared segments and policies; pauses, restarts and repairs; BFD and grace
 A case is a generated configuration of up to five servers, which the real program runs and Netsplit imports. Only the load and the faults are added. For 10 s, servers are
 killed, lose power, hang, answer 500 or are slow, and return; a quarter of the requests write. The configurations vary weights, backups, limits, timeouts, retries and health checks.
 
-- **Exactly**, for 50 requests, with times within 100 ms: nginx's round-robin, \`least_conn\` and \`hash\`; HAProxy's \`roundrobin\`, \`static-rr\`, \`leastconn\`, \`first\` and
+- **Request by request**, for 50 requests, with times within 100 ms: nginx's round-robin, \`least_conn\` and \`hash\`; HAProxy's \`roundrobin\`, \`static-rr\`, \`leastconn\`, \`first\` and
   \`source\`. For \`source\`, each client's address is the hash that Netsplit has for its key.
-- **By shares**, for 400 requests, where the program draws at random or hashes otherwise: \`ip_hash\`, \`hash … consistent\`, \`random\` and \`random two\`; \`url_param\` with both
-  hash types, \`random(1)\` and \`random\`. The count of each server and status must agree within 3.5 standard deviations (6 for hashes), and so must the seconds in which
-  a server is in use (for nginx, one without a fault) and whether keys move between sound servers. This finds wrong rules, but not small errors in shares.
-- **Not compared:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are drawn again; the checks of a \`disabled\` server; sticky sessions, slow start, connections
+- **By shares**, for 400 requests, where the program draws at random or hashes unlike Netsplit: \`ip_hash\`, \`hash … consistent\`, \`random\` and \`random two\`; \`url_param\` with both
+  hash types, \`random(1)\` and \`random\`. The number of answers per server and status must agree within 3.5 standard deviations (6 for hashes). Both must also agree on the seconds in which
+  a server is in use (for nginx, only servers without faults), and on whether keys move between servers without faults. This finds wrong rules, but not small errors in shares.
+- **Not compared:** cases whose result in Netsplit changes when times shift by up to 15 ms, which are replaced; the checks of a \`disabled\` server; sticky sessions, slow start, connections
   that are kept alive, and more than one worker or thread. The suites run with real-time priority, and play a case again if the machine has delayed it.
 
 Envoy is not run, because neither Debian nor conda-forge has it. \`like: envoy\` follows its documentation; [Balancers](balancers.md) lists the rules and what they leave out.
 
 ## Brokers
 
-- **\`mqtt\`** has MQTT 3.1.1 and 5, shared subscriptions, retained messages, wills, expiry, queue limits, pipelines and persistence; clients and the broker are killed and stopped.
+- **\`mqtt\`** covers MQTT 3.1.1 and 5, shared subscriptions, retained messages, wills, expiry, queue limits, pipelines and persistence; clients and the broker are killed and stopped.
   Netsplit runs with [\`mosquittoQuirks\`](families.md#brokers). Not compared: keep-alive, and steps that overlap in time.
-- **\`rabbitmq\`** has one node with classic and quorum queues, policies and vhosts; consumers are killed, and the broker when one consumer is left. Not compared: clusters, the memory alarm,
+- **\`rabbitmq\`** covers one node with classic and quorum queues, policies and vhosts. The suite kills consumers. It kills or stops the broker only when a single consumer is left. Not compared: clusters, the memory alarm,
   the order of two copies that reach a queue on different paths, \`redelivered\` after a graceful restart, and which of several differing arguments an error names.
 
 ## Single failures
 
-A case is one row of [\`weak-spots\`](weak-spots.md), played for 5 s on real programs with the model's own arrival times and keys. Each node has a network namespace, and each user's request its own connection.
+A case is one failure that [\`weak-spots\`](weak-spots.md) lists, played for 5 s on real programs with the model's own arrival times and keys. Each node has a network namespace, and each user's request its own connection.
 A crash is SIGKILL and a new start, a pause is SIGSTOP, slow work sleeps ten times as long, and for a cut a router drops the packets. Real recovery ends with the first good answer after the last bad request.
 The models are in \`workers/dev/conformance/faults/\`. Each real figure is one run.
 
-In \`faults-shop\`, nginx stands before three gunicorn instances, which ask Redis, after a miss PostgreSQL, and then an optional service. Redis is not slowed. Netsplit's rules are tuned to this shop, so it is no independent test.
+In \`faults-shop\`, nginx balances three gunicorn instances. Each asks Redis, then PostgreSQL if the cache misses, and then an optional service. Redis is not slowed. Netsplit's rules are tuned to this shop, so it is no independent test.
 
 ${summaryOf(results, 'faults-shop')}
 
-- **A paused nginx with timeouts.** On waking, it times out a request whose answer has arrived, and takes that server out. The backlog then times out the other two, for the 10 s of \`fail_timeout\`.
+- **A paused nginx with timeouts.** On waking, it times out a request whose answer has arrived, and takes that server out. Its backlog then causes timeouts at the other two, which it takes out for the 10 s of \`fail_timeout\`.
 - **A cut before the database.** The real pool was not full, and its new connections opened right after the repair. In Netsplit a pool's queries share one TCP connection, and all wait for its next retransmission.
 
 In \`faults-orders\`, HAProxy checks two or three Node instances, which publish to one RabbitMQ with amqplib, with or without confirms. One or two consumers query PostgreSQL, and their messages are judged too.
@@ -152,23 +152,23 @@ Neither the models nor the rules are tuned to its measurements. Its load is ligh
 
 ${summaryOf(results, 'faults-orders')}
 
-A restart takes no time in these models. The consumer needs 0.2 s, which makes more of its backlog late. RabbitMQ needs about 4 s; with slow name look-ups it needs 14 s, and the case ends before it recovers.
-Real recovery varies: cut billing–bus agrees at the recorded 4.2 s, but has also taken 4.6 s, too far from Netsplit's 3.0 s.
+A restart takes no time in these models. The real consumer needs 0.2 s, which makes more of its backlog late. The real RabbitMQ needs about 4 s; with slow name look-ups it needs 14 s, and the case ends before it recovers.
+Real recovery varies: after the cut billing–bus it took 4.2 s when recorded, which agrees, but has also taken 4.6 s, too far from Netsplit's 3.0 s.
 
 ## Predictions from a trace
 
-A case is a generated system of two to four Node services with up to three instances each, behind nginx. Their endpoints work, call each other one after the other or
-at once, and some use Redis or a pool of connections to PostgreSQL. Work is sleep, drawn from a uniform, exponential, log-normal or two-peaked distribution. Each instance has a
-bounded pool of workers, and one pool is sized to give way at some tens of requests a second.
+A case is a generated system of two to four Node services with up to three instances each, behind nginx. Their endpoints do work and call each other, in sequence or
+in parallel. Some use Redis or a pool of connections to PostgreSQL. The work is a sleep whose length has a uniform, exponential, log-normal or two-peaked distribution. Each instance has a
+bounded pool of workers, and one pool is sized to saturate (“give way”) at some tens of requests a second.
 
 The suite measures the load at which the real system saturates. OpenTelemetry's SDK then traces 1,500 requests at 30% of that load, and \`--simulate\` fits a model to the trace.
-The real system and the model get the same Poisson arrivals at the other loads. At the recorded load the model is given nothing; at the others, the sizes of the pools and nothing else.
+The real system and the model get the same Poisson arrivals at the other loads. At the recorded load the model has only the trace; at the others, also the sizes of the pools.
 
 ${summaryOf(results, 'prediction')}
 
 The fitting is tuned to these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
 times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
-The largest miss comes from an assumption: a service's workers are free during its calls, which its trace does not show, and the model holds them. Set \`blocking: false\` for such a service.
+The largest miss comes from a service whose workers are free during its calls. A trace does not show that, so the model keeps them busy. Set \`blocking: false\` for such a service.
 
 A model from a trace cannot know what the recorded load does not show:
 
@@ -179,9 +179,9 @@ A model from a trace cannot know what the recorded load does not show:
 
 ### A shop with auto-instrumentation
 
-k6 asks a shop of three services and PostgreSQL, OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
-and the model is fitted to Jaeger's download of at most 500 traces. \`orders\` gives way: it keeps a connection while another service charges a card.
-The model's load is the one at which it predicts saturation. Figures beyond the tolerance are bold.
+k6 sends requests to a shop of three services and PostgreSQL. OpenTelemetry's auto-instrumentation reports to Jaeger through its Zipkin port,
+and the model is fitted to Jaeger's download of at most 500 traces. The service \`orders\` saturates first (“gives way”): it keeps a connection while another service charges a card.
+Percentages after “at” are of the saturating load, and “the size” means that the model is told the pool's size. A model's rate is where it predicts saturation. Figures beyond the tolerance are bold.
 
 ${summaryOf(results, 'prediction-shop')}
 
@@ -193,7 +193,7 @@ The Python shops need \`opentelemetry-instrument\` and its \`python3\` on the \`
 
 ### Other traces
 
-Only HotROD's are replayed by tests, and only the first three have a known limit.
+Tests replay only HotROD's traces. The real limit is known only for the first three systems.
 
 | Traces | Result |
 | --- | --- |
@@ -211,23 +211,23 @@ Only HotROD's are replayed by tests, and only the first three have a known limit
 | the pool for \`route\`, with \`-M\` | 5.82 | 5.78 | 6.02 |
 | the same, with \`-D 100ms\` | 5.78 | 5.83 | 5.91 |
 
-Five of these six models warn of an inner endpoint, off by up to 35%: exactly every fifth call to Redis fails, and requests take turns at the pool.
+Five of these six models warn that an inner endpoint is off, by up to 35%. In HotROD, exactly every fifth call to Redis fails, and requests take turns at the pool.
 
 ## Kafka
 
 \`npm run conformance -- kafka\` plays scenarios on Apache's own brokers, controllers and Java clients, each in a JVM and a network namespace. A fault is SIGKILL, SIGSTOP, Kafka's own shutdown, or a router that drops packets.
 Three clusters share two cores. Times depend on the machine's load, so run nothing else beside them.
 
-A case agrees if one of 12 runs of Netsplit matches all its figures. The runs differ in seed, in the phase of the timers, and in the order in which the consumers start. Where there are faults, they also add up to 6 ms to each link.
+A case agrees if one of 12 runs of Netsplit matches all its figures. The runs differ in seed, in the phase of the timers, and in the order in which the consumers start. Where there are faults, they also delay each link by up to 6 ms.
 Netsplit is given the time that each broker took to start, without its wait for the controller. In the last 120 cases, a killed broker is first frozen for the time that the real one took to die.
 
-- **Exactly:** whether any record is lost, given up, read twice or out of order; the exception that ends a consumer; its partitions at the end, or their number unless the assignor is \`range\`.
+- **Exactly:** whether any record is lost, given up, read twice or out of order; the exception that ends a consumer; its partitions at the end (only their number, unless the assignor is \`range\`).
 - **Within a fifth or 1.5 s:** how many such records there are, the longest wait until a record is confirmed and until it is read, and the outage, in which records wait for over 2 s. Without faults also the median wait, within a fifth or 0.1 s.
 
 ### Generated cases
 
 Three brokers and a controller serve the producer \`shop\` and the group \`billing\` of c1 and c2; \`audit\` reads what their transactions write. Sessions and requests time out after 5 to 12 s.
-A \`partition\` cuts a node from all others, and a \`cut\` leaves a broker its clients.
+A \`partition\` cuts a node from all others, and a \`cut\` separates a broker from all but its clients.
 
 The model is tuned to 259 runs that are not recorded, most of them on an overloaded machine. The table at the top of this page counts the 180 whose verdicts were kept.
 The recorded cases are four sets of 60, of which 54, 55, 58 and 57 agreed when they were new. The model is tuned to the first three sets.
@@ -242,20 +242,20 @@ ${summaryOf(results, 'kafka-experiments')}
 
 On Kafka 4.4.0, ${summaryOf(results, 'kafka-newest')}
 
-Two rules of 4.4 show here. When the followers return, it elects one of them, where 4.0 and Netsplit wait for the last leader (KIP-966). And after a controlled shutdown it lets a broker back in at once.
+Two rules of Kafka 4.4 explain this. When the followers return, it elects one of them, where 4.0 and Netsplit wait for the last leader (KIP-966). And after a controlled shutdown it lets a broker back in at once.
 
 ### The scenarios' answers
 
 ${summaryOf(results, 'kafka-answers')}
 
-Except for \`broker-consumer-protocol\`, these ran on an overloaded machine.
+An arrow leads from the figure without the scenario's suggested change to the one with it. All but \`broker-consumer-protocol\` ran on an overloaded machine.
 
 ### What the model lacks
 
-- **A frozen consumer that wakes** reads one fetch or its whole backlog before it learns that it is fenced. Where real runs of a case do both, Netsplit may always do the same.
-- **Transactions** follow the protocol before KIP-890, with other requests, and their coordinator does not wait for its own log. They are shorter than real ones, so a fault leaves one open less often. An open one holds up its readers until \`transaction.timeout.ms\`.
+- **A frozen consumer that wakes** reads one fetch or its whole backlog before it learns that it is fenced. Real runs of one case can vary in this, while Netsplit's may not.
+- **Transactions** follow the protocol before KIP-890, which has different requests, and their coordinator does not wait for its own log. They are shorter than real ones, so a fault leaves one open less often. An open one holds up its readers until \`transaction.timeout.ms\`.
 - **A killed broker's connections** close at once. Real ones took up to 0.2 s, in which a record with \`acks=0\` is lost. Netsplit loses it only if the broker is frozen for that time.
-- **A producer may reconnect to a former leader** before it hears of the new one, and with \`acks=0\` lose its backlog there. Kafka did so in 4 of 14 runs of that case, and Netsplit does in 33 of 60.
+- **A producer may reconnect to a former leader** before it hears of the new one, and with \`acks=0\` lose its backlog there. Kafka did so in 4 of 14 runs of one case, and Netsplit does in 33 of 60.
 - **A group whose coordinator cannot write** loses members in an order that depends on races. Who ends with which partition or exception, and what is read twice, may differ: four real runs of one case read 3, 3, 12 and 47 records twice.
 - **Segments** under 1 MiB are allowed for a broker, where Kafka 4.0 allows them only for a topic.
 - **Not compared:** errors that a client retries by itself, retention, high load, and Kafka as a part of a system.

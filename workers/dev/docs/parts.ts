@@ -34,12 +34,13 @@ function settingsTable(kind: string, settings: Settings, texts: Texts): string {
 
 /** What the table of a kind cannot say. */
 const notes: Texts = {
-  balancer: 'With `retries`, but neither `like` nor `retryAt`, `retryAt` is `other` and `redispatch` is 1.',
+  balancer:
+    'If you set `retries` but neither `like` nor `retryAt`, each retry goes to another server: `retryAt` defaults to `other`, and `redispatch` to 1.',
   kafka:
-    'Unlike in the Java client, opening a connection may take `request.timeout.ms`, not 10 s at first. A producer’s buffer has no limit, and sending never blocks for `max.block.ms`.',
+    'The clients differ from Java’s. Opening a connection may take `request.timeout.ms`, where Java’s first attempt gets 10 s. A producer’s buffer has no limit, and sending never blocks for `max.block.ms`.',
   rabbitmq:
     'A client that loses its connection waits for `networkRecoveryInterval`, and then tries all brokers in random order. What it publishes meanwhile is lost, unless `confirms` and `republish` are both on. ' +
-    'It gives a silent broker 10 s; the Java client waits 60 s for TCP to connect, and 5 s for the broker’s first answer.',
+    'The client waits 10 s for a broker that does not answer; the real Java client waits 60 s for TCP to connect, and 5 s for the broker’s first answer.',
 };
 
 export function partsPage(texts: Texts): string {
@@ -47,11 +48,11 @@ export function partsPage(texts: Texts): string {
     const { settings, arrows, hasSteps } = partKinds[kind];
     const keys = [...Object.keys(arrows), ...(hasSteps ? ['endpoints', 'steps'] : []), 'region'];
     const note = notes[kind] ? `${notes[kind]}\n\n` : '';
-    return `## ${kind}\n\n${note}Further keys: ${keys.map(code).join(', ')}.\n\n${settingsTable(kind, settings, texts)}`;
+    return `## ${kind}\n\n${note}Keys besides the settings: ${keys.map(code).join(', ')}.\n\n${settingsTable(kind, settings, texts)}`;
   });
   return [
     '# Settings of parts\n',
-    'Every setting with its default. [Systems of parts](systems.md) says what they do. For a time or a limit, 0 mostly means none. A `like` brings [defaults of its own](systems.md#the-parts).\n',
+    'This page lists the settings of each kind of part, with their defaults. [Systems of parts](systems.md) says what they do. For a time or a limit, 0 mostly means none. Setting `like` to a real program brings [that program’s defaults](systems.md#the-parts).\n',
     ...kinds,
     `## count with an autoscaler\n\n${settingsTable('', autoscalingSettings, texts)}`,
     `## rolling-restart\n\n${settingsTable('', rollingRestartSettings, texts)}`,

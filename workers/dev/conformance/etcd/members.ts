@@ -73,7 +73,7 @@ function simulate(given: Case): Simulated<Result> {
 export const membersSuite: Suite<Case, Result> = {
   name: 'etcd-members',
   compares:
-    'whether `like: etcd` removes a sound or a failed member, and adds a voter or a learner, exactly: of 3 or 5 members, up to two have been killed or frozen for 12 s',
+    'whether `like: etcd` removes a healthy or a failed member, and adds a voter or a learner, exactly: of 3 or 5 members, up to two have been killed or frozen for 12 s',
   departures: {},
   parallel: 5,
   prepare: () => etcdSuite.prepare(),

@@ -39,7 +39,7 @@ function summarize(cases: readonly Compared<Case, Result>[]): string {
   const harmful = cases.filter(({ real }) => isHarmful(real));
   const found = harmful.filter(({ simulated }) => isHarmful(simulated));
   const counts =
-    `The share is within ${POINTS} points in ${close.length} of ${cases.length} cases. ` +
+    `The share of failed or late work agrees within ${POINTS} points in ${close.length} of ${cases.length} cases. ` +
     `Of the ${harmful.length} failures that really cost over ${POINTS}% of the work, Netsplit finds ${found.length}.`;
   return misses.length > 0 ? `${counts} These cases differ in share or recovery:\n\n${table}` : counts;
 }

@@ -47,7 +47,9 @@ function missesIn(cases: Cases): string {
     return found.length > 0 ? [`- ${given.name}: ${found.join('; ')}.`] : [];
   });
   const count = `${cases.length - misses.length} of ${cases.length} agree.`;
-  return misses.length > 0 ? [`${count} These differ:`, '', ...misses].join('\n') : count;
+  return misses.length > 0
+    ? [`${count} These differ (Netsplit’s figure comes first):`, '', ...misses].join('\n')
+    : count;
 }
 
 const longest = (parts: { readonly [name: string]: ClientWaits }): string =>

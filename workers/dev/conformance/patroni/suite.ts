@@ -66,7 +66,7 @@ function summarize(cases: readonly Compared<PatroniCase, PatroniResult>[]): stri
     '| Fault of the primary | Cases | Seconds without writes: real | Netsplit | Confirmed writes lost: real | Netsplit |',
     '| --- | --- | --- | --- | --- | --- |',
     ...rows,
-    ...(misses.length > 0 ? ['', 'These cases differ:', '', ...misses] : []),
+    ...(misses.length > 0 ? ['', 'These cases differ (Netsplit’s figure comes first):', '', ...misses] : []),
   ].join('\n');
 }
 

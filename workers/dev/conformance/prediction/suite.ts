@@ -98,7 +98,10 @@ function summarize(cases: readonly Compared<Case, Result>[]): string {
     ],
   ]
     .map((cells) => `| ${cells.join(' | ')} |`)
-    .concat('', `The killed instances cost ${failed('real')} requests in all, and ${failed('model')} in the models.`)
+    .concat(
+      '',
+      `With an instance killed, ${failed('real')} real requests failed, and ${failed('model')} in the models.`,
+    )
     .join('\n');
 }
 
