@@ -143,7 +143,7 @@ export class Exchanges {
     this.#isBrief = detail === 'brief';
   }
 
-  #kept(message: HttpMessage): HttpMessage {
+  #trimmed(message: HttpMessage): HttpMessage {
     if (!this.#isBrief) return message;
     const { method, path, status, bytes } = message;
     const headers = method !== '' && /^\/*(\?|$)/.test(path) ? message.headers.filter(namesHost) : noHeaders;
@@ -163,8 +163,8 @@ export class Exchanges {
       if (isBrokenOff && sender === 'server' && connection.waiting[0]) connection.waiting[0].isBrokenOff = true;
       if (!fields) continue;
       if (endsAtClose) connection.untilClose = connection.waiting[0];
-      if (format === 'http-1.1') this.#message(packet, connection, firstVersion(fields, length));
-      else if (isHttp(format)) this.#frame(packet, connection, fields, length);
+      if (format === 'http-1.1') this.#takeHttp1Message(packet, connection, firstVersion(fields, length));
+      else if (isHttp(format)) this.#takeHttp2Frame(packet, connection, fields, length);
     }
     if (sender === 'server') this.#extendBody(packet, connection);
   }
@@ -175,7 +175,7 @@ export class Exchanges {
    */
   finish(): number {
     const failed = [...this.#attempts].filter(([, syn]) => this.#servers.has(serverOf(syn)));
-    for (const [connection, syn] of failed) this.#ask(syn, connection, firstVersion({}, 0));
+    for (const [connection, syn] of failed) this.#beginExchange(syn, connection, firstVersion({}, 0));
     return this.#attempts.size - failed.length + this.#streaming.size;
   }
 
@@ -215,13 +215,13 @@ export class Exchanges {
     return connection;
   }
 
-  #ask(packet: Passing, connection: Connection, request: HttpMessage): Exchange {
+  #beginExchange(packet: Passing, connection: Connection, request: HttpMessage): Exchange {
     const { time, from, to } = packet;
     this.#servers.add(serverOf(packet));
     const exchange = {
       client: from,
       server: to,
-      request: this.#kept(request),
+      request: this.#trimmed(request),
       isGrpc: /^application\/grpc(?!-web)/.test(headerIn(request.headers, 'content-type') ?? ''),
       sent: time,
       connect: connection.connect,
@@ -234,29 +234,29 @@ export class Exchanges {
     return exchange;
   }
 
-  #message(packet: Passing, connection: Connection, message: HttpMessage): void {
-    if (message.method !== '') connection.waiting.push(this.#ask(packet, connection, message));
+  #takeHttp1Message(packet: Passing, connection: Connection, message: HttpMessage): void {
+    if (message.method !== '') connection.waiting.push(this.#beginExchange(packet, connection, message));
     const answered = isFinal(message) ? connection.waiting.shift() : undefined;
     if (answered) {
       Object.assign(answered, {
         first: answered.first ?? packet.time,
         last: packet.time,
-        response: this.#kept(message),
+        response: this.#trimmed(message),
       });
     }
   }
 
-  #frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {
+  #takeHttp2Frame(packet: Passing, connection: Connection, frame: JsonObject, length: number): void {
     const { type, streamid } = frame;
     const reset = type === RST_STREAM && packet.sender === 'server' && connection.streams.get(streamid);
     if (reset && this.#streaming.delete(reset)) reset.isBrokenOff = true;
     if (type !== DATA && type !== HEADERS) return;
     const head = secondVersion(frame);
-    if (head.method !== '') connection.streams.set(streamid, this.#ask(packet, connection, head));
+    if (head.method !== '') connection.streams.set(streamid, this.#beginExchange(packet, connection, head));
     const exchange = connection.streams.get(streamid);
     if (!exchange) return;
     exchange.grpcStatus ??= headerIn(head.headers, 'grpc-status');
-    if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: this.#kept(head) });
+    if (isFinal(head)) Object.assign(exchange, { first: packet.time, response: this.#trimmed(head) });
     const message = packet.sender === 'client' ? exchange.request : exchange.response;
     if (!message) return;
     message.bytes += length;
@@ -266,7 +266,7 @@ export class Exchanges {
     } else if (!this.#isBrief) message.body += textOf(frame['data']);
   }
 
-  /** Trailers may hold a `grpc-status` that could not be decoded. A stream that ends with data has none. */
+  /** Records a response’s end. Without `grpc-status`, a gRPC one is broken off, or stays open if it has trailers. */
   #trackStreamEnd(exchange: Exchange, { type, flags }: JsonObject): void {
     const hasEnded = isObject(flags) && flags['end_stream'];
     const lacksStatus = exchange.isGrpc && exchange.grpcStatus === undefined;

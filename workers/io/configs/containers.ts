@@ -144,8 +144,8 @@ function completeCalls(all: readonly Service[]): void {
 }
 
 /**
- * One program cannot answer for another, so a proxy before several is no balancer, unless its label says so.
- * @returns the balancers that it needs for programs with several containers
+ * Turns a proxy before several different programs into a service that routes by path, unless a label gives its role.
+ * @returns the new balancers, one for each program with several instances
  */
 function splitRoutes(proxy: Service, taken: Set<string>): readonly Service[] {
   if (proxy.kind !== 'balancer' || proxy.container.role !== undefined) return [];

@@ -22,7 +22,7 @@ export type DeclaredScenario = Scenario & {
   readonly appearanceOf: (protocol: string) => Partial<AnyProtocolAppearance> | undefined;
 };
 
-/** The highest layer gives a node its kind, and any layer may refuse a copy or ask for a restart. */
+/** A node's kind, from its highest protocol, and how a copy joins. Any protocol may refuse a copy or need a restart. */
 export function membershipOf(node: NodeId, { processes, interventions, appearanceOf }: DeclaredScenario): Membership {
   const id = originalOf(node, interventions);
   const own = processes.filter(({ nodes }) => nodes === 'all' || nodes.includes(id));
@@ -57,13 +57,13 @@ export function findServer(
       ? { node, rank: node.id === selected ? -1 : kinds.indexOf(kind) }
       : [];
   });
-  const first = Math.min(...servers.map(({ rank }) => rank));
-  const plain = nodes.filter(({ id }) => membershipOf(id, scenario).kind === plainNode);
+  const bestRank = Math.min(...servers.map(({ rank }) => rank));
+  const unassigned = nodes.filter(({ id }) => membershipOf(id, scenario).kind === plainNode);
   // One node may compute for the whole network, as in a search. Its copy would compute the same again.
-  const computesForAll = servers.length === 1 && plain.length > 0 && plain.length === nodes.length - 1;
-  const best = computesForAll ? plain : servers.flatMap(({ node, rank }) => (rank === first ? node : []));
+  const computesForAll = servers.length === 1 && unassigned.length > 0 && unassigned.length === nodes.length - 1;
+  const candidates = computesForAll ? unassigned : servers.flatMap(({ node, rank }) => (rank === bestRank ? node : []));
   // The first and the last often have a special part, such as the primary or the slow server.
-  return best[best.length >> 1];
+  return candidates[candidates.length >> 1];
 }
 
 /** The next name in a series: `S4` after `S3`, `D` after `C`, `Lab2` after `Lab`. */
@@ -77,7 +77,7 @@ export function nextName(name: string, taken: ReadonlySet<string>): string {
   return next;
 }
 
-/** A copy is linked as its original is. In a cluster whose members are linked directly, it is linked to that too. */
+/** The links of a copy: those of its original `like`, and one to `like` if its cluster links members directly. */
 function linksOfCopy(copy: NodeId, like: NodeId, scenario: DeclaredScenario, { nodes, links }: Topology): LinkSpec[] {
   const { kind, isInCluster } = membershipOf(like, scenario);
   const isPeer = (id: NodeId): boolean => id !== like && membershipOf(id, scenario).kind === kind;
@@ -123,7 +123,7 @@ export function completeChanges(
   return withoutCrossLinks(changes, before);
 }
 
-/** Routers that are copied together are linked to each other's copies, and not to the originals as well. */
+/** Drops the links from a copy to other originals: routers that are copied together link to each other’s copies. */
 function withoutCrossLinks(changes: readonly NetworkChange[], scenario: DeclaredScenario): NetworkChange[] {
   const [originals, copies] = [new Map<NodeId, NodeKind>(), new Map<NodeId, NodeKind>()];
   for (const { member, copy } of changes.flatMap(memberChangesIn)) {

@@ -11,8 +11,8 @@ export type NetworkNow = {
   readonly partOf: (node: NodeId) => string;
 };
 
-/** The node to copy: a member that is gone comes back as one more of its kind. */
-function findModel(
+/** The part or node that a paste copies; for a removed member, another of its kind. Undefined if there is none. */
+function findNodeToCopy(
   id: NodeId,
   { scenario: before, partOf }: NetworkNow,
   { scenario, network }: NetworkNow,
@@ -24,7 +24,7 @@ function findModel(
   return network.nodes.findLast((node) => membershipOf(node.id, scenario).kind === kind)?.id;
 }
 
-/** A node without a model comes back with its links. Null if it would not run what it ran. */
+/** The action that pastes nodes as copies, or else restores them with their links. Null if a kind would change. */
 export function pasteOf(nodes: readonly NodeSpec[], copied: NetworkNow, now: NetworkNow): Intervention | null {
   const known = wholeTopology(now.scenario);
   const taken = new Set([...known.nodes, ...known.links].map(({ id }) => id));
@@ -34,19 +34,19 @@ export function pasteOf(nodes: readonly NodeSpec[], copied: NetworkNow, now: Net
     return name;
   };
   const labels = new Set(known.nodes.map(({ label }) => label));
-  const returned = new Map<NodeId, NodeId>();
+  const restoredIds = new Map<NodeId, NodeId>();
   const changes = nodes.map((node): NetworkChange => {
-    const like = findModel(node.id, copied, now);
+    const like = findNodeToCopy(node.id, copied, now);
     if (like !== undefined) return { kind: 'add-node', node, like };
-    returned.set(node.id, takeName(node.id));
-    return { kind: 'add-node', node: { ...node, id: returned.get(node.id)!, label: takeName(node.label, labels) } };
+    restoredIds.set(node.id, takeName(node.id));
+    return { kind: 'add-node', node: { ...node, id: restoredIds.get(node.id)!, label: takeName(node.label, labels) } };
   });
   const changesKind = ([old, id]: [NodeId, NodeId]) =>
     membershipOf(old, copied.scenario).kind !== membershipOf(id, now.scenario).kind;
   // The protocol of a drawing is set up anew on any network.
-  if (!now.scenario.runs && [...returned].some(changesKind)) return null;
-  for (const link of copied.network.links.filter(({ ends }) => ends.some((end) => returned.has(end)))) {
-    const [a, b] = link.ends.map((end) => returned.get(end) ?? now.network.nodes.find(({ id }) => id === end)?.id);
+  if (!now.scenario.runs && [...restoredIds].some(changesKind)) return null;
+  for (const link of copied.network.links.filter(({ ends }) => ends.some((end) => restoredIds.has(end)))) {
+    const [a, b] = link.ends.map((end) => restoredIds.get(end) ?? now.network.nodes.find(({ id }) => id === end)?.id);
     if (a && b) changes.push({ kind: 'add-link', link: { ...link, id: takeName(link.id), ends: [a, b] } });
   }
   return { kind: 'redraw', changes };

@@ -10,6 +10,7 @@ import type { Plan } from '../../core/contract/actions.ts';
 export const BEGINS_AGAIN = { key: 'members.begins-again', args: {} };
 
 /**
+ * Plans a change of the network: an `action` at the playhead, an `edit` that restarts the run, or a refusal (`says`).
  * @param runs the side-by-side runs, which begin again together
  * @param network at the playhead
  */
@@ -38,11 +39,11 @@ export function planRedrawing(
   const atPlayhead = (): Plan => ({ action: { kind: 'redraw', changes: completeChanges(wished, scenario, network) } });
   // An algorithm declares no members: a copy runs the same code.
   if (scenario.processes.some(({ protocol }) => scenario.appearanceOf(protocol)?.glyphsInTurn)) return atPlayhead();
-  const single = members.find(({ member }) => !membershipOf(member, scenario).joins);
+  const uncopyable = members.find(({ member }) => !membershipOf(member, scenario).joins);
   // The protocol of a drawing is set up anew on any network.
-  if (single && !scenario.runs) return { says: { key: 'members.no-copy', args: { name: single.copy!.label } } };
+  if (uncopyable && !scenario.runs) return { says: { key: 'members.no-copy', args: { name: uncopyable.copy!.label } } };
   const restarts =
-    single !== undefined ||
+    uncopyable !== undefined ||
     members.some(({ member }) => runs.some((run) => membershipOf(member, run).joins === 'restart'));
   // An edit of the network would lose a user's code.
   if ((hasBegun && !restarts) || algorithmCode(scenario) !== undefined) return atPlayhead();
@@ -57,7 +58,7 @@ function takesAnyNode({ processes, appearanceOf }: DeclaredScenario): boolean {
   );
 }
 
-/** A node that is drawn into a cluster, or among running servers, is one more of them. Routers are linked by hand. */
+/** Makes a node that is drawn into a cluster, or among running servers, a copy of one. Other actions stay. */
 function asServer(
   action: Intervention,
   scenario: DeclaredScenario,
@@ -71,7 +72,7 @@ function asServer(
   return isInCluster || (hasBegun && joins === 'live') ? { like: server.id, ...action } : action;
 }
 
-/** Routers, clients and the last nodes of a kind have no group to leave. */
+/** Whether a node that leaves can just be removed: routers, clients and the last of a kind have no group to tell. */
 function needsNoHandover(
   change: NetworkChange,
   all: readonly NetworkChange[],
@@ -85,7 +86,7 @@ function needsNoHandover(
   return staying.every(({ id }) => membershipOf(id, scenario).kind !== kind);
 }
 
-/** Copies that were made during the run move to its start, or they would have no links to the new member. */
+/** The changes that made copies during the run. They move to its start, or the new member would lack links to them. */
 function listEarlierCopies({ interventions, topology }: DeclaredScenario): NetworkChange[] {
   const isLate = (action: Intervention): boolean =>
     memberChangesIn(action).some(({ copy }) => copy && !topology.nodes.some(({ id }) => id === copy.id));

@@ -1,4 +1,4 @@
-/** What two designs make of the same actions, and where that differs. */
+/** Carries a user's actions over from one run to another whose scenario (design) differs, as in side-by-side runs. */
 import type { SharedActions } from '../../core/contract/types.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { Action, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
@@ -17,8 +17,8 @@ const designOf = ({ scenario, interventions }: Run, time?: number) => designAfte
 
 /** Gives new instances a number that neither run uses, so that one name means one instance. */
 function numberNewInstances(action: Intervention, [from, to]: Designs): Intervention {
-  const isAsked = action.kind === 'redraw' && action.changes.every(({ kind }) => kind !== 'add-link');
-  if (!isAsked || !changesInstances(action, from)) return action;
+  const hasNoLinksYet = action.kind === 'redraw' && action.changes.every(({ kind }) => kind !== 'add-link');
+  if (!hasNoLinksYet || !changesInstances(action, from)) return action;
   const changes = action.changes.map((change) => {
     if (change.kind !== 'add-node' || change.like === undefined) return change;
     const part = partOfInstance(change.like, from);
@@ -28,7 +28,7 @@ function numberNewInstances(action: Intervention, [from, to]: Designs): Interven
   return { ...action, changes };
 }
 
-/** Each run links its own instances. */
+/** Splits network changes into those for the second design and those `leftOut`. Each run links its instances itself. */
 function shareChanges(one: AddressedIntervention, all: readonly NetworkChange[], designs: Designs) {
   const isOfInstances = changesInstances(one.do, designs[0]);
   const asked = all.filter(({ kind }) => !isOfInstances || kind !== 'add-link');
@@ -64,6 +64,7 @@ export function shareActions(a: Run, b: Run, time: number, actions: readonly Act
   return { own, other, leftOut };
 }
 
+/** The nodes that interventions of this kind hit, directly or at a link. The ids of those links are included. */
 function listStruck(kind: string, { interventions, topology }: Scenario): Set<NodeId> {
   const hit = new Set(interventions.flatMap((each) => (each.do.kind === kind ? listHit(each.do) : [])));
   return new Set([...hit, ...topology.links.flatMap(({ id, ends }) => (hit.has(id) ? ends : []))]);

@@ -14,12 +14,12 @@ import { isSameJson } from '../../core/util/canonical.ts';
 import { dependsOnDesign, memberChangesIn, relisted, isSystem } from '../../core/model/members.ts';
 
 /**
- * The scenario with an edited network or another protocol on it.
+ * Applies an edit to a scenario. A `Drawing` is any such edit: of the network, the protocol, the settings or the text.
  * @throws InputError if the edit names something that does not exist, or leaves no valid network
  */
 export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry): Scenario {
   if (drawing.kind === 'source') {
-    const edited = stillDrawn(withSource(scenario, drawing.source, registry), scenario, registry);
+    const edited = withEarlierRuns(withSource(scenario, drawing.source, registry), scenario, registry);
     const { seed, bugs, horizon } = drawing.kept ?? edited;
     return { ...edited, seed, bugs, horizon };
   }
@@ -35,7 +35,7 @@ export function drawn(scenario: Scenario, drawing: Drawing, registry: Registry):
   return after;
 }
 
-/** A run's interventions after an edit of its network. Those on a member go with that member. */
+/** A run's interventions after an edit: aimed anew if the settings change, and dropped with a removed member. */
 export function interventionsAfter(
   drawing: Drawing,
   scenario: Scenario,
@@ -49,11 +49,11 @@ export function interventionsAfter(
   return drawn({ ...scenario, interventions }, drawing, registry).interventions;
 }
 
-/** A drawing whose text was edited stays a drawing, as long as its placement gives the processes of that text. */
-function stillDrawn(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+/** Keeps `runs`, the protocol set-up of a hand-drawn network, if it still gives the processes of the edited text. */
+function withEarlierRuns(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   if (!before.runs || isSystem(scenario)) return scenario;
-  const drawing = { ...scenario, runs: before.runs };
-  return isSameJson(place(drawing, before, registry).processes, scenario.processes) ? drawing : scenario;
+  const withRuns = { ...scenario, runs: before.runs };
+  return isSameJson(place(withRuns, before, registry).processes, scenario.processes) ? withRuns : scenario;
 }
 
 function redrawn(
@@ -61,9 +61,9 @@ function redrawn(
   drawing: Exclude<Drawing, { kind: 'source' | 'settings' }>,
   registry: Registry,
 ): Scenario {
-  if (drawing.kind === 'run') return { ...changed(scenario, drawing.changes, registry), runs: drawing.runs };
+  if (drawing.kind === 'run') return { ...withNetworkChanges(scenario, drawing.changes, registry), runs: drawing.runs };
   if (drawing.kind !== 'rename') {
-    return changed(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);
+    return withNetworkChanges(scenario, drawing.kind === 'redraw' ? drawing.changes : [drawing], registry);
   }
   const { nodes, links } = scenario.topology;
   if (!nodes.some(({ id }) => id === drawing.node)) {
@@ -76,14 +76,15 @@ function redrawn(
   return { ...scenario, topology: { nodes: named, links } };
 }
 
-function changed(scenario: Scenario, changes: readonly NetworkChange[], registry: Registry): Scenario {
+function withNetworkChanges(scenario: Scenario, changes: readonly NetworkChange[], registry: Registry): Scenario {
   checkIntervention({ kind: 'redraw', changes }, namesOf(scenario, scenario.interventions, registry), 'do');
   const topology = changes.reduce(changedBy, scenario.topology);
   const members = changes.flatMap(memberChangesIn);
   const listed = members.reduce((before, { member, copy }) => withMember(before, member, copy?.id, registry), scenario);
-  const after = members.length > 0 ? { ...listed, topology } : joined({ ...scenario, topology }, scenario, registry);
+  const after =
+    members.length > 0 ? { ...listed, topology } : withAddedNodes({ ...scenario, topology }, scenario, registry);
   return changes.some(({ kind }) => kind === 'remove-node' || kind === 'remove-link')
-    ? relieved(after, scenario, registry)
+    ? withoutDeletedReferences(after, scenario, registry)
     : after;
 }
 
@@ -134,7 +135,7 @@ function changedBy({ nodes, links }: Topology, change: NetworkChange): Topology 
  * A scenario that has gained nodes: a process that ran on every node runs on them too, and a setting that listed every
  * node, such as a cluster's voters, lists them too.
  */
-function joined(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+function withAddedNodes(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const old = new Set(before.topology.nodes.map(({ id }) => id));
   const added = scenario.topology.nodes.flatMap(({ id }) => (old.has(id) ? [] : [id]));
   if (added.length === 0 || scenario.runs) return scenario;
@@ -153,7 +154,7 @@ function joined(scenario: Scenario, before: Scenario, registry: Registry): Scena
 }
 
 /** Removes the references to deleted nodes and links from a scenario's processes, settings and interventions. */
-function relieved(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
+function withoutDeletedReferences(scenario: Scenario, before: Scenario, registry: Registry): Scenario {
   const left = new Set(scenario.topology.nodes.map(({ id }) => id));
   const gone = new Set(before.topology.nodes.flatMap(({ id }) => (left.has(id) ? [] : [id])));
   const settings = new Map(registry.map((entry) => [entry.protocol.name, entry.settings]));

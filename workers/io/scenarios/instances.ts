@@ -1,6 +1,6 @@
 /**
- * Instances that join and leave a system during a run. The design stays as it is. A new instance gets the region, the
- * links and the events that it would have in a design with one more.
+ * Instances that join and leave a system during a run. The design, which is the scenario as written, stays as it is.
+ * A new instance gets the region, the links and the events that it would have in a design with one more instance.
  */
 import type { Address, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
 import { compareAddresses, inOrder, isFollowUp, withFollowUps, type FollowUp } from '../../core/model/intervention.ts';
@@ -31,7 +31,7 @@ const designAt = (moment: Moment): Scenario => designAfter(moment.scenario, list
 export const instancesOf = (part: string, design: Scenario, nodes = design.topology.nodes): NodeId[] =>
   nodes.map(({ id }) => id).filter((id) => partOfInstance(id, design) === part);
 
-/** A single instance has no number in its name. */
+/** The highest N among the ids `PART-N`. A single instance has no number in its name, and counts as 1. */
 export const highestNumber = (instances: readonly NodeId[], part: string): number =>
   Math.max(1, ...instances.map((id) => Number(id.slice(part.length + 1)) || 1));
 
@@ -51,7 +51,7 @@ export function joinsLive(part: string, scenario: Scenario, registry: Registry):
   return layers.length > 0 && !layers.includes('restart');
 }
 
-/** The design that has the added nodes of `known` too, each in a region that its part is in. */
+/** The design with counts that include the nodes which `known` adds. Each goes into a region that its part is in. */
 function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario {
   // A balancer's weights are one too few now, and place no node.
   const unweighted = JSON.stringify(scenario.source!.document, (key, value: Json) =>
@@ -72,8 +72,8 @@ function grownDesign({ scenario, registry }: Moment, known: Scenario): Scenario 
     if (sibling !== name && listed.includes(sibling)) regions[region] = [...listed, id];
   }
   // An event in the full form names single nodes, whose ids may be others here.
-  const general = [events ?? []].flat().map((event) => ('do' in objectOf(event) ? { at: '0s', do: [] } : event));
-  return expandShort({ ...document, parts, ...(document['regions'] && { regions }), events: general }, registry)
+  const portableEvents = [events ?? []].flat().map((event) => ('do' in objectOf(event) ? { at: '0s', do: [] } : event));
+  return expandShort({ ...document, parts, ...(document['regions'] && { regions }), events: portableEvents }, registry)
     .scenario;
 }
 
@@ -92,7 +92,7 @@ function resolveAll(grown: Scenario, { scenario, interventions }: Moment): Inter
   return inOrder(resolved);
 }
 
-/** In a rolling restart, each caller begins and ends the draining of a node. */
+/** The changes of the callers' `draining` lists that begin or end the draining of a node in a rolling restart. */
 function listDrainings(node: NodeId, all: Interventions): Intervention[] {
   const changes = all.flatMap(({ do: action }) =>
     action.kind === 'configure' && action.set['draining'] ? action : [],
@@ -103,7 +103,7 @@ function listDrainings(node: NodeId, all: Interventions): Intervention[] {
   });
 }
 
-/** What hits a new node and its links: all later faults, and of earlier ones the cuts and the settings of links. */
+/** Faults that hit a new node and its links: later ones, and the cuts, link settings and region outage that last. */
 function listFaults(node: NodeSpec, links: readonly LinkSpec[], grown: Scenario, moment: Moment): FollowUp[] {
   const all = resolveAll(grown, moment);
   const past = listPast({ ...moment, interventions: all });
@@ -135,6 +135,7 @@ function followSettings(node: NodeId, original: NodeId, moment: Moment): FollowU
   return all.filter((each) => !past.includes(each) && inherited.some((name) => name in each.do.set));
 }
 
+/** Adds the instance `id` as a copy of one of its `siblings`, with its links, settings and faults. */
 function join(id: NodeId, siblings: readonly NodeId[], moment: Moment): Change {
   const { scenario, interventions, at } = moment;
   const past = listPast(moment);
@@ -148,10 +149,10 @@ function join(id: NodeId, siblings: readonly NodeId[], moment: Moment): Change {
   const known = designAfter(scenario, [...interventions, { id, at, do: addition }]);
   const grown = grownDesign(moment, known);
   const { drawn: _drawn, ...node } = grown.topology.nodes.find((each) => each.id === id)!;
-  const inRun = (name: NodeId): NodeId[] =>
+  const findInRun = (name: NodeId): NodeId[] =>
     [renameNode(name, [grown, scenario])].filter((end) => known.topology.nodes.some((each) => each.id === end));
   const links = grown.topology.links.flatMap((link): LinkSpec[] => {
-    const [from, to] = link.ends.includes(id) ? link.ends.flatMap(inRun) : [];
+    const [from, to] = link.ends.includes(id) ? link.ends.flatMap(findInRun) : [];
     return from && to ? [{ ...link, ends: [from, to] }] : [];
   });
   const laterLinks = links.flatMap((link): FollowUp[] => {
@@ -167,7 +168,7 @@ function join(id: NodeId, siblings: readonly NodeId[], moment: Moment): Change {
   };
 }
 
-/** A consumer keeps as many workers busy as it has partitions, and that depends on the size of its group. */
+/** Sets the consumers' `workers` anew when their group changes size: each keeps one worker busy for each partition. */
 function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
   const { scenario, registry } = before;
   const { parts } = expandShort(scenario.source!.document, registry);
@@ -198,33 +199,33 @@ function resizeWorkers(before: Moment, after: Moment): FollowUp[] {
 }
 
 /**
- * Names and links the copies that an action asks for.
+ * Completes an action that adds or removes instances: names and links the new ones, and lists what follows from it.
  * @throws InputError if a part cannot change its instances during the run, or would have none left
  */
 export function changeInstances(action: Intervention, start: Moment): { do: Intervention; followUps: FollowUp[] } {
   const { scenario, registry, at } = start;
-  const done = { do: { kind: 'redraw' as const, changes: [] as NetworkChange[] }, followUps: [] as FollowUp[] };
-  const now = (): Moment => ({
+  const result = { do: { kind: 'redraw' as const, changes: [] as NetworkChange[] }, followUps: [] as FollowUp[] };
+  const soFar = (): Moment => ({
     ...start,
-    interventions: [...start.interventions, ...withFollowUps({ id: '', at, ...done })],
+    interventions: [...start.interventions, ...withFollowUps({ id: '', at, ...result })],
   });
   for (const { member, copy } of memberChangesIn(action)) {
-    const known = designAfter(scenario, now().interventions);
+    const known = designAfter(scenario, soFar().interventions);
     const part = partOfInstance(member, known);
-    const siblings = instancesOf(part, known, listStaying(designAt(now()))).filter((id) => copy ?? id !== member);
+    const siblings = instancesOf(part, known, listStaying(designAt(soFar()))).filter((id) => copy ?? id !== member);
     if (!joinsLive(part, scenario, registry)) throw new InputError('scenario.fixed-instances', { name: part });
     if (siblings.length === 0) throw new InputError('scenario.last-instance', { name: part });
     const used = highestNumber(instancesOf(part, known), part);
     const { changes, followUps }: Change = copy
-      ? join(`${part}-${Math.max(used + 1, highestNumber([copy.id], part))}`, siblings, now())
+      ? join(`${part}-${Math.max(used + 1, highestNumber([copy.id], part))}`, siblings, soFar())
       : { changes: [{ kind: 'remove-node', node: member, leaves: true }], followUps: [] };
-    done.do.changes.push(...changes);
-    done.followUps.push(...followUps);
+    result.do.changes.push(...changes);
+    result.followUps.push(...followUps);
   }
-  return { ...done, followUps: [...done.followUps, ...resizeWorkers(start, now())] };
+  return { ...result, followUps: [...result.followUps, ...resizeWorkers(start, soFar())] };
 }
 
-/** Null if the other design lacks the instance that leaves, or has the one that joins. */
+/** A join or removal in the second design's names. Null if that lacks the leaving instance, or has the joining one. */
 export function renameInstanceChange(
   { member, copy }: { member: NodeId; copy?: NodeSpec },
   designs: Designs,
@@ -264,7 +265,10 @@ export function repeatAction(
   return changed && withFollowUps({ ...one, ...changed });
 }
 
-/** @throws InputError if other settings leave no place for a change of instances that a user has made */
+/**
+ * Repeats the user's actions in a design whose settings have changed, so that they hit the same targets there.
+ * @throws InputError if other settings leave no place for a change of instances that a user has made
+ */
 export function withActionsAgain(all: Interventions, [before, after]: Designs, registry: Registry): Interventions {
   const interventions = all.filter(({ id }) => after.interventions.some((own) => own.id === id));
   const added = all.filter((each) => !interventions.includes(each) && !isFollowUp(each));

@@ -10,7 +10,11 @@ import { numberOf, renumber, renumberDocument } from './renumber.ts';
 import { expandShort, shortFormOf } from './short/describe.ts';
 import { partOfInstance } from './short/part-nodes.ts';
 
-/** @param all the side-by-side runs, of which only `own` need have the action's instances */
+/**
+ * Whether an action's instances can join or leave during the run, without a restart.
+ * @param meansDesign whether the user wants to change the design itself
+ * @param all the side-by-side runs, of which only `own` need have the action's instances
+ */
 export function changesLive(action: Intervention, meansDesign: boolean, own: Setup, all: readonly Setup[]): boolean {
   return memberChangesIn(action).every(({ member, copy }) => {
     const original = originalOf(member, own.interventions);
@@ -20,7 +24,10 @@ export function changesLive(action: Intervention, meansDesign: boolean, own: Set
   });
 }
 
-/** The nodes of a system follow from its parts. @throws InputError if the new design has errors */
+/**
+ * Plans the edit of the parts' counts that adds or removes an action's instances, or says why there is none.
+ * @throws InputError if the new design has errors
+ */
 export function planDesign(action: Intervention, { scenario, interventions, registry }: Setup): Plan {
   let form = shortFormOf(scenario, registry);
   const removed: ShortForm['instances'][number][] = [];

@@ -10,10 +10,13 @@ type Instance = ShortForm['instances'][number];
 /** The keys under which a list of names is the two ends of a link. */
 const LINK_KEYS = ['cut', 'restore', 'heal', 'set-link', 'add-link', 'remove-link', 'links', 'pairs', 'ends'];
 
-/** NaN for a single instance, a monitor and a control plane. */
+/** The N of the id `PART-N`. NaN for a single instance, a monitor and a control plane. */
 export const numberOf = ({ id, part }: Instance): number => Number(/-(\d+)$/.exec(id.slice(part.length))?.[1]);
 
-/** @param gone the numbers that its part loses */
+/**
+ * An instance's id after its part has lost the numbers `gone`. Empty if the instance itself goes.
+ * @param gone the numbers that its part loses
+ */
 function newIdOf(instance: Instance, gone: readonly number[], { document, kinds }: ShortForm): string {
   const part = (document['parts'] as JsonObject)[instance.part] as JsonObject;
   const count = part[kinds.find(({ name }) => name === part['is'])?.countedBy ?? 'count'];
@@ -26,7 +29,10 @@ function newIdOf(instance: Instance, gone: readonly number[], { document, kinds 
   return instance.id.replace(/-\d+$/, isSingle && number === 1 ? '' : `-${number}`);
 }
 
-/** @param form the old instances, and the document with the new counts */
+/**
+ * Maps each id that changes to its new one, or to "" if it goes. `form` has the old instances but the new counts.
+ * @param form the old instances, and the document with the new counts
+ */
 export function renumber(form: ShortForm, removed: readonly Instance[], links: readonly LinkSpec[]): Renumbered {
   const ids = new Map<string, string>();
   for (const instance of form.instances) {
@@ -47,10 +53,10 @@ export function renumber(form: ShortForm, removed: readonly Instance[], links: r
 }
 
 /** A value with the new ids. Undefined if it is about something that is removed. */
-function follow(value: Json, key: string, ids: Renumbered, nodes: readonly NodeId[]): Json | undefined {
+function withNewIds(value: Json, key: string, ids: Renumbered, nodes: readonly NodeId[]): Json | undefined {
   if (typeof value === 'string') return lookUp(ids, value) === '' ? undefined : (lookUp(ids, value) ?? value);
   if (isObject(value)) {
-    const entries = Object.entries(value).map(([name, inner]) => [name, follow(inner, name, ids, nodes)]);
+    const entries = Object.entries(value).map(([name, inner]) => [name, withNewIds(inner, name, ids, nodes)]);
     const left = entries.filter(([, inner]) => inner !== undefined);
     // An event or a link goes as a whole, and a section loses only its entry.
     return left.length === entries.length || (['', 'links', 'opening', 'suggestion'].includes(key) && !value['ends'])
@@ -58,7 +64,7 @@ function follow(value: Json, key: string, ids: Renumbered, nodes: readonly NodeI
       : undefined;
   }
   if (!Array.isArray(value)) return value;
-  const left = value.map((item) => follow(item, key, ids, nodes)).filter((item) => item !== undefined);
+  const left = value.map((item) => withNewIds(item, key, ids, nodes)).filter((item) => item !== undefined);
   const losesEnd = LINK_KEYS.includes(key) && value.some((item) => nodes.includes(item) && lookUp(ids, item) === '');
   return losesEnd || (left.length === 0 && value.length > 0) ? undefined : left;
 }
@@ -80,8 +86,8 @@ export function renumberDocument({ document, instances }: ShortForm, ids: Renumb
   const { parts = {}, regions } = document;
   const instancesOf = (name: string) => instances.filter(({ part }) => part === name);
   return {
-    ...(follow({ ...document, parts: {} }, '', ids, nodes) as JsonObject),
+    ...(withNewIds({ ...document, parts: {} }, '', ids, nodes) as JsonObject),
     parts: mapValues(parts, (part, name) => keepRegions(part, instancesOf(name), ids)),
-    ...(isObject(regions) && { regions: mapValues(regions, (members) => follow(members, '', ids, nodes) ?? []) }),
+    ...(isObject(regions) && { regions: mapValues(regions, (members) => withNewIds(members, '', ids, nodes) ?? []) }),
   };
 }

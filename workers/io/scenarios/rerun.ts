@@ -41,7 +41,7 @@ function scriptedEvents(before: Setup, designs: Designs): AddressedIntervention[
   });
 }
 
-/** The overrides of the old source apply to the new one, unless the edit has changed that very value. */
+/** What an edited scenario keeps of the run: the user's actions, and seed, bugs and horizon unless they are edited. */
 export function rerun(before: Setup, after: Scenario, registry: Registry, renumbered?: Renumbered): Kept {
   const declared = expansionOf(before.scenario, before.registry)?.scenario ?? before.scenario;
   const kept = <Key extends 'seed' | 'bugs' | 'horizon'>(key: Key): Scenario[Key] =>

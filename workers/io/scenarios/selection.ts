@@ -19,7 +19,7 @@ function groupsOf(node: NodeId, design: Scenario): NodeGroup[] {
   return [...regions, ...(part ? [{ part }] : [])];
 }
 
-/** A single node means itself, also where it is all of its part or region. */
+/** The node's widest group whose members are all selected. A group of one does not count: it means only the node. */
 function findWholeGroup(node: NodeId, selected: readonly NodeId[], design: Scenario): NodeGroup | undefined {
   return groupsOf(node, design).find((group) => {
     const members = listMembers(group, design);
@@ -46,7 +46,7 @@ function findBorder(selected: readonly LinkId[], design: Scenario): Target | und
   });
 }
 
-/** Gives an action without a target the one that is selected by all that are done `together` with it. */
+/** Gives an action a target, if it and like actions done `together` with it cover a whole part, region or border. */
 function withSelectedTarget<One extends Action>(one: One, together: readonly Action[], design: Scenario): One {
   const { do: action } = one;
   const isOneWay = (action.kind === 'partition' ? action.cuts : [action]).some((each) => 'from' in each);

@@ -1,4 +1,4 @@
-/** The nodes and links that a target stands for in one design. */
+/** Finds the nodes or links of a target: the part, region or border between groups at which a user aimed an action. */
 import {
   withoutTarget,
   type AddressedIntervention,
@@ -21,7 +21,7 @@ export function listStaying({ topology, interventions }: Scenario): NodeSpec[] {
   return topology.nodes.filter(({ id }) => !changes.some((each) => each.kind === 'remove-node' && each.node === id));
 }
 
-/** A fault of a part spares the control plane that is to repair it. */
+/** Whether a node belongs to a group. A part excludes its control plane, which has to repair a fault of the part. */
 function isIn(group: NodeGroup, { id, region }: NodeSpec, design: Scenario): boolean {
   const { part = '', isControlPlane } = findPartNode(id, design) ?? {};
   if (group.withoutClients && partObjectOf(partsOf(design)[part])['is'] === 'clients') return false;
@@ -63,7 +63,7 @@ export function aimAt(ids: readonly string[], action: Intervention): Interventio
  * @returns null if the target is gone; empty if the action has hit all of it already
  */
 export function resolveTarget(one: AddressedIntervention, design: Scenario, also: readonly string[] = []) {
-  const aimed = one.target ? listMembers(one.target, design) : listKnown(one.do, design);
+  const aimed = one.target ? listMembers(one.target, design) : listExistingHit(one.do, design);
   const actions = aimAt([...new Set([...aimed, ...also])], one.do);
   if (actions.length === 0) return null;
   const past = design.interventions.filter(({ at }) => at.time === one.at.time);
@@ -73,12 +73,12 @@ export function resolveTarget(one: AddressedIntervention, design: Scenario, also
     .map((each, index) => ({ ...one, id: index === 0 ? one.id : `${one.id}.${index}`, do: each }));
 }
 
-function listKnown(action: Intervention, { topology: { nodes, links } }: Scenario): string[] {
+function listExistingHit(action: Intervention, { topology: { nodes, links } }: Scenario): string[] {
   const known = new Set([...nodes, ...links].map(({ id }) => id));
   return listHit(action).filter((id) => known.has(id));
 }
 
-/** A file's actions name what their targets were when it was saved, and the parts may have been edited since. */
+/** Aims each action at the present members of its target, since a saved file’s parts may have been edited. */
 export function withCurrentMembers(scenario: Scenario): Scenario {
   const interventions: AddressedIntervention[] = [];
   const update = (one: AddressedIntervention, target: Target): AddressedIntervention[] => {
@@ -86,7 +86,7 @@ export function withCurrentMembers(scenario: Scenario): Scenario {
     const members = listMembers(target, design);
     const named = scenario.interventions.flatMap((each) => (isSameAction(each, one) ? listHit(each.do) : []));
     // A name that was changed by hand holds over the target.
-    const isOutside = listKnown(one.do, design).some((id) => !members.includes(id));
+    const isOutside = listExistingHit(one.do, design).some((id) => !members.includes(id));
     if (named.length === 0 || isOutside) return [withoutTarget(one)];
     // An unedited file keeps its ids and their order, and so its digest.
     if (isSameJson([...new Set(named)].sort(), members.sort())) return [one];

@@ -27,14 +27,14 @@ export function findUnrepaired(repair: Intervention['kind'], past: Interventions
   return unrepaired;
 }
 
-/** The repair of the last of a fault ends that fault, whatever else it has hit in the other design. */
+/** If a repair ends a fault in the first design: all that this fault still hits in the second, to be repaired too. */
 function listAlsoRepaired(repair: Intervention, [from, to]: Designs): string[] {
   const unrepaired = findUnrepaired(repair.kind, from.interventions);
   const touched = new Set(listHit(repair).flatMap((id) => unrepaired.get(id) ?? []));
   for (const id of listHit(repair)) unrepaired.delete(id);
   const ended = [...touched].filter((fault) => ![...unrepaired.values()].some((each) => isSameAction(each, fault)));
-  const there = [...findUnrepaired(repair.kind, to.interventions)];
-  return there.filter(([, fault]) => ended.some((each) => isSameAction(each, fault))).map(([id]) => id);
+  const unrepairedInSecond = [...findUnrepaired(repair.kind, to.interventions)];
+  return unrepairedInSecond.filter(([, fault]) => ended.some((each) => isSameAction(each, fault))).map(([id]) => id);
 }
 
 export const renameNode = (node: NodeId, designs: Designs): NodeId =>
@@ -48,7 +48,7 @@ function renameLink(link: LinkId, designs: Designs): LinkId {
   return to.topology.links.find((each) => ends?.every((end) => each.ends.includes(end)))?.id ?? link;
 }
 
-/** A renamed region is gone, and a new one has its nodes. */
+/** A region's name in the second design. It counts as renamed if it is gone there, and a new region has its nodes. */
 function renameRegion(region: string, designs: Designs): string {
   const [from, to] = designs;
   const nodes = listMembers({ region }, from).map((node) => renameNode(node, designs));

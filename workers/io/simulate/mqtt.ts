@@ -43,7 +43,7 @@ export function filterOf(topics: readonly string[]): string {
   return topics.length === 1 ? topics[0]! : [...levels[0]!.slice(0, differs < 0 ? undefined : differs), '#'].join('/');
 }
 
-/** A simulated client has one filter, which has to match all the topics that any of its filters match. */
+/** One filter that matches all the `topics` that a client's subscriptions match. A simulated client has only one. */
 function widestFilter(subscriptions: readonly Message[], topics: readonly string[]): string {
   const filters = topicsOf(subscriptions);
   const wanted = topics.filter((topic) => filters.some((filter) => isMatch(filter, topic)));

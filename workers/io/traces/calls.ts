@@ -40,7 +40,7 @@ function tagOf(span: Span | undefined, ...keys: readonly string[]): string | und
 export const statusOf = (span: Span): string | undefined =>
   tagOf(span, 'http.response.status_code', 'http.status_code');
 
-/** A client's span has the status ERROR after a 404 too, which is an answer. */
+/** Whether a span's call failed. An error mark beside a status such as 404 does not count: that is an answer. */
 function hasFailed(span: Span): boolean {
   const status = Number(statusOf(span));
   return hasFailedStatus({ status }) || (span.failed && !(status >= 400));

@@ -6,7 +6,7 @@ export type YamlEntry = ReturnType<typeof listEntries>[number];
 export const endOfToken = ({ offset, source }: CST.SourceToken): number => offset + source.length;
 export const startOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);
 
-/** The library's range of a block includes the comments and blank lines after it. */
+/** The offset after a node's last character. The library's range of a block includes the comments after it. */
 export function endOf(node: unknown, text: string): number {
   if (isPair(node)) return endOf(node.value ?? node.key, text);
   if (isCollection(node) && !node.flow) return endOf(node.items.at(-1), text);
@@ -22,7 +22,10 @@ function startOfComments(text: string, lineStart: number, indent: string): numbe
   return start;
 }
 
-/** @param collection parsed with `keepSourceTokens` */
+/**
+ * The offsets and layout of each entry of a mapping or list, which must have been parsed with `keepSourceTokens`.
+ * @param collection parsed with `keepSourceTokens`
+ */
 export function listEntries({ items, srcToken, flow = false }: YAMLMap | YAMLSeq, text: string) {
   const tokens: readonly CST.CollectionItem[] = srcToken && 'items' in srcToken ? srcToken.items : [];
   return items.map((item, at) => {

@@ -21,7 +21,7 @@ export function listPartNodes(part: Part): PartNode[] {
   });
 }
 
-/** A file in the full form runs whatever errors its source has. */
+/** The parts of a source, or none if it is invalid: a file in the full form runs whatever errors its source has. */
 function listParts(document: JsonObject): readonly Part[] {
   const reader = new Reader();
   return unlessInvalid(() => readParts(reader, document, new Names(reader), 'messages'))?.parts ?? [];
@@ -29,7 +29,7 @@ function listParts(document: JsonObject): readonly Part[] {
 
 const nodesByDocument = new WeakMap<JsonObject, ReadonlyMap<NodeId, PartNode>>();
 
-/** An instance that has joined by one of the scenario's interventions is like its original. */
+/** A node's part and its role there. An instance that has joined by an intervention gets those of its original. */
 export function findPartNode(node: NodeId, { source, interventions }: Scenario): PartNode | undefined {
   if (!source?.document['parts']) return undefined;
   const nodes = getOrInsert(nodesByDocument, source.document, () => {
@@ -39,7 +39,7 @@ export function findPartNode(node: NodeId, { source, interventions }: Scenario):
   return nodes.get(node) ?? nodes.get(originalOf(node, interventions));
 }
 
-/** Any other name, such as a monitor's or a part's own, stands for itself. */
+/** The name of an instance's part. Any other name, such as a monitor's or a part's own, is returned unchanged. */
 export function partOfInstance(node: NodeId, scenario: Scenario): string {
   const found = findPartNode(node, scenario);
   return !found || found.isMonitor || found.isControlPlane ? node : found.part;

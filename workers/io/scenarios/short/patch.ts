@@ -7,7 +7,7 @@ import { endOf, endOfToken, listEntries, startOf, type YamlEntry } from './entri
 import { isList, objectOf, type Path } from './reader.ts';
 import { writeInFlow, writeYaml } from './write.ts';
 
-/** An entry of the changed collection. `old` is its place in the text, and `moved` the place that it leaves. */
+/** An entry after the change. `old` is the entry in the text that it updates, and `moved` one whose lines it takes. */
 type Wanted = {
   readonly name: string | number;
   readonly value: Json;
@@ -35,23 +35,23 @@ export class TextPatch {
   apply(before: Json, after: Json): string {
     this.#changeInside(this.#document.contents, before, after, []);
     let written = '';
-    let done = 0;
+    let copiedUpTo = 0;
     for (const { from, to, insert } of this.#splices.toSorted((a, b) => a.from - b.from)) {
-      written += this.#text.slice(done, from) + insert;
-      done = Math.max(done, to);
+      written += this.#text.slice(copiedUpTo, from) + insert;
+      copiedUpTo = Math.max(copiedUpTo, to);
     }
-    return written + this.#text.slice(done);
+    return written + this.#text.slice(copiedUpTo);
   }
 
   #splice(from: number, to: number, insert = ''): void {
     this.#splices.push({ from, to, insert });
   }
 
-  #change(old: YamlEntry, { name, before, value }: Wanted, path: Path): void {
+  #changeEntry(old: YamlEntry, { name, before, value }: Wanted, path: Path): void {
     const { key, node } = old;
     if (key && name !== old.name) this.#splice(startOf(key), endOf(key, this.#text), this.#inline(name, key));
     const present = isAlias(node) ? this.#anchors.get(node.source) : before;
-    if (isFilledLike(node, value)) this.#changeInside(node, before, value, path);
+    if (areSameKindAndNonEmpty(node, value)) this.#changeInside(node, before, value, path);
     else if (present === undefined || !isSameJson(present, value)) this.#replace(old, value, path);
     if (isNode(node) && node.anchor) this.#anchors.set(node.anchor, value);
   }
@@ -60,32 +60,32 @@ export class TextPatch {
     if (!isMap(node) && !isSeq(node)) return;
     const entries = listEntries(node, this.#text);
     const wanted = isList(after)
-      ? this.#matchList(entries, isList(before) ? before : [], after)
-      : this.#matchMap(entries, objectOf(before), objectOf(after));
+      ? this.#pairListEntries(entries, isList(before) ? before : [], after)
+      : this.#pairMapEntries(entries, objectOf(before), objectOf(after));
     // The pair in `[call: db]` is a mapping without braces.
     const needsBraces = !node.srcToken && wanted.length > 1;
     if (needsBraces) this.#splice(startOf(node), startOf(node), '{ ');
-    this.#write(entries, wanted, path);
-    this.#remove(entries, wanted, path);
+    this.#writeEntries(entries, wanted, path);
+    this.#removeUnwanted(entries, wanted, path);
     if (needsBraces) this.#splice(endOf(node, this.#text), endOf(node, this.#text), ' }');
   }
 
-  #matchList(entries: readonly YamlEntry[], before: readonly Json[], after: readonly Json[]): Wanted[] {
+  #pairListEntries(entries: readonly YamlEntry[], before: readonly Json[], after: readonly Json[]): Wanted[] {
     const texts = before.map(canonicalText);
     const matches = matchItems(texts, after.map(canonicalText));
     const kept = new Set(matches);
     // An anchor must stay before its aliases.
     const canMove = ({ inFlow, ownsLines, start, end }: YamlEntry): boolean =>
       !inFlow && ownsLines && !/[\s[,][&*]\S/.test(this.#text.slice(start, end));
-    const gone = new Map(entries.flatMap((old, at) => (!kept.has(at) && canMove(old) ? [[texts[at], old]] : [])));
+    const movable = new Map(entries.flatMap((old, at) => (!kept.has(at) && canMove(old) ? [[texts[at], old]] : [])));
     return after.map((value, name) => {
       const at = matches[name] ?? -1;
-      return { name, value, before: before[at], old: entries[at], moved: gone.get(canonicalText(value)) };
+      return { name, value, before: before[at], old: entries[at], moved: movable.get(canonicalText(value)) };
     });
   }
 
   /** A new key with the value of a removed key is that key, renamed. Other new keys go to the end. */
-  #matchMap(entries: readonly YamlEntry[], before: JsonObject, after: JsonObject): Wanted[] {
+  #pairMapEntries(entries: readonly YamlEntry[], before: JsonObject, after: JsonObject): Wanted[] {
     const missing = new Map(Object.entries(after));
     const added = [...missing.keys()].filter((name) => !Object.hasOwn(before, name));
     let inherited: JsonObject = {};
@@ -93,9 +93,9 @@ export class TextPatch {
       if (old.name === '<<') {
         const value = this.#merged(old.node);
         const sources = [value].flat();
-        const fits = sources.every((each) => isObject(each) && Object.keys(each).every((name) => name in after));
-        if (fits) inherited = Object.assign({}, ...sources.toReversed(), inherited);
-        return fits ? [{ name: old.name, value, before: value, old }] : [];
+        const keepsMerge = sources.every((each) => isObject(each) && Object.keys(each).every((name) => name in after));
+        if (keepsMerge) inherited = Object.assign({}, ...sources.toReversed(), inherited);
+        return keepsMerge ? [{ name: old.name, value, before: value, old }] : [];
       }
       const isRenamed = (name: string): boolean => missing.has(name) && isSameJson(after[name], before[old.name]);
       const name = Object.hasOwn(after, old.name) ? String(old.name) : added.find(isRenamed);
@@ -115,7 +115,8 @@ export class TextPatch {
     return isMap(node) ? node.toJS(this.#document, { maxAliasCount: -1 }) : null;
   }
 
-  #write(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
+  /** Updates the entries that stay, and inserts each new one after its predecessor, or else before the first entry. */
+  #writeEntries(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
     const [first] = entries;
     if (!first) return;
     const hasTrailingComma = entries.every(({ end, valueEnd }) => end > valueEnd);
@@ -125,7 +126,7 @@ export class TextPatch {
       const next = wanted[at + 1];
       const comma = first.inFlow && (next || hasTrailingComma) ? ',' : '';
       if (old) {
-        this.#change(old, entry, [...path, entry.name]);
+        this.#changeEntry(old, entry, [...path, entry.name]);
         this.#splice(Math.max(old.valueEnd, old.end - 1), old.end, comma);
         previous = old;
         continue;
@@ -146,8 +147,8 @@ export class TextPatch {
     }
   }
 
-  /** The comments right above a part are about that part. Above a setting they may be about anything, and stay. */
-  #remove(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
+  /** Deletes the other entries. Comments above them go too for a part or a moved entry; others may be general. */
+  #removeUnwanted(entries: readonly YamlEntry[], wanted: readonly Wanted[], path: Path): void {
     const kept = new Set(wanted.map(({ old }) => old));
     const moved = new Set(wanted.map((entry) => entry.old ?? entry.moved));
     let followsKept = false;
@@ -161,7 +162,7 @@ export class TextPatch {
     }
   }
 
-  /** The anchor, and the comment on the key's line, stay. */
+  /** Writes a new value over an entry's old one. The anchor, and the comment on the key's line, stay. */
   #replace({ key, node, props, inFlow, valueEnd, lineEnd, indent }: YamlEntry, value: Json, path: Path): void {
     const isBlockText = isScalar(node) && node.srcToken?.type === 'block-scalar';
     const mayBeBlock = key && !inFlow && (typeof value === 'object' || isBlockText);
@@ -176,7 +177,7 @@ export class TextPatch {
     if (!node) this.#splice(valueEnd, valueEnd, `: ${head}`);
     else if (head && !isBlock && startOf(node) < valueEnd) this.#splice(startOf(node), valueEnd, head);
     else this.#splice(propsEnd, isBlock ? propsEnd : valueEnd, head && ` ${head}`);
-    if (isBlock) this.#remove(listEntries(node, this.#text), [], path);
+    if (isBlock) this.#removeUnwanted(listEntries(node, this.#text), [], path);
     this.#splice(lineEnd, lineEnd, lines.map((line) => `${line && indent}${line}\n`).join(''));
   }
 
@@ -187,12 +188,12 @@ export class TextPatch {
     return indented(key ? `${this.#inline(name)}: ${written}` : written);
   }
 
-  /** A new block of text would swallow the indented comments below it. */
+  /** Writes in block style. Only `blockQuote` allows a `|` string: a new one would swallow the comments below. */
   #block(collection: Json, path: Path, blockQuote = false): string {
     return writeYaml(collection, path, { lineWidth: 0, indent: this.#indent.length, blockQuote }).slice(0, -1);
   }
 
-  /** A string gets the quotes of the one that it replaces. */
+  /** Writes a value on one line. A string gets the quotes of the one that it replaces. */
   #inline(value: Json, replaced?: unknown): string {
     const quotes = isScalar(replaced) && typeof value === 'string' ? replaced.type : undefined;
     return this.#isJson ? JSON.stringify(value) : writeInFlow(value, quotes);
@@ -200,7 +201,7 @@ export class TextPatch {
 }
 
 /** Whether both are mappings or both lists, and neither is empty. */
-function isFilledLike(node: unknown, value: Json): boolean {
+function areSameKindAndNonEmpty(node: unknown, value: Json): boolean {
   if (isSeq(node)) return node.items.length > 0 && isList(value) && value.length > 0;
   return isMap(node) && node.items.length > 0 && Object.keys(objectOf(value)).length > 0;
 }

@@ -16,7 +16,7 @@ import type { Path } from './reader.ts';
 
 const LINE_LENGTH = 120;
 
-/** The library pads both kinds of brackets or none; people write `{ a: 1 }` and `[a, b]`. */
+/** Prints a document with `{ a: 1 }` but `[a, b]`, as people write. The library pads both kinds of brackets or none. */
 function textOf(document: Document, options: ToStringOptions): string {
   const marks: readonly string[] = [CST.DOCUMENT, CST.FLOW_END, CST.SCALAR];
   const tokens = [...new Lexer().lex(document.toString(options))].filter((token) => !marks.includes(token));

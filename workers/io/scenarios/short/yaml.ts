@@ -170,8 +170,12 @@ export function withPlainSpaces(text: string): string {
 /** The text that is parsed: the same lines, with plain spaces and line endings, and composed accents. */
 export const normalised = (written: string): string => withPlainSpaces(written).normalize('NFC');
 
-/** A valid text is read as it is, since a name or a label may have any sign. @throws InputError */
-function readTyped<Result>(written: string, read: (text: string, kept: string) => Result): Result {
+/**
+ * Reads a text with `read`, and only if that fails, again with plain punctuation: a valid name may have any sign.
+ * @param read gets the text to parse, and the text to keep as the source
+ * @throws InputError
+ */
+function readWithPunctuationFallback<Result>(written: string, read: (text: string, kept: string) => Result): Result {
   const text = normalised(checkLength(written));
   try {
     return read(text, written);
@@ -188,7 +192,7 @@ function readTyped<Result>(written: string, read: (text: string, kept: string) =
 
 /** @throws InputError with the line and column of every error */
 export function readShort(written: string, registry: Registry, code?: string): Expanded {
-  return readTyped(written, (text, kept) => {
+  return readWithPunctuationFallback(written, (text, kept) => {
     const { document, value } = parseYaml(text);
     if (value === null) throw new ShortError('file.empty');
     try {
@@ -202,7 +206,10 @@ export function readShort(written: string, registry: Registry, code?: string): E
   });
 }
 
-/** Most systems run one protocol. @returns null for one that runs more, or has an error, which may list any protocol */
+/**
+ * Expands a system with only the protocol `service` loaded, which most need. Null if it needs more, or has an error.
+ * @returns null for one that runs more, or has an error, which may list any protocol
+ */
 async function readServices(value: Json, text: string, catalog: Catalog): Promise<Expanded | null> {
   const [registry] = await Promise.all([catalog.protocols(['service']), catalog.loadShortForm?.()]);
   return unlessInvalid(() => expandShort(value, registry, text));
@@ -217,7 +224,7 @@ export async function loadShort(
   catalog: Catalog,
   readBeside?: (name: string) => Promise<string>,
 ): Promise<Expanded> {
-  const [value, parsed] = readTyped(text, (plain, kept) => [parseYaml(plain).value, kept] as const);
+  const [value, parsed] = readWithPunctuationFallback(text, (plain, kept) => [parseYaml(plain).value, kept] as const);
   const written = codeIn(value);
   if (written === undefined) {
     return (
@@ -240,7 +247,10 @@ export function partRanges(text: string): ShortForm['ranges'] {
   return Object.fromEntries(listParts(`${normalised(text)}\n`).map(({ name, start, end }) => [name, [start, end]]));
 }
 
-/** @returns null for a broken text, which a link may hold */
+/**
+ * The text, edited as little as possible to hold the value `after`. Null if that fails, as for a broken text.
+ * @returns null for a broken text, which a link may hold
+ */
 function patched(written: string, after: Json): string | null {
   const plain = normalised(written);
   const text = plain.endsWith('\n') ? plain : `${plain}\n`;
