@@ -41,7 +41,7 @@ const ofRoutes: Rule = (name, { steps, set = [] }) => {
 
 const rules = { routes: ofRoutes, hunt: ofHunt, sweep: ofMerge, 'weak-spots': ofMerge, maelstrom: ofMaelstrom };
 
-/** `--strict` refuses such an option, because the check would be another than the one that was asked for. */
+/** Warns of each given option that has no effect. `--strict` refuses it, since the check is not the one asked for. */
 export function watchUnusedOptions(command: Command, terminal: Terminal): void {
   const given = new Map<string, string | undefined>();
   const sentences: string[] = [];

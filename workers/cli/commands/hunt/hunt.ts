@@ -116,11 +116,11 @@ async function hunted(name: string, options: HuntOptions, context: Context): Pro
   const shard = shardOf(options.shard);
   const effort = options.effort === undefined ? EFFORT_USUAL : wholeNumber('--effort', options.effort, 1000);
   const hunting = { scenario, faults, effort };
-  const mine = share(seeds, shard);
+  const shardSeeds = share(seeds, shard);
   const start = performance.now();
-  const found = tally(await runSeeds(hunting, mine, options.bail === true, context), { scenario, registry });
+  const found = tally(await runSeeds(hunting, shardSeeds, options.bail === true, context), { scenario, registry });
   const seconds = Math.round(performance.now() - start) / 1000;
-  const wasInterrupted = found.tried < mine.length && context.signal?.aborted;
+  const wasInterrupted = found.tried < shardSeeds.length && context.signal?.aborted;
   const [failure] = found.violations;
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {

@@ -14,7 +14,7 @@ function valueOf<Value>(result: Result<Value>): Value {
   return result.value;
 }
 
-/** Of a scenario with two runs, this takes A, as `run` does. */
+/** Applies the actions, and says what the last one changed. Of two side-by-side runs, this takes A, as `run` does. */
 export async function answerLastAction(
   scenario: Scenario,
   actions: readonly AddressedIntervention[],

@@ -76,7 +76,7 @@ function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headlin
   return ` But ${pending} are pending, and none has been done since ${seconds(lastDoneAt ?? 0)}.`;
 }
 
-/** As on the page, a run is not called healthy beside recent work that went wrong. */
+/** The state of a run that ends without an outage. As on the page, it is not “healthy” if recent work went wrong. */
 function wellLine({ headline: { state, recent }, outages }: WorkReport): string {
   const past = `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
   if ((recent.onTime ?? 1) < 1) return outages.length === 0 ? 'No outage' : `No outage at the end, ${past}`;

@@ -123,7 +123,7 @@ function checkOptions(options: RunOptions): void {
   checkFormat(options);
 }
 
-/** A setting or a bug switch may need more protocols than the scenario's own. */
+/** Finds the scenario or recording, with `more` files of traces. Loads the protocols that `--set` or `--bug` need. */
 async function loadRun(
   name: string,
   more: readonly string[],
@@ -229,7 +229,7 @@ export async function run(
   return strictStatus([...listScenarioGaps({ scenario, registry }), ...listRunGaps(kernel, end)], options, terminal);
 }
 
-/** Following needs the texts of all protocols, which would add a third to a plain run's memory. */
+/** Loads the code of `--follow` only on demand: it needs all protocols' texts, which add a third to a run's memory. */
 async function loadFollowing({ follow }: RunOptions, { setup }: Kernel, catalog: Catalog) {
   if (!follow) return null;
   const { prepareFollowing, followedText } = await import('./followed.ts');

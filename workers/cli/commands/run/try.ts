@@ -31,7 +31,7 @@ export type TryOptions = StrictOptions & ScenarioOptions & { readonly json?: tru
 
 type Question = { readonly text: string; readonly suggestion?: Scenario['suggestion'] };
 
-/** A result that only a search finds is missed by a single run, so the output names the search. */
+/** The hint with the command of the search that the suggestion opens, if any. A single run may miss what that finds. */
 function searchHint(name: string, { suggestion }: Question): string {
   if (suggestion?.open !== 'explore' && suggestion?.open !== 'hunt') return '';
   const command = ['netsplit', suggestion.open, name, ...(suggestion.bugs ?? []).map((bug) => `--bug ${bug}`)];
@@ -138,7 +138,7 @@ export async function trySuggestion(context: Context, name: string, options: Try
       : reportText(document.answer, question, answered, keySteps) + searchHint(name, question),
   );
   if (results.some(({ met }) => !met)) return 1;
-  const own = options.strict ? await judgeAsWritten(run, context) : [];
+  const gapsAsWritten = options.strict ? await judgeAsWritten(run, context) : [];
   const unchecked = results.length === 0 && 'There is nothing to check: the suggestion has no "expect".';
-  return strictStatus([unchecked, ...own], options, terminal);
+  return strictStatus([unchecked, ...gapsAsWritten], options, terminal);
 }

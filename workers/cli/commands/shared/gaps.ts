@@ -1,4 +1,4 @@
-/** The gaps that a check of any scenario can have, for `--strict`. */
+/** A gap is a sentence about something that a check has left unchecked. With `--strict`, any gap fails the command. */
 import { isRecorded } from '../../../analysis/figures.ts';
 import { packetWarnings } from '../../../analysis/verdicts.ts';
 import { protocolsOf } from '../../../core/kernel/protocols.ts';
@@ -22,7 +22,7 @@ function listRecordingGaps({ key, args }: Warning): string[] {
     : [];
 }
 
-/** A system's invariants hold even while all its requests fail. */
+/** The gaps that are known before a run. A system needs `expect`: its invariants hold even while all requests fail. */
 export function listScenarioGaps({ scenario, registry }: Runnable): string[] {
   if (scenario.expect?.length) {
     const unread = warningsOf(scenario, registry).flatMap(listRecordingGaps);
@@ -39,7 +39,7 @@ export function listScenarioGaps({ scenario, registry }: Runnable): string[] {
   return ['There is nothing to check: the scenario needs "expect", such as expect: [reliability >= 99%].'];
 }
 
-/** Searches change a scenario's events, load, length or seed, so its expectations are also judged as `run` does it. */
+/** Runs the scenario unchanged, and lists its misses and gaps. A search changes its events, load, length or seed. */
 export async function judgeAsWritten(
   { scenario }: Runnable,
   context: Context,
@@ -53,7 +53,7 @@ export async function judgeAsWritten(
   return [...failed.map((text) => `${subject} misses "${text}".`), ...(run.gaps ?? [])];
 }
 
-/** The fields of a search's result that `--strict` and `--merge` need. Only they are worth the further run. */
+/** The `expect` and `gaps` of a search's result. Only `--strict` and shards pay for a run of the unchanged scenario. */
 export async function describeCheck(
   loaded: Runnable,
   { strict, shard }: { readonly strict?: true; readonly shard?: string },

@@ -50,7 +50,7 @@ export function shardOf(text: string | undefined): Shard {
   throw new CommandError('--shard is {text}; I/N is expected, I from 1 to N', { text: shown(text) });
 }
 
-/** Every N-th seed: slow seeds cluster, and no shard should get them all. */
+/** A shard's seeds: every N-th of the range, because slow seeds cluster, and no shard should get them all. */
 export function share({ first, last }: SeedRange, { index, count }: Shard = WHOLE): number[] {
   const seeds: number[] = [];
   for (let seed = first + index - 1; seed <= last; seed += count) seeds.push(seed);

@@ -55,7 +55,7 @@ type SeedPlan = WeakSpotPlan & { readonly scenario: Scenario };
 type Job = SeedPlan & { readonly trial: FailureTrial };
 
 function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
-  // A check that was written with `all` has to keep its status.
+  // `all` leaves out `partition`, so that existing checks with `--faults all` keep their exit status.
   const all = allSingleFaults.filter((fault) => fault !== 'partition');
   const names = options.faults.split(',').flatMap((name) => (name.trim() === 'all' ? all : name.trim()));
   const unknown = names.find((name) => !allSingleFaults.some((fault) => fault === name));
@@ -73,7 +73,7 @@ function readMethod(options: WeakSpotsOptions): WeakSpotMethod {
   return { faults, duration };
 }
 
-/** Plans in a thread of the pool, which is then warm for the trials. The first plan shows whether the job is long. */
+/** Runs each seed without failures to plan its trials, in a thread that is then warm for them. Warns of a long job. */
 async function planSeeds(
   scenarios: readonly Scenario[],
   method: WeakSpotMethod,
@@ -122,7 +122,10 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
   return spots;
 }
 
-/** @param isJson then every failure has `fixes`; a text has those of each row's worst, as far as the search came */
+/**
+ * Adds the fixes of each row's worst failure. With `isJson`, all failures get `fixes`, even after an interruption.
+ * @param isJson then every failure has `fixes`; a text has those of each row's worst, as far as the search came
+ */
 async function withFixes(
   ranked: readonly Spot[],
   scenario: Scenario,
@@ -178,8 +181,8 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
   const unwell = plans.find(({ terms }) => terms.baseline.outage);
   const { baseline } = (unwell ?? plans.find(({ terms }) => terms.baseline.missed.length > 0) ?? plans[0]!).terms;
   const all = unwell ? [] : plans.flatMap((plan) => plan.trials.map((trial) => ({ ...plan, trial })));
-  const mine = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
-  const spots = await tryFailures(mine, new Sentences(baseline, 'en'), context);
+  const shardTrials = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
+  const spots = await tryFailures(shardTrials, new Sentences(baseline, 'en'), context);
   const ranked = rankSpots(spots);
   const finished = options.fixes ? await withFixes(ranked, scenario, method, options.json ?? false, context) : ranked;
   return {
@@ -193,7 +196,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
     ...(await describeCheck({ scenario, registry }, options, context)),
     total: all.length,
     tried: spots.length,
-    ...((spots.length < mine.length || context.signal?.aborted) && { interrupted: true }),
+    ...((spots.length < shardTrials.length || context.signal?.aborted) && { interrupted: true }),
     warnings: written,
     baseline,
     spots: finished,
