@@ -11,7 +11,7 @@ import type { Workload } from './workload.ts';
 /** In these patterns of ZeroMQ, a producer asks and gets a reply. */
 const verbOf = (pattern = '') => (['REQ/REP', 'DEALER/ROUTER'].includes(pattern) ? 'request' : 'publish');
 
-/** The keys of `delivery/headline.ts`. */
+/** Splits the key under which `delivery/headline.ts` counts a message into its number, its producer and its readers. */
 function readKey(key: string) {
   const [number, origin = '', ...group] = splitNames(key.replace(/^backlog /, ''));
   return { number: Number(number), origin, group: group.join(' ').trim() };

@@ -5,7 +5,7 @@ import { writeIn } from '../../shared/tracers/requests.ts';
 import type { Dot, Message } from './state.ts';
 import { knows } from './versions.ts';
 
-/** Between databases, a write travels in each cart whose clock covers it. */
+/** Follows a write. Its `dot` is its node and count; each replicated cart whose vector clock covers that carries it. */
 function trace(key: string): UnitTrace {
   const [client, number] = splitNames(key);
   const reached = new Set<unknown>();

@@ -65,7 +65,7 @@ function confirm(self: Process, state: ServerState): ServerState {
   return { ...state, rows, pending, applied: done.at(-1)!.index };
 }
 
-/** The wait for replicas has timed out. */
+/** After the wait for replicas has timed out: confirms without them or, if synchronous, drops those that lag. */
 export function fallBack(self: Process, state: ServerState): ServerState {
   if (state.role !== 'primary' || state.pending.length === 0) return state;
   const args = { node: self.id, timeout: millisecondsOf(self.config.fallback), waiting: state.pending.length };

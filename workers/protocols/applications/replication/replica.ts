@@ -27,7 +27,7 @@ const RETRANSMISSION = 400 * MILLISECOND;
 /** After PostgreSQL's `wal_receiver_timeout`, a replica opens a new connection. */
 const RECEIVER_TIMEOUT = 60 * SECOND;
 
-/** The log is a TCP stream, so after a cut it goes on only with the next retransmission. */
+/** How long the log stays interrupted after a `silence`: it is a TCP stream, so until the next retransmission. */
 function timeToResume({ config }: Process, silence: Nanoseconds): Nanoseconds {
   // A single loss may show only with the next keepalive, by when TCP has made it good.
   if (silence < config.keepalive + RETRANSMISSION) return 0;

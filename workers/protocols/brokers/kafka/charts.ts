@@ -93,7 +93,7 @@ function warningOf(key: string, concerns: (partition: Partition, worldView: Worl
   };
 }
 
-/** A restarted broker leads nothing until it is registered, whatever the metadata says. */
+/** Warns of partitions without a working leader. A restarted broker leads nothing until it is registered. */
 export const leaderless = warningOf('kafka.warning.leaderless', ({ leader }, worldView) => {
   const broker = leader !== null && !worldView.isPaused(leader) && brokerAt(worldView, leader);
   return !broker || !isRegistered(broker);
@@ -172,7 +172,7 @@ export const assignedPartitions: ChartFold<readonly Curve[]> = {
   read: (lines) => (lines.length > 1 ? lineChart('assigned', 'kafka.chart.assigned', 'count', lines) : noCharts),
 };
 
-/** The line of a partition falls where a new leader lacks records. */
+/** The end offset of each partition over time. A line falls where a new leader lacks records. */
 export const logEnds: ChartFold<readonly Curve[]> = {
   name: 'kafka.log-end-over-time',
   on: ['kafka.append'],

@@ -81,7 +81,7 @@ function startClient(self: Process, { producers, consumers }: Config, disk: Json
   return proceed(self, producers.includes(self.id) ? beginProducing(self, known) : known);
 }
 
-/** A late response races with its timeout: after a freeze, or if the coordinator gives up after the same time. */
+/** Whether a late response loses the race with its timeout, as after a freeze. A consumer decides that at random. */
 const timesOutFirst = (self: Process, { role }: ClientState, { until }: Pending): boolean =>
   role === 'consumer' && until <= self.monotonic && self.random(2) === 0;
 
@@ -92,7 +92,7 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
   const [state, asked] = answeredBy(before, message.id);
   if (!asked) return before;
   if (asked.connects) return receiveAtClient(self, connected(self, before, asked.to), message);
-  if (timesOutFirst(self, state, asked)) return lose(self, before, overdue(self, before));
+  if (timesOutFirst(self, state, asked)) return recoverFromDisconnect(self, before, overdue(self, before));
   if (state.produces) watchTimeouts(self, state);
   const { request } = asked;
   switch (message.kind) {
@@ -142,8 +142,8 @@ function receiveAtClient(self: Process, before: ClientState, message: Message): 
   }
 }
 
-/** An unresponsive broker may be dead, so the client must find the current leaders and coordinator again. */
-function lose(self: Process, before: ClientState, rest: ClientState): ClientState {
+/** Fails the requests of connections that closed between `before` and `rest`, and seeks leaders and coordinator. */
+function recoverFromDisconnect(self: Process, before: ClientState, rest: ClientState): ClientState {
   const lost = before.pending.filter((each) => !rest.pending.includes(each));
   let state = refresh(self, rest);
   if (state.role === 'producer' && isTransactional(self)) state = interrupted(self, state, lost);
@@ -169,7 +169,9 @@ function toldAtClient(self: Process, state: ClientState, news: ConnectionEnded |
   }
   const to = endpointOf(state.lines, news);
   if (to === null) return state;
-  return news.kind === 'room' ? connected(self, state, to) : lose(self, state, disconnected(self, state, to));
+  return news.kind === 'room'
+    ? connected(self, state, to)
+    : recoverFromDisconnect(self, state, disconnected(self, state, to));
 }
 
 function toldByApplication(self: Process, state: ClientState, call: BrokerCall): ClientState {
@@ -226,7 +228,7 @@ function expireAtClient(self: Process, state: ClientState, timer: string): Clien
       return state;
     case 'patience': {
       const rest = overdue(self, state);
-      return rest === state ? state : lose(self, state, rest);
+      return rest === state ? state : recoverFromDisconnect(self, state, rest);
     }
     case 'refresh':
       return refresh(self, state);

@@ -51,9 +51,10 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
     return { key: 'answer.reader.waiting', args: { node, partitions, seconds: session / SECOND } };
   }
   const countBefore = (node: string) => before.find((each) => each.node === node)?.partitions.length ?? 0;
-  const heir = now.find(({ node, partitions }) => partitions.length > countBefore(node));
+  const successor = now.find(({ node, partitions }) => partitions.length > countBefore(node));
   return (
-    metricResult('messagesHandledAgain')(changed, without) ?? (heir ? { key: 'answer.reader.new', args: heir } : null)
+    metricResult('messagesHandledAgain')(changed, without) ??
+    (successor ? { key: 'answer.reader.new', args: successor } : null)
   );
 };
 

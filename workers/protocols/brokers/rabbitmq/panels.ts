@@ -24,7 +24,7 @@ function firstOf({ ready, held }: Queue, count: number): readonly Placed[] {
   return placed.sort((a, b) => (a.place < b.place ? -1 : 1)).slice(0, count);
 }
 
-/** The head of a queue is at the right. */
+/** A queue as a row of cells, with its head at the right. */
 function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   const { name, ready, held } = queue;
   const first = firstOf(queue, CELLS_MAX);
@@ -58,7 +58,7 @@ function rowOf(queue: Queue, { definitions, leads, memory }: BrokerState): Row {
   };
 }
 
-function placesOf({ line, begun, prefetch }: ClientState): Row {
+function prefetchRowOf({ line, begun, prefetch }: ClientState): Row {
   const cells = line.slice(0, CELLS_MAX).map(({ origin, number, attempt }, at): QueueCell => ({
     text: String(number),
     origin,
@@ -177,7 +177,7 @@ export const rabbitmqView: ProtocolView<State, Message> = {
     return {
       glyph: part,
       connectedTo,
-      queues: [{ ...placesOf(state), ...apart, ...blocked }],
+      queues: [{ ...prefetchRowOf(state), ...apart, ...blocked }],
       numbers: { delivered: line.length, handled },
     };
   },

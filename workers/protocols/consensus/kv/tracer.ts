@@ -6,13 +6,13 @@ import { keyOf } from '../../shared/folds/headline.ts';
 
 const sequenceIn = (message: Json | undefined) => (isObject(message) ? message['sequence'] : undefined);
 
-/** A client knows an operation by its number, a server by its sequence number, and the log by its entry. */
+/** Follows an operation. Its client knows it by a number, a server by its sequence number, and the log by its entry. */
 function trace(key: string, tracers: Tracers): UnitTrace {
   const [client, request] = splitNames(key);
   let sequence: Json | undefined = -1;
   let entry: UnitTrace | undefined;
-  let queriedAt = -1;
-  let read: string | undefined;
+  let queryEvent = -1;
+  let valueRead: string | undefined;
   const namesIt = (fields: { readonly [name: string]: unknown }) =>
     fields['client'] === client && fields['sequence'] === sequence;
   return {
@@ -20,16 +20,17 @@ function trace(key: string, tracers: Tracers): UnitTrace {
       const { input, process, effects } = event;
       const atClient = notes.filter(({ args }) => args['client'] === client && args['request'] === Number(request));
       const answer = atClient.find((note) => note.key === 'client.ok' && note.args['op'] === 'get');
-      if (answer) read = String(answer.args['text']);
-      const begunAt = notes.filter((note) => note.key === 'client.invoke').findIndex((note) => atClient.includes(note));
-      if (begunAt >= 0) sequence = sequenceIn(effects.filter((effect) => effect.kind === 'send')[begunAt]?.message);
+      if (answer) valueRead = String(answer.args['text']);
+      const invokes = notes.filter((note) => note.key === 'client.invoke');
+      const ownAt = invokes.findIndex((note) => atClient.includes(note));
+      if (ownAt >= 0) sequence = sequenceIn(effects.filter((effect) => effect.kind === 'send')[ownAt]?.message);
       const isProposed = input.kind === 'told' && input.layer === 'kv' && holdsObject(input.data, namesIt);
       const attempt = isProposed && process !== null ? tracers[process]?.trace('', tracers) : undefined;
       const added = attempt?.read(notes, event, worldView) ?? [];
       if (added.length > 0) entry = attempt;
       const inLog = added.length > 0 ? added : (entry?.read(notes, event, worldView) ?? []);
-      if (notes.some((note) => note.key === 'kv.query' && namesIt(note.args))) queriedAt = event.event;
-      const ofRead = event.cause === queriedAt ? notes.filter((note) => note.key.startsWith('raft.read')) : [];
+      if (notes.some((note) => note.key === 'kv.query' && namesIt(note.args))) queryEvent = event.event;
+      const ofRead = event.cause === queryEvent ? notes.filter((note) => note.key.startsWith('raft.read')) : [];
       return [...atClient, ...ofRead, ...notes.filter(({ args }) => namesIt(args)), ...inLog];
     },
     carries(send, event, worldView) {
@@ -37,7 +38,8 @@ function trace(key: string, tracers: Tracers): UnitTrace {
       return (event.node === client || send.to === client) && sequenceIn(send.message) === sequence;
     },
     endsAtSender: true,
-    verdict: () => (read ? { en: `It reads ${read}, after {delay}.`, zh: `读到 ${read}，用时 {delay}。` } : undefined),
+    verdict: () =>
+      valueRead ? { en: `It reads ${valueRead}, after {delay}.`, zh: `读到 ${valueRead}，用时 {delay}。` } : undefined,
     view: () => entry?.view?.(),
     label: () => entry?.label?.(),
     explain: (worldView, isDone) => (isDone ? null : (entry?.explain?.(worldView, isDone) ?? null)),

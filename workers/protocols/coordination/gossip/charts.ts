@@ -153,9 +153,9 @@ export const patienceChart: ChartFold<readonly Wait[]> = {
   initial: [],
   step(waits, event) {
     const node = event.node!;
-    const [late] = notesOf(event, 'gossip.indirect');
-    if (late) {
-      const from = event.time - durationInNote(Number(late.timeout));
+    const [unansweredProbe] = notesOf(event, 'gossip.indirect');
+    if (unansweredProbe) {
+      const from = event.time - durationInNote(Number(unansweredProbe.timeout));
       return [...waits, { node, from, until: from }].slice(-WAITS_MAX);
     }
     if (!notesOf(event, 'gossip.suspect').some(isOwnVerdict)) return waits;

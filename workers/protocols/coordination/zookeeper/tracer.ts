@@ -17,7 +17,7 @@ const OF_ANSWER = notesNamed('read', 'answer', 'wrote', 'got');
 const OF_HOLDERS = notesNamed('unlock', 'expired');
 const OF_LOCK = notesNamed('wait', 'told', 'lock');
 
-/** A client knows its request by a number, the leader by the session too, and the followers by its transaction. */
+/** Follows a request. Its client knows it by `xid`, the leader by the session too, and the followers by its `zxid`. */
 class RequestTrace implements UnitTrace {
   readonly #client: string;
   readonly #xid: number;
@@ -26,7 +26,7 @@ class RequestTrace implements UnitTrace {
   #isAnswered = false;
   #hasExpired = false;
   end: TapeEvent | undefined;
-  /** Given if a user has asked for the lock: the last of `OF_LOCK`. */
+  /** Only for a request for the lock: the key of its latest note among `OF_LOCK`, and empty before the first. */
   #lockNote: string | undefined;
 
   constructor(client: string, xid: number) {
@@ -48,9 +48,9 @@ class RequestTrace implements UnitTrace {
     const ofLock = notes.filter(({ key }) => isAtClient && this.outlastsFate() && OF_LOCK.includes(key));
     this.#lockNote = ofLock.at(-1)?.key ?? this.#lockNote;
     if (ofLock.length > 0 && !this.outlastsFate()) this.end = event;
-    const ahead = notes.filter(({ key }) => this.outlastsFate() && OF_HOLDERS.includes(key));
-    this.#hasExpired ||= ahead.some(({ key }) => key === 'zookeeper.expired');
-    if (this.#isAnswered) return [...ahead, ...ofLock];
+    const ofHolders = notes.filter(({ key }) => this.outlastsFate() && OF_HOLDERS.includes(key));
+    this.#hasExpired ||= ofHolders.some(({ key }) => key === 'zookeeper.expired');
+    if (this.#isAnswered) return [...ofHolders, ...ofLock];
     this.#isAnswered = isAtClient && input.kind === 'receive' && this.#isOwn(input.message, node);
     this.#zxid ??= notes.find(({ args }) => this.#namesIt(args))?.args['zxid'];
     const own = notes.filter(({ key, args }) => {

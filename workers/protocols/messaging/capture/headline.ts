@@ -14,7 +14,7 @@ function httpRequestsIn(config: Partial<Config>): Config['requests'] {
   return hasServices(config) ? [] : (contentsOf(config).requests ?? []);
 }
 
-/** No packet marks the start of a DNS lookup, or the end of an archive's response. */
+/** When each HTTP request begins and ends. No packet marks the start of a DNS lookup, or an archived response's end. */
 function listHttpWork(scenario: Scenario): TimedWork[] {
   const requests = httpRequestsIn(configIn(scenario));
   const slow = new Set(listSlowFailures(requests));

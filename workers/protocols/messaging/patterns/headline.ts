@@ -115,7 +115,7 @@ function followSender(
 
 type Copy = { readonly key: string; readonly group: string };
 
-/** A message counts once for each receiver. */
+/** The units of work that a message counts as: one for each receiver. `id` is its sender. */
 function copiesOf(worldView: WorldView, id: NodeId, message: string, topic: string): readonly Copy[] {
   const config = configOf(patterns, worldView, id)!;
   const peers =
@@ -139,7 +139,7 @@ function failAll(work: AccountDraft, unsent: Table<Unsent>): void {
   for (const key of tableValues(unsent).flat()) work.fail(key);
 }
 
-/** A subscriber passes no message on. */
+/** Whether a node receives in publish-subscribe. Such a node passes no message on. */
 export function isSubscriber(worldView: WorldView, node: NodeId): boolean {
   const config = configOf(patterns, worldView, node);
   return config?.pattern === 'publish-subscribe' && config.receivers.includes(node);

@@ -17,7 +17,7 @@ const AT_RECEIVER = [
   'patterns.hold',
 ];
 
-/** Begins with the step that the sender holds the message back, if it does. Until it is sent, it has no name. */
+/** Adds a first step to the trace `sent` if the sender holds the message back. One that is never sent has only that. */
 function withHold(sender: string, sent?: UnitTrace): UnitTrace {
   let hasBegun = false;
   return {

@@ -28,7 +28,10 @@ function findChosen(worldView: WorldView): string | undefined {
   return votes.find(({ ballot }) => 2 * countVotes(ballot) > acceptors.length)?.wish.value;
 }
 
-/** @param proposer default: any */
+/**
+ * Why `proposer` (default: any) reaches no majority of acceptors, with counts. Null if it reaches one, or is down.
+ * @param proposer default: any
+ */
 export function findMissingAcceptors(worldView: WorldView, proposer?: string) {
   const cluster = findCluster(worldView);
   if (!cluster) return null;

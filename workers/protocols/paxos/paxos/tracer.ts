@@ -13,7 +13,7 @@ const OUTBID = { en: 'Acceptors refuse it for higher ballots.', zh: '接受者�
 function trace(proposer: string): UnitTrace {
   const ballots = new Set<unknown>();
   let chosen = '';
-  let refused: unknown;
+  let refusedBallot: unknown;
   let proposed: unknown;
   const isOutvoted = (): boolean => proposed !== undefined && proposed !== chosen;
   return {
@@ -26,7 +26,7 @@ function trace(proposer: string): UnitTrace {
       }
       const ends = own.filter(({ key }) => key === 'paxos.hand-on' || ENDINGS.includes(key));
       const told = notes.filter((note) => ballots.has(note.args['ballot']) || ends.includes(note));
-      refused = told.findLast(({ key }) => REFUSALS.includes(key))?.args['ballot'] ?? refused;
+      refusedBallot = told.findLast(({ key }) => REFUSALS.includes(key))?.args['ballot'] ?? refusedBallot;
       return told;
     },
     carries: ({ message }, { node }) =>
@@ -43,7 +43,7 @@ function trace(proposer: string): UnitTrace {
       const missing = findMissingAcceptors(worldView, proposer);
       const isRunning = worldView.isUp(proposer) && !worldView.isPaused(proposer);
       // The latest ballot may not have been answered yet.
-      const isOutbid = [...ballots].slice(-2).includes(refused);
+      const isOutbid = [...ballots].slice(-2).includes(refusedBallot);
       if (!missing) return isOutbid && isRunning ? OUTBID : null;
       const { count, all, needed } = missing;
       return {

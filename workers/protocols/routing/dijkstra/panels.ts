@@ -67,16 +67,16 @@ function queuePanel(queue: Table<number>): Panel {
 /** The table of distances. During the search of a large map it lists only the node settled last and its neighbours. */
 function distancesPanel({ labels, edges, relaxed, phase, current, source }: State): Panel {
   const touched = edges[relaxed - 1]?.to;
-  const near = phase === 'stepping' && labels.size > ROWS_MAX;
+  const showsOnlyNeighbours = phase === 'stepping' && labels.size > ROWS_MAX;
   const first = Math.max(0, relaxed - ROWS_MAX);
   const around = new Set([current ?? source, ...edges.slice(first, first + ROWS_MAX).map(({ to }) => to)]);
-  const rows = (near ? [...around] : tableKeys(labels)).flatMap((node) => {
+  const rows = (showsOnlyNeighbours ? [...around] : tableKeys(labels)).flatMap((node) => {
     const label = tableGet(labels, node);
     return label ? { node, label } : [];
   });
   const heading = {
     title: { key: 'dijkstra.panel.distances' },
-    ...(near && { aside: { key: 'dijkstra.panel.distances.near' } }),
+    ...(showsOnlyNeighbours && { aside: { key: 'dijkstra.panel.distances.near' } }),
   };
   return tablePanel('distances', heading, rows, [
     nodeColumn('dijkstra.column.node', ({ node }) => node),

@@ -14,7 +14,7 @@ const MISHAPS: readonly DropReason[] = ['loss', 'queue', 'checksum', 'hand'];
 /** By sender: whether its newest probe with a known fate had a route, and when that probe was sent. */
 type Streams = Table<{ readonly hasRoute: boolean; readonly sentAt: Nanoseconds }>;
 
-/** `pings`: for each packet of a ping, its first. */
+/** `pings` maps each packet of a ping to the ping's first packet. */
 type Memory = { readonly streams: Streams; readonly pings: Table<PacketId> };
 
 /** A stream without a route is an outage, however few probes it loses. */

@@ -10,13 +10,13 @@ type Hop = { readonly node: string; readonly to: string; readonly link: string }
 const isRouted = ({ node, to, link }: Hop, worldView: WorldView): boolean =>
   tableGet(worldView.routes(node), to)?.next.some((next) => next.link === link) ?? false;
 
-/** Without another path, a new route would not help. */
+/** Whether a route still uses a broken link although another path exists. Without one, a new route would not help. */
 const isStale = (hop: Hop, worldView: WorldView): boolean =>
   isRouted(hop, worldView) &&
   !worldView.isLinkUsable(hop.link, hop.node) &&
   reachableNodes(worldView)(hop.node).has(hop.to);
 
-/** A probe or a ping is known by its first packet. If a stale route loses it, its story ends with that route. */
+/** Follows a probe or ping by its first packet `key`. If a stale route loses it, goes on until that route is gone. */
 function trace(key: string): UnitTrace {
   const packets = new Set([key]);
   const isOwn = (packet: string): boolean => packets.has(packet) || packets.has(originalPacketId(packet));

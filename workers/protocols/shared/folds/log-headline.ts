@@ -99,7 +99,7 @@ function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeI
   return true;
 }
 
-/** Once a server follows a leader, nobody pursues the entries beyond that leader's log. */
+/** Counts pending entries beyond the leader's log as lost once a server follows that leader: nobody pursues them. */
 function loseAbandoned({ words, lastIndex }: Cluster, work: AccountDraft, { event, worldView }: Observed): void {
   const leader = work.agreement?.value;
   if (!leader || !lastIndex || !event.effects.some((effect) => isNote(effect, words.leaves))) return;
@@ -115,7 +115,7 @@ function addUnread(work: AccountDraft, node: NodeId, { unread }: Proposals): Pro
   return { proposer: node, unread: { node, first: unread.node === node ? first : end, end: end + 1 } };
 }
 
-/** A user's own request is not among the unread proposals. */
+/** Whether the event handles a proposal that has waited at a frozen server. A user's own request (`by`) is none. */
 function takesUnread({ node, by }: TapeEvent, { unread }: Proposals): boolean {
   return node === unread.node && by === undefined && unread.first < unread.end;
 }
@@ -149,7 +149,7 @@ function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Propos
   return { ...before, proposer: before.proposer ?? event.node };
 }
 
-/** An entry has failed when another one is applied at its index. */
+/** Counts the entries that an event proposes, refuses or applies. One is lost when another is applied at its index. */
 function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed, before: Proposals): Proposals {
   const { words, refuses, hasRisingTerms } = cluster;
   const hasRestarted = event.input.kind === 'start' && event.node === before.unread.node;

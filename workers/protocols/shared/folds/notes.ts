@@ -30,7 +30,7 @@ export function eachNote<Key extends NoteKey, Value>(
   return (before, event) => notesOf(event, keys).reduce((value, args) => read(value, args, event), before);
 }
 
-/** Metrics of the same fold share its value. */
+/** A metric that `read` takes from a fold's value. Metrics of the same fold share that value. */
 export function foldMetric<Value extends Json>(
   name: MetricName,
   fold: Fold<Value>,

@@ -46,9 +46,9 @@ class EntryTrace implements UnitTrace {
     const { protocol, words } = this.#log;
     this.#hasJustStored = false;
     if (process !== protocol || node === null || this.#isCommitted) return [];
-    const removal = input.kind === 'receive' ? 'entry.deleted' : 'entry.removed';
+    const removalKey = input.kind === 'receive' ? 'entry.deleted' : 'entry.removed';
     const change = this.#proposal
-      ? this.#readLog(this.#proposal, node, removal, worldView)
+      ? this.#readLog(this.#proposal, node, removalKey, worldView)
       : this.#readProposal(notes, node, worldView);
     const index = this.#proposal?.index ?? null;
     const isDecided = notes.some(({ key, args }) => key === words.applies && args[words.index] === index);
@@ -79,7 +79,8 @@ class EntryTrace implements UnitTrace {
     return 'entry.added';
   }
 
-  #readLog({ index, entry }: Proposal, node: NodeId, removal: string, worldView: WorldView): string | null {
+  /** Updates whether a node holds the entry. Returns the key of a note on a change: `removalKey` if its index is empty. */
+  #readLog({ index, entry }: Proposal, node: NodeId, removalKey: string, worldView: WorldView): string | null {
     const stored = this.#entryOf(node, index, worldView);
     const holds = isSameJson(stored, entry);
     if (holds === this.#holders.has(node)) return null;
@@ -87,7 +88,7 @@ class EntryTrace implements UnitTrace {
     if (holds) this.#holders.add(node);
     else this.#holders.delete(node);
     if (holds) return 'entry.stored';
-    return stored === undefined ? removal : 'entry.overwritten';
+    return stored === undefined ? removalKey : 'entry.overwritten';
   }
 
   carries({ message }: Send, { process }: TapeEvent): boolean {

@@ -18,7 +18,7 @@ function timeToScale(part: Part): Nanoseconds {
   return period && period + ofAutoscaler(part, 'upStabilisation') + timeToStart(part) + valueOf(part, 'warmUp');
 }
 
-/** Probes take an instance out, and have it restarted. A trial may have time for only the first. */
+/** The times until probes take an instance out, and until it is restarted. A trial may have time for only the first. */
 function timesToReplace(part: Part): Nanoseconds[] {
   if (controlPlaneOf(part) === null) return [];
   const kill = valueOf(part, 'killAfter') && valueOf(part, 'killAfter') + valueOf(part, 'gracePeriod');
@@ -26,7 +26,7 @@ function timesToReplace(part: Part): Nanoseconds[] {
   return [Number(part.settings['deregisterAfter'] ?? DEREGISTER_USUAL), restart];
 }
 
-/** A control plane takes the next step of an update once a second. */
+/** How long a rolling update takes. A control plane takes its next step once a second. */
 function timeToUpdate(part: Part): Nanoseconds {
   const atOnce = valueOf(part, 'maxSurge') + valueOf(part, 'maxUnavailable') || 1;
   return Math.ceil(valueOf(part, 'count') / atOnce) * (timeToStart(part) + SECOND) + valueOf(part, 'warmUp');
@@ -42,7 +42,7 @@ function timeToFailOver(parts: readonly Part[], part: Part): Nanoseconds {
 const timeToReconnect = (broker: Part): Nanoseconds =>
   2 * (valueOf(broker, 'heartbeat') + valueOf(broker, 'keepalive')) + valueOf(broker, 'networkRecoveryInterval');
 
-/** A real program begins its interval only when an unanswered check has timed out. */
+/** The time until health checks take a server out. A real proxy begins each interval only after the check times out. */
 function timeToCheck(part: Part): Nanoseconds {
   const interval = valueOf(part, 'healthInterval');
   const waits = settingOf(part, 'like') !== 'generic' && settingOf(part, 'healthCheck') === 'http';
@@ -52,7 +52,7 @@ function timeToCheck(part: Part): Nanoseconds {
 
 const timeToGiveUp = (part: Part): Nanoseconds => valueOf(part, 'messageRetries') * valueOf(part, 'messageBackOff');
 
-/** What a slow part sets off. A consumer gathers a large batch before it overruns its poll interval with it. */
+/** The times until a slow part fails its probes, or overruns its poll interval after it has gathered a large batch. */
 function timesToGiveWay(parts: readonly Part[], part: Part): Nanoseconds[] {
   // Kafka's default of five minutes would make every trial of a consumer long.
   const polls = endsOf(parts, part, 'consumes').map(({ settings }) => Number(settings['max.poll.interval.ms'] ?? 0));
@@ -61,7 +61,7 @@ function timesToGiveWay(parts: readonly Part[], part: Part): Nanoseconds[] {
   return [...probes, ...polls.map((poll) => 2 * MILLISECOND * poll)];
 }
 
-/** The stated timeouts after which more happens than that a late request fails. */
+/** The timeouts of a part's calls whose expiry has a further effect, such as a retry, a fallback or a breaker. */
 export function listTimeouts(part: Part): Nanoseconds[] {
   const reacts =
     part.consumes?.length || ['retries', 'breaker', 'blocking', 'pool'].some((name) => valueOf(part, name));
@@ -70,7 +70,7 @@ export function listTimeouts(part: Part): Nanoseconds[] {
     .map(({ options }) => Number(options['timeout'] ?? part.settings['timeout'] ?? 0));
 }
 
-/** What a part does when something that it depends on fails. A cache hides that until its entries expire. */
+/** The times until a part notices that a dependency has failed: by its health checks, or when cached entries expire. */
 function timesToNotice(parts: readonly Part[], part: Part): Nanoseconds[] {
   const lookAside = listCalls(part).flatMap(({ to, otherwise }) => (otherwise ? endOf(to).part : []));
   const caches = [part, ...parts.filter(({ name }) => lookAside.includes(name))];
@@ -80,7 +80,7 @@ function timesToNotice(parts: readonly Part[], part: Part): Nanoseconds[] {
 /** Whether calls wait, instead of failing at once. */
 export const isSilent = (fault: SingleFault): boolean => fault === 'pause' || fault === 'slow' || cutsLinks(fault);
 
-function listAbove(parts: readonly Part[], failed: readonly Part[]): Part[] {
+function listTransitiveCallers(parts: readonly Part[], failed: readonly Part[]): Part[] {
   const above = new Set(failed.flatMap((part) => callersOf(parts, part)));
   for (const part of above) callersOf(parts, part).forEach((caller) => above.add(caller));
   return [...above];
@@ -89,7 +89,7 @@ function listAbove(parts: readonly Part[], failed: readonly Part[]): Part[] {
 /** How many calls to some parts can wait before a caller runs out of workers or connections. */
 export function countSlots(parts: readonly Part[], failed: readonly Part[]): number {
   const slotsOf = (part: Part) => valueOf(part, settingOf(part, 'blocking') ? 'workers' : 'pool');
-  return Math.max(0, ...listAbove(parts, failed).map((part) => slotsOf(part) * valueOf(part, 'count')));
+  return Math.max(0, ...listTransitiveCallers(parts, failed).map((part) => slotsOf(part) * valueOf(part, 'count')));
 }
 
 /** How often the parts further up send a failed request through the callers of some parts again. */
@@ -97,12 +97,12 @@ export function countRetriesAbove(parts: readonly Part[], failed: readonly Part[
   const callers = failed.flatMap((part) => callersOf(parts, part));
   const retriesOf = (part: Part) =>
     Math.max(valueOf(part, 'retries'), ...listCalls(part).map(({ options }) => Number(options['retries'] ?? 0)));
-  return listAbove(parts, callers).reduce((attempts, part) => attempts * (1 + retriesOf(part)), 1) - 1;
+  return listTransitiveCallers(parts, callers).reduce((attempts, part) => attempts * (1 + retriesOf(part)), 1) - 1;
 }
 
 /** The brokers at which messages pile up while some parts fail. */
 const listBacklogged = (parts: readonly Part[], failed: readonly Part[]): Part[] =>
-  [...failed, ...listAbove(parts, failed)].flatMap((part) => endsOf(parts, part, 'consumes'));
+  [...failed, ...listTransitiveCallers(parts, failed)].flatMap((part) => endsOf(parts, part, 'consumes'));
 
 /** How many messages can wait for some parts before a broker reaches a stated limit. */
 export function countBacklogMax(parts: readonly Part[], failed: readonly Part[]): number {
@@ -119,7 +119,7 @@ export function listReactions(parts: readonly Part[], failed: readonly Part[], f
   const timesInBurst = (part: Part) => [timeToScale(part), 2 * timeToScale(part), ...timesToGiveWay(parts, part)];
   if (fault === 'burst') return [...parts.flatMap(timesInBurst), ...parts.map(timeToCheck)];
   if (fault === 'deploy') return failed.filter(controlPlaneOf).map(timeToUpdate);
-  const above = listAbove(parts, failed);
+  const above = listTransitiveCallers(parts, failed);
   return [
     ...(fault === 'errors' ? [] : failed).flatMap((part) => [...timesToReplace(part), timeToFailOver(parts, part)]),
     ...failed.map(timeToScale),

@@ -11,7 +11,7 @@ function markRetry(note: TracedNote): TracedNote {
   return note.key === 'service.call' && form === 'again' ? { key: 'request.retries', args } : note;
 }
 
-/** The calls that one event makes are one step, and so are the work on them and their answers. */
+/** Renames notes about parallel `callees` to `fan-out.*`, so that their calls, work and answers are one step each. */
 function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>): TracedNote[] {
   return notes.map(({ key, args }) => {
     const callee =
@@ -20,7 +20,7 @@ function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>)
   });
 }
 
-/** Notes and calls name their request's trace. A response names only its call. */
+/** Follows the request with the trace id `key`. Notes and calls name that id, but a response names only its call. */
 function trace(key: string): UnitTrace {
   const calls = new Set<string | null>();
   const calledTogether = new Set<unknown>();

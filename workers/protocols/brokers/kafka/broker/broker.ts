@@ -134,13 +134,13 @@ export function receiveAtBroker(self: Process, state: BrokerState, from: NodeId,
   }
 }
 
-/** A broker reads a client's next write or group request only when it has answered the last write (`SocketServer`). */
+/** Whether a write or group request must wait until its connection's last write is answered (`SocketServer`). */
 function isBlocked({ produces }: BrokerState, from: NodeId, request: Message): boolean {
   if (request.kind !== 'Produce' && !('group' in request)) return false;
   return produces.some((each) => each.from === from && connectionOf(each) === connectionOf(request));
 }
 
-/** Runs after every input of a broker. */
+/** Serves the waiting requests that are no longer blocked. Runs after every input of a broker. */
 export function readOn(self: Process, state: BrokerState): BrokerState {
   const next = state.unread.find(({ from, request }) => !isBlocked(state, from, request));
   if (!next) return state;

@@ -50,24 +50,24 @@ function replicaFor({ config }: Process, { replicas }: BrokerState, group: strin
 const WRITE_TIMEOUT = 5000 * MILLISECOND;
 const TIMER_RETRY = 500 * MILLISECOND;
 
-/** A coordinator answers once the in-sync replicas have all that it has written (`CoordinatorRuntime`). */
+/** Sends a response once the in-sync replicas have all writes, and a refusal at once (`CoordinatorRuntime`). */
 export function answerOnceStored(
   self: Process,
   state: BrokerState,
   { from, id, group }: { readonly from: NodeId; readonly id: number; readonly group: string },
-  instead: NonNullable<WaitingProduce['instead']>,
+  response: NonNullable<WaitingProduce['instead']>,
 ): BrokerState {
   const partition = coordinatorPartition('group', group, self.config);
   const { log, highWatermark } = replicaFor(self, state, group);
   // The news of a rebalance is a heartbeat's result, and waits like any other.
-  const isRefusal = instead.error !== 'NONE' && instead.error !== 'REBALANCE_IN_PROGRESS';
+  const isRefusal = response.error !== 'NONE' && response.error !== 'REBALANCE_IN_PROGRESS';
   if (isRefusal || highWatermark === log.end) {
-    self.sendInBackground(from, { ...instead, id });
+    self.sendInBackground(from, { ...response, id });
     return state;
   }
   const { epoch } = tableGet(state.metadata.partitions, partition)!;
   const results = [{ partition, error: 'NONE', offset: log.end, end: log.end, epoch }] as const;
-  return withWaiting(self, state, { from, id, until: self.monotonic + WRITE_TIMEOUT, results, instead });
+  return withWaiting(self, state, { from, id, until: self.monotonic + WRITE_TIMEOUT, results, instead: response });
 }
 
 /** This broker has lost a partition of `__consumer_offsets`, so waiting members must find the new coordinator. */
@@ -406,7 +406,7 @@ function expel(self: Process, state: BrokerState, name: string, silent: readonly
   return after;
 }
 
-/** A removal that the replicas still lack is repeated, even if the member has joined again with its id. */
+/** Removes a member again if the replicas still lack its removal, even if it has joined again with its id. */
 export function expelAgain(self: Process, state: BrokerState, removal: string): BrokerState {
   const [name, member, end] = JSON.parse(removal) as [string, string, number];
   return replicaFor(self, state, name).highWatermark < end ? expel(self, state, name, [member]) : state;

@@ -33,23 +33,26 @@ export function ask(
   self.send(nodeOf(to), extended(request, { id }), undefined, !foreground);
   if (silent) return clientWith(state, { lines });
   // The first acknowledgement stands for the handshake, unless records may delay it.
-  const opens = !hasLine(state, to) && request.kind !== 'Produce';
+  const opens = !hasConnection(state, to) && request.kind !== 'Produce';
   if (opens) watchOpening(self, to, id);
-  const setup = opens
+  const connectDeadline = opens
     ? self.monotonic + backoff(self, SETUP_FIRST, SETUP_MAX, silenceOf(state, to)?.failures ?? 1)
     : state.pending.find((each) => each.connects && each.to === to)?.until;
-  const until = setup ?? deadlineOf(self, request);
+  const until = connectDeadline ?? deadlineOf(self, request);
   const after = clientWith(state, {
     lines,
-    pending: [...state.pending, { id, to, at: self.monotonic, until, connects: setup !== undefined, request }],
+    pending: [
+      ...state.pending,
+      { id, to, at: self.monotonic, until, connects: connectDeadline !== undefined, request },
+    ],
   });
   if (state.produces || state.pending.every((pending) => pending.until > until)) watchTimeouts(self, after);
   return after;
 }
 
 /**
- * A producer sets no timer for a Produce request. It notices the timeout when it next sends or receives, or after it
- * has been idle for `request.timeout.ms` (`NetworkClient.poll`).
+ * Sets the timer for the next timeout of a request. A producer notices that of a Produce request only when it next
+ * sends or receives, or after it has been idle for `request.timeout.ms` (`NetworkClient.poll`).
  */
 export function watchTimeouts(self: Process, state: ClientState): void {
   const idle = self.config['request.timeout.ms'] * MILLISECOND;
@@ -65,12 +68,12 @@ export function watchTimeouts(self: Process, state: ClientState): void {
 const SETUP_FIRST = 10 * SECOND;
 const SETUP_MAX = 30 * SECOND;
 
-/** A coordinator may hold a JoinGroup until the rebalance times out. */
+/** When a request that is sent now times out. A coordinator may hold a JoinGroup until the rebalance times out. */
 function deadlineOf({ config, monotonic }: Process, request: RequestBody): Nanoseconds {
   return monotonic + config['request.timeout.ms'] * MILLISECOND + (request.kind === 'JoinGroup' ? request.patience : 0);
 }
 
-/** A broker's machine has accepted the connection, as it does for a frozen broker too. */
+/** Starts the timeouts of the requests that waited for a connection. Even a frozen broker's machine accepts one. */
 export function connected(self: Process, state: ClientState, to: Endpoint): ClientState {
   const pending = state.pending.map((each) =>
     each.connects && each.to === to ? { ...each, connects: false, until: deadlineOf(self, each.request) } : each,
@@ -116,12 +119,12 @@ export function giveUp(self: Process, state: ClientState, { to, at, request }: P
 
 export function disconnect(self: Process, state: ClientState, to: Endpoint): ClientState {
   const lines = hangUp(self, state.lines, to);
-  return hasLine(state, to) ? disconnected(self, clientWith(state, { lines }), to) : state;
+  return hasConnection(state, to) ? disconnected(self, clientWith(state, { lines }), to) : state;
 }
 
 export const silenceOf = ({ silent }: ClientState, to: Endpoint) => silent.find(({ node }) => node === to);
 export const isSilent = (state: ClientState, to: Endpoint): boolean => silenceOf(state, to) !== undefined;
-const hasLine = ({ lines }: ClientState, to: Endpoint): boolean => lines.some((line) => line.to === to);
+const hasConnection = ({ lines }: ClientState, to: Endpoint): boolean => lines.some((line) => line.to === to);
 
 /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`. */
 const RECONNECT_FIRST = 50 * MILLISECOND;
@@ -160,7 +163,9 @@ export function anyBroker(self: Process, state: ClientState): NodeId | undefined
   const order = brokers.map((_node, at) => brokers[(at + first) % brokers.length]!);
   const burden = (node: NodeId): number => state.pending.filter(({ to }) => to === node).length;
   const reachable = order.filter((node) => !isSilent(state, node));
-  return reachable.filter((node) => hasLine(state, node)).sort((a, b) => burden(a) - burden(b))[0] ?? reachable[0];
+  return (
+    reachable.filter((node) => hasConnection(state, node)).sort((a, b) => burden(a) - burden(b))[0] ?? reachable[0]
+  );
 }
 
 /** A placeholder for the node's id, as in a Kubernetes template. */
@@ -209,17 +214,17 @@ export function refresh(self: Process, state: ClientState): ClientState {
   return askForMetadata(self, state, node);
 }
 
-/** Also the first request to a lost broker, which gets no records and no fetch until the response. */
+/** Asks one broker for metadata. This also reconnects to a lost broker, which gets nothing else until it responds. */
 export function askForMetadata(self: Process, state: ClientState, broker: NodeId): ClientState {
   return ask(self, state, broker, { kind: 'Metadata', topics: topicsOf(self) });
 }
 
 /**
- * Whether such a request only stands for `ApiVersions`. Java's client has asked another broker when its last attempt
- * failed, so it may still take the returning one for a leader.
+ * Whether a Metadata request only reconnects, as Java's `ApiVersions` does, so that its response is ignored. Java's
+ * client has asked another broker when its last attempt failed, so it may still take the returning one for a leader.
  */
 export function isReconnection({ config }: Process, state: ClientState, to: Endpoint): boolean {
-  const isConnected = (broker: NodeId): boolean => hasLine(state, broker) && !isSilent(state, broker);
+  const isConnected = (broker: NodeId): boolean => hasConnection(state, broker) && !isSilent(state, broker);
   return Boolean(state.leaders) && isSilent(state, to) && config.brokers.some(isConnected);
 }
 
@@ -238,7 +243,10 @@ export function learn(self: Process, state: ClientState, leaders: readonly Leade
   return clientWith(state, { leaders: next, unchanged: { responses, until: self.monotonic + wait } });
 }
 
-/** About every second Java client is left with a connection to a random broker, for which the first one stands. */
+/**
+ * Half of the time, marks the connections so far as bootstrap ones, which are not used again. About every second Java
+ * client is left with a connection to a random broker, for which the first one stands.
+ */
 function afterBootstrap(self: Process, state: ClientState): ClientState {
   if (self.random(2) === 0) return state;
   const setAside = <Item extends { readonly to: Endpoint }>(item: Item): Item =>
@@ -256,7 +264,7 @@ export function leaderOf({ leaders }: ClientState, partition: string): LeaderOf 
   return leaders?.find((known) => known.partition === partition);
 }
 
-/** For a partition without a reachable leader: requests metadata if there is none; else each failed connection does. */
+/** Requests metadata for a partition without a reachable leader, if there is none yet. Later, failed connections do. */
 export function seekLeader(self: Process, state: ClientState): ClientState {
   return state.leaders ? state : refresh(self, state);
 }

@@ -48,6 +48,7 @@ export function findCoordinator(self: Process, state: ClientState): ClientState 
   return node === undefined ? state : ask(self, state, node, request);
 }
 
+/** Handles the answer to FindCoordinator: adopts `node`, or asks again later if it is null or in its backoff. */
 export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
   const coordinator = node && asCoordinator(node);
   if (coordinator === null || self.monotonic < (silenceOf(state, coordinator)?.until ?? 0)) return later(self, state);
@@ -142,7 +143,7 @@ function askForOffsets(self: Process, state: ClientState, coordinator: Endpoint)
   return ask(self, state, coordinator, { kind: 'OffsetFetch', group: self.config['group.id'], partitions });
 }
 
-/** `KafkaConsumer.close` gives its last commit 30 s, and at most the time of one request. */
+/** Makes a consumer close. `KafkaConsumer.close` gives its last commit 30 s, and at most the time of one request. */
 export function beginClosing(self: Process, state: ClientState): ClientState {
   const wait = Math.min(30_000, self.config['request.timeout.ms']) * MILLISECOND;
   if (state.consumes) self.setTimer('close', wait, true);
@@ -228,7 +229,7 @@ export function offsetsKnown(
   return beginAt(self, state, offsets, 'committed');
 }
 
-/** An error is ignored if it concerns an earlier generation or arrives during a rebalance. */
+/** Handles the error of a response, unless it concerns an earlier generation or comes during a rebalance. */
 export function refusedAs(self: Process, state: ClientState, request: RequestBody, error: ErrorName): ClientState {
   const { phase, generation } = state.consumes!;
   // In the consumer protocol only a heartbeat ends the membership, so the member reads on (`CommitRequestManager`).

@@ -196,12 +196,13 @@ function recordActivity(value: Value, event: TapeEvent): void {
 
 /** Senders and receivers have their rows before they do anything, so that no row moves. */
 function rowsOf(all: Table<NodeActivity>, time: Nanoseconds, worldView: WorldView): readonly ActivityRow[] {
-  const { senders: named = [], receivers = [] } = commonConfig(worldView) ?? {};
-  const nodes = [...new Set([...named, ...receivers, ...tableKeys(all)])].map((node) => ({
+  const { senders: configuredSenders = [], receivers = [] } = commonConfig(worldView) ?? {};
+  const nodes = [...new Set([...configuredSenders, ...receivers, ...tableKeys(all)])].map((node) => ({
     node,
     activity: tableGet(all, node) ?? noActivity(),
   }));
-  const sends = ({ node, activity }: (typeof nodes)[number]): boolean => activity.sent > 0 || named.includes(node);
+  const sends = ({ node, activity }: (typeof nodes)[number]): boolean =>
+    activity.sent > 0 || configuredSenders.includes(node);
   const senders = nodes.filter(sends);
   const others = nodes.filter((one) => !sends(one) && (one.activity.spans.length > 0 || receivers.includes(one.node)));
   const busiest = others.toSorted((a, b) => workedBy(b.activity, time) - workedBy(a.activity, time)).slice(0, 1);

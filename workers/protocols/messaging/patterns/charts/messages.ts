@@ -116,7 +116,7 @@ function showState(rows: MessageRows, node: NodeId, state: State, topics: readon
   });
 }
 
-/** A message that is in flight, or that a sender will repeat, is not lost yet. */
+/** Shows as `expected`, not as lost, each message that is in flight or that a sender will repeat. */
 function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: WorldView): void {
   const repeating = worldView.nodes.filter((node) => !isForgetful(worldView, node));
   const states = repeating.flatMap((node) => stateOf(patterns, worldView, node) ?? []);

@@ -1,4 +1,4 @@
-/** The cause of failures and delays: where the requests waited or failed, and what they met there. */
+/** Finds the cause of failures and delays. A charge is the waiting time and the failures counted against one place. */
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -33,7 +33,7 @@ type Ranked = {
   readonly failed: number;
 };
 
-/** The one rule for where requests were held up, in a run and in the trial of a failure; the worst place first. */
+/** Ranks the places where requests were held up, the worst first. Runs and the trials of weak spots both use this. */
 export function rankPlaces(all: readonly Charge[]): readonly Ranked[] {
   const unusual = all.filter((charge) => charge.reason !== 'usual' && weigh(charge) > 0);
   return rank(unusual, ({ part, caller }) => `${part} ${caller === null}`).map((charges) => {
@@ -55,13 +55,13 @@ export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>)
   return charges;
 }
 
-/** In a stall, a request that waits through the whole period weighs at least as much as a failed one. */
+/** The period's charges, scaled so that a request that waits all through it weighs at least as much as a failed one. */
 function chargesInStall(period: Period): readonly Charge[] {
   const factor = Math.max(1, FAILURE_WEIGHT / Math.max(1, period.last.time - period.first.time));
   return chargesInPeriod(period).map((charge) => ({ ...charge, time: factor * charge.time }));
 }
 
-/** A backlog of messages is at the consumers' workers or, if those are idle, at the broker. */
+/** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
 export function locateBacklog(part: Part, locator: Locator): readonly RequestSite[] {
   const locateWorkers = (node: NodeId) =>
     locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
@@ -110,10 +110,10 @@ function nameHoldUp(
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
   const isOneOfSeveral = isPartlyStopped || (standsOut && nodes.length > 1);
-  const isOver = (reason === 'down' || reason === 'paused') && !isStopped(node);
+  const hasRecovered = (reason === 'down' || reason === 'paused') && !isStopped(node);
   return {
     ...found,
-    reason: caller !== null ? 'unreachable' : isOver ? `was-${reason}` : (reason as Bottleneck['reason']),
+    reason: caller !== null ? 'unreachable' : hasRecovered ? `was-${reason}` : (reason as Bottleneck['reason']),
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
   };
 }
@@ -138,7 +138,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
-/** A queue without failures or an outage has caused nothing. It only shows the limit. */
+/** The worst hold-up that has done harm. A queue without failures or an outage has not: it only shows the limit. */
 export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
   return holdUps.find(({ reason, failed }) => hasOutage || failed > 0 || !['waiting', 'pool'].includes(reason)) ?? null;

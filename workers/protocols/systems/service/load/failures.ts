@@ -21,13 +21,14 @@ const ATTEMPTS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance
 /** Notes of calls that were not even attempted, because earlier attempts failed. */
 const UNTRIED: readonly NoteKey[] = ['service.breaker-refuses', 'balance.nobody'];
 const ANSWERS: readonly NoteKey[] = ['service.refuse', 'balance.reply'];
+/** Notes of a user's request or a message that has failed for good. */
+const FINAL_FAILURES: readonly NoteKey[] = ['service.fail', 'service.skip'];
 export const failureNotes = new Set<NoteKey>([
   ...ATTEMPTS,
   ...UNTRIED,
   ...ANSWERS,
   'service.unpublished',
-  'service.fail',
-  'service.skip',
+  ...FINAL_FAILURES,
 ]);
 /** Notes that are written after a success too. */
 const ENDS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.reply'];
@@ -68,12 +69,12 @@ export class FailureTracer {
     const origins: RequestSite[] = [];
     let cause: RequestSite | undefined;
     for (const { key, args } of this.#event.effects.filter(isFailure)) {
-      const calls = `calls ${String(args.part)}`;
-      if (ATTEMPTS.includes(key)) cause = this.#keep(calls, this.#ofAttempt(key, args));
-      else if (UNTRIED.includes(key)) cause = this.#ofUntried(key, calls);
+      const callsSubject = `calls ${String(args.part)}`;
+      if (ATTEMPTS.includes(key)) cause = this.#keep(callsSubject, this.#causeOfAttempt(key, args));
+      else if (UNTRIED.includes(key)) cause = this.#causeOfUntried(key, callsSubject);
       else if (key === 'service.unpublished') cause = this.#locator.atBroker(this.#node)[0];
-      else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#ofOwn(args));
-      else origins.push(reachedFrom(this.#node, cause ?? this.#ofOwn(args)));
+      else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#causeAtOwnNode(args));
+      else if (FINAL_FAILURES.includes(key)) origins.push(reachedFrom(this.#node, cause ?? this.#causeAtOwnNode(args)));
     }
     return origins;
   }
@@ -89,8 +90,8 @@ export class FailureTracer {
     return place;
   }
 
-  /** A search is linear in the requests in flight, so its result is cached for as long as a sample is. */
-  #search(subject: string, find: () => RequestSite): RequestSite {
+  /** Finds a cause with `find`, or reuses it until the next sample: a search is linear in the requests in flight. */
+  #cached(subject: string, find: () => RequestSite): RequestSite {
     const known = this.#recall(subject);
     const { time, event } = this.#event;
     if (known && (time < known.at + this.#locator.interval || event < known.nextEvent)) return known.place;
@@ -98,7 +99,7 @@ export class FailureTracer {
     return this.#keep(subject, place.reason === 'usual' ? (this.#held ?? { ...place, reason: 'slow' }) : place);
   }
 
-  #ofUntried(key: NoteKey, calls: string): RequestSite | undefined {
+  #causeOfUntried(key: NoteKey, calls: string): RequestSite | undefined {
     const earlier = this.#recall(calls)?.place;
     if (key !== 'balance.nobody') return earlier;
     const { servers } = configOf(service, this.#locator.worldView, this.#node)!;
@@ -113,24 +114,24 @@ export class FailureTracer {
     return state !== undefined && state.role !== 'balancer' && (state.isStopping || state.phase !== 'ready');
   }
 
-  #ofOwn({ form = 'error', status }: NoteArgs): RequestSite {
+  #causeAtOwnNode({ form = 'error', status }: NoteArgs): RequestSite {
     if (form === 'error') return this.#locator.place(this.#node, 'erring');
     if (form === 'rate-limit' || status === 429) return this.#locator.place(this.#node, 'refusing');
     const lacksConnection = this.#event.effects.some((effect) => isNote(effect, ['service.no-connection']));
     if (lacksConnection) return this.#locator.place(this.#node, 'connections');
     if (this.#isUnready(this.#node)) return this.#locator.place(this.#node, 'not-ready');
     const reason = form === 'timeout' ? 'waiting' : 'refusing';
-    return this.#search(reason, () => this.#locator.behindQueue(this.#node, reason, this.#event.time));
+    return this.#cached(reason, () => this.#locator.behindQueue(this.#node, reason, this.#event.time));
   }
 
-  #ofAttempt(key: string, args: NoteArgs): RequestSite {
+  #causeOfAttempt(key: string, args: NoteArgs): RequestSite {
     const [locator, node, { input, time }] = [this.#locator, this.#node, this.#event];
     const target = configOf(service, locator.worldView, node)!.calls.find(({ part }) => part === args.part);
     const nodes = target?.nodes ?? [String(args.target)];
     if (target?.route === 'kv') return { ...locator.place(nodes[0]!, 'slow'), part: target.part };
-    if (key === 'service.pool') return this.#search('pool', () => locator.behindPool(node, nodes, time));
-    if (input.kind === 'timer' && args.form === 'connection') return this.#ofRejected(nodes);
-    if (input.kind === 'timer') return this.#search(`timeout ${nodes[0]!}`, () => this.#ofTimeout(nodes, args));
+    if (key === 'service.pool') return this.#cached('pool', () => locator.behindPool(node, nodes, time));
+    if (input.kind === 'timer' && args.form === 'connection') return this.#causeOfUnsent(nodes);
+    if (input.kind === 'timer') return this.#cached(`timeout ${nodes[0]!}`, () => this.#causeOfTimeout(nodes, args));
     if (input.kind === 'receive' && isObject(input.message) && input.message['kind'] === 'Response') {
       return this.#recall('answers', input.from)?.place ?? locator.place(input.from, 'erring');
     }
@@ -140,7 +141,7 @@ export class FailureTracer {
   }
 
   /** A call is not sent if its callee has no ready instance, or its channel backs off after a refusal. */
-  #ofRejected(nodes: readonly NodeId[]): RequestSite {
+  #causeOfUnsent(nodes: readonly NodeId[]): RequestSite {
     const { absent } = stateOf(service, this.#locator.worldView, this.#node) as InstanceState;
     const [stopped] = nodes.flatMap((node) => this.#locator.stopped(node) ?? []);
     const isNoneReady = nodes.every((node) => absent.includes(node));
@@ -148,7 +149,7 @@ export class FailureTracer {
   }
 
   /** A call that timed out is gone from its caller's state, so its callee is inferred from the remaining state. */
-  #ofTimeout(nodes: readonly NodeId[], args: NoteArgs): RequestSite {
+  #causeOfTimeout(nodes: readonly NodeId[], args: NoteArgs): RequestSite {
     const [locator, from] = [this.#locator, this.#node];
     const client = String(args.client ?? from);
     const request = Number(args.request ?? String(args.span).slice(from.length + 1));

@@ -10,7 +10,7 @@ import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
 
-/** A part's capacity is that of its workers, its pools or its rate limit. */
+/** How near a part is to the capacity of its workers, its pools or its rate limit. `load` counts its queue too. */
 export function saturationOfPart({ name, nodes, config }: Part, counts: PartLoad, period: Period): Saturation {
   const { first, last, query } = period;
   const requests = Math.max(1, counts.done + counts.failed);
@@ -40,8 +40,8 @@ export function saturationsOfLink(name: string, { first, last }: Period): readon
 const isFull = ({ reason }: Bottleneck): boolean => ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
 
 /**
- * A caller that waits for a saturated callee is saturated too, and a balancer or a broker has no load to measure. In
- * both cases the queue shows the limit.
+ * The limit: the worst hold-up at a saturated place (without any, at a full one), or else the busiest place. Hold-ups
+ * come first, as the caller of a saturated part is saturated too, and a balancer or broker has no load to measure.
  * @param saturations the highest load first
  * @param holdUps the places at which requests waited or failed, the worst first
  */

@@ -25,7 +25,7 @@ export type RequestSite = {
   readonly blocked: { readonly node: NodeId; readonly what: 'workers' | 'pool' | 'servers' } | null;
 };
 
-/** A place as a node that calls it sees it. */
+/** A place as its caller `node` sees it: with `via` beginning at that node. */
 export function reachedFrom(node: NodeId, place: RequestSite): RequestSite {
   const { part, reason, caller, via, blocked } = place;
   if (reason === 'usual' || node === place.node) return place;
@@ -146,14 +146,17 @@ export class Locator {
     };
   }
 
-  #judge(node: NodeId, takes: Nanoseconds): RequestSite['reason'] {
+  #slowOrUsual(node: NodeId, takes: Nanoseconds): RequestSite['reason'] {
     return takes > this.#unloaded(partName(this.worldView, node)) ? 'slow' : 'usual';
   }
 
   ofCall(from: NodeId, { id, target, node, at }: Call): RequestSite {
     const { route, part, nodes } = configOf(service, this.worldView, from)!.calls[target]!;
     if (route === 'kv') {
-      return reachedFrom(from, { ...this.place(nodes[0]!, this.#judge(from, this.time - (at ?? this.time))), part });
+      return reachedFrom(from, {
+        ...this.place(nodes[0]!, this.#slowOrUsual(from, this.time - (at ?? this.time))),
+        part,
+      });
     }
     if (at !== null) return this.ofRequest(from, node!, { client: from, request: id, at });
     const { waiting } = poolFor(stateOf(service, this.worldView, from) as InstanceState, node ?? '');
@@ -172,16 +175,16 @@ export class Locator {
     if (begun) return this.#ofBegun(to, begun);
     if (this.#mayBeQueued(from, to, sent)) return this.behindQueue(to, 'waiting', request);
     // The answer may have arrived, and lie unread at a frozen caller.
-    return this.stopped(from) ?? this.place(to, this.#judge(from, this.time - at), from);
+    return this.stopped(from) ?? this.place(to, this.#slowOrUsual(from, this.time - at), from);
   }
 
-  /** A long queue is searched only for a request that was sent long before its head arrived, as after a pause. */
+  /** Whether a request may wait at `to`. The queue is searched only for one sent long before its head arrived. */
   #mayBeQueued(from: NodeId, to: NodeId, { client, request, at }: Sent): boolean {
     const state = stateOf(service, this.worldView, to);
     if (state?.role === 'balancer') return state.waiting.size + state.backlogged > 0;
     const head = state && queuedJobs(state.waiting, 'FIFO', 1)[0];
     if (!head) return false;
-    if (this.#judge(from, head.arrivedAt - at) === 'usual') return true;
+    if (this.#slowOrUsual(from, head.arrivedAt - at) === 'usual') return true;
     const span = spanOf(client, request);
     return queuedJobs(state.waiting, 'FIFO').some(({ scope }) => scope.parent === span);
   }
@@ -199,15 +202,16 @@ export class Locator {
     const worker = numberMapGet(busy, id);
     const waiting = numberMapGet(calling, id);
     if (!worker || waiting) {
-      const reason = this.#judge(node, this.time - arrivedAt);
+      const reason = this.#slowOrUsual(node, this.time - arrivedAt);
       const isPublishing = waiting?.open === 1 && config.waitForPublish;
       return isPublishing && reason === 'slow' ? reachedFrom(node, this.atBroker(node)[0]!) : this.place(node, reason);
     }
     if (!worker.isAnswered || source.kind !== 'call') {
-      return this.place(node, this.#judge(node, worker.until - worker.from));
+      return this.place(node, this.#slowOrUsual(node, worker.until - worker.from));
     }
     return (
-      this.stopped(source.from) ?? this.place(node, this.#judge(source.from, this.time - worker.until), source.from)
+      this.stopped(source.from) ??
+      this.place(node, this.#slowOrUsual(source.from, this.time - worker.until), source.from)
     );
   }
 

@@ -19,10 +19,11 @@ import { hasWorkers, listParts, measureFlows, measurePart } from './parts.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
-function describe(role: 'cause' | 'limit', bottleneck: Bottleneck, { period }: SystemQuery) {
+function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, query: SystemQuery) {
   const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
-  const key = reason === 'busy' && period === 'recent' ? 'service.limit.closest' : `service.${role}.${kind}.${reason}`;
+  const omitsPercent = reason === 'busy' && query.period === 'recent';
+  const key = omitsPercent ? 'service.limit.closest' : `service.${role}.${kind}.${reason}`;
   const args = {
     part: instance ?? name,
     ...(kind === 'link' && { link: name }),
@@ -40,34 +41,36 @@ export const systemLoad: SystemFold<Counters> = {
   read(counters, query, start) {
     const { worldView, time, window, report } = query;
     const locator = new Locator(worldView, time, query);
-    const period = {
+    const snapshots = {
       first: start ? takeSnapshot(start.value, start.worldView, start.from) : firstSnapshot,
       last: takeSnapshot({ ...counters, charges: sample(counters.charges, locator) }, worldView, time),
       query,
     };
     const parts = listParts(worldView);
-    const measured = parts.filter(hasWorkers).map((part) => [part, measurePart(part, period)] as const);
+    const measured = parts.filter(hasWorkers).map((part) => [part, measurePart(part, snapshots)] as const);
     const loads = measured.map(([, load]) => load).sort((a, b) => b.utilisationMax - a.utilisationMax);
     const saturations = [
-      ...measured.map(([part, load]) => saturationOfPart(part, load, period)),
-      ...worldView.links.flatMap(({ id }) => saturationsOfLink(id, period)),
+      ...measured.map(([part, load]) => saturationOfPart(part, load, snapshots)),
+      ...worldView.links.flatMap(({ id }) => saturationsOfLink(id, snapshots)),
     ].sort((a, b) => b.load - a.load);
-    const holdUps = listHoldUps(parts, period, locator);
-    const cause = findCause(holdUps, period);
+    const holdUps = listHoldUps(parts, snapshots, locator);
+    const cause = findCause(holdUps, snapshots);
     const { recent } = report.headline;
-    const hasRates = query.period === 'whole' || !isCutShort(recent.period, window) || hasEnoughForRate(recent);
+    const isLongEnough = query.period === 'whole' || !isCutShort(recent.period, window);
+    // Rates, and so a limit, mean nothing in a short time with few requests.
+    const hasRates = isLongEnough || hasEnoughForRate(recent);
     const limit = hasRates ? findLimit(saturations, holdUps) : null;
     const bottleneck = cause ?? limit;
-    const isFirst = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
+    const isBottleneck = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
     return {
-      parts: loads.toSorted((a, b) => isFirst(b) - isFirst(a)),
+      parts: loads.toSorted((a, b) => isBottleneck(b) - isBottleneck(a)),
       cause,
       limit,
       bottleneck,
       saturations,
       hasRates,
-      flows: measureFlows(period),
-      warning: bottleneck && describe(cause ? 'cause' : 'limit', bottleneck, query),
+      flows: measureFlows(snapshots),
+      warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query),
     };
   },
 };

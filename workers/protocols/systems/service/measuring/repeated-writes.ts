@@ -34,7 +34,7 @@ function remember(before: Writes, key: string, attempt: Attempt): Writes {
   return { ...writes, recent: tableSet(writes.recent, key, attempt) };
 }
 
-/** Reads are watched only where one can lead to a write. */
+/** Which calls to watch: none if nothing is ever repeated, all if a read can lead to a write, and else only writes. */
 function chooseWatched(worldView: WorldView): Writes['watched'] {
   const configs = worldView.nodes.flatMap((node) => configOf(service, worldView, node) ?? []);
   const calls = configs.flatMap((config) => config.calls);
@@ -49,7 +49,10 @@ function isIdempotent({ idempotent, endpoints }: Config, endpoint: string | unde
   return idempotent || (endpoints.find(({ name }) => name === endpoint) ?? endpoints[0])?.idempotent === true;
 }
 
-/** @returns null if an idempotent part knows another attempt of the request that has succeeded, or is still at work */
+/**
+ * At an idempotent part, gives the request's idempotency key to `taker`. Other parts change nothing.
+ * @returns null if another attempt holds the key, and has succeeded or is still at work
+ */
 function takeKey(writes: Writes, path: string, taker: Holder, config: Config, worldView: WorldView): Writes | null {
   const { node, span } = taker;
   const parent = recall(writes, `span ${span}`);
@@ -74,10 +77,10 @@ function seeCall(writes: Writes, args: Notes['service.call'], worldView: WorldVi
   const config = configOf(service, worldView, node)!;
   const parent = recall(writes, `span ${args.parent}`);
   const request = parent?.path ?? trace;
-  const keyed = takeKey(writes, request, { node, span: args.parent }, config, worldView);
-  const above = keyed ? request : `${node} ${call.job}`;
-  const path = `${above} ${config.part} ${call.target} ${call.isPinned ? to : ''}`;
-  const next = remember(keyed ?? writes, `span ${span}`, { path, endpoint, writes: call.scope.write });
+  const withKey = takeKey(writes, request, { node, span: args.parent }, config, worldView);
+  const pathOfCaller = withKey ? request : `${node} ${call.job}`;
+  const path = `${pathOfCaller} ${config.part} ${call.target} ${call.isPinned ? to : ''}`;
+  const next = remember(withKey ?? writes, `span ${span}`, { path, endpoint, writes: call.scope.write });
   // A write is made by the last part that it is passed on to.
   return parent?.writes && call.scope.write
     ? remember(next, `span ${args.parent}`, { ...parent, writes: false })
