@@ -12,7 +12,7 @@ export async function openBranchAsSecondRun(session: OpenSession, branch: Branch
   const { time } = player.playhead;
   const event = await simulator.locate(run, branch, time);
   const exported = await session.waitFor('digest', () => simulator.export(run, branch, event, { time }));
-  // An export leaves out earlier designs, but Undo needs them if this run is the one that stays.
+  // An export leaves out the branches from before the last edit, but Undo needs them if the user keeps this run.
   const { info, branches } = store.getState();
   const recording = { ...exported, ...recordedBranches(info.scenario, branches, branch) };
   return createPairFrom(session, { kind: 'recording', recording, own: true });

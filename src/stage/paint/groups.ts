@@ -31,10 +31,11 @@ function groupsIn(frame: Frame): ReadonlyMap<string, readonly NodeId[]> {
 
 /** The label with a group's name, which tries the places around each of its nodes, the topmost node first. */
 function labelGroup(text: string, owners: readonly NodeMark[]): TextLabel {
+  const gapsOutsideAndInside = [4, -2 * MARGIN];
   const forms = owners
     .toSorted((a, b) => a.box.y - b.box.y)
     .map(({ box }) =>
-      around(padded({ ...box, halfHeight: box.halfWidth }, MARGIN), measureLine(text, 12), [4, -2 * MARGIN]),
+      around(padded({ ...box, halfHeight: box.halfWidth }, MARGIN), measureLine(text, 12), gapsOutsideAndInside),
     );
   return { id: `group ${text} ${owners.map(({ spec }) => spec.id).join()}`, priority: 'area', forms, owners, text };
 }

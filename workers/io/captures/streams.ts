@@ -48,7 +48,7 @@ export class Streams {
     });
   }
 
-  /** @param payload the captured bytes after the headers */
+  /** Returns the messages that a packet completes. @param payload the captured bytes after the headers */
   take(header: Header, payload: Uint8Array, hints: Hints = {}): Heard {
     if (!header.fragment) {
       if (header.tcp) return this.takeSegment(this.#connections.placeOf(header), header, payload, hints);
@@ -65,13 +65,14 @@ export class Streams {
     return header.tcp ? this.#connections.placeOf(header).connection.number : null;
   }
 
-  /** `take`, for a caller that has found the connections itself. */
+  /** Adds a TCP segment to the stream of a known connection, and returns the messages that it completes. */
   takeSegment(place: FlowEnd, header: Header, payload: Uint8Array, hints: Hints): Heard {
     const { conversation, directions } = this.#streams.get(place.connection.number) ?? this.#open(place, hints);
     const { side } = place;
     const splitter = conversation.splitters[side];
     const { seq, flags } = header.tcp!;
     const direction = directions[side];
+    // A stream that is seen from its SYN on begins with a whole message.
     if (flags.syn && !direction.hasBegun) splitter.isInStep = true;
     const before = conversation.format;
     const ofPort = byTcpPort(header.srcPort, header.dstPort);

@@ -76,6 +76,7 @@ class RequestTrace implements UnitTrace {
     return this.#isOwn(message, node, send.to) || holdsObject(message, this.#namesIt);
   }
 
+  /** The client still waits for the lock, so the story goes on after its request is answered. */
   outlastsFate(): boolean {
     return this.#lockNote !== undefined && this.#lockNote !== 'zookeeper.lock';
   }

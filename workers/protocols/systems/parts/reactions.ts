@@ -104,7 +104,7 @@ export function countRetriesAbove(parts: readonly Part[], failed: readonly Part[
 const listBacklogged = (parts: readonly Part[], failed: readonly Part[]): Part[] =>
   [...failed, ...listTransitiveCallers(parts, failed)].flatMap((part) => endsOf(parts, part, 'consumes'));
 
-/** How many messages can wait for some parts before a broker reaches a stated limit. */
+/** The largest stated limit on the messages that wait for some parts at their brokers; 0 if none is stated. */
 export function countBacklogMax(parts: readonly Part[], failed: readonly Part[]): number {
   const limits = listBacklogged(parts, failed).flatMap((broker) => [
     valueOf(broker, 'vm_memory_high_watermark.absolute') / (valueOf(broker, 'messageBytes') || 1),
