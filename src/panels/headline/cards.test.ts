@@ -68,6 +68,16 @@ events: [{ at: 2s, crash: [api-1, api-2] }]`;
   expect(cause).toMatchObject({ reason: 'down', instance: expect.stringMatching(/api-[12]/) });
 });
 
+test('a cluster of brokers is not called down while two of three run', () => {
+  const text = `parts:
+  users: { is: clients, rate: 30/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: kafka }
+  billing: { is: service, consumes: bus }
+events: [{ at: 2s, crash: bus-1 }]`;
+  expect(measureAt(tapeOf(text), 5000).system.cause).toMatchObject({ reason: 'down', instance: 'bus-1' });
+});
+
 test('a restarted consumer with a backlog is fully busy, and no chart gives it an empty queue', () => {
   const text = `parts:
   users: { is: clients, rate: 20/s, calls: api }

@@ -109,7 +109,9 @@ function nameHoldUp(
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
   const isStopped = (instance: NodeId): boolean => locator.stopped(instance)?.reason === reason;
   const isPartlyStopped = isStopped(node) && nodes.some((other) => !isStopped(other) && !locator.isOnStandby(other));
-  const isOneOfSeveral = isPartlyStopped || (standsOut && nodes.length > 1);
+  // `parts` lacks the brokers, but a part's only node has the part's own name.
+  const hasSeveral = isStopped(node) ? node !== part : nodes.length > 1;
+  const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
   const hasRecovered = (reason === 'down' || reason === 'paused') && !isStopped(node);
   return {
     ...found,
