@@ -14,7 +14,7 @@ export function EndpointFigures({ name, group }: Props): ReactNode {
     <>
       <span>{name}</span>{' '}
       {failed > 0 ? (
-        <span className="failing">{text('system.failing', { count: failed })}</span>
+        <span className="failing">{text('system.failing.requests', { count: failed })}</span>
       ) : (
         <span>
           {delayP99Ms === null ? '–' : `p99 ${formatDuration(Number(delayP99Ms.toPrecision(3)) * MILLISECOND)}`}

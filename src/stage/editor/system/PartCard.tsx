@@ -191,6 +191,11 @@ export function PartDetails(props: Props): ReactNode {
   const given = partsOf(form.document).get(card.part) ?? {};
   const kind = kindOf(form.document, card.part, form.kinds);
   const groupOf = (endpoint: string) => measures?.work?.groups.find(({ name }) => name === `${card.part}/${endpoint}`);
+  const isFailing = (endpoint: string) => (groupOf(endpoint)?.recent.failed ?? 0) > 0;
+  // A card has room only for its first endpoints.
+  const endpoints = [...listEndpoints(given).keys()]
+    .filter(Boolean)
+    .sort((a, b) => Number(isFailing(b)) - Number(isFailing(a)));
   const designed = kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : '';
   const isChanged = isReconfigured(editing.session, listInstances(form, card), frame);
   const summary = isChanged ? text('system.reconfigured') : designed;
@@ -205,7 +210,7 @@ export function PartDetails(props: Props): ReactNode {
           <i style={{ backgroundSize: `${percent ?? 0}% 100%` }} />
         </span>
       ) : null}
-      {[...listEndpoints(given).keys()].filter(Boolean).map((endpoint) => (
+      {endpoints.map((endpoint) => (
         <span key={endpoint} className="endpoint">
           <EndpointFigures name={endpoint} group={groupOf(endpoint)} />
         </span>
