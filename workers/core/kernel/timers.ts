@@ -52,9 +52,18 @@ export function setTimer(
   // Overwrite the timer's map entry instead of deleting and adding it, which is slower: V8 rehashes a map after a few
   // deletions.
   process.timers.set(timer, entry);
+  if (!before) renewNowAndThen(process, entry.sequence);
   if (alarm === null && at !== null) enqueueEntry(world, entry);
   else if (counts(entry)) world.foreground++;
   return at;
+}
+
+/**
+ * Copies a process's timers into a new map, once in many times its size. V8 rehashes a map that has reached the old
+ * generation into that generation again, where the discarded tables keep all their timers alive until a full collection.
+ */
+function renewNowAndThen(process: ProcessRecord, sequence: number): void {
+  if (sequence % (32 * process.timers.size + 1) === 0) process.timers = new Map(process.timers);
 }
 
 /**
@@ -119,10 +128,10 @@ const expiring: QueueEntry = {
  * many handlers set the timer again, and deleting and re-adding a key is slow: V8 scans every slot from which that key
  * was deleted, and a map of 10,000 timers has thousands of such slots.
  */
-export function expireTimer<Result>({ timers }: ProcessRecord, timer: string, handle: () => Result): Result {
-  timers.set(timer, expiring);
+export function expireTimer<Result>(process: ProcessRecord, timer: string, handle: () => Result): Result {
+  process.timers.set(timer, expiring);
   const result = handle();
-  if (timers.get(timer) === expiring) timers.delete(timer);
+  if (process.timers.get(timer) === expiring) process.timers.delete(timer);
   return result;
 }
 
