@@ -24,6 +24,7 @@ import { listFailures } from './failures.ts';
 import { TrialLengths } from './lengths.ts';
 import { DURATION_MAX, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
 import { withOwners } from './system/owners.ts';
+import { keepSettled } from './trial.ts';
 
 /** Queues fill for a quarter of the scenario's length, but at most this long. */
 const WARM_UP_MAX = 10 * SECOND;
@@ -48,19 +49,20 @@ function isServing({ headline, groups }: WorkReport): boolean {
   return (headline.done > 0 || hasLeader) && groups.every((group) => countJudged(group) > 0);
 }
 
-/** @returns the whole second at which the failures begin, and the report just before it */
-function settle(kernel: Kernel, horizon: Nanoseconds): { readonly from: Nanoseconds; readonly report: WorkReport } {
+/** @returns the whole second at which the failures begin, the report just before it, and the run a second earlier */
+function settle(kernel: Kernel, horizon: Nanoseconds) {
   let [earliest, servedSince] = [Math.min(WARM_UP_MAX, horizon / 4), Infinity];
   const watchRoutes: Visit = ({ time, effects }) => {
     if (effects.some(({ kind }) => kind === 'routes')) earliest = Math.max(earliest, time + ROUTES_STABLE);
   };
   for (let from = SECOND; ; from += SECOND) {
+    const earlier = forkKernel(kernel);
     const report = runUntil(kernel, from - 1, watchRoutes);
     const hasBegun = report.headline.offered > 0 && from >= WARM_UP_MAX;
     // A cold cache may cause an outage that passes.
     if (outagesSince(report, from).length > 0) servedSince = Infinity;
     else if (isServing(report) || hasBegun) servedSince = Math.min(servedSince, from);
-    if (from >= Math.min(SETTLING_MAX, Math.max(earliest, servedSince + SERVED))) return { from, report };
+    if (from >= Math.min(SETTLING_MAX, Math.max(earliest, servedSince + SERVED))) return { from, report, earlier };
   }
 }
 
@@ -151,7 +153,8 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
     ({ headline }) => headline?.timetable?.(subject.scenario).length,
   );
   if (hasRecordedFates || !hasOngoingWork(kernel.folds.subject)) throw fileError('weak-spots.finite');
-  const { from, report } = settle(kernel, horizon);
+  const { from, report, earlier } = settle(kernel, horizon);
+  if ((earlier.nextTime ?? Infinity) < from) keepSettled(subject, from, earlier);
   const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);

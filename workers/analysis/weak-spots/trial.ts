@@ -48,17 +48,26 @@ type Settled = { readonly kernel: Kernel; readonly longer: Map<number, Usual> };
 const settledRuns = new Map<string, Settled>();
 const SETTLED_MAX = 4;
 
-/** The run up to just before a failure at `from`, cached for the latest designs. */
-function settle(design: Runnable, { interventions, updated }: FailureTrial, from: Nanoseconds): Settled {
-  const subject = updated ? withSpareNodes(design, updated) : design;
-  const key = JSON.stringify([subject.scenario, from]);
-  // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
-  const settled = settledRuns.get(key) ?? { kernel: startKernel(subject, interventions), longer: new Map() };
-  const wasCached = settledRuns.delete(key);
-  if (!wasCached) runUntil(settled.kernel, from - 1);
+const keyOf = ({ scenario }: Runnable, from: Nanoseconds): string => JSON.stringify([scenario, from]);
+
+/** Keeps a run for this thread's trials. @param kernel it has passed no entry of its queue from `from` on */
+export function keepSettled(subject: Runnable, from: Nanoseconds, kernel: Kernel): Settled {
+  const key = keyOf(subject, from);
+  const settled = { kernel, longer: settledRuns.get(key)?.longer ?? new Map<number, Usual>() };
+  settledRuns.delete(key);
   settledRuns.set(key, settled);
   for (const old of [...settledRuns.keys()].slice(0, -SETTLED_MAX)) settledRuns.delete(old);
   return settled;
+}
+
+/** The run up to just before a failure at `from`. */
+function settle(design: Runnable, { interventions, updated }: FailureTrial, from: Nanoseconds): Settled {
+  const subject = updated ? withSpareNodes(design, updated) : design;
+  const known = settledRuns.get(keyOf(subject, from));
+  // With the failure ahead of it, the kernel leaves all later entries of its queue alone.
+  const kernel = known ? fork(known, interventions) : startKernel(subject, interventions);
+  runUntil(kernel, from - 1);
+  return keepSettled(subject, from, kernel);
 }
 
 const fork = ({ kernel }: Settled, interventions: FailureTrial['interventions']): Kernel =>
