@@ -68,10 +68,7 @@ const hasOutage = (runs: TwoRuns): boolean => outagesSince(runs.with.report(runs
 function* outlastTimers(runs: TwoRuns): Pausable<TwoRuns | null> {
   const results = tellResults(runs);
   const hasOtherResults = (longer: TwoRuns): boolean => !isSameJson(results, tellResults(longer));
-  if (hasOutage(runs)) {
-    const { longer, hasEnded } = yield* outlastFailover(runs);
-    return hasEnded || hasOtherResults(longer) ? longer : null;
-  }
+  if (hasOutage(runs)) return yield* outlastFailover(runs, hasOtherResults);
   const longer = yield* outlastDetection(runs);
   return hasOutage(longer) || hasOtherResults(longer) ? longer : null;
 }

@@ -142,8 +142,12 @@ function longestBackOff({ with: changed, from, until }: TwoRuns): Nanoseconds {
 
 const isInOutage = (run: RunWatch, time: Nanoseconds): boolean => outagesSince(run.report(time), time).length > 0;
 
-/** Extends the runs while an outage waits for the protocol's own timeouts, and says if that ends one in either run. */
-export function* outlastFailover(runs: TwoRuns): Pausable<{ readonly longer: TwoRuns; readonly hasEnded: boolean }> {
+/**
+ * Waits for the protocol's own timeouts.
+ * @param hasNews decides where both runs have an outage that goes on, which says nothing about the change
+ * @returns the longer runs if either ends an outage, or else null
+ */
+export function* outlastFailover(runs: TwoRuns, hasNews: (longer: TwoRuns) => boolean): Pausable<TwoRuns | null> {
   const { kernel } = runs.with;
   // The last second must be clear of the backlog that the outage has left.
   const isDown = (report: WorkReport): boolean =>
@@ -153,5 +157,5 @@ export function* outlastFailover(runs: TwoRuns): Pausable<{ readonly longer: Two
   const longer = yield* extend(runs, (report, elapsed) => isDown(report) && elapsed < patience);
   const hasEnded =
     !isInOutage(longer.with, longer.until) || (wasDownAnyway && !isInOutage(longer.without, longer.until));
-  return { longer, hasEnded: longer.until > runs.until && hasEnded };
+  return longer.until > runs.until && (hasEnded || (wasDownAnyway && hasNews(longer))) ? longer : null;
 }
