@@ -57,7 +57,7 @@ export const texts = {
   'system.backlog': 'backlog {count}',
   'system.pending': '{count} {count:waits|wait} for {part}',
   'system.failing': '{count} {count:call|calls} failed',
-  'system.failing.requests': '{count} {count:request|requests} failed',
+  'system.failing.requests': '{count} failed',
   'system.retries': '{count} {count:retry|retries}',
   'system.reconfigured': 'changed by an event',
   'system.paused': '{count} paused',
