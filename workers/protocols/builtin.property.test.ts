@@ -19,7 +19,7 @@ const EVENTS = 1000;
 const FRAMED_EVENTS = 500;
 const frozenRegistry = frozen(registry);
 
-/** The scenario's own first events, and the setup, events and halt of its run with faults and frozen values. */
+/** The scenario's own first events, and the setup, events and kernel of its run with faults and frozen values. */
 function runTwice(scenario: Scenario) {
   const plain = eventsWithStates(setupOf(scenario, registry), hasBroker(scenario) ? BROKER_EVENTS : EVENTS);
   const { nodes, links } = scenario.topology;
@@ -28,7 +28,7 @@ function runTwice(scenario: Scenario) {
   const kernel = new Kernel({ ...setup, registry: frozenRegistry });
   kernel.detail = { views: true, states: true };
   const disturbed = eventsOf(kernel, Infinity, EVENTS);
-  return { plain, setup, disturbed, watched: figuresOf(kernel), halt: kernel.halt, firstFault: faults[0]!.at.time };
+  return { plain, setup, disturbed, kernel, watched: figuresOf(kernel), firstFault: faults[0]!.at.time };
 }
 
 const textWithoutDetail = ({ view: _view, state: _state, ...event }: TapeEvent): string => JSON.stringify(event);
@@ -52,7 +52,7 @@ describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const
   beforeAll(() => {
     runs = runTwice(scenario);
     // Vitest keeps this closure to the end of the file.
-    return () => void (runs = { ...runs, plain: [], disturbed: [] });
+    return () => void (runs = undefined as never);
   });
 
   test('a packet, and a message of a broker, has as many bytes as the run says', () => {
@@ -61,7 +61,7 @@ describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const
   });
 
   test('handlers change nothing that they were given', () => {
-    expect(runs.halt).toBeNull();
+    expect(runs.kernel.halt).toBeNull();
   });
 
   test('every state and message is JSON', () => {
@@ -103,6 +103,16 @@ describe.each(testedScenarios.map((scenario) => [scenario.id, scenario] as const
     const kernel = new Kernel({ ...runs.setup, folds: 'metrics', isUnwatched: true });
     eventsOf(kernel, Infinity, EVENTS);
     expect(figuresOf(kernel).figures).toBe(runs.watched.figures);
+  });
+
+  test('a view that is not shown is not read, and takes nothing from the others', () => {
+    const { world, folds, worldView } = runs.kernel;
+    const all = folds.chartReading(world, worldView);
+    const unread = { tracks: [], activity: [], sums: [], messages: [] };
+    expect(folds.chartReading(world, worldView, world.time, undefined, [])).toEqual({ ...all, ...unread });
+    for (const part of ['tracks', 'activity', 'messages'] as const) {
+      expect(folds.chartReading(world, worldView, world.time, undefined, [part])[part]).toEqual(all[part]);
+    }
   });
 
   test('charts and metrics can be read after all nodes were removed', () => {

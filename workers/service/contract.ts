@@ -23,7 +23,6 @@ import type { Counterexample, Explored, ExploreRequest, HuntOutcome, HuntRequest
 import type {
   Detours,
   Inspection,
-  LargePart,
   MeasuredAt,
   Measures,
   EventChunk,
@@ -36,6 +35,7 @@ import type { Measurement, SweepMethod, SweepPlan, SweepRequest, Variable } from
 import type { Trial, Why } from '../core/contract/why.ts';
 import type { Missing, Violation } from '../core/model/invariant.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
+import type { LargePart } from '../core/model/presentation/chart.ts';
 import type { PacketId } from '../core/model/packet.ts';
 import type { Nanoseconds } from '../core/model/time.ts';
 import type { LinkId, NodeId } from '../core/model/topology.ts';

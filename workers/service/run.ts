@@ -79,7 +79,9 @@ export class Run {
         (fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config)),
       ),
     );
-    const charts = folds.some((fold) => !fold.logs && !fold.activity && !fold.tracks && !fold.messages);
+    const charts = folds.some(
+      (fold) => !fold.logs && !fold.activity && !fold.tracks && !fold.messages && !fold.overlay,
+    );
     const logs = entries
       .filter((entry) => entry.charts?.some((fold) => fold.logs && folds.includes(fold)))
       .map(({ protocol }) => protocol.name);

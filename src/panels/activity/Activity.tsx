@@ -145,9 +145,9 @@ function RunActivity({ run: { session, letter }, x, width, sizes }: RunProps): R
   const text = useText();
   const names = sessionNames(session);
   const first = useRuns(session)[0]!.session;
-  const above = useMeasures(first)?.sums?.map((sum) => JSON.stringify(sum)) ?? [];
+  const above = useMeasures(first, 'activity')?.sums?.map((sum) => JSON.stringify(sum)) ?? [];
   const sums =
-    useMeasures(session)?.sums?.filter(
+    useMeasures(session, 'activity')?.sums?.filter(
       (sum) => session === first || !sum.fixed || !above.includes(JSON.stringify(sum)),
     ) ?? [];
   const rows = useRows(session);

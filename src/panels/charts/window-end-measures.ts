@@ -1,5 +1,6 @@
 /** Measures a run at the end of the visible time window, so that a chart can draw the playhead's future too. */
-import type { LargePart, Measures } from '../../../workers/service/contract.ts';
+import type { Measures } from '../../../workers/service/contract.ts';
+import type { LargePart } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Session } from '../../run/state/types.ts';
 import { measuresAt, useMeasuresIn, type MeasuresStore } from '../../run/state/measures.ts';

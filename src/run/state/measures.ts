@@ -2,11 +2,11 @@
  * A run's metrics at the playhead. They are fetched only while a component shows them, and throttled to stay readable.
  */
 import { useCallback, useEffect, useReducer, useSyncExternalStore } from 'react';
+import type { LargePart } from '../../../workers/core/model/presentation/chart.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 import type {
   BranchId,
   BranchInfo,
-  LargePart,
   MeasuredAt,
   Measures,
   EventChunk,

@@ -201,12 +201,6 @@ export type Inspection = { readonly event: number; readonly state: Json; readonl
 export type MeasuredAt = 'playhead' | 'ahead';
 
 /**
- * The fields of `Measures` that hold thousands of chart points. Receiving one such field from the worker blocks the
- * page for milliseconds.
- */
-export type LargePart = 'charts' | 'tracks' | 'activity' | 'messages';
-
-/**
  * What cutting a link would do, in fractions of all traffic: `gains` are the links that would carry more, largest gain
  * first, and `stranded` is the traffic left without a route.
  */

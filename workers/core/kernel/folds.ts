@@ -3,7 +3,7 @@
  * and so in every snapshot.
  */
 import { splitIntoClusters } from './clusters.ts';
-import type { ChartFold, ChartReading } from '../model/presentation/chart.ts';
+import { LARGE_PARTS, type ChartFold, type ChartReading, type LargePart } from '../model/presentation/chart.ts';
 import type { SystemFold, SystemLoad, SystemTimes } from '../model/presentation/system.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { HeadlineReading, HeadlineSubject, WorkCounts, WorkReport } from '../model/headline.ts';
@@ -20,7 +20,7 @@ import { createAccounts, headlineSubject, reportWork, type AccountFold } from '.
 import { Checks, haltAtMistake, violate } from './checks.ts';
 import { protocolsOf } from './protocols.ts';
 import { KernelWorldView, leadersOf } from './world-view.ts';
-import { trafficChart } from './traffic.ts';
+import { delaysTable, trafficChart } from './traffic.ts';
 import type { Setup, World } from './world.ts';
 
 /** The fields that a metric, a chart and an account have in common. */
@@ -96,7 +96,7 @@ export class Folds {
     const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
     const chartsOf = ({ charts = [], protocol }: (typeof entries)[number]) =>
       charts.filter(({ tracks }) => !tracks || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
-    this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart] : [];
+    this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart, delaysTable] : [];
     this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
     const counting: Reader | undefined = system && {
       ...system,
@@ -324,12 +324,21 @@ export class Folds {
   }
 
   /**
-   * Reads all charts.
+   * Reads the charts.
    * @param time not before the last event, and not after the next
+   * @param shown a reducer that serves only another large part is not read
    */
-  chartReading(world: World, worldView: WorldView, time = world.time, start?: PeriodStart): ChartReading {
+  chartReading(
+    world: World,
+    worldView: WorldView,
+    time = world.time,
+    start?: PeriodStart,
+    shown: readonly LargePart[] = LARGE_PARTS,
+  ): ChartReading {
+    const hidden = (['tracks', 'activity', 'messages'] as const).filter((part) => !shown.includes(part));
     const firstChart = this.#recordOf.length - this.charts.length;
     const readings = this.charts.map((chart, index) => {
+      if (hidden.some((part) => chart[part])) return {};
       const account = this.#accounts.findIndex(({ entry }) => entry?.charts?.includes(chart));
       const work = (): AccountReading => this.#readAccount(world, account, time, start);
       return chart.read(this.#recorded(world, firstChart + index), time, worldView, work);

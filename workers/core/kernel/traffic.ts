@@ -193,9 +193,10 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
   };
 }
 
-/** The reducer that computes the charts of packet delivery and throughput, and the table of delays. */
+/** The charts of packet delivery and throughput. */
 export const trafficChart: ChartFold = {
   name: 'network.traffic',
+  tracks: true,
   on: ['receive', 'drop', 'intervention'],
   initial: {
     arrived: 0,
@@ -209,12 +210,21 @@ export const trafficChart: ChartFold = {
     lostOn: emptyTable<number>(),
   },
   step: (value, event) => see(value as Seen, event),
-  read(value, time, worldView) {
+  read(value, time) {
     const seen = value as Seen;
     if (seen.arrived === 0) return seen.lost.length === 0 ? {} : { tracks: [deliveryTrack(seen)] };
-    return {
-      tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))],
-      delays: delaysOf(seen, worldView),
-    };
+    return { tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))] };
+  },
+};
+
+/** The delays of packets by link. It shares the value of `trafficChart`. */
+export const delaysTable: ChartFold = {
+  name: 'network.delays',
+  on: trafficChart.on,
+  initial: trafficChart.initial,
+  step: trafficChart.step,
+  read(value, _time, worldView) {
+    const seen = value as Seen;
+    return seen.arrived === 0 ? {} : { delays: delaysOf(seen, worldView) };
   },
 };

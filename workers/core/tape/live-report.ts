@@ -2,6 +2,7 @@
 import type { PeriodStart } from '../kernel/folds.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { hasOngoingWork, type HeadlineReading, type RunOutage, type WorkReport } from '../model/headline.ts';
+import type { LargePart } from '../model/presentation/chart.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { isClearUntil } from '../model/work/judge.ts';
 import { hasEnoughForRate, windowBefore } from '../model/work/measure.ts';
@@ -105,7 +106,13 @@ function* lookAhead(tape: Tape, { world, folds, setup }: Kernel, time: Nanosecon
 }
 
 /** The live work report, with the metrics, the charts and a system's load over the same period. */
-export function* measureLive(tape: Tape, kernel: Kernel, time: Nanoseconds, shouldStopEarly = () => false) {
+export function* measureLive(
+  tape: Tape,
+  kernel: Kernel,
+  time: Nanoseconds,
+  shouldStopEarly = () => false,
+  parts?: readonly LargePart[],
+) {
   const { world, folds, worldView } = kernel;
   const isOngoing = hasOngoingWork(folds.subject);
   if (isOngoing) yield* lookAhead(tape, kernel, time, shouldStopEarly);
@@ -116,6 +123,6 @@ export function* measureLive(tape: Tape, kernel: Kernel, time: Nanoseconds, shou
     work,
     system: start ? folds.system(world, start, work) : null,
     metrics: folds.metricValues(world, time, start),
-    ...folds.chartReading(world, worldView, time, start),
+    ...folds.chartReading(world, worldView, time, start, parts),
   };
 }

@@ -1,15 +1,14 @@
 /** The worker's methods for playback: they read a run's events, node states and metrics at the playhead. */
 import { judgeRun } from '../../analysis/figures.ts';
-import type { LargePart, Simulator } from '../contract.ts';
+import type { Simulator } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
+import { LARGE_PARTS } from '../../core/model/presentation/chart.ts';
 import { recordChunk } from '../../core/tape/event-chunk.ts';
 import { measureLive } from '../../core/tape/live-report.ts';
 import { findNode, processNamed } from '../../core/kernel/world.ts';
 import { splitChunk, withoutLists } from '../chunk-parts.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
 import type { Service } from './service.ts';
-
-const LARGE_PARTS: readonly LargePart[] = ['charts', 'tracks', 'activity', 'messages'];
 
 export function playingMethods(service: Service) {
   const { jobs, tasks, runs } = service;
@@ -89,7 +88,7 @@ export function playingMethods(service: Service) {
       const readAt = Math.min(kernel.readingTime(playhead), playhead === undefined ? Infinity : time);
       // Steps and answers go before the look ahead. The page measures again if an earlier outage turns up.
       const shouldStopEarly = (): boolean => jobs.has(Urgency.keySteps, Urgency.comparison);
-      const measuring = measureLive(tape, kernel, Math.max(readAt, time), shouldStopEarly);
+      const measuring = measureLive(tape, kernel, Math.max(readAt, time), shouldStopEarly, parts);
       const live = await jobs.newest(`${job}/report`, Urgency.answer, measuring);
       if (!live) return null;
       return {

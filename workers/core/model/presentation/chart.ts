@@ -333,6 +333,13 @@ export type ChartReading = {
 };
 
 /**
+ * The fields of a reading that hold thousands of chart points. Receiving one such field from the worker blocks the page
+ * for milliseconds, so the page asks only for those that it shows.
+ */
+export const LARGE_PARTS = ['charts', 'tracks', 'activity', 'messages'] as const;
+export type LargePart = (typeof LARGE_PARTS)[number];
+
+/**
  * A reducer over a run's events that produces charts. Its state is JSON, is saved in simulation snapshots, and stays
  * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
@@ -343,12 +350,14 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
    * This reducer produces no charts, only the rows for the tab that shows the servers' replicated logs side by side.
    */
   readonly logs?: true;
-  /** This reducer produces no charts, only the rows of the activity timeline, which gets its own tab. */
+  /** This reducer produces only the activity timeline and its sums, and is read only while they are shown. */
   readonly activity?: true;
-  /** This reducer produces only timeline charts (`ChartReading.tracks`). */
+  /** This reducer produces only timeline charts (`ChartReading.tracks`), and is read only while they are shown. */
   readonly tracks?: true;
-  /** This reducer produces only the rows of numbered messages. */
+  /** This reducer produces only the rows of numbered messages, and is read only while they are shown. */
   readonly messages?: true;
+  /** This reducer produces no charts, only what stands on the stage or in the inspector. */
+  readonly overlay?: true;
   /**
    * The active data streams, whose load on each link this reducer measures. The page draws the loads as link widths only
    * if the scenario has several streams (it lists this protocol more than once).

@@ -17,6 +17,7 @@ export type Accounting = {
   readonly metrics: readonly Metric[];
   readonly invariant: Invariant;
   readonly deliveries: ChartFold;
+  readonly warnings: ChartFold;
   readonly messages: ChartFold;
   readonly headline: Headline;
 };
@@ -25,12 +26,11 @@ export function accounting(holdings: Holdings): Accounting {
   const read = readOnce(holdings);
   const metric = (name: MetricName, count: (accounts: Accounts, ledger: Ledger) => number): Metric<Ledger> =>
     foldMetric(name, fold, (ledger, worldView) => count(read(ledger, worldView), ledger));
-  const chart: ChartFold<Ledger> = {
-    ...deliveries,
-    read: (ledger, time, worldView, work) => ({
-      ...deliveries.read(ledger, time, worldView, work),
-      warnings: warningsOf(read(ledger, worldView), ledger),
-    }),
+  const warnings: ChartFold<Ledger> = {
+    ...fold,
+    name: 'broker.warnings',
+    overlay: true,
+    read: (ledger, _time, worldView) => ({ warnings: warningsOf(read(ledger, worldView), ledger) }),
   };
   const metrics = [
     metric('messagesPublished', (_accounts, { published }) => published),
@@ -47,7 +47,8 @@ export function accounting(holdings: Holdings): Accounting {
   return {
     metrics,
     invariant: accounted(holdings),
-    deliveries: chart,
+    deliveries,
+    warnings,
     messages: messageRows(holdings),
     headline: deliveryHeadline(holdings),
   };

@@ -32,6 +32,7 @@ export const kafkaDefinition = defineEntry({
     kafkaLag,
     handledRate,
     accounts.deliveries,
+    accounts.warnings,
     ...surpriseWarnings,
     underReplicated,
     accounts.messages,

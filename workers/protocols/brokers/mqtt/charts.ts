@@ -7,15 +7,12 @@ import { configOf } from '../../shared/folds/access.ts';
 import { mqttAccounting } from './checks.ts';
 import { mqtt } from './protocol.ts';
 
-const { deliveries } = mqttAccounting;
-
 /** Where MQTT carries another protocol, the warnings are left to the carried protocol. */
-export const mqttDeliveries: ChartFold = {
-  ...deliveries,
+export const deliveryWarnings: ChartFold = {
+  ...mqttAccounting.warnings,
   read(value, time, worldView, work) {
-    const reading = deliveries.read(value, time, worldView, work);
     const carries = worldView.nodes.some((node) => configOf(mqtt, worldView, node)?.carries.length);
-    return carries ? { ...reading, warnings: [] } : reading;
+    return carries ? {} : mqttAccounting.warnings.read(value, time, worldView, work);
   },
 };
 

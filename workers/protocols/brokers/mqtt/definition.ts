@@ -3,7 +3,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { handledRate, publishedRate } from '../delivery/throughput.ts';
 import { mqttUnsimulated } from './unsimulated.ts';
 import { mqttBytes } from './bytes.ts';
-import { mqttDeliveries, retainedDeliveries } from './charts.ts';
+import { deliveryWarnings, retainedDeliveries } from './charts.ts';
 import { mqttAccounting, mqttBugs, mqttInvariants } from './checks.ts';
 import { mqttView } from './panels.ts';
 import { mqtt } from './protocol.ts';
@@ -29,7 +29,14 @@ export const mqttDefinition = defineEntry({
   requests: mqttRequests,
   invariants: mqttInvariants,
   metrics: mqttAccounting.metrics,
-  charts: [mqttDeliveries, retainedDeliveries, publishedRate, handledRate, mqttAccounting.messages],
+  charts: [
+    mqttAccounting.deliveries,
+    deliveryWarnings,
+    retainedDeliveries,
+    publishedRate,
+    handledRate,
+    mqttAccounting.messages,
+  ],
   headline: { ...mqttAccounting.headline, concerns: hasOwnMessages },
   keyMetric: 'messagesStored',
   result: singleBrokerResult(metricResult('messagesHandledAgain')),

@@ -15,7 +15,7 @@ import { rabbitmqWarnings } from './warnings/warnings.ts';
 import { overRaft, overTcp } from '../../shared/layers/lower-layers.ts';
 import { rabbitmqResult } from './result.ts';
 
-const { metrics, invariant, deliveries, messages, headline } = accounting(rabbitmqHoldings);
+const { metrics, invariant, deliveries, warnings, messages, headline } = accounting(rabbitmqHoldings);
 
 /** The ready and unacknowledged messages of a consumer's queue. Several brokers have copies of a quorum queue. */
 function queueLength(states: readonly State[], { consume: [name = ''] }: Config): number | null {
@@ -32,7 +32,7 @@ export const rabbitmqDefinition = defineEntry({
   requests: rabbitmqRequests,
   invariants: [...rabbitmqInvariants, invariant],
   metrics,
-  charts: [deliveries, publishedRate, handledRate, messages],
+  charts: [deliveries, warnings, publishedRate, handledRate, messages],
   headline: { ...headline, isUnread: hasNoConsumer },
   keyMetric: 'messagesStored',
   backlog: queueLength,

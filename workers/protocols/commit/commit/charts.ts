@@ -92,9 +92,7 @@ function blockingTrack(rows: SpanRows, now: Nanoseconds): readonly Track[] {
   return [{ id: 'blocking', finding, sums: longestLock(rows, now), lanes, figures }];
 }
 
-export const phaseChart: ChartFold<SpanRows> = {
-  name: 'commit.phases',
-  activity: true,
+const phases: Omit<ChartFold<SpanRows>, 'name' | 'read'> = {
   on: [...begins.keys(), 'start', 'intervention'],
   initial: [],
   step(value, event, worldView) {
@@ -115,15 +113,28 @@ export const phaseChart: ChartFold<SpanRows> = {
     }
     return rows;
   },
+};
+
+/** A node has its row before it is asked to vote, so that the page can draw its later spans. */
+function rowsOfAll(rows: SpanRows, worldView: WorldView): SpanRows {
+  return worldView.nodes
+    .filter((node) => worldView.config(node, 'commit') !== undefined)
+    .map((node) => rows.find((row) => row.node === node) ?? emptyRow(node));
+}
+
+export const phaseChart: ChartFold<SpanRows> = {
+  ...phases,
+  name: 'commit.phases',
+  activity: true,
   read(value, time, worldView) {
-    // A node has its row before it is asked to vote, so that the page can draw its later spans.
-    const rows = worldView.nodes
-      .filter((node) => worldView.config(node, 'commit') !== undefined)
-      .map((node) => value.find((row) => row.node === node) ?? emptyRow(node));
-    return {
-      activity: rows.map((row) => rowOf(row, worldView)),
-      sums: longestLock(rows, time),
-      tracks: blockingTrack(rows, time),
-    };
+    const rows = rowsOfAll(value, worldView);
+    return { activity: rows.map((row) => rowOf(row, worldView)), sums: longestLock(rows, time) };
   },
+};
+
+export const blockingChart: ChartFold<SpanRows> = {
+  ...phases,
+  name: 'commit.blocking',
+  tracks: true,
+  read: (value, time, worldView) => ({ tracks: blockingTrack(rowsOfAll(value, worldView), time) }),
 };

@@ -1,7 +1,7 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { commitBytes } from './bytes.ts';
 import { commitBugs } from './bugs.ts';
-import { phaseChart } from './charts.ts';
+import { blockingChart, phaseChart } from './charts.ts';
 import { commitInvariants, commitMetrics } from './checks.ts';
 import { commitView } from './panels.ts';
 import { commitHeadline } from './headline.ts';
@@ -17,7 +17,7 @@ export const commitDefinition = defineEntry({
   requests: commitRequests,
   invariants: commitInvariants,
   metrics: commitMetrics,
-  charts: [phaseChart],
+  charts: [phaseChart, blockingChart],
   bytes: commitBytes,
   headline: commitHeadline,
   keyMetric: 'decisionMs',

@@ -112,9 +112,7 @@ function sumsOf({ released, expired }: Locks): readonly TextRef[] {
     : [];
 }
 
-export const lockChart: ChartFold<Locks, Config> = {
-  name: 'zookeeper.locks',
-  activity: true,
+const lockHistory: Omit<ChartFold<Locks, Config>, 'name' | 'read'> = {
   concerns: (config) => config.recipe !== 'number',
   on: [...keysOfReaders(steps), 'intervention'],
   initial: { rows: [], sessions: [], released: null, expired: null },
@@ -123,6 +121,12 @@ export const lockChart: ChartFold<Locks, Config> = {
     for (const note of notesIn(event)) locks = { ...locks, ...readNote(steps, locks, note, event.time) };
     return { ...locks, rows: withCrashes(withoutForgotten(locks.rows, event), event) };
   },
+};
+
+export const lockChart: ChartFold<Locks, Config> = {
+  ...lockHistory,
+  name: 'zookeeper.locks',
+  activity: true,
   read(locks, _time, worldView) {
     const config = configOf(zookeeper, worldView, locks.rows[0]?.node ?? '');
     const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
@@ -135,14 +139,20 @@ export const lockChart: ChartFold<Locks, Config> = {
       line: null,
       says: saysOf(row, config?.recipe),
     }));
+    return { activity, sums: sumsOf(locks) };
+  },
+};
+
+export const lockBeliefs: ChartFold<Locks, Config> = {
+  ...lockHistory,
+  name: 'zookeeper.beliefs',
+  overlay: true,
+  read({ rows, expired }, _time, worldView) {
+    const config = configOf(zookeeper, worldView, rows[0]?.node ?? '');
+    if (!config) return {};
     const believing = rows.filter((row) => ['works', 'held'].includes(openSpan(row)?.kind ?? '') && !row.isDown);
-    const warning = config?.recipe === 'leader' ? 'zookeeper.two-lead' : 'zookeeper.two-believe';
-    return {
-      warnings: believing.length > 1 ? [{ key: warning }] : [],
-      activity,
-      sums: sumsOf(locks),
-      panels: config ? beliefsIn(worldView, config, locks.expired) : [],
-    };
+    const warning = config.recipe === 'leader' ? 'zookeeper.two-lead' : 'zookeeper.two-believe';
+    return { warnings: believing.length > 1 ? [{ key: warning }] : [], panels: beliefsIn(worldView, config, expired) };
   },
 };
 

@@ -1,6 +1,6 @@
 import { defineEntry } from '../../../core/model/protocol.ts';
 import { zookeeperBytes } from './bytes.ts';
-import { lockChart, valueChart } from './charts.ts';
+import { lockBeliefs, lockChart, valueChart } from './charts.ts';
 import { sessionsExpired, zookeeperBugs, zookeeperInvariants } from './checks.ts';
 import { zookeeperHeadline } from './headline.ts';
 import { zookeeperView } from './panels.ts';
@@ -20,7 +20,7 @@ export const zookeeperDefinition = defineEntry({
   requests: zookeeperRequests,
   invariants: zookeeperInvariants,
   metrics: [sessionsExpired],
-  charts: [lockChart, valueChart],
+  charts: [lockChart, lockBeliefs, valueChart],
   headline: zookeeperHeadline,
   keyMetric: 'sessionsExpired',
   result: zookeeperResult,
