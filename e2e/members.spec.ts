@@ -133,16 +133,16 @@ test('in a system, instances join and leave at the playhead, and stay so when a 
 test('beside the run without a join, only the new instance is removed, and the next joins both runs', async ({
   page,
 }) => {
-  await openScenario(page, 'system-checkout', '1s');
+  await openScenario(page, 'system-connection-pool', '1s');
   await press(page, 'Add a server');
   await press(page, 'See both side by side');
   await goTo(page, '2s');
-  await pressFor(page, 'api-4', 'Remove');
-  await expect(alertSaying(page, 'Left out of run A: Remove api-4.')).toBeVisible();
+  await pressFor(page, 'api-3', 'Remove');
+  await expect(alertSaying(page, 'Left out of run A: Remove api-3.')).toBeVisible();
   await goTo(page, '3s');
-  await expect(node(page, 'api-4')).toHaveCount(0);
+  await expect(node(page, 'api-3')).toHaveCount(0);
   await press(page, 'Add a server');
-  await expect(node(page, 'api-5')).toHaveCount(2);
+  await expect(node(page, 'api-4')).toHaveCount(2);
   await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Busiest part');
 });
 
