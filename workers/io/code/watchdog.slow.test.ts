@@ -3,8 +3,10 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { say, temporaryFile } from '../../cli/testing/terminal.ts';
 import { withTimeBudget } from './watchdog.ts';
 
+// It never goes back between tests: the watchdog would add that time to the next budget.
+let now = performance.now();
+
 beforeEach(() => {
-  let now = performance.now();
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 3_600_000));
   onTestFinished(() => clock.mockRestore());
 });
