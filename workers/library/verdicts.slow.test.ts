@@ -151,7 +151,9 @@ test('a test can step, look at states and inject faults', async () => {
 test('aimed faults find a vote that is not on the disk, and the story shows the restart that forgets it', async () => {
   const options = { seeds: '1..1', bugs: ['unsaved-vote'] } as const;
   expect((await hunt(raft, { ...options, effort: 0 })).violations).toEqual([]);
-  const { story } = await hunt(raft, { ...options, shrink: true });
+  expect((await hunt(raft, options)).violations).toMatchObject([{ invariant: 'one leader a term' }]);
+  // Shrinking takes time in proportion to the effort, and this seed fails with little.
+  const { story } = await hunt(raft, { ...options, seeds: '21..21', effort: 2, shrink: true });
   expect(story.map(({ text }) => text)).toContainEqual(expect.stringMatching(/starts again; votedFor n\d → null$/));
   expect(story.at(-1)?.text).toMatch(/^one leader a term: two nodes lead/);
   expect(story.filter(({ kind }) => kind === 'fault').length).toBeLessThanOrEqual(6);

@@ -64,19 +64,32 @@ const withApi = (api: string, others = '', users = '') => `parts:
   api: { is: service, distribution: constant, ${api} }
   ${others}`;
 
+/** A search for fixes makes dozens of runs, and each costs what its requests do. A failure still meets 50 of these. */
+const quiet = (file: string) => file.replace('rate: 30/s', 'rate: 10/s');
+
+const withBus = (bus: string, job = '', others = '') => `parts:
+  users: { is: clients, rate: 10/s, arrivals: constant, publishes: bus }
+  bus: { ${bus} }
+  job: { is: service, consumes: bus, ${job} }
+  ${others}`;
+
 const CONSUMER = 'job: { is: service, consumes: bus, calls: db }';
-const POOLS = withApi(
-  'count: { min: 2, max: 6, startup: 1s, period: 1s, stabilisation: 1s }, work: 80ms, pool: 10, calls: db',
-  'db: { is: database, connections: 20 }',
+const POOLS = quiet(
+  withApi(
+    'count: { min: 2, max: 6, startup: 1s, period: 1s, stabilisation: 1s }, work: 240ms, pool: 10, calls: db',
+    'db: { is: database, connections: 20 }',
+  ),
 );
 const CHECKED = withApi('count: 3, calls: db', 'db: database').replace('like: nginx', 'healthInterval: 1s');
 const HELD = withApi(
   'pool: 3, steps: [{ call: db, hold: true }, { call: pay, share: 20% }, db]',
   'db: { is: database, work: 1ms }\n  pay: { is: service, workers: 100, work: 90ms, distribution: constant }',
 );
-const SOFT = withApi(
-  'steps: [flags, { call: pay, write: true }, hot]',
-  'flags: service\n  pay: service\n  hot: { is: cache, calls: db }\n  db: database',
+const SOFT = quiet(
+  withApi(
+    'steps: [flags, { call: pay, write: true }, hot]',
+    'flags: service\n  pay: service\n  hot: { is: cache, calls: db }\n  db: database',
+  ),
 );
 const HASTY = withApi(
   'calls: pay, timeout: 100ms',
@@ -87,7 +100,7 @@ parts:
   users: { is: clients, rate: 8/s, arrivals: constant, calls: api }
   api: { is: service, restartBackOff: 10s, workers: 50, distribution: constant, steps: [db, { work: 3s }], ${api} }
   db: { is: database, connections: 10 }`;
-const CLASSIC = withApi('publishes: bus', 'bus: { is: rabbitmq, brokers: 3 }\n  job: { is: service, consumes: bus }');
+const CLASSIC = withBus('is: rabbitmq, brokers: 3');
 const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
 describe('the reason', () => {
@@ -247,7 +260,6 @@ describe('a fix', () => {
     ['slow', 'pay', 'api.steps.1.hold=false', HELD],
     ['burst', 'users', 'api.steps.1.hold=false', HELD.replace('90ms', '300ms')],
     ['burst', 'users', 'lb.rateBurst=30', NO_SPARE],
-    ['burst', 'users', 'db.readFrom=replicas', withApi('calls: db', 'db: { is: database, workers: 1, work: 18ms }')],
     ['slow', 'pay', 'api.timeout=1s', HASTY],
     ['deploy', 'api', 'api.pool=5', deployed('pool: 10')],
     ['deploy', 'api', 'api.gracePeriod=30s', deployed('gracePeriod: 0s')],
@@ -332,19 +344,19 @@ describe('a fix', () => {
   });
 
   test('enlarges a database whose overload a consumer’s prefetch hides', () => {
-    const db = 'db: { is: database, connections: 1, work: 20ms, distribution: constant }';
+    const db = 'db: { is: database, connections: 1, work: 60ms, distribution: constant }';
     const file = withApi('publishes: bus', `bus: { is: rabbitmq, prefetch: 10 }\n  ${CONSUMER}\n  ${db}`);
-    const [ofCallers, larger] = search(file, 'burst').fix('users').fixes;
+    const [ofCallers, larger] = search(quiet(file), 'burst').fix('users').fixes;
     expect(ofCallers!.text).toMatch(/^Rate limit/);
     expect(larger).toMatchObject({ set: ['db.connections=2'], failedShare: 0 });
   });
 
   test('for a hang that leaves a retry storm behind mends both', () => {
     const file = `parts:
-  users: { is: clients, rate: 60/s, calls: lb, timeout: 3s }
+  users: { is: clients, rate: 30/s, calls: lb, timeout: 3s }
   lb: { is: balancer, count: 2, calls: api }
   api: { is: service, count: 3, work: 3ms, calls: store, timeout: 500ms, retries: 3 }
-  store: { is: service, count: 2, workers: 2, work: 45ms, distribution: constant }`;
+  store: { is: service, count: 2, workers: 1, work: 45ms, distribution: constant }`;
     const [best] = search(file, 'pause').fix('api-1').fixes;
     expect(best!.set).toEqual(
       expect.arrayContaining([expect.stringMatching(/^store\./), expect.stringMatching(/timeout/)]),
@@ -471,27 +483,19 @@ test('restarts in quick succession make nginx give up on all servers, which a ro
   expect(fixes.map(({ set }) => set)).toContainEqual(['lb.maxFails=0']);
 });
 
-describe('with an autoscaler, a cache and a queue', () => {
-  const system = `parts:
-  users: { is: clients, rate: 60/s, calls: lb, timeout: 2s }
+test('more instances are a fix, although an instance that was on standby can now fail', () => {
+  const file = `parts:
+  users: { is: clients, rate: 45/s, calls: lb, timeout: 2s }
   lb: { is: balancer, retries: 1, calls: api }
-  api: { is: service, workers: 4, work: 20ms, count: { min: 2, max: 5 }, calls: hot, publishes: bus/o }
-  hot: { is: cache, calls: db }
-  db: { is: database }
-  bus: { is: rabbitmq }
-  job: { is: service, consumes: bus/o, calls: db }
-until: 20s`;
+  api: { is: service, workers: 3, work: 20ms, count: { min: 2, max: 5 } }`;
+  const { fixes } = search(file, 'slow', 'pause').fix('api-1');
+  expect(fixes.map(({ text }) => text)).toContain('At least 4 instances of api');
+});
 
-  test('more instances are a fix, although an instance that was on standby can now fail', () => {
-    const { fixes } = search(system, 'slow', 'pause').fix('api-1');
-    expect(fixes.map(({ text }) => text)).toContain('At least 4 instances of api');
-  });
-
-  test('a change that saves most messages counts as help, although they are late', () => {
-    const { fixes, rejected } = search(system, 'crash').fix('db');
-    expect(fixes[0]!.lostShares[1]).toBe(0);
-    expect(rejected.filter(({ lostShares: [, lost], verdict }) => lost < 0.1 && verdict !== 'harms')).toEqual([]);
-  });
+test('a change that saves most messages counts as help, although they are late', () => {
+  const { fixes, rejected } = search(withBus('is: rabbitmq', 'calls: db', 'db: database'), 'crash').fix('db');
+  expect(fixes[0]!.lostShares[1]).toBe(0);
+  expect(rejected.filter(({ lostShares: [, lost], verdict }) => lost < 0.1 && verdict !== 'harms')).toEqual([]);
 });
 
 test('a cluster with classic queues is offered quorum queues, and publishing again says that it may double', () => {
@@ -501,8 +505,7 @@ test('a cluster with classic queues is offered quorum queues, and publishing aga
 });
 
 test('a fix for a crash counts the messages that it doubles in a hang', () => {
-  const bus = 'bus: { is: rabbitmq, heartbeat: 1s, networkRecoveryInterval: 1s }';
-  const file = withApi('publishes: bus', `${bus}\n  job: { is: service, consumes: bus }`);
+  const file = withBus('is: rabbitmq, heartbeat: 1s, networkRecoveryInterval: 1s');
   const [best] = search(file, 'crash', 'pause').fix('bus').fixes;
   expect(best!.note.en).toMatch(/hangs, messages are handled twice \(\d+\)/);
 });
@@ -514,10 +517,7 @@ test('a fix gains nothing from moving the queue to another broker', () => {
 });
 
 test('retries that save a few lost messages are a fix, although as many are late', () => {
-  const file = withApi(
-    'publishes: bus',
-    `bus: mqtt\n  ${CONSUMER.replace('db', 'db, messageRetries: 3')}\n  db: database`,
-  );
+  const file = withBus('is: mqtt', 'calls: db, messageRetries: 3', 'db: database');
   const { fixes } = search(file, 'errors').fix('db');
   expect(fixes.map(({ set }) => set)).toContainEqual(['job.messageRetries=100']);
 });
@@ -525,10 +525,10 @@ test('retries that save a few lost messages are a fix, although as many are late
 const TWO_STORES = withApi('steps: [redis, db]', 'redis: database\n  db: database', 'writes: 20%');
 const LOGGED = withApi('steps: [{ call: log, optional: true, write: true }]', 'log: service');
 const RETRIED = withApi('calls: pay, retries: 1', 'pay: { is: service, count: 2 }', 'writes: 0.01%');
-const BUSY_STORE = withApi('calls: db', 'db: { is: database, workers: 1, work: 18ms }');
+const BUSY_STORE = quiet(withApi('calls: db', 'db: { is: database, workers: 1, work: 54ms }'));
 
 test.each<[string, string, SingleFault, string, string]>([
-  ['db.readFrom', 'loses writes that no replica has', 'burst', 'users', BUSY_STORE],
+  ['db.readFrom=replicas', 'loses writes that no replica has', 'burst', 'users', BUSY_STORE],
   ['api.steps.1.timeout', 'to log, so writes can be lost', 'pause', 'log', LOGGED],
   ['api.steps.1.optional', 'to redis, so writes can be lost', 'crash', 'redis', TWO_STORES],
   ['api.timeout', 'or an error can repeat a write', 'pause', 'pay-1', RETRIED],
