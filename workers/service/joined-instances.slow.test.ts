@@ -91,7 +91,7 @@ describe.each<[string, JsonObject, JsonObject, JsonObject?]>([
   ['that consumes from RabbitMQ', { consumes: 'bus' }, queued({ is: 'rabbitmq' })],
   ['that consumes from MQTT', { consumes: 'bus', work: '10ms' }, queued({ is: 'mqtt' })],
 ])('a service %s', (_title, api, parts, more) => {
-  const design = (count: number) => shop({ ...api, count }, parts, more);
+  const design = (count: number) => shop({ ...api, count }, parts, { until: '12s', ...more });
 
   test.each([
     ['a join', 2, add('api'), 3],
@@ -103,7 +103,7 @@ describe.each<[string, JsonObject, JsonObject, JsonObject?]>([
     expect(new Set(changed.world.links)).toEqual(new Set(designed.world.links));
     expect(sizes(changed)).toEqual(sizes(designed));
     expect([changed.headline.failed, changed.bottleneck]).toEqual([0, designed.bottleneck]);
-    expect(Math.abs(changed.work(`api-${to}`, 10) / designed.work(`api-${to}`, 10) - 1)).toBeLessThan(0.15);
+    expect(Math.abs(changed.work(`api-${to}`, 6) / designed.work(`api-${to}`, 6) - 1)).toBeLessThan(0.15);
     expect(changed.headline.done / designed.headline.done).toBeCloseTo(1, 1);
   });
 });
@@ -175,7 +175,10 @@ test.each([
   ['another region', 'us', true],
   ['another instance', 'api-1', true],
 ])('after a later crash of %s (%s), a new instance is up: %s', async (_title, crash, isUp) => {
-  const { world } = await play(shop({ region: ['eu', 'us'] }, {}, { events: [{ at: '5s', crash }] }), add('api'));
+  const { world } = await play(
+    shop({ region: ['eu', 'us'] }, {}, { events: [{ at: '5s', crash }], until: '6s' }),
+    add('api'),
+  );
   expect(world.isUp('api-3')).toBe(isUp);
 });
 

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { downtime, firstElection, ms, percentile, type Range } from './testing/trials.ts';
 
@@ -63,23 +63,22 @@ describe('Split votes (dissertation, section 9.2): four of five servers', () => 
   test('the formula gives 5.23% where a message takes a tenth of the range', () =>
     expect(splitProbability(5, 4, 0.1)).toBeCloseTo(0.0523, 4));
 
-  test.each([0.05, 0.1, 0.2])(
-    'a latency of %f of the range splits as often as the formula says, within a point',
-    (l) => {
-      const trials = Array.from({ length: 5000 }, (_item, index) =>
+  describe.each([0.05, 0.1, 0.2])('with a latency of %f of the range', (l) => {
+    let trials: ReturnType<typeof firstElection>[];
+    beforeAll(() => {
+      trials = Array.from({ length: 5000 }, (_item, index) =>
         firstElection(ms(1000, 2000), l * 1000 * MILLISECOND, index + 1),
       );
-      expect(
-        Math.abs(trials.filter(({ split }) => split).length / trials.length - splitProbability(5, 4, l)),
-      ).toBeLessThan(0.01);
-    },
-  );
+    });
 
-  test('the first of s timeouts comes after 1/(s+1) of the range', () => {
-    const waits = Array.from(
-      { length: 5000 },
-      (_item, index) => firstElection(ms(1000, 2000), MILLISECOND, index + 1).firstTimeout / SECOND - 1,
-    );
-    expect(Math.abs(waits.reduce((sum, wait) => sum + wait, 0) / waits.length - 1 / 5)).toBeLessThan(0.01);
+    test('votes split as often as the formula says, within a point', () => {
+      const share = trials.filter(({ split }) => split).length / trials.length;
+      expect(Math.abs(share - splitProbability(5, 4, l))).toBeLessThan(0.01);
+    });
+
+    test('the first of s timeouts comes after 1/(s+1) of the range', () => {
+      const waits = trials.map(({ firstTimeout }) => firstTimeout / SECOND - 1);
+      expect(Math.abs(waits.reduce((sum, wait) => sum + wait, 0) / waits.length - 1 / 5)).toBeLessThan(0.01);
+    });
   });
 });
