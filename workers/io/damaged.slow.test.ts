@@ -2,6 +2,7 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isSample } from '../dev/testing/scenarios.ts';
 import { builtinScenarios, catalog, registry } from '../protocols/registry.ts';
 import { captured } from './captures/testing/files.ts';
 import { decodeText } from './text/decode.ts';
@@ -13,7 +14,7 @@ test('links', async () => {
   for (const [seed, link] of decodeText(fixture('release-0.1/links.txt')).trim().split('\n').entries()) {
     const [address, code = ''] = link.split('?r=');
     for (const text of fc.sample(damaged(inflateSync(Buffer.from(code, 'base64url')).toString()), {
-      numRuns: 20,
+      numRuns: isSample ? 5 : 20,
       seed,
     })) {
       const changed = `${address}?r=${deflateSync(text).toString('base64url')}`;
@@ -29,7 +30,7 @@ test.each(['routing-ring', 'balance', 'broker-work-queue', 'coordination-lock'])
       builtinScenarios.find((scenario) => scenario.id === id)!,
       EVENTS,
     );
-    for (const [place, byte] of fc.sample(fc.tuple(places, fc.nat(255)), { numRuns: 100, seed: 1 })) {
+    for (const [place, byte] of fc.sample(fc.tuple(places, fc.nat(255)), { numRuns: isSample ? 25 : 100, seed: 1 })) {
       expect(
         await faultOf(() => openScenario('damaged.pcapng', file.with(place % file.length, byte), registry)),
         `${byte} at ${place % file.length}`,

@@ -6,6 +6,7 @@ import type { Scenario } from '../core/model/scenario.ts';
 import type { Setting } from '../core/model/setting.ts';
 import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import type { Json, JsonObject } from '../core/util/json.ts';
+import { isSample } from '../dev/testing/scenarios.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { warningsOf } from '../io/scenarios/warnings.ts';
 import { InputError } from '../io/text/input-error.ts';
@@ -64,7 +65,8 @@ test.each([
         .map((other) => ({ [one.name]: one.value, [other.name]: other.value })),
     );
     expect(works(base, protocol, {})).toBe(true);
-    expect(pairs.filter((pair) => works(base, protocol, pair) === false)).toEqual([]);
+    const tested = pairs.filter((_pair, at) => !isSample || at % 4 === 0);
+    expect(tested.filter((pair) => works(base, protocol, pair) === false)).toEqual([]);
   },
   600_000,
 );

@@ -4,6 +4,7 @@ import { decode as readCbor, encode as writeCbor } from 'cborg';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../core/util/json.ts';
+import { isSample } from '../dev/testing/scenarios.ts';
 import { placesOf, valuesOf } from './field.ts';
 import { encode, type Codec } from './codec.ts';
 import { decode } from './decode.ts';
@@ -44,7 +45,7 @@ test.each(judges)('%s: the library reads what we write, and we read what it writ
     expect(read(bytes)).toEqual(value);
     expect(valuesOf(decode(codec, write(value), 'client').fields)).toEqual(value);
   });
-  fc.assert(property, { seed: 8949, numRuns: 300 });
+  fc.assert(property, { seed: 8949, numRuns: isSample ? 60 : 300 });
 });
 
 test('an order in four encodings: how many bytes it takes, and where its quantity stands', () => {

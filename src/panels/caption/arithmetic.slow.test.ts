@@ -6,7 +6,7 @@ import type { NoteArgs } from '../../../workers/core/model/event.ts';
 import type { AddressedIntervention, Intervention } from '../../../workers/core/model/intervention.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { anyConfiguration } from '../../../workers/dev/testing/any-value.ts';
-import { testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
+import { isSample, testedScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { applySettings } from '../../../workers/io/scenarios/settings.ts';
 import { InputError } from '../../../workers/io/text/input-error.ts';
 import { registry } from '../../../workers/protocols/registry.ts';
@@ -16,7 +16,7 @@ import { hasText, loadProtocols, template } from '../../base/i18n/text.ts';
 import { claimsOf } from './testing/arithmetic.ts';
 
 const EVENTS = 1500;
-const VARIANTS = Number(process.env['NETSPLIT_CAPTION_VARIANTS'] ?? 4);
+const VARIANTS = Number(process.env['NETSPLIT_CAPTION_VARIANTS'] ?? (isSample ? 2 : 4));
 
 await loadProtocols();
 

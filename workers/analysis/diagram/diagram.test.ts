@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isSample } from '../../dev/testing/scenarios.ts';
 import type { Box, Point } from './boxes.ts';
 import { listFrames, placeCards, type SystemGraph } from './layout.ts';
 import { drawRoute, rerouteMoved, routeArrows, type Route } from './routes.ts';
@@ -54,7 +55,7 @@ test('every call has an arrow that passes behind no card and runs along no other
       expect(cards.filter((card) => holds(frame, card))).toEqual(cards.filter(({ region }) => region === frame.region));
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 30, endOnFailure: true });
+  fc.assert(property, { seed: 1, numRuns: isSample ? 10 : 30, endOnFailure: true });
 });
 
 test('a dragged card keeps its arrows while it touches, overlaps or lies within another, or is far away', () => {

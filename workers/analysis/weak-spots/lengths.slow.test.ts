@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { Kernel } from '../../core/kernel/kernel.ts';
 import type { SingleFault } from '../../core/model/fault.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { isSample } from '../../dev/testing/scenarios.ts';
 import { expansionOf } from '../../io/scenarios/short/source.ts';
 import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { registry } from '../../protocols/registry.ts';
@@ -166,7 +167,7 @@ const systems = fc.record({
   failover: seconds,
 });
 
-test.each(fc.sample(systems, { seed: 1, numRuns: 3 }))(
+test.each(fc.sample(systems, { seed: 1, numRuns: isSample ? 1 : 3 }))(
   '%j: a failure that is called harmless has no outage in five minutes',
   ({ count, ready, warm, cold, ttl, failover }) => {
     const file = design(

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isSample } from '../../dev/testing/scenarios.ts';
 import { node, nodes } from '../../dev/testing/maelstrom-nodes.ts';
 import { catalog } from '../../protocols/registry.ts';
 import type { Report } from '../maelstrom/report.ts';
@@ -146,10 +147,11 @@ test('a scenario file with the same options gives the same run, and a hunt in it
   const file = temporaryFile('test.yaml', `run: { maelstrom: { ${options} } }\ncode: ${JSON.stringify(nodes.retry)}`);
   const { digest } = await reported(nodes.retry, '-w broadcast --node-count 3 --time-limit 2 --nemesis partition');
   expect(JSON.parse((await say(['run', file, '--json'])).out)).toMatchObject({ digest, warnings: [] });
-  const hunt = JSON.parse((await say(['hunt', file, '--seeds', '1..10', '--effort', '1', '--json'])).out) as {
+  const seeds = isSample ? 3 : 10;
+  const hunt = JSON.parse((await say(['hunt', file, '--seeds', `1..${seeds}`, '--effort', '1', '--json'])).out) as {
     faults: string[];
   };
-  expect(hunt).toMatchObject({ fine: 10 });
+  expect(hunt).toMatchObject({ fine: seeds });
   expect(hunt.faults).not.toContain('crash');
 });
 

@@ -15,15 +15,14 @@ const sampleScenarios = builtinScenarios.filter(
 );
 
 /** `npm test` and `npm run test:full` ask for the `sample`, unless the variable says `all`. Vitest alone takes all. */
-export const testedScenarios = process.env['NETSPLIT_SCENARIOS'] === 'sample' ? sampleScenarios : builtinScenarios;
+export const isSample = process.env['NETSPLIT_SCENARIOS'] === 'sample';
+
+export const testedScenarios = isSample ? sampleScenarios : builtinScenarios;
 
 /** For a test that computes each run many times: the `sample` has one scenario of each family, and `all` one of each set. */
-export const fewScenarios =
-  testedScenarios === sampleScenarios
-    ? sampleScenarios.filter(
-        (scenario) => scenario === sampleScenarios.find(({ family }) => family === scenario.family),
-      )
-    : sampleScenarios;
+export const fewScenarios = isSample
+  ? sampleScenarios.filter((scenario) => scenario === sampleScenarios.find(({ family }) => family === scenario.family))
+  : sampleScenarios;
 
 /** A link is cut and restored, and a node crashes and restarts, in the middle of these events. */
 export function faultsDuring(events: readonly TapeEvent[], node: string, link: string): AddressedIntervention[] {

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 import { Kernel } from '../../../core/kernel/kernel.ts';
+import { isSample } from '../../../dev/testing/scenarios.ts';
 import shop from '../../../dev/bench/peers/shop.yaml?raw';
 import { runYaml } from '../../../io/testing/system-yaml.ts';
 
@@ -59,7 +60,7 @@ const systems = fc.record({
 });
 
 const cases = Object.keys(branches).flatMap((kind, seed) =>
-  fc.sample(systems, { seed, numRuns: 3, unbiased: true }).map((system) => ({ kind, ...system })),
+  fc.sample(systems, { seed, numRuns: isSample ? 1 : 3, unbiased: true }).map((system) => ({ kind, ...system })),
 );
 
 test.each(cases)(

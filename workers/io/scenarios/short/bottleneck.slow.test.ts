@@ -1,6 +1,7 @@
 // The oracle knows nothing of charges: it repairs and enlarges one place at a time, and looks at what the users get.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { isSample } from '../../../dev/testing/scenarios.ts';
 import { runYaml } from '../../testing/system-yaml.ts';
 
 const NAMES = ['a', 'b', 'c', 'd'] as const;
@@ -76,7 +77,11 @@ function run(system: System, helped?: string) {
   return runYaml(JSON.stringify({ parts, events, seed, until: '6s' }));
 }
 
-test.each(fc.sample(systems, { seed: 1, numRuns: 14 }))(
+/** The sample has the first system with each fault. */
+const tested = (drawn: readonly System[]): System[] =>
+  drawn.filter((system) => !isSample || system === drawn.find(({ fault }) => fault === system.fault));
+
+test.each(tested(fc.sample(systems, { seed: 1, numRuns: 14 })))(
   'helping the named place does most: $fault at service $at',
   (system) => {
     const harmWithHelp = (place: string): number => {
@@ -99,7 +104,7 @@ const MET = {
   cut: /unreachable|slow/,
 };
 
-test.each(fc.sample(systems, { seed: 2, numRuns: 24, unbiased: true }))(
+test.each(tested(fc.sample(systems, { seed: 2, numRuns: 24, unbiased: true })))(
   'the cause is the injected fault: $fault at service $at',
   (system) => {
     const [name] = listEvents(system)[1]!;

@@ -5,12 +5,13 @@ import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import { survivableFaults } from '../../../core/model/fault.ts';
 import type { Scenario, WorkloadRequest } from '../../../core/model/scenario.ts';
 import { MILLISECOND } from '../../../core/model/time.ts';
+import { isSample } from '../../../dev/testing/scenarios.ts';
 import { registry } from '../../registry.ts';
 import { serversOf } from '../../shared/scenarios/topology.ts';
 import { chaos } from '../scenarios/chaos.ts';
 import type { Config, Request } from './state.ts';
 
-const SEEDS = 25;
+const SEEDS = isSample ? 8 : 25;
 const servers = serversOf(5);
 const founders = servers.slice(0, 3);
 
