@@ -107,9 +107,7 @@ export function program(
     terminal,
     catalog,
     newWorkerPool: workerPool,
-    get signal() {
-      return (signal ??= terminal.catchInterrupt?.());
-    },
+    signal: () => (signal ??= terminal.catchInterrupt?.()),
   };
   const adding: Adding = {
     command,

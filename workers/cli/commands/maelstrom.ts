@@ -110,7 +110,7 @@ async function runVirtual(kernel: Kernel, flags: MaelstromOptions, { terminal, s
   const digest = nativeDigest();
   const watch = crowdWatch(terminal);
   try {
-    await runUntilInterrupted(kernel, endOfTest(kernel), terminal, signal, (event) => {
+    await runUntilInterrupted(kernel, endOfTest(kernel), terminal, signal(), (event) => {
       watch(event);
       digest.add(event);
       for (const line of logLines(event, flags)) terminal.fail(line);
@@ -171,12 +171,12 @@ async function testVirtual(
   const isTriedFirst = range.last > range.first || (flags.shrink && test.below);
   const seeds = isTriedFirst ? await trySeeds(test, range, context) : undefined;
   const seed = seeds ? firstFailing(seeds) : range.first;
-  const small = flags.shrink && !context.signal?.aborted ? await shrunk(test, seed, context) : null;
+  const small = flags.shrink && !context.signal()?.aborted ? await shrunk(test, seed, context) : null;
   // Results found before an interruption are still reported.
-  const signal = context.signal?.aborted ? undefined : context.signal;
+  const signal = context.signal()?.aborted ? undefined : context.signal();
   const scenario = small ?? scenarioOfTest(test, seed, registry);
-  const finished = await runVirtual(kernelOf({ scenario, registry }), flags, { ...context, signal });
-  if (finished.kernel.world.violations[0]?.args['form'] === 'no-service' && !context.signal?.aborted) {
+  const finished = await runVirtual(kernelOf({ scenario, registry }), flags, { ...context, signal: () => signal });
+  if (finished.kernel.world.violations[0]?.args['form'] === 'no-service' && !context.signal()?.aborted) {
     context.terminal.fail('netsplit: the node uses a service that its code does not name; starting again with all');
     const options = { ...test.options, services: [...SERVICES] };
     return testVirtual({ ...test, options }, range, registry, flags, context);
@@ -197,7 +197,7 @@ async function runReal(
   const { logStderr, ...netFlags } = flags;
   const { workload, late } = await runInRealTime(kernel, command, {
     terminal,
-    signal,
+    signal: signal(),
     visit(event) {
       digest.add(event);
       for (const line of logLines(event, netFlags)) terminal.fail(line);
@@ -297,7 +297,7 @@ export async function maelstrom(
     digest: finished.digest,
     ...(flags.challenge !== undefined && { challenge: flags.challenge }),
     ...found,
-    ...(context.signal?.aborted && { interrupted: true }),
+    ...(context.signal()?.aborted && { interrupted: true }),
   };
   try {
     if (flags.out !== undefined) saveRecording(flags.out, recordingOf(finished), registry);
@@ -306,7 +306,7 @@ export async function maelstrom(
   }
   if (report.interrupted) warn('interrupted: the result is partial');
   const status = statusOf(report);
-  if (status !== 1 && report.interrupted) return interruptedStatus(context.signal);
+  if (status !== 1 && report.interrupted) return interruptedStatus(context.signal());
   const lenient = report.strictlyValid !== true && 'The test passes Maelstrom’s checks, but not the stricter ones.';
   return status || strictStatus([lenient, ...gaps], flags, terminal);
 }

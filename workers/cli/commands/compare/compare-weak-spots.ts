@@ -23,8 +23,7 @@ type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly 
 
 async function plan(design: Design, options: WeakSpotsOptions, context: Context): Promise<Search> {
   const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${design.name})`) };
-  // A spread would read `signal`, and so catch Ctrl+C during the planning.
-  return planSearch(design, options, Object.create(context, { terminal: { value: terminal } }) as Context);
+  return planSearch(design, options, { ...context, terminal });
 }
 
 async function search({ name }: Design, own: Search, other: Search): Promise<Side> {
@@ -66,7 +65,7 @@ export async function compareWeakSpots(
 ): Promise<number> {
   const layout = readLayout(options);
   const [a, b] = await searchBoth(designs, options, context);
-  if (a.result.interrupted || b.result.interrupted) return interruptedStatus(context.signal);
+  if (a.result.interrupted || b.result.interrupted) return interruptedStatus(context.signal());
   const changes = listChanges(a.result, b.result);
   const answer = `Weak spots of ${b.name}: ${countChanges(changes)}.`;
   const cell = ({ sentences }: Side, spot: Spot | null) =>

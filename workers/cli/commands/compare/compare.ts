@@ -115,7 +115,7 @@ async function measurePairs(
 
 const measureUntilDecided: typeof measurePairs = async (designs, seeds, method, context) => {
   const first = await measurePairs(designs, seeds.slice(0, SEEDS_FIRST), method, context);
-  if (context.signal?.aborted || isDecided(first)) return first;
+  if (context.signal()?.aborted || isDecided(first)) return first;
   return [...first, ...(await measurePairs(designs, seeds.slice(SEEDS_FIRST), method, context))];
 };
 
@@ -212,7 +212,7 @@ async function compareFigures(
     const named = { ...terminal, fail: (text: string) => terminal.fail(`${text} (${name})`) };
     return warn([...ofOptions, ...warningsOf(scenario, registry)], named);
   });
-  const { signal } = context;
+  const signal = context.signal();
   const measure = options.seeds || options.metric ? measurePairs : measureUntilDecided;
   const pairs = await measure(designs, seeds, method, context);
   if (signal?.aborted) return interruptedStatus(signal);

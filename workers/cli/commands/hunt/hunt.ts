@@ -101,7 +101,7 @@ async function recordSeed(
   }
   terminal.progress?.(`recording seed ${seed}`);
   return (
-    (await withWorkerPool({ ...context, signal: undefined }, async (workerPool) =>
+    (await withWorkerPool({ ...context, signal: () => undefined }, async (workerPool) =>
       workerPool.record(hunting, seed, false),
     )) ?? null
   );
@@ -120,7 +120,7 @@ async function hunted(name: string, options: HuntOptions, context: Context): Pro
   const start = performance.now();
   const found = tally(await runSeeds(hunting, shardSeeds, options.bail === true, context), { scenario, registry });
   const seconds = Math.round(performance.now() - start) / 1000;
-  const wasInterrupted = found.tried < shardSeeds.length && context.signal?.aborted;
+  const wasInterrupted = found.tried < shardSeeds.length && context.signal()?.aborted;
   const [failure] = found.violations;
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {

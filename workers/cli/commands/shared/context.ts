@@ -8,8 +8,8 @@ export type Context = {
   readonly catalog: Catalog;
   readonly newWorkerPool: () => Promise<WorkerPool>;
   /**
-   * Ctrl+C is caught only from the first use of `signal`, when the runs start. Until then a command reads and plans,
+   * Ctrl+C is caught only from the first call of `signal`, when the runs start. Until then a command reads and plans,
    * mostly synchronously, where Node would not deliver a caught signal, and has no result to save.
    */
-  readonly signal: AbortSignal | undefined;
+  readonly signal: () => AbortSignal | undefined;
 };

@@ -59,10 +59,11 @@ export function share({ first, last }: SeedRange, { index, count }: Shard = WHOL
 
 /** Runs a job on the command's worker pool. @returns undefined if the command was interrupted */
 export async function withWorkerPool<Value>(
-  { newWorkerPool, signal }: Context,
+  context: Context,
   work: (workerPool: WorkerPool) => Promise<Value>,
 ): Promise<Value | undefined> {
-  const workerPool = await newWorkerPool();
+  const signal = context.signal();
+  const workerPool = await context.newWorkerPool();
   const value = await unlessInterrupted(signal, async () => work(workerPool));
   if (signal?.aborted) await workerPool.end();
   return value;
@@ -79,7 +80,8 @@ export async function inBatches<Item>(
   let next = 0;
   const thread = async (workerPool: WorkerPool): Promise<void> => {
     const batch = Math.max(1, Math.min(batchMax, Math.floor(items.length / (4 * workerPool.size))));
-    while (next < items.length && !context.signal?.aborted) await work(workerPool, items.slice(next, (next += batch)));
+    while (next < items.length && !context.signal()?.aborted)
+      await work(workerPool, items.slice(next, (next += batch)));
   };
   await withWorkerPool(context, async (workerPool) =>
     Promise.all(Array.from({ length: threads ?? workerPool.size }, async () => thread(workerPool))),
@@ -203,7 +205,7 @@ export function searchStatus(
     );
   }
   if (unjudged.length > 0) return 1;
-  if (interrupted) return interruptedStatus(signal);
+  if (interrupted) return interruptedStatus(signal());
   const missing = shards.length < shardCount && `The result holds only ${shards.length} of ${shardCount} shards.`;
   return strictStatus([missing, ...gaps, ...ownGaps], options, terminal);
 }

@@ -200,7 +200,7 @@ async function searched(name: string, options: SweepOptions, context: Context): 
   const measureOn =
     (workerPool: WorkerPool): MeasureSeeds =>
     async (set, chosen, kind, estimate) => {
-      const point = context.signal?.aborted ? null : withSettings(set);
+      const point = context.signal()?.aborted ? null : withSettings(set);
       if (!point) return null;
       context.terminal.progress?.(
         describeTrying(`${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`, estimate),
@@ -222,7 +222,7 @@ async function searched(name: string, options: SweepOptions, context: Context): 
     versions: [version],
     scenario: scenario.id,
     of: fingerprintOf(scenario),
-    ...(context.signal?.aborted ? { interrupted: true } : { limit }),
+    ...(context.signal()?.aborted ? { interrupted: true } : { limit }),
     axes,
     metrics,
     ...(await describeCheck({ scenario, registry }, options, context)),

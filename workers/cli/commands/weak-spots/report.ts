@@ -53,7 +53,7 @@ export async function report(context: Context, name: string, options: ReportOpti
   const capacity = hasCapacity && !weakSpots.interrupted ? await findCapacity(loaded, context) : null;
   if (weakSpots.interrupted || capacity === undefined) {
     terminal.fail('netsplit: interrupted: no report is written');
-    return interruptedStatus(context.signal);
+    return interruptedStatus(context.signal());
   }
   // Settings and expectations are part of the model that the report holds.
   const again = [

@@ -140,7 +140,7 @@ async function withFixes(
     const fixes = await workerPool.findFixes(scenario, method, spots!);
     spots!.forEach((spot, at) => found.set(spot, fixes[at]!));
   });
-  const none = context.signal?.aborted && !isJson ? {} : { fixes: [], rejected: [] };
+  const none = context.signal()?.aborted && !isJson ? {} : { fixes: [], rejected: [] };
   return ranked.map((spot) => ({ ...spot, ...(found.get(spot) ?? none) }));
 }
 
@@ -196,7 +196,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
     ...(await describeCheck({ scenario, registry }, options, context)),
     total: all.length,
     tried: spots.length,
-    ...((spots.length < shardTrials.length || context.signal?.aborted) && { interrupted: true }),
+    ...((spots.length < shardTrials.length || context.signal()?.aborted) && { interrupted: true }),
     warnings: written,
     baseline,
     spots: finished,
