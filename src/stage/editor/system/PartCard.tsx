@@ -88,7 +88,13 @@ export function PartCard(
     onpath: path.includes(part) || failed.includes(part),
   };
   const stopped = describeStopped(crashed, nodes.filter(({ paused }) => paused).length, text);
-  const state = stopped ? <span className="handtext">{stopped}</span> : <PartDetails {...props} />;
+  const state = stopped ? (
+    <>
+      <span className="handtext">{stopped}</span> <Waiting {...props} />
+    </>
+  ) : (
+    <PartDetails {...props} />
+  );
   return (
     <div className="part" style={{ left: x, top: y, width, height }}>
       <button
@@ -183,6 +189,14 @@ function PendingCalls({ card, measures, callee }: Props & { readonly callee: str
   ) : null;
 }
 
+/** A part's queue, or a consumer's backlog, which grows also while the consumer is down. */
+function Waiting(props: Props): ReactNode {
+  const text = useText();
+  const count = loadOf(props)?.waiting;
+  const isConsumer = partsOf(props.form.document).get(props.card.part)?.['consumes'];
+  return count ? <span>{text(isConsumer ? 'system.backlog' : 'system.waiting', { count })}</span> : null;
+}
+
 /** How busy a part is, its endpoints and its main settings. */
 export function PartDetails(props: Props): ReactNode {
   const text = useText();
@@ -200,13 +214,11 @@ export function PartDetails(props: Props): ReactNode {
   const isChanged = isReconfigured(editing.session, listInstances(form, card), frame);
   const summary = isChanged ? text('system.reconfigured') : designed;
   const percent = load && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
-  const waiting = given['consumes'] ? 'system.backlog' : 'system.waiting';
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (
         <span className="load">
-          <span>{percent === null ? '–' : text('system.busy', { percent })}</span>{' '}
-          {load.waiting > 0 ? <span>{text(waiting, { count: load.waiting })}</span> : null}
+          <span>{percent === null ? '–' : text('system.busy', { percent })}</span> <Waiting {...props} />
           <i style={{ backgroundSize: `${percent ?? 0}% 100%` }} />
         </span>
       ) : null}

@@ -10,7 +10,7 @@ export const texts = {
   'system.kind.mqtt': 'MQTT',
   'system.kind.raft': 'Raft cluster',
   'system.kind.router': 'Router',
-  'system.summary.clients': '{rate}',
+  'system.summary.clients': 'set to {rate}',
   'system.summary.balancer': '{policy}',
   'system.summary.service': '{workers} workers, {work}',
   'system.summary.cache': '{size} entries',

@@ -13,7 +13,7 @@ export const texts = {
   'system.kind.mqtt': 'MQTT 代理',
   'system.kind.raft': 'Raft 集群',
   'system.kind.router': '路由器',
-  'system.summary.clients': '{rate}',
+  'system.summary.clients': '设为 {rate}',
   'system.summary.balancer': '{policy}',
   'system.summary.service': '{workers} 个线程，{work}',
   'system.summary.cache': '{size} 个条目',
