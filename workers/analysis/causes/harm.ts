@@ -1,7 +1,6 @@
 /** Says why a change does harm: the timers that its outage waits for, or else what a harmed unit meets. */
 import type { Followed, HarmCause } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { Intervention } from '../../core/model/intervention.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -9,6 +8,7 @@ import { isNamed } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { listHit } from '../../io/scenarios/target-members.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
@@ -87,17 +87,10 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   return { units, role: 'remaining' } as const;
 }
 
-function listTargets(action: Intervention): readonly string[] {
-  if (action.kind === 'partition') return action.cuts.map(({ link }) => link);
-  if (action.kind === 'heal') return action.links;
-  const target = 'link' in action ? action.link : 'node' in action && action.node;
-  return typeof target === 'string' ? [target] : [];
-}
-
 /** The nodes and links that a change acts on. An edit, or a setting of all nodes, has none. */
 function findTargets({ setup: before }: Tape, { setup: after }: Tape): readonly string[] | undefined {
   const added = after.interventions.filter(({ id }) => before.interventions.every((each) => each.id !== id));
-  const targets = added.flatMap((each) => listTargets(each.do));
+  const targets = added.flatMap((each) => listHit(each.do));
   return targets.length > 0 ? targets : undefined;
 }
 

@@ -224,8 +224,7 @@ describe('warnings', () => {
     const [first, ...others] = reading(
       runTo(kernelOf(named('balance-unequal', { policy: 'round-robin' })), 3 * SECOND),
     ).warnings;
-    expect(first).toMatchObject({ key: 'balance.warning.overloaded', args: { node: 'S4' } });
-    expect(Number(first!.args!['gets'])).toBeGreaterThan(Number(first!.args!['serves']));
+    expect(first).toEqual({ key: 'balance.warning.overloaded', args: { node: 'S4' } });
     expect(others).toEqual([]);
   });
   test('soon after the load has come: half a second later', () => {

@@ -183,7 +183,8 @@ function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
   return { kind: 'shares', id: 'shares', title: { key: 'balance.chart.shares' }, count, bars };
 }
 
-type Overload = { readonly node: NodeId; readonly gets: number; readonly serves: number };
+/** `factor`: how many times as much a server gets as it serves. */
+type Overload = { readonly node: NodeId; readonly factor: number };
 
 /** The servers that get more than they can serve in the time window, so that their queue grows or overflows. */
 function overloadedIn(
@@ -202,7 +203,9 @@ function overloadedIn(
     const excess = arrivals - serves * seconds;
     const overflows = slices.some((slice) => countAt(slice.waiting, index) >= queueLimit);
     const growth = overflows ? excess : countAt(waiting, index) - countAt(slices[0]!.waiting, index);
-    return serves > 0 && excess > 0 && isGrowing(growth, arrivals) ? [{ node, gets: arrivals / seconds, serves }] : [];
+    return serves > 0 && excess > 0 && isGrowing(growth, arrivals)
+      ? [{ node, factor: arrivals / seconds / serves }]
+      : [];
   });
 }
 
@@ -215,11 +218,8 @@ function windowsAt({ changedAt }: Seen, time: Nanoseconds): readonly Nanoseconds
 function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
   const all = windowsAt(seen, time).flatMap((window) => overloadedIn(window, seen, time, worldView));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
-  each.sort((a, b) => b.gets / b.serves - a.gets / a.serves);
-  return each.map(({ node, gets, serves }) => ({
-    key: 'balance.warning.overloaded',
-    args: { node, gets: Math.round(gets), serves: Math.round(serves) },
-  }));
+  each.sort((a, b) => b.factor - a.factor);
+  return each.map(({ node }) => ({ key: 'balance.warning.overloaded', args: { node } }));
 }
 
 const record: Fold<Seen> = {

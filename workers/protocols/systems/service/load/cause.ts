@@ -2,7 +2,6 @@
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { MeasuredWork } from '../../../../core/model/work/measure.ts';
 import { sumOutages } from '../../../../core/model/work/outages.ts';
 import { covers, isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
@@ -120,8 +119,6 @@ function nameHoldUp(
   };
 }
 
-const isHarmed = ({ done, late, failed, overdue }: MeasuredWork): boolean => done === 0 || late + failed + overdue > 0;
-
 /**
  * The places at which a notable share of the work waited or failed, the worst first. The cause stands beside the clients'
  * figures, so once those show an outage, their requests come before any backlog of messages.
@@ -129,12 +126,13 @@ const isHarmed = ({ done, late, failed, overdue }: MeasuredWork): boolean => don
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
     rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
-  const outages = period.query.report.ownPeriods.filter((own) => covers(own, period.last.time));
+  const { headline, ownPeriods } = period.query.report;
+  const outages = ownPeriods.filter((own) => covers(own, period.last.time));
   const isStalled = outages.some(({ state }) => state === 'stalled');
   const ofRequests = isStalled ? chargesInStall(period) : chargesInPeriod(period);
   const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
   const notable = [
-    ...(outages.length > 0 && isHarmed(period.query.report.headline.recent) ? listNotable(ofRequests) : []),
+    ...(outages.length > 0 && headline.recent.onTime !== 1 ? listNotable(ofRequests) : []),
     ...listNotable([...ofRequests, ...ofBacklogs]),
   ];
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
