@@ -1,8 +1,9 @@
 /** The figures of the strip: delay, throughput and reliability of the trailing window, and the protocol's own metrics. */
+import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
 import { overdueWord, type HeadlineReading, type HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
-import { translateOr, type Translate } from '../../base/i18n/text.ts';
+import { currentLanguage, translateOr, type Translate } from '../../base/i18n/text.ts';
 import { bandwidth, formatAmount, latency, type Amount } from '../charts/amounts.ts';
 import { periodName } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
@@ -46,7 +47,9 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
     shown(reading) {
       const { recent } = reading;
       if (hasOnlyWaits(reading)) return { number: text('headline.none-done'), unit: '' };
-      return recent.delayP99Ms === null ? null : latency(recent.delayP99Ms * MILLISECOND);
+      // A period with too few units for a rate has too few for a percentile.
+      if (recent.delayP99Ms === null || recent.throughputPerS === null) return null;
+      return latency(recent.delayP99Ms * MILLISECOND);
     },
     isAlarming: hasOnlyWaits,
     formula: ({ delayMeanMs, overdueAfter }) =>
@@ -97,7 +100,7 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
   return {
     id: 'reliability',
     name: text(unit === 'packets' ? 'headline.packets-delivered' : 'headline.reliability'),
-    period,
+    period: text('headline.scope', { unit: nameUnit(unit)[currentLanguage()], period }),
     definition: text('headline.reliability.definition'),
     series: [{ name: '', value: ({ recent }) => recent.reliability }],
     format: (value) => `${percentOf(value)}%`,
@@ -176,9 +179,10 @@ export function figuresOf(
 ): readonly Figure[] {
   const { keyMetric, idleMetrics, window } = subject;
   const period = [...new Set(readings.map(({ recent }) => periodName(recent.period, window, text)))].join(' / ');
+  const ofWork = [delay, throughput, reliability].map((figure) => figure(subject, period, text));
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
-      ? [delay, throughput, reliability].map((figure) => ({ ...figure(subject, period, text), detail: period }))
+      ? ofWork.map((figure) => ({ ...figure, detail: figure.period }))
       : idleMetrics.map((metric) => totalFigure(metric, metric, text));
   if (keyMetric === null) return main;
   const key = totalFigure('key', keyMetric, text);

@@ -5,6 +5,7 @@ export const texts = {
   'headline.none': 'none yet',
   'headline.last': 'last {window}',
   'headline.now': 'at this instant',
+  'headline.scope': '{unit}, {period}',
   'headline.mean': 'mean, {period}',
   'headline.from-start': 'since the start',
   'headline.entries.left-out':

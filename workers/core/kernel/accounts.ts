@@ -89,23 +89,15 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
   return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
 }
 
-function isCountedBelow(headline: Headline, scenario: Scenario): boolean {
-  return headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
-}
-
 export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
-  const headline = topLayer(scenario, entries)?.headline;
-  const countsBelow = entries.some(
-    ({ headline: other }) => other && other !== headline && isCountedBelow(other, scenario),
-  );
+  const { headline, idleMetrics = [], resultMetrics } = topLayer(scenario, entries) ?? {};
   const keyed = entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true));
   return {
-    ...(countsBelow && { countsBelow }),
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric: keyed?.keyMetric ?? null,
     ...(keyed?.system && { showsLoad: true }),
-    idleMetrics: topLayer(scenario, entries)?.idleMetrics ?? [],
-    resultMetrics: topLayer(scenario, entries)?.resultMetrics?.(scenario) ?? null,
+    idleMetrics,
+    resultMetrics: resultMetrics?.(scenario) ?? null,
     window: windowOfScenario(scenario),
   };
 }
@@ -148,7 +140,7 @@ export class AccountFold implements Fold<Kept> {
     this.#timetable = headline.timetable?.(scenario) ?? [];
     this.entry = own;
     this.headline = headline;
-    this.countsBelow = isCountedBelow(headline, scenario);
+    this.countsBelow = headline.countsBelow === true && (headline.concerns?.(scenario) ?? true);
     this.isNeededAbove = headline.isNeededAbove?.(scenario) ?? false;
     this.#scenario = scenario;
     this.#present = present;

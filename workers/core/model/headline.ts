@@ -144,8 +144,6 @@ export interface Headline<Memory extends Json = Json> {
  */
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
-  /** Set if the outages also count the work of a lower layer, such as a broker's messages below requests. */
-  readonly countsBelow?: true;
   readonly keyMetric: string | null;
   /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
   readonly showsLoad?: true;

@@ -23,6 +23,8 @@ export function formatShare(share: number): string {
   return `${Math.min(share < 1 ? 99 : 100, Math.round(100 * share))}%`;
 }
 
+export const nameUnit = (unit: WorkGroup['unit']) => inEachLanguage((text) => text(`effect.unit.${unit}`));
+
 /** `messages to billing`. @param findings those of all groups: a run's only group needs no name */
 export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEachLanguage {
   const isNamed = group.name !== '' && findings.some((other) => other.group.name !== group.name);

@@ -5,7 +5,7 @@ import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
-import { formatShare, formatTime, nameHarm, nameWork } from '../../runs/effect/words.ts';
+import { formatShare, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
 import { costOf, countFailed, listTold, missingOf, riseOf } from './shares.ts';
@@ -30,7 +30,7 @@ export class Sentences {
 
   get #unit(): string {
     const { unit } = this.#baseline;
-    return unit === 'time' ? '' : nameWork({ name: '', kind: 'headline', unit, isCallee: false }, [])[this.#language];
+    return unit === 'time' ? '' : nameUnit(unit)[this.#language];
   }
 
   /** `db crashes` */

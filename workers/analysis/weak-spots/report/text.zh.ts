@@ -64,7 +64,7 @@ export const texts = {
   'spots.verdict.untested': '{all} 种故障中有 {count} 种没能测到。',
   'spots.state.stalled': '停滞',
   'spots.state.failing': '持续失败',
-  'spots.state.falling-behind': '积压',
+  'spots.state.falling-behind': '跟不上',
   'spots.note.method': '每个故障从 {from} 开始，{duration} 后修复。',
   'spots.note.longer': '组件反应慢或很少被调用时，故障最长持续 {duration}。',
   'spots.note.alike': '相同的实例和链路只试其中一个。',
