@@ -138,7 +138,7 @@ export async function explore(context: Context, name: string, options: ExploreOp
   const statesMax = options.states === undefined ? DEFAULT_STATES : wholeNumber('--states', options.states, STATES_MAX);
   const depth = options.depth === undefined ? Infinity : wholeNumber('--depth', options.depth);
   const explorer = new Explorer(scenario, registry, allowanceOf(scenario, options));
-  const signal = terminal.catchInterrupt?.();
+  const signal = context.signal();
   const start = performance.now();
   const found = await explored(explorer, { states: statesMax, depth }, terminal, signal);
   const seconds = Math.round(performance.now() - start) / 1000;

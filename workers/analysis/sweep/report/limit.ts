@@ -51,7 +51,7 @@ export type MeasureSeeds = (
 ) => Promise<readonly Run[] | null>;
 type MeasureValue = (value: number, seeds: readonly number[], kind?: RunKind) => ReturnType<MeasureSeeds>;
 
-const missedIn = ({ missed = [], violation, halted }: Measurement): readonly string[] =>
+export const missedIn = ({ missed = [], violation, halted }: Measurement): readonly string[] =>
   missed.concat(violation ?? halted ?? []);
 const meets = (run: Measurement): boolean => missedIn(run).length === 0;
 const keepsUp = ({ capacity, steady }: Measurement): boolean => !capacity || steady !== false;
@@ -145,13 +145,10 @@ class CurveSearch {
     const known = this.runs.get(value) ?? [];
     const missing = seeds.filter((seed) => known.every((run) => run.seed !== seed));
     const added = missing.length > 0 ? await this.#measure(value, missing) : [];
-    if (added) {
-      this.runs.set(
-        value,
-        [...known, ...added].sort((a, b) => a.seed - b.seed),
-      );
-    }
-    return added && this.runs.get(value)!.filter(({ seed }) => seeds.includes(seed));
+    if (!added) return null;
+    const all = [...known, ...added].sort((a, b) => a.seed - b.seed);
+    this.runs.set(value, all);
+    return all.filter(({ seed }) => seeds.includes(seed));
   }
 
   /** The runs that fail a test at a value. A load needs no run if a lower one has failed, or a higher one has passed. */
@@ -336,13 +333,10 @@ export class LimitSearch {
     const saturation = isUnlimited(this.#loaded) ? Infinity : (predict(this.#loaded)?.limit?.requestsPerS ?? 0);
     const measureOn =
       (curve: BandCurve): MeasureValue =>
-      async (value, chosen, kind) =>
-        measure(
-          { ...this.#settingsAt(value), ...this.#band?.[curve] },
-          chosen,
-          { ...usual, ...kind },
-          this.#estimateAt(value),
-        );
+      async (value, chosen, kind) => {
+        const set = { ...this.#settingsAt(value), ...this.#band?.[curve] };
+        return measure(set, chosen, { ...usual, ...kind }, this.#estimateAt(value));
+      };
     for (const curve of this.curves) {
       const search = this.#searches[curve];
       const isSolved = this.#isSolvable && saturation < Infinity && (await search.solve(seeds[0]!, measureOn(curve)));
@@ -374,18 +368,13 @@ export class LimitSearch {
       ),
     );
     const along = { name: parameter.name, values };
-    const limit = {
-      ...searches.assumed.limit,
-      ...(this.#startsCold !== undefined && { startsCold: this.#startsCold }),
-    };
+    const startsCold = this.#startsCold;
+    const limit = { ...searches.assumed.limit, ...(startsCold !== undefined && { startsCold }) };
     const prediction = predict(this.#loaded, limit.requestsPerS);
     if (!band) return { axes: [along], runs, limit: { ...limit, ...(prediction && { prediction }) } };
     const across = { name: 'workers', values: BAND_CURVES.map((label) => ({ value: label, label, set: band[label] })) };
     const readEdge = (curve: BandCurve) => ({ ...searches[curve].limit, set: band[curve] });
-    return {
-      axes: [along, across],
-      runs,
-      limit: { ...limit, band: { fewest: readEdge('fewest'), twice: readEdge('twice') } },
-    };
+    const edges = { fewest: readEdge('fewest'), twice: readEdge('twice') };
+    return { axes: [along, across], runs, limit: { ...limit, band: edges } };
   }
 }

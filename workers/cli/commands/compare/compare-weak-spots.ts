@@ -4,7 +4,7 @@ import { Sentences } from '../../../analysis/weak-spots/report/sentences.ts';
 import type { Spot } from '../../../core/contract/weak-spots.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout } from '../../system/layout.ts';
-import { jsonText } from '../../system/terminal.ts';
+import { jsonText, type Terminal } from '../../system/terminal.ts';
 import type { prepared } from '../shared/prepare.ts';
 import type { WeakSpotsResult } from '../weak-spots/weak-spots-result.ts';
 import {
@@ -18,13 +18,9 @@ import {
 import { methodOf } from '../../../analysis/weak-spots/report/rows.ts';
 import type { Context } from '../shared/context.ts';
 
-type Design = ReturnType<typeof prepared> & { readonly name: string };
+/** `terminal` adds the design's name to each warning. */
+export type Design = ReturnType<typeof prepared> & { readonly name: string; readonly terminal: Terminal };
 type Side = { readonly name: string; readonly result: WeakSpotsResult; readonly sentences: Sentences };
-
-async function plan(design: Design, options: WeakSpotsOptions, context: Context): Promise<Search> {
-  const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${design.name})`) };
-  return planSearch(design, options, { ...context, terminal });
-}
 
 async function search({ name }: Design, own: Search, other: Search): Promise<Side> {
   const otherWork = other.plans[0]!.terms.work;
@@ -46,11 +42,10 @@ function describeSide({ name, result, sentences }: Side): string {
 
 /** The design that is checked chooses the usual length. A slow reaction in either lengthens a failure in both. */
 async function searchBoth([first, second]: readonly [Design, Design], options: WeakSpotsOptions, context: Context) {
-  const own = [await plan(second, options, context), await plan(first, options, context)] as const;
-  const method = methodOf(
-    own[0].method,
-    own.flatMap(({ plans }) => plans.slice(0, 1)),
-  );
+  const plan = async (design: Design) => planSearch(design, options, { ...context, terminal: design.terminal });
+  const own = [await plan(second), await plan(first)] as const;
+  const firstPlans = own.map(({ plans }) => plans[0]!);
+  const method = methodOf(own[0].method, firstPlans);
   const ofSecond = await withMethod(own[0], method);
   const ofFirst = await withMethod(own[1], method);
   const b = await search(second, ofSecond, ofFirst);

@@ -29,8 +29,8 @@ import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { interruptedStatus } from '../../system/interrupt.ts';
 import { readLayout, type FormatOptions, type Layout } from '../../system/layout.ts';
 import { CommandError, jsonText } from '../../system/terminal.ts';
-import { compareWeakSpots } from './compare-weak-spots.ts';
-import { loadPrepared, type prepared } from '../shared/prepare.ts';
+import { compareWeakSpots, type Design as NamedDesign } from './compare-weak-spots.ts';
+import { loadPrepared } from '../shared/prepare.ts';
 import { inBatches, seedsOf, share } from '../shared/shards.ts';
 import { metricsOf, type SweepOptions } from '../sweep/sweep.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
@@ -42,7 +42,7 @@ export type CompareOptions = StrictOptions &
   Pick<SweepOptions, 'seeds' | 'set' | 'metric' | 'until' | 'expect'> &
   FormatOptions & { readonly weakSpots?: true; readonly faults?: string; readonly for?: string };
 
-type Design = ReturnType<typeof prepared> & { readonly name: string; readonly subject: HeadlineSubject };
+type Design = NamedDesign & { readonly subject: HeadlineSubject };
 type Differences = readonly (readonly [metric: string, Difference])[];
 type Compared = { readonly groups: readonly GroupDifference[]; readonly differences: Differences };
 
@@ -148,6 +148,8 @@ function differenceText(metric: string, each: Difference): string {
   return `${difference} (${low} to ${high})`;
 }
 
+const runsOf = (pairs: readonly RunPair[], side: number): Measurement[] => pairs.map((pair) => pair[side]!);
+
 /** Remarks on the problems in the runs of one design. */
 function remarksOn(name: string, runs: readonly Measurement[]): string[] {
   const faults = runs.flatMap(({ halted, violation, missed = [] }) => [
@@ -183,7 +185,7 @@ function reportText(
 
 /** A file's own expectations and invariants count only with `--strict`: a comparison often shows a bad design. */
 async function judgeSecond(design: Design, pairs: readonly RunPair[], options: CompareOptions, context: Context) {
-  const runs = pairs.map(([, second]) => second);
+  const runs = runsOf(pairs, 1);
   const isMissed = runs.some(({ missed }) => missed?.some((text) => options.expect?.includes(text)));
   if (isMissed || pairs.flat().some(({ halted }) => halted !== null)) return 1;
   const { gaps = [] } = await describeCheck(design, options, context);
@@ -208,10 +210,9 @@ async function compareFigures(
     ...(known && { metrics: known }),
   };
   for (const { scenario, registry } of designs) checkHeap(scenario, registry, method.until ?? scenario.horizon);
-  const warnings = designs.flatMap(({ name, scenario, registry, warnings: ofOptions }) => {
-    const named = { ...terminal, fail: (text: string) => terminal.fail(`${text} (${name})`) };
-    return warn([...ofOptions, ...warningsOf(scenario, registry)], named);
-  });
+  const warnings = designs.flatMap((each) =>
+    warn([...each.warnings, ...warningsOf(each.scenario, each.registry)], each.terminal),
+  );
   const signal = context.signal();
   const measure = options.seeds || options.metric ? measurePairs : measureUntilDecided;
   const pairs = await measure(designs, seeds, method, context);
@@ -224,12 +225,7 @@ async function compareFigures(
   const remarks = [
     ...remarksOnUnits(...designs),
     ...(method.until === null ? [] : [`Both ran for ${writeDuration(method.until)}.`]),
-    ...names.flatMap((name, side) =>
-      remarksOn(
-        name,
-        pairs.map((pair) => pair[side]!),
-      ),
-    ),
+    ...names.flatMap((name, side) => remarksOn(name, runsOf(pairs, side))),
     ...remarksOnEvents(designs),
   ];
   const document = {
@@ -255,7 +251,8 @@ export async function compare(
   const load = async (name: string): Promise<Design> => {
     const loaded = await loadPrepared(name, options, context);
     const subject = headlineSubject(loaded.scenario, protocolsOf(loaded.scenario, loaded.registry));
-    return { name, subject, ...loaded };
+    const terminal = { ...context.terminal, fail: (text: string) => context.terminal.fail(`${text} (${name})`) };
+    return { name, subject, terminal, ...loaded };
   };
   const designs = [await load(before), await load(after)] as const;
   const usual = { faults: singleFaults.join() };

@@ -1,4 +1,3 @@
-import { version } from '../../../../package.json';
 import { isOfRealProcesses, protocolsOf } from '../../../core/kernel/protocols.ts';
 import { InputError } from '../../../io/text/input-error.ts';
 import type { HuntOutcome, Recording } from '../../../service/contract.ts';
@@ -17,7 +16,7 @@ import { checkOutputs } from '../../system/output.ts';
 import { saveRecording } from '../../system/save-recording.ts';
 import {
   checkScenarioOrMerge,
-  fingerprintOf,
+  describeShard,
   inBatches,
   searchStatus,
   seedsOf,
@@ -100,11 +99,7 @@ async function recordSeed(
     terminal.fail(`netsplit: seed ${seed} was not made small; --seeds ${seed} --shrink does that`);
   }
   terminal.progress?.(`recording seed ${seed}`);
-  return (
-    (await withWorkerPool({ ...context, signal: () => undefined }, async (workerPool) =>
-      workerPool.record(hunting, seed, false),
-    )) ?? null
-  );
+  return (await context.newWorkerPool()).record(hunting, seed, false);
 }
 
 async function hunted(name: string, options: HuntOptions, context: Context): Promise<HuntResult> {
@@ -125,15 +120,10 @@ async function hunted(name: string, options: HuntOptions, context: Context): Pro
   const recording = failure ? await recordSeed(hunting, failure.seed, options.shrink === true, context) : null;
   return {
     hunt: 1,
-    versions: [version],
-    scenario: scenario.id,
-    of: fingerprintOf(scenario),
+    ...describeShard(scenario.id, scenario, seeds, shard),
     bugs: scenario.bugs.slice(),
     faults: faults.slice(),
     effort,
-    seeds,
-    shardCount: shard.count,
-    shards: [shard.index],
     ...(wasInterrupted && { interrupted: true }),
     ...(await describeCheck({ scenario, registry }, options, context)),
     ...found,

@@ -40,6 +40,14 @@ export type RoutesOptions = StepsOptions & {
 /** The cost of running the protocol, and the invariants that it has broken. */
 type Totals = { events: number; time: number; messages: number; violations: Violation[] };
 
+/** What the runs of one command share. `cuts` are the ids of links. */
+type Job = {
+  readonly graph: Graph;
+  readonly cuts: readonly string[];
+  readonly totals: Totals;
+  readonly terminal: Terminal;
+};
+
 const toQuiescence = { until: Number.MAX_SAFE_INTEGER, events: Infinity, atQuiescence: true };
 
 /** Loads the family of a routing protocol. @throws CommandError where the protocol finds no routes */
@@ -90,12 +98,7 @@ function cutLinks(graph: Graph, texts: readonly string[]): string[] {
 }
 
 /** Runs to quiescence, cuts, and runs to quiescence again. */
-function converged(
-  { scenario, registry }: Runnable,
-  cuts: readonly string[],
-  totals: Totals,
-  terminal: Terminal,
-): Kernel {
+function converged({ scenario, registry }: Runnable, { cuts, totals, terminal }: Job): Kernel {
   let kernel = kernelOf({ scenario, registry }, []);
   run(kernel, toQuiescence, terminal);
   if (cuts.length > 0) {
@@ -118,37 +121,25 @@ function converged(
 const SOURCES_AT_ONCE = 64;
 
 /** The protocol's runs, each with the nodes whose tables it computes. Dijkstra's algorithm runs only at the sources. */
-function runsOf(
-  scenario: Scenario,
-  sources: readonly string[],
-): readonly { readonly scenario: Scenario; readonly sources: readonly string[] }[] {
+function runsOf(scenario: Scenario, sources: readonly string[]) {
   if (scenario.processes.every((process) => process.protocol !== 'dijkstra')) return [{ scenario, sources }];
   const groups = Array.from({ length: Math.ceil(sources.length / SOURCES_AT_ONCE) }, (_, at) =>
     sources.slice(at * SOURCES_AT_ONCE, (at + 1) * SOURCES_AT_ONCE),
   );
-  return groups.map((group) => ({
-    scenario: {
-      ...scenario,
-      processes: [{ protocol: 'dijkstra', nodes: group, config: { source: '', stepped: false } }],
-    },
-    sources: group,
-  }));
+  return groups.map((nodes) => {
+    const processes = [{ protocol: 'dijkstra', nodes, config: { source: '', stepped: false } }];
+    return { scenario: { ...scenario, processes }, sources: nodes };
+  });
 }
 
 /** Yields the lines source by source, so that they are never all in memory. */
-function* routeLines(
-  graph: Graph,
-  { scenario, registry }: Runnable,
-  sources: readonly string[],
-  cuts: readonly string[],
-  totals: Totals,
-  terminal: Terminal,
-): Generator<RouteLine[]> {
+function* routeLines({ scenario, registry }: Runnable, sources: readonly string[], job: Job): Generator<RouteLine[]> {
+  const { graph, terminal } = job;
   const ids = graph.nodes.map((node) => node.id);
   const countsHops = scenario.processes.some(({ protocol, config }) => protocol === 'path-vector' && !config['aigp']);
   let done = 0;
   for (const part of runsOf(scenario, sources)) {
-    const { worldView } = converged({ scenario: part.scenario, registry }, cuts, totals, terminal);
+    const { worldView } = converged({ scenario: part.scenario, registry }, job);
     const finder = new PathFinder(ids, worldView, countsHops);
     for (const source of part.sources) {
       // Once the output is closed, the runs continue only for the exit status.
@@ -159,13 +150,8 @@ function* routeLines(
   }
 }
 
-async function writeJson(
-  graph: Graph,
-  groups: Iterable<RouteLine[]>,
-  totals: Totals,
-  warnings: readonly WrittenWarning[],
-  terminal: Terminal,
-): Promise<void> {
+async function writeJson(groups: Iterable<RouteLine[]>, warnings: readonly WrittenWarning[], job: Job): Promise<void> {
+  const { graph, totals, terminal } = job;
   await terminal.write(`{"nodes":${JSON.stringify(graph.nodes.map((node) => node.id))},\n"routes":[`);
   let separator = '\n';
   for (const lines of groups) {
@@ -178,12 +164,7 @@ async function writeJson(
   );
 }
 
-async function writeTables(
-  graph: Graph,
-  groups: Iterable<RouteLine[]>,
-  totals: Totals,
-  terminal: Terminal,
-): Promise<void> {
+async function writeTables(groups: Iterable<RouteLine[]>, { graph, totals, terminal }: Job): Promise<void> {
   const nameOf = nodeNamer(graph.nodes);
   const between = graph.nodes.some(({ id }) => nameOf(id).includes(' ')) ? ' > ' : ' ';
   for (const lines of groups) {
@@ -278,24 +259,16 @@ export async function routes({ terminal, catalog }: Context, file: string, optio
   const sources = source === undefined ? graph.nodes.map((node) => node.id) : [source];
   const cuts = cutLinks(graph, options.cut ?? []);
   checkHeap(scenario, registry, toQuiescence.until);
-  if (options.steps) {
-    return printRouteSteps(
-      { graph, scenario, cuts, source },
-      readingWarnings(graph, options),
-      options,
-      terminal,
-      catalog,
-    );
-  }
+  const ofReading = readingWarnings(graph, options);
+  if (options.steps) return printRouteSteps({ graph, scenario, cuts, source }, ofReading, options, terminal, catalog);
   const processes = runsOf(scenario, sources).flatMap((part) => part.scenario.processes);
   const links = scenario.topology.links.filter(({ id }) => !cuts.includes(id));
   const afterCuts = { ...scenario, processes, topology: { ...scenario.topology, links } };
-  const warnings = warn([...readingWarnings(graph, options), ...warningsOf(afterCuts, registry)], terminal);
+  const warnings = warn([...ofReading, ...warningsOf(afterCuts, registry)], terminal);
   const totals: Totals = { events: 0, time: 0, messages: 0, violations: [] };
-  const groups = routeLines(graph, { scenario, registry }, sources, cuts, totals, terminal);
-  await (options.json
-    ? writeJson(graph, groups, totals, warnings, terminal)
-    : writeTables(graph, groups, totals, terminal));
+  const job = { graph, cuts, totals, terminal };
+  const groups = routeLines({ scenario, registry }, sources, job);
+  await (options.json ? writeJson(groups, warnings, job) : writeTables(groups, job));
   const [first] = totals.violations;
   if (first) terminal.fail(`netsplit: the invariant ${first.invariant} was violated at event ${first.event}`);
   return first ? 1 : 0;

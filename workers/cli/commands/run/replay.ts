@@ -15,7 +15,7 @@ import type { Kernel } from '../../../core/kernel/kernel.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Warning } from '../../../io/scenarios/warnings.ts';
-import { digestOf, run } from '../shared/execution.ts';
+import { nativeDigest, run } from '../shared/execution.ts';
 import { findRecording } from '../../system/input.ts';
 import { explanations, violationsText } from './run-summary.ts';
 import { jsonText, table, type Terminal } from '../../system/terminal.ts';
@@ -51,7 +51,9 @@ function runOn(kernel: Kernel, { violations: recorded = [] }: Recording, termina
 
 function replayEvents(recording: Recording, scenario: Scenario, registry: Registry, terminal: Terminal) {
   const kernel = kernelOf({ scenario, registry });
-  const digest = digestOf(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal);
+  const sum = nativeDigest();
+  run(kernel, { until: Infinity, events: recording.events, atQuiescence: false }, terminal, (event) => sum.add(event));
+  const digest = sum.value();
   // A recording saved while it was being edited has no digest, so there is nothing to compare.
   const same = recording.digest === undefined || digest === recording.digest;
   return { kernel, digest, same };

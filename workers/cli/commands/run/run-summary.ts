@@ -194,15 +194,8 @@ function entriesText(entries: readonly (readonly [string, number | string | null
   return entries.length === 0 ? 'none' : entries.map(([name, value]) => `${name} ${rounded(value)}`).join(', ');
 }
 
-function partText({
-  instances,
-  utilisation,
-  utilisationMax,
-  utilisationPeak,
-  waiting,
-  done,
-  failed,
-}: PartLoad): string {
+function partText(part: PartLoad): string {
+  const { instances, utilisation, utilisationMax, utilisationPeak, waiting, done, failed } = part;
   const percent = (share: number): string => `${Math.round(100 * share)}%`;
   const busiest = instances > 1 ? ` (busiest of ${instances}: ${percent(utilisationMax)})` : '';
   const busy = instances === 0 ? 'down' : `${percent(utilisation)} busy${busiest}`;

@@ -124,13 +124,7 @@ function checkOptions(options: RunOptions): void {
 }
 
 /** Finds the scenario or recording, with `more` files of traces. Loads the protocols that `--set` or `--bug` need. */
-async function loadRun(
-  name: string,
-  more: readonly string[],
-  options: RunOptions,
-  terminal: Terminal,
-  catalog: Catalog,
-) {
+async function loadRun(name: string, more: readonly string[], options: RunOptions, { terminal, catalog }: Context) {
   const { mask } = options;
   const found = await findRun(name, catalog, { capture: captureOptionsOf(options), mask, terminal, more });
   warnOfUnusedMask(options, found, terminal);
@@ -166,16 +160,6 @@ function warnAtEnd(kernel: Kernel, end: End, steps: StepTables | undefined, term
   return warnings;
 }
 
-function listRecordingWarnings(
-  recording: Recording | undefined,
-  registry: Kernel['setup']['registry'],
-  terminal: Terminal,
-) {
-  return recording
-    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
-    : [];
-}
-
 function warnOfUnusedSeed({ seed }: RunOptions, { setup }: Kernel, terminal: Terminal): void {
   // An added fault, such as loss on a link, does draw random numbers.
   if (seed !== undefined && setup.interventions.length === 0 && isRecorded(setup)) {
@@ -185,14 +169,15 @@ function warnOfUnusedSeed({ seed }: RunOptions, { setup }: Kernel, terminal: Ter
 
 /** Runs a scenario. @returns 1 when an invariant was violated, or an expectation missed */
 export async function run(
-  { terminal, catalog }: Context,
+  context: Context,
   name: string,
   more: readonly string[],
   options: RunOptions,
 ): Promise<number> {
+  const { terminal, catalog } = context;
   checkOptions(options);
   checkOutputs({ ...outputsOf(options), '--timeseries': options.timeseries }, await inputsOf(name, options, catalog));
-  const { recording, ...loaded } = await loadRun(name, more, options, terminal, catalog);
+  const { recording, ...loaded } = await loadRun(name, more, options, context);
   const { scenario, registry, warnings: ofOptions } = prepared(loaded, options);
   const end = endOf(options, scenario, recording);
   const interventions = inOrder([
@@ -201,7 +186,9 @@ export async function run(
   ]);
   // A run limited by `--events` may fit in the heap where the whole run does not.
   if (end.events === Infinity) checkHeap({ ...scenario, interventions }, registry, end.until);
-  const ofRecording = listRecordingWarnings(recording, registry, terminal);
+  const ofRecording = recording
+    ? [...recordingWarnings(recording, registry), ...networkWarnings(recording, registry, terminal)]
+    : [];
   const warnings = warn(
     [...ofOptions, ...ofRecording, ...warningsOf({ ...scenario, interventions }, registry)],
     terminal,
@@ -209,7 +196,7 @@ export async function run(
   const kernel = kernelOf({ scenario, registry }, interventions, { isUnwatched: isUnwatched(options) });
   warnOfUnusedSeed(options, kernel, terminal);
   const following = await loadFollowing(options, kernel, catalog);
-  const signal = terminal.catchInterrupt?.();
+  const signal = context.signal();
   const reader = stepsReaderOf(kernel, options);
   const { digest, interrupted, stopped } = await runIntoFiles(kernel, end, options, terminal, signal, reader);
   const steps = reader?.read(kernel);

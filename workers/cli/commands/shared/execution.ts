@@ -42,10 +42,3 @@ export function nativeDigest(): Digest {
     clear: () => lines.clear(),
   });
 }
-
-/** Digest of all events of a run. */
-export function digestOf(kernel: Kernel, end: End, terminal: Terminal): string {
-  const digest = nativeDigest();
-  run(kernel, end, terminal, (event) => digest.add(event));
-  return digest.value();
-}

@@ -1,6 +1,9 @@
 /** Common to `hunt` and `sweep`: seed ranges, sharding across machines, and the threads of one machine. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
+import { version } from '../../../../package.json';
+import type { SweepMethod } from '../../../core/contract/sweep.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { shown } from '../../../io/text/input-error.ts';
 import { list, name as nameSchema, object, validated, whole } from '../../../io/text/validate.ts';
 import { interruptedStatus, unlessInterrupted } from '../../system/interrupt.ts';
@@ -88,9 +91,20 @@ export async function inBatches<Item>(
   );
 }
 
-/** SHA-256 of a scenario with its settings: only shards of the same work are merged. */
-export function fingerprintOf(scenario: object): string {
-  return createHash('sha256').update(JSON.stringify(scenario)).digest('hex');
+/** Runs a scenario with each seed at once. */
+export async function measureSeeds(
+  pool: WorkerPool,
+  scenario: Scenario,
+  seeds: readonly number[],
+  method: SweepMethod,
+) {
+  return Promise.all(seeds.map(async (seed) => ({ ...(await pool.measure({ ...scenario, seed }, method)), seed })));
+}
+
+/** The values of `shardFields`. @param work the scenario with its settings, and whatever else the results depend on */
+export function describeShard(scenario: string, work: object, seeds: SeedRange, { index, count }: Shard = WHOLE) {
+  const of = createHash('sha256').update(JSON.stringify(work)).digest('hex');
+  return { versions: [version], scenario, of, seeds, shardCount: count, shards: [index] };
 }
 
 /** @throws CommandError unless there is either a scenario or `--merge` */

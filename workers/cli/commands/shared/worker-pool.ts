@@ -6,15 +6,8 @@ import { counterexample } from '../../../analysis/hunt/counterexample.ts';
 import { huntSeed } from '../../../analysis/hunt/hunt.ts';
 import type { SeedOutcome, Test } from '../../maelstrom/test.ts';
 import { measure } from '../../../analysis/sweep/measure.ts';
-import type {
-  Fixes,
-  Spot,
-  FailureTrial,
-  TrialTerms,
-  WeakSpotMethod,
-  WeakSpotPlan,
-} from '../../../core/contract/weak-spots.ts';
-import type { HuntOutcome, Measurement, Recording, SweepMethod } from '../../../service/contract.ts';
+import type { Spot, FailureTrial, TrialTerms, WeakSpotMethod } from '../../../core/contract/weak-spots.ts';
+import type { HuntOutcome, SweepMethod } from '../../../service/contract.ts';
 import type { FaultKind } from '../../../core/model/fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -27,53 +20,49 @@ export type Hunting = {
   readonly effort: number;
 };
 
-type Report = (outcome: HuntOutcome) => void;
+type Report<Outcome> = (outcome: Outcome) => void;
 
-export interface WorkerPool {
+export type WorkerPool = ReturnType<typeof methodsOf> & {
   /** The number of parallel workers. */
   readonly size: number;
-  /** @param report called after each seed, so that an interrupted hunt loses no result */
-  hunt(hunting: Hunting, seeds: readonly number[], report: Report): Promise<void>;
-  record(hunting: Hunting, seed: number, shrink: boolean): Promise<Recording | null>;
-  measure(scenario: Scenario, method: SweepMethod): Promise<Measurement>;
-  planWeakSpots(scenario: Scenario, method: WeakSpotMethod): Promise<WeakSpotPlan>;
-  tryFailure(scenario: Scenario, terms: TrialTerms, trial: FailureTrial): Promise<Spot>;
-  findFixes(scenario: Scenario, method: WeakSpotMethod, spots: readonly Spot[]): Promise<Fixes[]>;
-  /** Runs a test of Maelstrom with each seed. */
-  test(test: Test, seeds: readonly number[], report: (outcome: SeedOutcome) => void): Promise<void>;
-  shrinkTest(test: Test, seed: number): Promise<Scenario | null>;
   /** Stops all running jobs. A later job starts a new thread. */
   end(): Promise<void>;
-}
+};
 
 /** The methods that a thread offers. */
-function methodsOf(catalog: Catalog): Omit<WorkerPool, 'size' | 'end'> {
+function methodsOf(catalog: Catalog) {
   const huntOf = async (hunting: Hunting) => ({ ...hunting, registry: await registryFor(hunting.scenario, catalog) });
   return {
-    async hunt(hunting, seeds, report = workerpool.workerEmit) {
+    /** @param report called after each seed, so that an interrupted hunt loses no result */
+    async hunt(hunting: Hunting, seeds: readonly number[], report: Report<HuntOutcome> = workerpool.workerEmit) {
       const hunt = await huntOf(hunting);
       for (const seed of seeds) report(huntSeed(hunt, seed).outcome);
     },
-    record: async (hunting, seed, shrink) => counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null,
-    measure: async (scenario, method) => measure(scenario, await ownRegistryFor(scenario, catalog), method),
-    async planWeakSpots(scenario, method) {
+    async record(hunting: Hunting, seed: number, shrink: boolean) {
+      return counterexample(await huntOf(hunting), seed, shrink)?.recording ?? null;
+    },
+    async measure(scenario: Scenario, method: SweepMethod) {
+      return measure(scenario, await ownRegistryFor(scenario, catalog), method);
+    },
+    async planWeakSpots(scenario: Scenario, method: WeakSpotMethod) {
       const { planWeakSpots } = await import('../../../analysis/weak-spots/plan.ts');
       return planWeakSpots({ scenario, registry: await ownRegistryFor(scenario, catalog) }, method);
     },
-    async tryFailure(scenario, terms, trial) {
+    async tryFailure(scenario: Scenario, terms: TrialTerms, trial: FailureTrial) {
       const { tryFailure } = await import('../../../analysis/weak-spots/trial.ts');
       return tryFailure({ scenario, registry: await ownRegistryFor(scenario, catalog) }, terms, trial);
     },
-    async findFixes(scenario, method, spots) {
+    async findFixes(scenario: Scenario, method: WeakSpotMethod, spots: readonly Spot[]) {
       const { findFixes } = await import('../../../analysis/weak-spots/system/fixes.ts');
       return findFixes({ scenario, registry: await registryFor(scenario, catalog) }, method, spots);
     },
-    async test(test, seeds, report = workerpool.workerEmit) {
+    /** Runs a test of Maelstrom with each seed. */
+    async test(test: Test, seeds: readonly number[], report: Report<SeedOutcome> = workerpool.workerEmit) {
       const { registryOfTest, trySeed } = await import('../../maelstrom/test.ts');
       const registry = await registryOfTest(test);
       for (const seed of seeds) report(trySeed(test, seed, registry));
     },
-    async shrinkTest(test, seed) {
+    async shrinkTest(test: Test, seed: number) {
       const { shrinkTest } = await import('../../maelstrom/shrink.ts');
       return shrinkTest(test, seed);
     },

@@ -1,6 +1,11 @@
-import { version } from '../../../../package.json';
 import { splitIntoClusters } from '../../../core/kernel/clusters.ts';
-import { labelValue, LimitSearch, usualExpectations, type MeasureSeeds } from '../../../analysis/sweep/report/limit.ts';
+import {
+  labelValue,
+  LimitSearch,
+  missedIn,
+  usualExpectations,
+  type MeasureSeeds,
+} from '../../../analysis/sweep/report/limit.ts';
 import { findLimited, readAxes, readUntil, readWarmUp, seedsAlone } from '../../../analysis/sweep/plan.ts';
 import {
   hasFewSamples,
@@ -27,8 +32,9 @@ import { CommandError, jsonText, unknownNameError, type Terminal } from '../../s
 import { settingsOf } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
-  fingerprintOf,
+  describeShard,
   inBatches,
+  measureSeeds,
   searchStatus,
   seedsOf,
   shardOf,
@@ -93,42 +99,39 @@ function withMetrics(run: SweepRun, names: readonly string[]): SweepRun {
   return { ...run, metrics: Object.fromEntries(names.map((name) => [name, run.metrics[name] ?? null])) };
 }
 
-/** Reads the options, and checks every point before the first run. */
-async function planned(name: string, options: SweepOptions, { catalog, terminal }: Context) {
+/** The scenario, and the options that a sweep and a search for a limit have in common. */
+async function readOptions(name: string, options: SweepOptions, { catalog, terminal }: Context) {
   const loaded = await findScenario(name, catalog, { terminal });
-  const { scenario, registry } = loaded;
   const ofOptions: Warning[] = [];
   const set = settingsOf(loaded, options.set ?? [], ofOptions);
-  const bugs = options.bug ?? [];
   const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
+  const until = options.until === undefined ? null : readUntil(options.until);
+  const method = { until, warmUp: readWarmUp(options.warmUp) };
+  return { ...loaded, set, bugs: options.bug ?? [], seeds, method, ofOptions };
+}
+
+type Given = Awaited<ReturnType<typeof readOptions>>;
+
+/** Checks every point before the first run. */
+function planPoints({ scenario, registry, set, bugs, seeds, method }: Given, options: SweepOptions) {
   const axes = options.vary
     ? readAxes(scenario, variedOf(options.vary), seeds.last - seeds.first + 1, registry)
     : seedsAlone(scenario, seeds.last - seeds.first + 1);
   const both = axes.find((axis) => Object.hasOwn(set, axis.name));
   if (both) throw new CommandError('{name} is given to both --set and --vary', { name: both.name });
-  const until = options.until === undefined ? null : readUntil(options.until);
-  const points = pointsOf(axes).map(({ settings }) => ({
-    scenario: withExpectations(
-      applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry),
-      options.expect ?? [],
-      registry,
-    ),
-    registry,
-  }));
-  for (const point of points) checkHeap(point.scenario, registry, until ?? point.scenario.horizon);
-  const method = { until, warmUp: readWarmUp(options.warmUp) };
-  const of = fingerprintOf({
-    scenario,
-    set: Object.keys(set)
-      .sort()
-      .map((setting) => [setting, set[setting]]),
-    bugs: bugs.toSorted(),
+  const points = pointsOf(axes).map(({ settings }) => {
+    const point = applySettings(scenario, { set: { ...set, ...settings }, bugs }, registry);
+    return { scenario: withExpectations(point, options.expect ?? [], registry), registry };
   });
-  return { id: scenario.id, of, axes, seeds, points, method, ofOptions, metrics: metricsOf(options.metric, points) };
+  for (const point of points) checkHeap(point.scenario, registry, method.until ?? point.scenario.horizon);
+  const settings = Object.entries(set).sort(([a], [b]) => (a < b ? -1 : 1));
+  return { axes, points, work: { scenario, set: settings, bugs: bugs.toSorted() } };
 }
 
-async function swept(name: string, options: SweepOptions, context: Context): Promise<SweepResult> {
-  const { id, of, axes, seeds, points, method, ofOptions, metrics } = await planned(name, options, context);
+async function swept(given: Given, options: SweepOptions, context: Context): Promise<SweepResult> {
+  const { seeds, method, ofOptions } = given;
+  const { axes, points, work } = planPoints(given, options);
+  const metrics = metricsOf(options.metric, points);
   const shard = shardOf(options.shard);
   const ofPoints = points.flatMap(({ scenario, registry }) => warningsOf(scenario, registry));
   const distinct = new Map(ofPoints.map((each) => [JSON.stringify(each), each])).values();
@@ -148,17 +151,12 @@ async function swept(name: string, options: SweepOptions, context: Context): Pro
   });
   return {
     sweep: 1,
-    versions: [version],
-    scenario: id,
-    of,
+    ...describeShard(given.scenario.id, work, seeds, shard),
     axes,
     metrics,
     ...(options.vary ? { gaps: listScenarioGaps(points[0]!) } : await describeCheck(points[0]!, options, context)),
     ...(points[0]!.scenario.expect && { expect: points[0]!.scenario.expect }),
-    seeds,
     ...method,
-    shardCount: shard.count,
-    shards: [shard.index],
     ...(runs.length < mine.length && { interrupted: true }),
     seconds: Math.round(performance.now() - start) / 1000,
     warnings,
@@ -167,26 +165,18 @@ async function swept(name: string, options: SweepOptions, context: Context): Pro
 }
 
 /** The points are not known in advance: each depends on the verdicts so far. */
-async function searched(name: string, options: SweepOptions, context: Context): Promise<SweepResult> {
+async function searched(given: Given, options: SweepOptions, context: Context): Promise<SweepResult> {
   const other = (['vary', 'shard'] as const).find((key) => options[key] !== undefined);
   if (other) {
     throw new CommandError('--limit chooses its own values, one after the other, and takes no --{other}', { other });
   }
-  const loaded = await findScenario(name, context.catalog, { terminal: context.terminal });
-  const { registry } = loaded;
-  const ofOptions: Warning[] = [];
-  const given = settingsOf(loaded, options.set ?? [], ofOptions);
-  const base = applySettings(loaded.scenario, { set: given, bugs: options.bug ?? [] }, registry);
+  const { registry, bugs, seeds, method, ofOptions } = given;
+  const base = applySettings(given.scenario, { set: given.set, bugs }, registry);
   const scenario = withExpectations(base, options.expect ?? (base.expect?.length ? [] : usualExpectations), registry);
   const parameter = findLimited(scenario, options.limit === true ? undefined : options.limit, registry);
-  const seeds = seedsOf(options.seeds ?? DEFAULT_SEEDS);
-  const method = {
-    until: options.until === undefined ? null : readUntil(options.until),
-    warmUp: readWarmUp(options.warmUp),
-  };
   const metrics = metricsOf(options.metric, [{ scenario, registry }]);
   const warnings = warn([...ofOptions, ...warningsOf(scenario, registry)], context.terminal);
-  const search = new LimitSearch(parameter, scenario, Object.keys(given));
+  const search = new LimitSearch(parameter, scenario, Object.keys(given.set));
   const start = performance.now();
   // The search may reach a value that conflicts with other settings, such as a p50 above its p99.
   const withSettings = (set: JsonObject): Scenario | null => {
@@ -206,31 +196,22 @@ async function searched(name: string, options: SweepOptions, context: Context): 
         describeTrying(`${parameter.name}=${labelValue(parameter, Number(set[parameter.name]))}`, estimate),
       );
       checkHeap(point, registry, method.until ?? point.horizon);
-      return Promise.all(
-        chosen.map(async (seed) => ({
-          ...(await workerPool.measure({ ...point, seed }, { ...method, metrics, ...kind })),
-          seed,
-        })),
-      );
+      return measureSeeds(workerPool, point, chosen, { ...method, metrics, ...kind });
     };
   await withWorkerPool(context, async (workerPool) =>
     search.run(share(seeds), measureOn(workerPool), options.seeds !== undefined),
   );
   const { axes, runs, limit } = search.summarise();
+  const used = options.seeds ? seeds : { ...seeds, last: Math.max(seeds.first, ...runs.map(({ seed }) => seed)) };
   return {
     sweep: 1,
-    versions: [version],
-    scenario: scenario.id,
-    of: fingerprintOf(scenario),
+    ...describeShard(scenario.id, scenario, used),
     ...(context.signal()?.aborted ? { interrupted: true } : { limit }),
     axes,
     metrics,
     ...(await describeCheck({ scenario, registry }, options, context)),
     expect: scenario.expect ?? [],
-    seeds: options.seeds ? seeds : { ...seeds, last: Math.max(seeds.first, ...runs.map(({ seed }) => seed)) },
     ...method,
-    shardCount: 1,
-    shards: [1],
     seconds: Math.round(performance.now() - start) / 1000,
     warnings,
     runs: runs.map((run) => withMetrics(run, metrics)),
@@ -280,7 +261,11 @@ export async function sweep(context: Context, name: string | undefined, options:
   checkOutputs({ '--csv': options.csv, '--svg': options.svg }, await inputsOf(name, options, catalog));
   const found = options.merge
     ? mergedFiles(options.merge, terminal)
-    : await (options.limit === undefined ? swept : searched)(name ?? '', options, context);
+    : await (options.limit === undefined ? swept : searched)(
+        await readOptions(name ?? '', options, context),
+        options,
+        context,
+      );
   const cautions = cautionsOf(found, options.merge !== undefined);
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
@@ -300,11 +285,7 @@ export async function sweep(context: Context, name: string | undefined, options:
     const open = !result.limit.beyond && 'The search ended before it found the limit.';
     return result.limit.value === null ? 1 : searchStatus(result, [open], options, context);
   }
-  if (
-    result.runs.some(({ violation, halted, missed = [] }) => violation !== null || halted !== null || missed.length > 0)
-  ) {
-    return 1;
-  }
+  if (result.runs.some((run) => missedIn(run).length > 0)) return 1;
   const gaps = result.runs.flatMap((run) => run.gaps ?? []);
   return searchStatus(result, gaps, options, context);
 }

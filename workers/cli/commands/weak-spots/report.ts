@@ -13,7 +13,7 @@ import { interruptedStatus } from '../../system/interrupt.ts';
 import { checkOutputs, writeFile } from '../../system/output.ts';
 import { CommandError, oneLine, linesText } from '../../system/terminal.ts';
 import { loadPrepared } from '../shared/prepare.ts';
-import { withWorkerPool } from '../shared/shards.ts';
+import { measureSeeds, withWorkerPool } from '../shared/shards.ts';
 import { describeTrying } from '../sweep/sweep.ts';
 import { findWeakSpots, planSearch, weakSpotsStatus, type WeakSpotsOptions } from './weak-spots.ts';
 import type { Context } from '../shared/context.ts';
@@ -31,10 +31,7 @@ async function findCapacity({ scenario: given, registry }: Runnable, context: Co
     searchCapacity(scenario, findLimited(scenario, undefined, registry), async (set, seeds, kind, estimate) => {
       context.terminal.progress?.(describeTrying(`${Number(set['scale'])} times the load`, estimate));
       const point = applySettings(scenario, { set }, registry);
-      const method = { ...CAPACITY_METHOD, ...kind };
-      return Promise.all(
-        seeds.map(async (seed) => ({ ...(await workerPool.measure({ ...point, seed }, method)), seed })),
-      );
+      return measureSeeds(workerPool, point, seeds, { ...CAPACITY_METHOD, ...kind });
     }),
   );
 }

@@ -1,4 +1,3 @@
-import { version } from '../../../../package.json';
 import { DURATION_MAX, DURATION_STEP } from '../../../analysis/weak-spots/period.ts';
 import {
   compareTrials,
@@ -22,7 +21,7 @@ import { CommandError, jsonText } from '../../system/terminal.ts';
 import { loadPrepared, type prepared } from '../shared/prepare.ts';
 import {
   checkScenarioOrMerge,
-  fingerprintOf,
+  describeShard,
   inBatches,
   searchStatus,
   seedsOf,
@@ -122,10 +121,7 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
   return spots;
 }
 
-/**
- * Adds the fixes of each row's worst failure. With `isJson`, all failures get `fixes`, even after an interruption.
- * @param isJson then every failure has `fixes`; a text has those of each row's worst, as far as the search came
- */
+/** Adds the fixes of each row's worst failure. With `isJson`, all failures get `fixes`, even after an interruption. */
 async function withFixes(
   ranked: readonly Spot[],
   scenario: Scenario,
@@ -187,12 +183,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
   const finished = options.fixes ? await withFixes(ranked, scenario, method, options.json ?? false, context) : ranked;
   return {
     weakSpots: 1,
-    versions: [version],
-    scenario: scenario.id,
-    of: fingerprintOf({ scenario, method }),
-    seeds,
-    shardCount: shard.count,
-    shards: [shard.index],
+    ...describeShard(scenario.id, { scenario, method }, seeds, shard),
     ...(await describeCheck({ scenario, registry }, options, context)),
     total: all.length,
     tried: spots.length,
