@@ -10,7 +10,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { PHONE, useMedia } from '../../base/ui/useMedia.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Selection, Session } from '../../run/state/types.ts';
 import { useWidth } from '../../base/ui/useWidth.ts';
 import { Tracks } from './tracks/Tracks.tsx';
 import { groupsOf, ofKind, shortNames, type ChartGroup } from './groups.ts';
@@ -24,7 +24,7 @@ import { SharesChart } from './drawings/SharesChart.tsx';
 import { countText, summaryOf, tableOf } from './text-alternatives.ts';
 import { useHeight } from '../../base/ui/useMeasured.ts';
 import { useInView } from '../../base/util/useInView.ts';
-import { useHighlightedNode } from './useHighlightedNode.ts';
+import { useInEachRun } from './useInEachRun.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { Waterfall } from './Waterfall.tsx';
@@ -33,14 +33,19 @@ import './charts.css';
 
 const all: ChartFilter = { kind: 'all' };
 
+const nodeIn = (selection: Selection | null): NodeId | null => (selection?.kind === 'node' ? selection.id : null);
+
+/** The hovered node of either run, or else the selected node. */
+function useHighlightedNode(runs: readonly RunOnPage[]): NodeId | null {
+  const hovered = useInEachRun(runs, ({ hover }) => nodeIn(hover));
+  const selected = useInEachRun(runs, ({ selection }) => nodeIn(selection));
+  return [...hovered, ...selected].find((node) => node !== null) ?? null;
+}
+
+type Props = { readonly session: Session; readonly shown?: ChartFilter };
+
 /** The charts of a run's measurements at the playhead. With two runs, each chart shows both. */
-export function Charts({
-  session,
-  shown = all,
-}: {
-  readonly session: Session;
-  readonly shown?: ChartFilter;
-}): ReactNode {
+export function Charts({ session, shown = all }: Props): ReactNode {
   const text = useText();
   const runs = useRuns(session);
   const measures = useMeasuresOf(
@@ -60,6 +65,10 @@ export function Charts({
   const phone = useMedia(PHONE);
   const fills = useMedia(FILLS) && groups.length === 1;
   const height = fills ? Math.min(TALLEST, Math.max(LOWEST, room - AROUND)) : low ? 138 : 184;
+  const headingOf = (group: ChartGroup): ReactNode =>
+    phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? (
+      <Worst runs={runs} measures={measures} />
+    ) : null;
   return (
     <section
       ref={page}
@@ -70,17 +79,7 @@ export function Charts({
       tabIndex={0}
     >
       {groups.map((group) => (
-        <Figure
-          key={group.id}
-          group={group}
-          height={height}
-          looked={looked}
-          heading={
-            phone && ofKind(group, 'lines').some(({ chart }) => chart.warned) ? (
-              <Worst runs={runs} measures={measures} />
-            ) : null
-          }
-        />
+        <Figure key={group.id} group={group} height={height} looked={looked} heading={headingOf(group)} />
       ))}
       {shown.kind === 'one'
         ? null
@@ -182,14 +181,10 @@ export function Drawing({ group, size, looked }: DrawingProps): ReactNode {
   }
 }
 
+type WorstProps = { readonly runs: readonly RunOnPage[]; readonly measures: readonly (Measures | null)[] };
+
 /** A phone's stage has no room for warnings, so the worst one is shown above its chart. The tab names the chart. */
-function Worst({
-  runs,
-  measures,
-}: {
-  readonly runs: readonly RunOnPage[];
-  readonly measures: readonly (Measures | null)[];
-}): ReactNode {
+function Worst({ runs, measures }: WorstProps): ReactNode {
   const place = measures.findIndex((measured) => (measured?.warnings.length ?? 0) > 0);
   const worst = measures[place]?.warnings[0];
   const run = runs[place];
@@ -221,12 +216,11 @@ export function Aside({ group }: { readonly group: ChartGroup }): ReactNode {
     .marks;
   if (marks) return <em>{text(runtimeKey(marks.title.key), marks.title.args)}</em>;
   const capacity = ofKind(group, 'shares').some(({ chart }) => chart.bars.some((bar) => bar.capacity !== undefined));
-  return capacity ? (
+  if (!capacity) return <em />;
+  return (
     <em>
       <i className="capacitykey" />
       {text('charts.capacity')}
     </em>
-  ) : (
-    <em />
   );
 }

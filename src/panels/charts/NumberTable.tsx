@@ -2,27 +2,25 @@ import type { ReactNode } from 'react';
 import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 
-type Props = {
-  readonly caption?: string;
+export type Table = {
   /** The heading of the rows' names, and those of their cells. */
   readonly columns: readonly ReactNode[];
-  readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[];
+  readonly rows: readonly { readonly name: string; readonly cells: readonly ReactNode[] }[];
 };
 
+type Props = Table & { readonly caption?: ReactNode; readonly className?: string };
+
 /** A table in which each row has a name, and then numbers. */
-export function NumberTable({ caption, columns, rows }: Props): ReactNode {
+export function NumberTable({ caption, columns, rows, className = 'tbl wide' }: Props): ReactNode {
+  const headings = columns.map((column, index) => (
+    <th key={index} scope="col" className={index > 0 ? 'n' : undefined}>
+      {column}
+    </th>
+  ));
   return (
-    <table className="tbl wide">
+    <table className={className}>
       {caption === undefined ? null : <caption>{caption}</caption>}
-      <thead>
-        <tr>
-          {columns.map((column, index) => (
-            <th key={index} scope="col" className={index > 0 ? 'n' : undefined}>
-              {column}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <thead>{headings.length > 0 ? <tr>{headings}</tr> : null}</thead>
       <tbody>
         {rows.map(({ name, cells }, row) => (
           <tr key={row}>

@@ -1,7 +1,8 @@
-import type { ChartUnit } from '../../../workers/core/model/presentation/chart.ts';
+import type { ChartUnit, TrackFigure } from '../../../workers/core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import {
   formatBandwidth,
+  formatBytes,
   formatCount,
   formatInstant,
   formatNumber,
@@ -14,6 +15,8 @@ import {
 /** A number and its unit apart, so that they can be drawn in two sizes. */
 export type Amount = { readonly number: string; readonly unit: string };
 
+export const writeAmount = ({ number, unit }: Amount): string => `${number} ${unit}`.trim();
+
 /**
  * Formats a duration with exactly three significant digits (percentiles are accurate to 1 %). Trailing zeros stay, so
  * that a changing number keeps its width.
@@ -24,12 +27,6 @@ export function latency(time: Nanoseconds): Amount {
   // From 1,000 s on, three digits would be written with an exponent.
   const digits = (time / size).toPrecision(3);
   return { number: digits.includes('e') ? formatCount(Number(digits)) : digits, unit };
-}
-
-/** `latency` as one string: `1.27 s`. */
-function formatLatency(time: Nanoseconds): string {
-  const { number, unit } = latency(time);
-  return `${number} ${unit}`;
 }
 
 /** Bits per second to three digits, in the unit that gives the shortest number. */
@@ -57,7 +54,7 @@ const ROUNDING = 1e-9;
 export function formatAmount(value: number, unit: ChartUnit): string {
   switch (unit) {
     case 'time':
-      return value === 0 ? '0' : formatLatency(value);
+      return value === 0 ? '0' : writeAmount(latency(value));
     case 'rate':
       return `${formatNumber(value, 3)}/s`;
     case 'part':
@@ -66,4 +63,8 @@ export function formatAmount(value: number, unit: ChartUnit): string {
     case 'count':
       return Number.isInteger(value) ? formatCount(value) : formatNumber(value, 3);
   }
+}
+
+export function formatFigure({ value, unit }: Omit<TrackFigure, 'name'>): string {
+  return unit === 'bits' ? formatBandwidth(value) : unit === 'bytes' ? formatBytes(value) : formatAmount(value, unit);
 }

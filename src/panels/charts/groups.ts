@@ -54,7 +54,7 @@ export function shortNames(names: readonly string[]): readonly string[] {
 }
 
 /** The charts of the layers that are shown; all charts where those layers have none. */
-function shownCharts({ charts, chartLayers = [] }: Measures, hidden: readonly string[]): readonly Chart[] {
+function shownCharts({ charts, chartLayers = [] }: Measures, hidden: readonly string[] = []): readonly Chart[] {
   const shown = charts.filter((_chart, at) => !hidden.includes(chartLayers[at] ?? ''));
   return shown.length > 0 ? shown : charts;
 }
@@ -65,22 +65,14 @@ export function groupsOf(
   measures: readonly (Measures | null)[],
   runNames: readonly string[],
 ): readonly ChartGroup[] {
-  const known = runs.flatMap(({ session, letter }, index) => {
+  const all = runs.flatMap(({ session, letter }, index) => {
     const measured = measures[index];
-    if (!measured) return [];
-    const { info, hidden = [] } = session.store.getState();
     const own = { letter, run: letter && runNames[index]!, names: sessionNames(session) };
-    return [
-      {
-        horizon: info.scenario.horizon,
-        measured,
-        charts: shownCharts(measured, hidden).map((chart) => ({ ...own, chart })),
-      },
-    ];
+    return measured ? shownCharts(measured, session.store.getState().hidden).map((chart) => ({ ...own, chart })) : [];
   });
-  const now = Math.max(0, ...known.map(({ measured }) => measured.time));
-  const horizon = Math.max(0, ...known.map((each) => each.horizon));
-  const all = known.flatMap(({ charts }) => charts);
+  const known = runs.filter((_run, index) => measures[index]);
+  const now = Math.max(0, ...measures.map((measured) => measured?.time ?? 0));
+  const horizon = Math.max(0, ...known.map(({ session }) => session.store.getState().info.scenario.horizon));
   return [...new Set(all.map(({ chart }) => chart.id))].map((id) => {
     const of = all.filter(({ chart }) => chart.id === id);
     return { id, title: of[0]!.chart.title, now, horizon, of };

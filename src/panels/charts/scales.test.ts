@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { apart, decades, logScale, percentScale, roundUp, timeScale, valueScale } from './scales.ts';
+import { apart } from '../../../workers/core/util/apart.ts';
+import { decades, logScale, percentScale, roundUp, timeScale, valueScale } from './scales.ts';
 
 const SECOND = 1_000_000_000;
 

@@ -7,13 +7,8 @@ import { lineName, ofKind, logName, withRun, nodesOf, type ChartOf, type ChartGr
 import { highest, topLine, valueAt } from './drawings/lines.ts';
 import { timeScale } from './scales.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
+import type { Table } from './NumberTable.tsx';
 import { maxBy } from '../../../workers/core/util/list.ts';
-
-/** The first cell of each row names it. */
-export type ChartTable = {
-  readonly columns: readonly string[];
-  readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[];
-};
 
 /** The table cell for an unknown value. */
 const NOTHING = '–';
@@ -65,7 +60,7 @@ function sentenceOf(
     }
     case 'readers': {
       const most = farthestBehind(chart);
-      return most && { key: 'charts.summary.readers', args: { ...most, count: formatCount(most.count) } };
+      return most ? { key: 'charts.summary.readers', args: { ...most, count: formatCount(most.count) } } : null;
     }
     case 'shares': {
       const top = maxBy(chart.bars, ({ part }) => part);
@@ -79,20 +74,17 @@ function sentenceOf(
 }
 
 /** The reader with the greatest lag, and its log. */
-function farthestBehind({
-  readers,
-  logs,
-}: ChartOf<'readers'>): { readonly reader: string; readonly log: string; readonly count: number } | null {
+function farthestBehind({ readers, logs }: ChartOf<'readers'>) {
   const behind = logs.flatMap(({ name, end, read }) =>
     read.flatMap((at, place) =>
       at === null ? [] : [{ reader: readers[place]!, log: name, count: Math.max(0, end - at) }],
     ),
   );
-  return maxBy(behind, ({ count }) => count) ?? null;
+  return maxBy(behind, ({ count }) => count);
 }
 
 /** A chart's data as a table. */
-export function tableOf(group: ChartGroup, text: Translate): ChartTable {
+export function tableOf(group: ChartGroup, text: Translate): Table {
   switch (group.of[0]?.chart.kind) {
     case 'lines':
       return linesTable(group, text);
@@ -108,7 +100,7 @@ export function tableOf(group: ChartGroup, text: Translate): ChartTable {
 }
 
 /** One row per line: its value at each tick of the axis and at the playhead, and its peak. */
-function linesTable(group: ChartGroup, text: Translate): ChartTable {
+function linesTable(group: ChartGroup, text: Translate): Table {
   const scale = timeScale(group.now, group.horizon, [0, 1]);
   const ticks = scale.ticks(5).filter((tick) => tick <= group.now);
   const rows = ofKind(group, 'lines').flatMap(({ run, names, chart }) =>
@@ -129,7 +121,7 @@ function linesTable(group: ChartGroup, text: Translate): ChartTable {
   };
 }
 
-function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Translate): ChartTable {
+function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Translate): Table {
   const percents = [...new Set(runs.flatMap(({ chart }) => chart.points.map(({ percent }) => percent)))].sort(
     (a, b) => a - b,
   );
@@ -143,7 +135,7 @@ function percentilesTable(runs: readonly RunChart<'percentiles'>[], text: Transl
   };
 }
 
-function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): ChartTable {
+function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Table {
   const rows = nodesOf(runs).map((node) => ({
     name: runs[0]?.names.node(node) ?? node,
     cells: runs.flatMap(({ chart }) => {
@@ -157,7 +149,7 @@ function sharesTable(runs: readonly RunChart<'shares'>[], text: Translate): Char
 }
 
 /** One row per log: its first and last offset, and each reader's next offset. */
-function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): ChartTable {
+function readersTable(runs: readonly RunChart<'readers'>[], text: Translate): Table {
   const readers = [...new Set(runs.flatMap(({ chart }) => chart.readers))];
   const rows = runs.flatMap(({ run, chart }) =>
     chart.logs.map((log) => {

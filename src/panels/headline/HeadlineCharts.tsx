@@ -6,7 +6,7 @@ import { Curves, topOf } from './Curves.tsx';
 import type { Figure } from './figures.ts';
 import { FollowButtons } from './FollowButtons.tsx';
 import { Groups } from './Groups.tsx';
-import { useHeadlines, type Headlines } from './useHeadlines.ts';
+import { useHeadlines, type Headlines, type RunHeadline } from './useHeadlines.ts';
 import { Values } from './Values.tsx';
 import { WhatHappened } from './WhatHappened.tsx';
 import { WorkChart } from './WorkChart.tsx';
@@ -83,13 +83,10 @@ function FigureChart({ figure, runs, end, isAsked, children }: ChartProps): Reac
 /** The minimum distance between two lines' labels, as a share of the chart's height. */
 const LABEL_GAP = 0.2;
 
+type LabelsProps = { readonly figure: Figure; readonly run: RunHeadline; readonly top: number };
+
 /** The names of the lines, at their right ends. */
-function SeriesLabels(props: {
-  readonly figure: Figure;
-  readonly run: Headlines['runs'][number];
-  readonly top: number;
-}): ReactNode {
-  const { figure, run, top } = props;
+function SeriesLabels({ figure, run, top }: LabelsProps): ReactNode {
   const last = run.history.at(-1);
   const [lower, upper] = figure.series;
   if (!last || !lower || !upper) return null;

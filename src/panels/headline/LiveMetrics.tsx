@@ -5,6 +5,7 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { showsAnswer } from '../../run/key-steps/stops.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
+import { useInEachRun } from '../charts/useInEachRun.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { answerFigures } from './answer-figures.ts';
 import { Curves } from './Curves.tsx';
@@ -22,8 +23,8 @@ export function LiveMetrics({ session }: { readonly session: Session }): ReactNo
   const readings = runs.flatMap(({ history, now }) => (now ? [...history, now] : history));
   const ofResult = subject && resultFigures(subject, readings, text, sessionNames(session));
   const answer = runs.find(({ answered }) => answered)?.answered?.answer;
-  const isAtAnswer = [useStore(runs[0]!.session.store, showsAnswer), useStore(runs.at(-1)!.session.store, showsAnswer)];
-  const ofAnswer = answer ? answerFigures(answer, isAtAnswer.every(Boolean), text) : [];
+  const isAtAnswer = useInEachRun(runs, showsAnswer).every(Boolean);
+  const ofAnswer = answer ? answerFigures(answer, isAtAnswer, text) : [];
   // The answer's figures replace the protocol's own. Delay, throughput and reliability stay.
   const withAnswer = ofResult ? ofAnswer : [...figures.filter(({ id }) => id !== 'key'), ...ofAnswer.slice(0, 1)];
   const failure = useStore(session.store, (state) => state.previewedFailure)?.titleAt(session.player.playhead.time);

@@ -4,7 +4,7 @@ import { overdueWord, type HeadlineReading, type HeadlineSubject } from '../../.
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import { currentLanguage, translateOr, type Translate } from '../../base/i18n/text.ts';
-import { bandwidth, formatAmount, latency, type Amount } from '../charts/amounts.ts';
+import { bandwidth, formatAmount, latency, writeAmount, type Amount } from '../charts/amounts.ts';
 import { periodName } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
@@ -28,7 +28,7 @@ export type Figure = {
   readonly formula: (reading: HeadlineReading) => string;
 };
 
-const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
+export const inMilliseconds = (value: number): string => formatAmount(value * MILLISECOND, 'time');
 
 /** Whether the period has delays but nothing done. Such waits and timeouts would be mistaken for response times. */
 const hasOnlyWaits = ({ recent }: HeadlineReading): boolean => recent.done === 0 && recent.delayP99Ms !== null;
@@ -139,7 +139,7 @@ export function metricFigure(id: string, metric: string, text: Translate): Figur
     definition,
     detail: translateOr(`metric.${metric}.scope`, ''),
     series: [{ name: '', value: valueIn }],
-    format: (value) => Object.values(amountOf(value)).join(' ').trim(),
+    format: (value) => writeAmount(amountOf(value)),
     shown: (reading) => (valueIn(reading) === null ? null : amountOf(valueIn(reading)!)),
     isAlarming: () => false,
     formula: () => definition + text('headline.key.formula', { metric }),

@@ -3,19 +3,19 @@ import type { HeadlineReading, HeadlineSubject } from '../../../workers/core/mod
 import { formatCount } from '../../base/i18n/format.ts';
 import type { DisplayNames } from '../../base/i18n/names.ts';
 import { translateOr, type Translate } from '../../base/i18n/text.ts';
-import { formatAmount, latency } from '../charts/amounts.ts';
+import { latency } from '../charts/amounts.ts';
 import { metricFigure, type Figure } from './figures.ts';
 
 const FIGURES_MAX = 3;
 
-type Drawn = Pick<Figure, 'series' | 'format'>;
-
-export function plainFigure(id: string, name: string, shown: Figure['shown'], drawn?: Drawn): Figure {
-  const plain = { period: '', definition: '', series: [], format: formatCount, isAlarming: () => false };
-  return { ...plain, id, name, shown, formula: () => '', ...drawn };
+export function plainFigure(id: string, name: string, shown: Figure['shown'], series: Figure['series'] = []): Figure {
+  const plain = { period: '', definition: '', format: formatCount, isAlarming: () => false, formula: () => '' };
+  return { ...plain, id, name, shown, series };
 }
 
 const word = (number: string) => ({ number, unit: '' });
+
+const doneSeries: Figure['series'] = [{ name: '', value: ({ done }) => done }];
 
 /** @param readings of all runs, over their whole computed length: a tile must not appear in the middle of a run */
 function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[], text: Translate, names: DisplayNames) {
@@ -33,21 +33,11 @@ function result({ unit }: HeadlineSubject, readings: readonly HeadlineReading[],
   }
   if (unit === 'packets') return null;
   const share = ({ done, offered }: HeadlineReading) => word(`${formatCount(done)} / ${formatCount(offered)}`);
-  const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
-  return plainFigure('result', text('headline.result.done'), share, { series, format: formatCount });
+  return plainFigure('result', text('headline.result.done'), share, doneSeries);
 }
 
-function lastArrival(text: Translate): Figure {
-  const shown = ({ lastDoneAt }: HeadlineReading) => (lastDoneAt === null ? null : latency(lastDoneAt));
-  const format = (time: number): string => formatAmount(time, 'time');
-  return plainFigure('time', text('headline.result.time'), shown, { series: [], format });
-}
-
-function messages(text: Translate): Figure {
-  const series = [{ name: '', value: ({ done }: HeadlineReading) => done }];
-  const shown = ({ done }: HeadlineReading) => word(formatCount(done));
-  return plainFigure('messages', text('headline.result.messages'), shown, { series, format: formatCount });
-}
+const lastArrival: Figure['shown'] = ({ lastDoneAt }) => (lastDoneAt === null ? null : latency(lastDoneAt));
+const received: Figure['shown'] = ({ done }) => word(formatCount(done));
 
 /** @returns null for a run with ongoing traffic */
 export function resultFigures(
@@ -61,8 +51,10 @@ export function resultFigures(
   const all = [
     result(subject, readings, text, names),
     ...resultMetrics.map((metric) => metricFigure(metric, metric, text)),
-    resultMetrics.some((metric) => metric.endsWith('Ms')) ? null : lastArrival(text),
-    unit === 'packets' ? messages(text) : null,
+    resultMetrics.some((metric) => metric.endsWith('Ms'))
+      ? null
+      : plainFigure('time', text('headline.result.time'), lastArrival),
+    unit === 'packets' ? plainFigure('messages', text('headline.result.messages'), received, doneSeries) : null,
   ];
   return all.filter((each) => each !== null).slice(0, FIGURES_MAX);
 }

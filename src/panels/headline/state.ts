@@ -78,12 +78,11 @@ function describeWork(
     // Two counts leave no room for their summary.
     return secondCount.length > 0 ? { look, counts } : { ...named(look), counts };
   }
-  return done === 0
-    ? {
-        look: isInOutage ? 'falling-behind' : 'idle',
-        counts: text('headline.waiting', { count: formatCount(pending) }),
-      }
-    : null;
+  if (done > 0) return null;
+  return {
+    look: isInOutage ? 'falling-behind' : 'idle',
+    counts: text('headline.waiting', { count: formatCount(pending) }),
+  };
 }
 
 export function hasOutage(report: WorkReport, group: string): boolean {

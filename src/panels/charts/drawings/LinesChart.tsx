@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
 import type { ChartLine, ChartUnit } from '../../../../workers/core/model/presentation/chart.ts';
 import type { NodeId } from '../../../../workers/core/model/topology.ts';
+import { apart } from '../../../../workers/core/util/apart.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { formatAmount, formatTick } from '../amounts.ts';
 import { hueOfRun, lineName, ofKind, withRun, type ChartGroup, type RunChart } from '../groups.ts';
 import { cornersOf, drawnLines, highest, within, type DrawnLine } from './lines.ts';
-import { apart, periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
+import { periodScale, timeScale, valueScale, type Scale } from '../scales.ts';
 import { TimeTicks } from './TimeAxis.tsx';
 import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
 import { huesOf } from '../../../base/ui/hues.ts';

@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
+import { apart } from '../../../../workers/core/util/apart.ts';
 import { formatDuration } from '../../../base/i18n/format.ts';
 import { linePath } from '../../../base/ui/line-path.ts';
 import { formatAmount } from '../amounts.ts';
 import { hueOfRun, ofKind, withRun, type ChartGroup, type Letter } from '../groups.ts';
 import { LABEL_HEIGHT, labelWidth, type ChartSize } from '../dimensions.ts';
-import { apart, decades, logScale, percentScale } from '../scales.ts';
+import { decades, logScale, percentScale } from '../scales.ts';
 import { ChartFrame, ValueAxis } from './ChartFrame.tsx';
 
 /** The percentiles that are named on the axis, and marked. */

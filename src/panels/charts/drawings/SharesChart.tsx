@@ -27,23 +27,13 @@ export function SharesChart({ group, size }: { readonly group: ChartGroup; reado
   const row = Math.max(LINE, Math.min(42.5, (size.height - 10) / Math.max(1, shown.length + Math.sign(hidden))));
   const isTight = runs.length > 1 && row < TWO_LINES;
   const left = Math.max(26, ...nodes.map((node) => labelWidth(nameOf(runs, node)) + 8)) + 4;
-  const x = valueScale(Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity])), 'part', [
-    left,
-    size.width - (isTight ? 92 : 52),
-  ]);
+  const highest = Math.max(0, ...bars.flatMap(({ part, capacity = 0 }) => [part, capacity]));
+  const x = valueScale(highest, 'part', [left, size.width - (isTight ? 92 : 52)]);
+  const layout = { runs, height: row, isTight, x, end: size.width - 12 };
   return (
     <ChartFrame size={size} hiddenRows={hidden}>
       {shown.map((node, index) => (
-        <Row
-          key={node}
-          runs={runs}
-          node={node}
-          top={6 + index * row}
-          height={row}
-          isTight={isTight}
-          x={x}
-          end={size.width - 12}
-        />
+        <Row key={node} node={node} top={6 + index * row} {...layout} />
       ))}
     </ChartFrame>
   );

@@ -11,16 +11,10 @@ import './time-rows.css';
 const HALF_PILL = 38;
 const HALF_TICK = 22;
 
+type TicksProps = { readonly x: Scale; readonly y: number; readonly width?: number };
+
 /** The ticks of a time axis. None reaches beyond `width` (px). */
-export function TimeTicks({
-  x,
-  y,
-  width = Infinity,
-}: {
-  readonly x: Scale;
-  readonly y: number;
-  readonly width?: number;
-}): ReactNode {
+export function TimeTicks({ x, y, width = Infinity }: TicksProps): ReactNode {
   const [left, right] = x.range() as [number, number];
   return x.ticks(Math.max(2, Math.floor((right - left) / TICK_GAP))).map((tick) => (
     <text key={tick} className="tick" x={Math.min(x(tick), width - HALF_TICK)} y={y}>

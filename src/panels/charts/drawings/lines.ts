@@ -48,13 +48,7 @@ function isInGap({ gaps = [] }: ChartLine, time: number): boolean {
 
 /** The value of a line at a time: a value holds until the next one. Null in a gap. */
 export function valueAt(line: ChartLine, time: number): number | null {
-  if (isInGap(line, time)) return null;
-  let value: number | null = null;
-  for (const [at, next] of line.points) {
-    if (at > time) break;
-    value = next;
-  }
-  return value;
+  return isInGap(line, time) ? null : (line.points.findLast(([at]) => at <= time)?.[1] ?? null);
 }
 
 /** The vertices of a line whose last value holds until `end`. A vertex without a value starts a gap. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useMeasuresOf } from '../../../run/state/measures.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
-import { formatFigure } from './FigureTable.tsx';
+import { formatFigure } from '../amounts.ts';
 import { mergeOrders } from './merge-orders.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';

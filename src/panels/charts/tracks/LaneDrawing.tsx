@@ -1,30 +1,24 @@
 import { use, type ReactNode } from 'react';
 import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
-import { formatAmount, formatTick } from '../amounts.ts';
+import { formatAmount, formatFigure, formatTick } from '../amounts.ts';
 import { labelWidth } from '../dimensions.ts';
 import { roundUp, valueScale, type Scale } from '../scales.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
-import { formatFigure } from './FigureTable.tsx';
 
-const heights: { readonly [Kind in Lane['kind']]: number } = { values: 54, rate: 40, marks: 18, spans: 26 };
-
-/** The height of a lane (px). */
-export function heightOf({ kind }: Lane): number {
-  return heights[kind];
-}
+/** The height of each kind of lane (px). */
+export const heights: { readonly [Kind in Lane['kind']]: number } = { values: 54, rate: 40, marks: 18, spans: 26 };
 
 type Of<Kind extends Lane['kind']> = Extract<Lane, { readonly kind: Kind }>;
+type Scaled<Kind extends Lane['kind']> = { readonly lane: Of<Kind>; readonly x: Scale; readonly y: Scale };
 
 /** The vertical scale of a lane's values in the time window (px); null if the lane has no values. */
 function scaleOf(lane: Lane, x: Scale): Scale | null {
   if (lane.kind === 'values') {
     const seen = lane.marks.filter(([time]) => isIn(x, time)).map(([, value]) => value);
-    return valueScale(Math.max(0, ...seen, ...(lane.levels ?? []).map(({ value }) => value)), lane.unit, [
-      heights.values - 8,
-      8,
-    ]);
+    const levels = (lane.levels ?? []).map(({ value }) => value);
+    return valueScale(Math.max(0, ...seen, ...levels), lane.unit, [heights.values - 8, 8]);
   }
   return lane.kind === 'rate'
     ? valueScale(Math.max(0, ...barsOf(lane, x).map(({ rate }) => rate)), 'rate', [heights.rate - 6, 10])
@@ -69,27 +63,15 @@ function isIn(x: Scale, time: number): boolean {
 
 /** The distinct positions of the marks, so that coinciding marks are drawn once. */
 function placesOf(marks: readonly Timed[], x: Scale, y: (value: number) => number): ReadonlySet<string> {
-  return new Set(
-    marks
-      .filter(([time]) => isIn(x, time))
-      .map(
-        ([time, value]) => `${(Math.round(2 * x(time)) / 2).toFixed(1)} ${(Math.round(2 * y(value)) / 2).toFixed(1)}`,
-      ),
-  );
+  const rounded = (place: number): string => (Math.round(2 * place) / 2).toFixed(1);
+  const seen = marks.filter(([time]) => isIn(x, time));
+  return new Set(seen.map(([time, value]) => `${rounded(x(time))} ${rounded(y(value))}`));
 }
 
 /** The width of a level's label (px). Levels may be equal, so their labels are placed side by side. */
 const LEVEL_WIDTH = 84;
 
-function Values({
-  lane: { marks, unit, levels = [] },
-  x,
-  y,
-}: {
-  readonly lane: Of<'values'>;
-  readonly x: Scale;
-  readonly y: Scale;
-}): ReactNode {
+function Values({ lane: { marks, unit, levels = [] }, x, y }: Scaled<'values'>): ReactNode {
   const [left, right] = x.range() as [number, number];
   return (
     <>
@@ -110,10 +92,7 @@ function Values({
 const BARS = 24;
 
 /** The rate per second in each non-empty interval. */
-function barsOf(
-  { marks }: Of<'rate'>,
-  x: Scale,
-): readonly { readonly from: number; readonly until: number; readonly rate: number }[] {
+function barsOf({ marks }: Of<'rate'>, x: Scale) {
   const [from, until] = x.domain() as [number, number];
   const step = roundUp((until - from) / BARS, [1, 2, 2.5, 5, 10]);
   const sums = new Map<number, number>();
@@ -123,7 +102,7 @@ function barsOf(
   return [...sums].map(([bar, sum]) => ({ from: bar * step, until: (bar + 1) * step, rate: (sum * 1e9) / step }));
 }
 
-function Rate({ lane, x, y }: { readonly lane: Of<'rate'>; readonly x: Scale; readonly y: Scale }): ReactNode {
+function Rate({ lane, x, y }: Scaled<'rate'>): ReactNode {
   const [left, right] = x.range() as [number, number];
   return barsOf(lane, x).map(({ from, until, rate }) => {
     const start = Math.max(left, x(from));

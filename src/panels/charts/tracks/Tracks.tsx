@@ -21,13 +21,13 @@ import { useHeight } from '../../../base/ui/useMeasured.ts';
 import { useInView } from '../../../base/util/useInView.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
-import { FigureTable } from './FigureTable.tsx';
-import { heightOf, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
+import { formatFigure } from '../amounts.ts';
+import { heights, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
 import { bandsOf, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
-import { TableToggle } from '../NumberTable.tsx';
+import { NumberTable, TableToggle } from '../NumberTable.tsx';
 import './tracks.css';
 
 /** The margins of the drawing (px); the left one holds the lanes' names. Below `NARROW` px, no text fits beside it. */
@@ -82,13 +82,9 @@ function WhereSeen({ session, children }: { readonly session: Session; readonly 
   );
 }
 
-function RunTracks({
-  run: { session, letter },
-  stretch,
-}: {
-  readonly run: RunOnPage;
-  readonly stretch: TimeWindow;
-}): ReactNode {
+type RunProps = { readonly run: RunOnPage; readonly stretch: TimeWindow };
+
+function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
   const text = useText();
   const box = useRef<HTMLDivElement>(null);
   const width = useWidth(box);
@@ -161,10 +157,14 @@ export function TrackFigure({ track, drawn, session, x, bands }: FigureProps): R
   });
   const rows = lanes.map((lane): TimeRow => ({
     key: lane.name.key,
-    height: heightOf(lane),
+    height: heights[lane.kind],
     label: <span aria-hidden="true">{text(runtimeKey(lane.name.key), lane.name.args)}</span>,
     grid: <LaneAxis lane={lane} x={x} />,
     marks: <LaneMarks lane={lane} x={x} />,
+  }));
+  const figures = track.figures.map((figure) => ({
+    name: text(runtimeKey(figure.name.key), figure.name.args),
+    cells: [formatFigure(figure)],
   }));
   return (
     <figure className="trackfigure">
@@ -178,7 +178,7 @@ export function TrackFigure({ track, drawn, session, x, bands }: FigureProps): R
         ))}
       </figcaption>
       {asTable ? (
-        <FigureTable figures={track.figures} caption={finding} />
+        <NumberTable caption={<span className="unseen">{finding}</span>} columns={[]} rows={figures} />
       ) : (
         <TimeRows session={session} x={x} rows={rows} summary={finding} behind={<Outages bands={bands} x={x} />} />
       )}

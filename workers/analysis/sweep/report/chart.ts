@@ -1,6 +1,7 @@
 /** The curves of a sweep as SVG: a line through the medians of the seeds, in a band from their minimum to their maximum. */
 import type { SweepAxis } from '../../../core/contract/sweep.ts';
 import { parseExpectation } from '../../../core/model/expectation.ts';
+import { apart } from '../../../core/util/apart.ts';
 import { spreadOf, unsteadyRuns, type Point, type Spread } from './points.ts';
 import { scaleOf } from './scale.ts';
 
@@ -110,18 +111,6 @@ function shadeBand([, fewest = [], twice = []]: readonly (readonly Mark[])[], { 
   return twice.length > 1 ? `<polygon points="${corners.join(' ')}" fill="${colour}" fill-opacity="0.08"/>` : '';
 }
 
-/** The heights of the curves' names: beside their ends, moved apart, and between `top` and `bottom`. */
-function heightsBeside(ends: readonly number[], top: number, bottom: number): readonly number[] {
-  const heights = [...ends];
-  let free = bottom;
-  for (const [below, index] of [...ends.keys()].sort((a, b) => ends[b]! - ends[a]!).entries()) {
-    const highest = top + (ends.length - 1 - below) * LINE_HEIGHT;
-    heights[index] = Math.min(Math.max(ends[index]!, highest), free);
-    free = heights[index] - LINE_HEIGHT;
-  }
-  return heights;
-}
-
 function frameOf({ axes: [, across], width, height }: ChartRequest) {
   const names = across?.values.map((value) => value.label) ?? [];
   const isNarrow = width < NARROW;
@@ -165,7 +154,7 @@ export function sweepChart(request: ChartRequest): Chart {
   const ends = curves.map((marks) => marks.at(-1)?.y ?? bottom);
   const heights = isNarrow
     ? ends.map((_, series) => MARGIN.top + series * LINE_HEIGHT - 4)
-    : heightsBeside(ends, top, bottom);
+    : apart(ends, LINE_HEIGHT, bottom);
   const namesAt = isNarrow ? 8 : right + 12;
   const parts = [
     `<title>${escaped(`${titles.y} / ${titles.x}`)}</title>`,
