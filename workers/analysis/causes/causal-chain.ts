@@ -13,8 +13,8 @@ const STEPS_MAX = 400;
 
 /** The event that explains this one; null if it was spontaneous, random or an intervention. */
 function reasonOf(facts: Facts, event: number): number | null {
-  const loss = lossAt(facts, event);
-  if (loss) return facts.sourceOf(loss);
+  const [loss] = lossesBetween(facts, event, event + 1);
+  if (loss) return loss.source;
   const cause = facts.causeOf(event);
   const action = facts.actionOf(event);
   if (!facts.isWait(event) || cause === null || isBeat(facts, cause, event)) return cause;
@@ -34,13 +34,10 @@ function isBeat(facts: Facts, cause: number, event: number): boolean {
   return false;
 }
 
-function lossAt({ losses }: Facts, event: number): Loss | undefined {
-  return losses[firstLoss(losses, event)]?.event === event ? losses[firstLoss(losses, event)] : undefined;
-}
-
-/** Index of the first loss at or after an event; the losses are sorted. */
-function firstLoss(losses: readonly Loss[], event: number): number {
-  return partitionPoint(losses, (loss) => loss.event < event);
+/** The losses from one event on, and before another. */
+function lossesBetween({ losses }: Facts, from: number, until: number): readonly Loss[] {
+  const countBefore = (event: number): number => partitionPoint(losses, (loss) => loss.event < event);
+  return losses.slice(countBefore(from), countBefore(until));
 }
 
 /**
@@ -48,7 +45,7 @@ function firstLoss(losses: readonly Loss[], event: number): number {
  * to it.
  */
 function missedSince(facts: Facts, since: number, until: number, node: NodeId | null): Loss | undefined {
-  const lost = facts.losses.slice(firstLoss(facts.losses, since), firstLoss(facts.losses, until));
+  const lost = lossesBetween(facts, since, until);
   return lost.find(({ event }) => facts.follows(event, since)) ?? lost.find(({ to }) => to === node);
 }
 
@@ -81,14 +78,12 @@ export function wayBack(facts: Facts, event: number): readonly number[] {
 function firstCopy(facts: Facts, event: number): Loss | undefined {
   const { since, node } = facts.actionOf(event);
   if (since === null) return undefined;
-  return facts.losses
-    .slice(firstLoss(facts.losses, since), firstLoss(facts.losses, event))
-    .find((loss) => loss.to === node && facts.follows(loss.event, since));
+  return lossesBetween(facts, since, event).find((loss) => loss.to === node && facts.follows(loss.event, since));
 }
 
 /** Why the message sent at `from` has not reached a node: its packet was lost or late. */
 export function causesOfMissing(facts: Facts, at: number, { node, from, relayed }: Missing): readonly number[] {
-  const later = facts.losses.slice(firstLoss(facts.losses, from));
+  const later = lossesBetween(facts, from, Infinity);
   const lost =
     later.find(({ event, to }) => to === node && facts.follows(event, from)) ??
     later.find(({ event }) => relayed && facts.follows(event, from)) ??

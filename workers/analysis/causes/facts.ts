@@ -1,17 +1,10 @@
 /** The data kept of a tape for tracing effects back to their causes. */
 import type { Effect, TapeEvent } from '../../core/model/event.ts';
-import type { DropReason, PacketId } from '../../core/model/packet.ts';
 import type { ProtocolEntry } from '../../core/model/protocol.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 
-/** A packet that did not arrive. */
-export type Loss = {
-  readonly event: number;
-  readonly packet: PacketId;
-  readonly reason: DropReason;
-  readonly to: NodeId;
-  readonly link: LinkId | null;
-};
+/** A packet that did not arrive. `source`: the event that made it end early; null for a random loss. */
+export type Loss = { readonly event: number; readonly to: NodeId; readonly source: number | null };
 
 /**
  * An event's summary. `name`: its timer; `weight`: its notes' weight (0 to 100); `since`: the event that sent a message
@@ -26,6 +19,8 @@ type Action = {
   readonly since: number | null;
 };
 
+type Drop = Extract<TapeEvent['input'], { kind: 'drop' }>;
+
 const nothing: Action = { kind: 'start', name: '', node: null, process: null, weight: 0, since: null };
 
 /** A few hundred bytes per event, whatever its content. */
@@ -33,12 +28,11 @@ export class Facts {
   readonly #causes: number[] = [];
   readonly #actions: Action[] = [];
   readonly losses: Loss[] = [];
-  /** The events that cut links or took nodes down, in tape order. */
-  readonly #cuts: { readonly event: number; readonly link: LinkId }[] = [];
-  readonly #crashes: { readonly event: number; readonly node: NodeId }[] = [];
-  readonly #routes: { readonly event: number; readonly node: NodeId }[] = [];
+  /** The latest event that has cut each link, taken each node down, and changed its routes. */
+  readonly #cuts = new Map<LinkId | undefined, number>();
+  readonly #crashes = new Map<NodeId, number>();
+  readonly #routes = new Map<NodeId | null, number>();
   readonly #interventions = new Map<string, number>();
-  readonly #by = new Map<number, string>();
   /** The send event of each message that another protocol carries. */
   readonly #carried = new Map<string, number>();
   /** The weight of each note, by its key. */
@@ -62,7 +56,7 @@ export class Facts {
   }
 
   add(event: TapeEvent): void {
-    const { event: number, cause, node, process, by, input, effects } = event;
+    const { event: number, cause, node, process, input, effects } = event;
     this.#causes.push(cause ?? -1);
     const said = effects.map((effect) => (effect.kind === 'note' ? (this.#weights.get(effect.key) ?? 0) : 0));
     const weight = input.kind === 'intervention' || input.kind === 'drop' ? 100 : Math.max(0, ...said);
@@ -74,17 +68,8 @@ export class Facts {
       weight,
       since: this.#sentAt(event),
     });
-    if (by !== undefined) this.#by.set(number, by);
     if (input.kind === 'intervention') this.#interventions.set(input.intervention.id, number);
-    if (input.kind === 'drop') {
-      this.losses.push({
-        event: number,
-        packet: input.packet,
-        reason: input.reason,
-        to: input.to,
-        link: input.link ?? null,
-      });
-    }
+    if (input.kind === 'drop') this.losses.push({ event: number, to: input.to, source: this.#sourceOf(event, input) });
     for (const effect of effects) this.#note(effect, number, node);
   }
 
@@ -103,16 +88,16 @@ export class Facts {
         if (effect.flight === null && effect.link === null) this.#carried.set(effect.packet, event);
         break;
       case 'link':
-        if (effect.state.cut.some((place) => place !== null)) this.#cuts.push({ event, link: effect.link });
+        if (effect.state.cut.some((place) => place !== null)) this.#cuts.set(effect.link, event);
         break;
       case 'removed-link':
-        this.#cuts.push({ event, link: effect.link });
+        this.#cuts.set(effect.link, event);
         break;
       case 'node':
-        if (!effect.up) this.#crashes.push({ event, node: effect.node });
+        if (!effect.up) this.#crashes.set(effect.node, event);
         break;
       case 'routes':
-        if (effect.changed > 0 && node !== null) this.#routes.push({ event, node });
+        if (effect.changed > 0 && node !== null) this.#routes.set(node, event);
         break;
       default:
     }
@@ -141,27 +126,12 @@ export class Facts {
     return at === from;
   }
 
-  /** The event that made a packet end early: a cut, a crash, or a router without a route; null for a random loss. */
-  sourceOf({ event, reason, to, link }: Loss): number | null {
-    const by = this.#by.get(event);
+  /** The intervention, cut, crash or change of routes that has made a packet end early. */
+  #sourceOf({ by, node, cause }: TapeEvent, { reason, to, link }: Drop): number | null {
     if (by !== undefined) return this.#interventions.get(by) ?? null;
-    switch (reason) {
-      case 'cut':
-        return this.#cuts.findLast((cut) => cut.event < event && cut.link === link)?.event ?? null;
-      case 'receiver-down':
-        return (
-          this.#crashes.findLast((crash) => crash.event < event && crash.node === (this.actionOf(event).node ?? to))
-            ?.event ?? null
-        );
-      case 'no-route':
-        return (
-          this.#routes.findLast((routes) => routes.event < event && routes.node === this.actionOf(event).node)?.event ??
-          null
-        );
-      case 'connection':
-        return this.causeOf(event);
-      default:
-        return null;
-    }
+    if (reason === 'cut') return this.#cuts.get(link) ?? null;
+    if (reason === 'receiver-down') return this.#crashes.get(node ?? to) ?? null;
+    if (reason === 'no-route') return this.#routes.get(node) ?? null;
+    return reason === 'connection' ? cause : null;
   }
 }

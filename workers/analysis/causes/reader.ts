@@ -9,7 +9,7 @@ import { replayTo } from '../../core/tape/replay.ts';
 import { courseOf } from './latency-breakdown.ts';
 import { Facts } from './facts.ts';
 import { wayBack, causesOfMissing, worthTelling } from './causal-chain.ts';
-import { kernelWithoutFolds } from '../runs/run.ts';
+import { eventAt, kernelWithoutFolds } from '../runs/run.ts';
 
 /** How many events later a missing message may still arrive. */
 const AHEAD = 2000;
@@ -23,10 +23,9 @@ export class CausesReader {
 
   constructor(tape: Tape) {
     this.#tape = tape;
-    const { setup } = tape;
-    this.#facts = new Facts(setup.registry);
+    this.#facts = new Facts(tape.setup.registry);
     // No folds: the tape has already evaluated the checks.
-    this.#kernel = kernelWithoutFolds(setup);
+    this.#kernel = kernelWithoutFolds(tape.setup);
   }
 
   *why(event: number, missing: Missing | null): Pausable<Why> {
@@ -49,32 +48,24 @@ export class CausesReader {
     if (!kernel) return null;
     const events: TapeEvent[] = [];
     yield* replayTo(kernel, to + 1, (next) => events.push(next));
-    return courseOf(
-      events,
-      way.filter((event) => event >= from),
-      (node) => kernel.world.nodes.find(({ spec }) => spec.id === node)?.spec.label ?? '–',
-    );
+    const nameOf = (node: string | null) => kernel.world.nodes.find(({ spec }) => spec.id === node)?.spec.label ?? '–';
+    return courseOf(events, way, nameOf);
   }
 
   *#told(way: readonly number[]): Pausable<readonly Reason[]> {
     const reasons: Reason[] = [];
     const told = worthTelling(this.#facts, way);
     for (const [at, number] of told.entries()) {
-      const event = yield* this.#eventAt(number);
+      const event = yield* eventAt(this.#tape, number);
       const via = way.slice(way.indexOf(number) + 1, way.indexOf(told[at + 1] ?? number));
       if (event) reasons.push({ ...(yield* this.#reason(event)), via });
     }
     return reasons;
   }
 
-  *#eventAt(number: number): Pausable<TapeEvent | null> {
-    const kernel = yield* this.#tape.kernelAt(number);
-    return kernel?.step() ?? null;
-  }
-
   *#reason(event: TapeEvent): Pausable<Reason> {
     if (event.input.kind !== 'drop' || event.cause === null) return { event };
-    const sent = yield* this.#eventAt(event.cause);
+    const sent = yield* eventAt(this.#tape, event.cause);
     const packet = sent && packetOf(sent, event.input.packet);
     return packet ? { event, packet } : { event };
   }
@@ -84,15 +75,8 @@ function packetOf({ event, process, effects }: TapeEvent, wanted: PacketId): Pac
   for (const effect of effects) {
     if ((effect.kind !== 'send' && effect.kind !== 'flight') || effect.packet !== wanted || !effect.flight) continue;
     const { packet, to, bytes, message, flight } = effect;
-    return {
-      packet,
-      process: effect.kind === 'flight' ? effect.process : (process ?? ''),
-      to,
-      bytes,
-      message,
-      flight,
-      sent: event,
-    };
+    const owner = effect.kind === 'flight' ? effect.process : (process ?? '');
+    return { packet, process: owner, to, bytes, message, flight, sent: event };
   }
   return null;
 }

@@ -11,7 +11,8 @@ import type { Json } from '../../core/util/json.ts';
 import type { Parameter } from '../../core/model/scenario.ts';
 import { SECOND } from '../../core/model/time.ts';
 import { replayUntil } from '../../core/tape/replay.ts';
-import { kernelOf, forkKernel } from '../runs/run.ts';
+import { notesOf } from '../runs/facts.ts';
+import { eventAt, kernelOf, forkKernel } from '../runs/run.ts';
 
 /** A trial lasts until the scenario's end, or this long after the loss, so that a mere delay is no remedy. */
 const LONGER = SECOND;
@@ -34,47 +35,29 @@ export function* trialsOf(
   const isTest = protocolsOf(tape.setup.scenario, tape.setup.registry).some((entry) => entry.isTest);
   const operation = isTest ? null : yield* operationOf(tape, loss);
   const trials: Trial[] = [];
+  const attempt = (change: Change, kernel: Kernel) => tried(tape, change, kernel, loss, operation);
   const done = cause === null ? null : yield* eventAt(tape, cause);
   if (done?.input.kind === 'intervention') {
     const { id, do: action } = done.input.intervention;
     const kernel = yield* tape.kernelAt(done.event);
     const interventions = interventionsAfterEdit(tape.setup.interventions, { kind: 'remove', id }, id);
-    if (kernel) {
-      trials.push(
-        yield* tried(
-          tape,
-          { kind: 'without', id, do: action },
-          forkKernel(kernel, { ...tape.setup, interventions }),
-          loss,
-          operation,
-        ),
-      );
-    }
+    const without = kernel && forkKernel(kernel, { ...tape.setup, interventions });
+    if (without) trials.push(yield* attempt({ kind: 'without', id, do: action }, without));
   }
   for (const parameter of isTest ? [] : tape.setup.scenario.parameters) {
     // Changing the check's own threshold is no remedy.
     if (parameter.name in loss.args) continue;
     for (const value of otherValues(parameter)) {
       const kernel = kernelWith({ ...tape.setup, registry }, parameter.name, value);
-      if (kernel) {
-        trials.push(yield* tried(tape, { kind: 'set', name: parameter.name, value }, kernel, loss, operation));
-      }
+      if (kernel) trials.push(yield* attempt({ kind: 'set', name: parameter.name, value }, kernel));
     }
   }
   return trials;
 }
 
 /** Alternative values to try for a parameter. */
-function otherValues({
-  type,
-  list,
-  choices,
-  counts,
-  places,
-  default: now,
-  minimum = 0,
-  maximum = Infinity,
-}: Parameter): readonly Json[] {
+function otherValues(parameter: Parameter): readonly Json[] {
+  const { type, list, choices, counts, places, default: now, minimum = 0, maximum = Infinity } = parameter;
   if (list || counts || places) return [];
   if (choices) return choices.filter((value) => value !== now);
   if (type === 'boolean') return [now !== true];
@@ -119,12 +102,8 @@ function* tried(
   return { change, helps, end };
 }
 
-function isEnd({ node, process, effects }: TapeEvent, { node: of, process: name, key, args }: Operation): boolean {
-  return (
-    node === of &&
-    process === name &&
-    effects.some((effect) => effect.kind === 'note' && effect.key === key && isNamed(effect.args, args))
-  );
+function isEnd(event: TapeEvent, { node, process, key, args }: Operation): boolean {
+  return event.node === node && event.process === process && notesOf(event, { note: key, slots: args }).length > 0;
 }
 
 function isNamed(args: NoteArgs, by: NoteArgs): boolean {
@@ -142,9 +121,4 @@ function* operationOf(tape: Tape, { event, args, missing }: Violation): Pausable
   );
   const note = ended.effects.find((effect) => effect.kind === 'note' && isNamed(effect.args, named));
   return note?.kind === 'note' ? { node: ended.node, process: ended.process, key: note.key, args: named } : null;
-}
-
-function* eventAt(tape: Tape, number: number): Pausable<TapeEvent | null> {
-  const kernel = yield* tape.kernelAt(number);
-  return kernel?.step() ?? null;
 }

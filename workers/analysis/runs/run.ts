@@ -7,7 +7,7 @@ import { compareAddresses, inOrder, type Address } from '../../core/model/interv
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { replayUntil } from '../../core/tape/replay.ts';
-import type { Pausable } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { fileError } from '../../io/text/file-error.ts';
 import type { FactWatch } from './facts.ts';
 
@@ -31,6 +31,11 @@ export const kernelWithoutFolds = (setup: Setup): Kernel => new Kernel({ ...setu
 /** A copy that goes on by itself, such as with other interventions. */
 export function forkKernel({ setup, world }: Pick<Kernel, 'setup' | 'world'>, changes?: Partial<Setup>): Kernel {
   return new Kernel({ ...setup, ...changes }, copyWorld(world));
+}
+
+export function* eventAt(tape: Tape, number: number): Pausable<TapeEvent | null> {
+  const kernel = yield* tape.kernelAt(number);
+  return kernel?.step() ?? null;
 }
 
 /** How long something is waited for: as long as the page shows a run after an intervention at this time. */

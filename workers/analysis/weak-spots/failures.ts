@@ -1,5 +1,5 @@
 /** Lists the single failures of a settled run. One node or link represents each group of equivalent ones. */
-import { KernelWorldView, leadersOf } from '../../core/kernel/world-view.ts';
+import { leadersOf } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { trafficOf } from '../../core/kernel/network.ts';
 import type { LinkRecord, NodeRecord, ProcessRecord } from '../../core/kernel/world.ts';
@@ -106,7 +106,7 @@ function actionsOnNode(kernel: Kernel, record: NodeRecord, fault: SingleFault, d
   const node = record.spec.id;
   if (fault === 'crash') return { fail: [{ kind: 'crash', node }], repair: [{ kind: 'restart', node }] };
   if (fault === 'pause') return { fail: [{ kind: 'pause', node, for: duration }], repair: [] };
-  if (fault === 'errors') return answerWithErrors(new KernelWorldView(kernel.world), node);
+  if (fault === 'errors') return answerWithErrors(kernel.worldView, node);
   return fault === 'slow' ? slowDown(kernel, record) : null;
 }
 
@@ -197,6 +197,6 @@ export function listFailures(kernel: Kernel, faults: readonly SingleFault[], dur
     ...(faults.includes('crash') ? listRegionLosses(running.filter(isTried)) : []),
     ...(faults.includes('cut') ? listCuts(kernel, groups) : []),
     ...(faults.includes('partition') ? listPartitions(kernel) : []),
-    ...listPartFailures(new KernelWorldView(kernel.world), faults, duration),
+    ...listPartFailures(kernel.worldView, faults, duration),
   ];
 }

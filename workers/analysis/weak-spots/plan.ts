@@ -2,7 +2,6 @@
 import type { Baseline, FailureTrial, WeakSpotMethod, WeakSpotPlan } from '../../core/contract/weak-spots.ts';
 import { findEntry } from '../../core/kernel/create.ts';
 import { protocolsOf } from '../../core/kernel/protocols.ts';
-import { KernelWorldView } from '../../core/kernel/world-view.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { USUAL_DURATION } from '../../core/model/fault.ts';
 import { hasOngoingWork, type WorkReport } from '../../core/model/headline.ts';
@@ -86,7 +85,7 @@ function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']
   if (guessed.length === 0) return guessed;
   const kernel = startKernel(subject, withActions(atStart, 0, guessed));
   const parts = kernel.folds.system(kernel.world, 'whole', runUntil(kernel, WARM_UP_MAX))?.parts ?? [];
-  return listActions({ parts, length: WARM_UP_MAX, worldView: new KernelWorldView(kernel.world) });
+  return listActions({ parts, length: WARM_UP_MAX, worldView: kernel.worldView });
 }
 
 /** The outage of the run without any failure; null if there is none, or its late work has cleared by itself. */

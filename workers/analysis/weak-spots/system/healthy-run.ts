@@ -1,6 +1,5 @@
 /** The figures of the run without a failure, from which remedies take their values. */
 import type { WeakSpotPlan } from '../../../core/contract/weak-spots.ts';
-import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import { isNote } from '../../../core/model/note.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { partName } from '../../../protocols/systems/service/load/locate.ts';
@@ -11,18 +10,15 @@ import { runUntil, startKernel } from '../period.ts';
 export type HealthyRun = ReturnType<typeof measureHealthyRun>;
 
 export function measureHealthyRun(subject: Runnable, { terms: { baseline }, trials }: WeakSpotPlan) {
-  const kernel = startKernel(
-    subject,
-    trials[0]!.interventions.filter(({ at }) => at.time === 0),
-  );
-  const worldView = new KernelWorldView(kernel.world);
+  const atStart = trials[0]!.interventions.filter(({ at }) => at.time === 0);
+  const kernel = startKernel(subject, atStart);
   const length = (baseline.fromMs + baseline.forMs) * MILLISECOND;
   const times = new Map<string, Nanoseconds[]>();
   // A balancer notes no time of its calls, so the callee's own times count too.
   const report = runUntil(kernel, length, ({ effects }) => {
     for (const effect of effects) {
       if (!isNote(effect, ['service.return', 'service.answer'])) continue;
-      const part = effect.key === 'service.return' ? effect.args.part : partName(worldView, effect.args.node);
+      const part = effect.key === 'service.return' ? effect.args.part : partName(kernel.worldView, effect.args.node);
       (times.get(part) ?? times.set(part, []).get(part)!).push(effect.args.took * MILLISECOND);
     }
   });

@@ -1,12 +1,11 @@
 /** What a system's counters and instances say at one moment of a trial, and the rates between two such moments. */
 import type { Failure } from '../../../core/contract/weak-spots.ts';
-import { KernelWorldView } from '../../../core/kernel/world-view.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { BUSY, SATURATED } from '../../../core/model/presentation/system.ts';
 import { objectIn } from '../../../core/model/recorded.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
-import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
+import { tableKeys, tableValues } from '../../../core/util/table.ts';
 import { locateBacklog } from '../../../protocols/systems/service/load/cause.ts';
 import {
   firstSnapshot,
@@ -17,7 +16,12 @@ import {
   type Snapshot,
 } from '../../../protocols/systems/service/load/counters.ts';
 import { Locator, type RequestSite } from '../../../protocols/systems/service/load/locate.ts';
-import { listParts, shareOfPeriod, workingInstances } from '../../../protocols/systems/service/load/parts.ts';
+import {
+  countInPeriod,
+  listParts,
+  shareOfPeriod,
+  workingInstances,
+} from '../../../protocols/systems/service/load/parts.ts';
 
 export type Observation = Snapshot & {
   /** For each consumer, where its messages wait. */
@@ -32,10 +36,9 @@ export type Observation = Snapshot & {
 export type Stretch = { readonly first: Snapshot; readonly last: Observation };
 
 /** @returns null unless the run is a system */
-export function observe({ folds, world }: Kernel, time: Nanoseconds): Observation | null {
+export function observe({ folds, world, worldView }: Kernel, time: Nanoseconds): Observation | null {
   const fold = folds.systemFold(world);
   if (!fold) return null;
-  const worldView = new KernelWorldView(world);
   const locator = new Locator(worldView, time, fold.times);
   const consumers = listParts(worldView).filter(({ config }) => config.consumes);
   const isPrimary = ({ id }: NodeSpec) => objectIn(worldView.state(id, 'replication'))['role'] === 'primary';
@@ -58,24 +61,18 @@ export function findSaturated([first, last]: readonly (Observation | null)[], fa
   return tableKeys(last.busy).find((node) => node !== frozen && isSaturated(node) && usualUtilisationOf(node) < BUSY);
 }
 
-function perSecond({ first, last }: Stretch, count: (snapshot: Snapshot) => number): number {
-  return ((count(last) - count(first)) * SECOND) / Math.max(1, last.time - first.time);
-}
+const perSecond = ({ first, last }: Stretch, count: number) => (count * SECOND) / Math.max(1, last.time - first.time);
 
 export function rateOfCalls(
   stretch: Stretch,
   count: 'calls' | 'retries' | 'failed',
   isMeant: (call: CallCounts) => boolean,
 ): number {
-  return perSecond(stretch, ({ calls }) =>
-    tableValues(calls)
-      .filter(isMeant)
-      .reduce((sum, call) => sum + call[count], 0),
-  );
+  const countAt = ({ calls }: Snapshot) =>
+    tableValues(calls).reduce((sum, call) => sum + (isMeant(call) ? call[count] : 0), 0);
+  return perSecond(stretch, countAt(stretch.last) - countAt(stretch.first));
 }
 
 export function rateOfJobs(stretch: Stretch, count: keyof NodeCounts, instances: readonly NodeId[]): number {
-  return perSecond(stretch, ({ nodes }) =>
-    instances.reduce((sum, node) => sum + (tableGet(nodes, node)?.[count] ?? 0), 0),
-  );
+  return perSecond(stretch, countInPeriod(stretch, instances, count));
 }

@@ -368,17 +368,10 @@ export class AccountDraft {
   }
 
   #tell(units: OpenUnits, how: UnitsFate['how'], count: number): void {
+    if (!this.#listener) return;
     const { key, place, group, since } = units;
-    this.#listener?.({
-      key,
-      place,
-      group,
-      how,
-      since,
-      time: this.#now,
-      count,
-      isLate: this.#tally(group).isOverdue(units),
-    });
+    const isLate = this.#tally(group).isOverdue(units);
+    this.#listener({ key, place, group, how, since, time: this.#now, count, isLate });
   }
 
   #find(key: string): OpenUnits | undefined {

@@ -14,7 +14,7 @@ import {
 } from './account.ts';
 import { DEADLINE_MIN, deadlineOf, judge, type Units } from './judge.ts';
 import { outcomesSince, type Outcomes, type WorkCounts } from './measure.ts';
-import { causeOf, periodsOf, type Fault, type RunOutage } from './outages.ts';
+import { causeOf, periodsOf, type RunOutage } from './outages.ts';
 import type { GroupOutage, Span } from './score.ts';
 import type { Period, WorkState } from './state.ts';
 import { noTotals, SLOTS, windowIndex, windowStart, type Tally, type Totals } from './tally.ts';
@@ -76,7 +76,7 @@ export function readAccount(
     groups: groups.map(({ group, draft: { tally } }) => {
       const before = start ? tableGet(start.account.groups, group) : totalsBeforeWindow(tally, time, rules.window);
       const max = longestSince(tally, { from: start?.from ?? recent.from + 1, to: time }, rules.window);
-      return readGroup(group, tally, open.get(group)!, { ...recent, faults: account.faults, before, max });
+      return readGroup(group, tally, open.get(group)!, { ...recent, before, max });
     }),
     agreement: account.agreement,
     unavailable: unavailableUntil(account, time).map(({ from, to, failed }) => {
@@ -86,11 +86,7 @@ export function readAccount(
   };
 }
 
-type RecentPeriod = Span & {
-  readonly faults: readonly Fault[];
-  readonly before: Totals | undefined;
-  readonly max: Nanoseconds;
-};
+type RecentPeriod = Span & { readonly before: Totals | undefined; readonly max: Nanoseconds };
 
 /** Splits an outage's late units into those that still wait (`overdue`) and those that were answered in the end. */
 function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: readonly Open[], time: Nanoseconds) {
@@ -101,7 +97,7 @@ function splitLateUnits({ firstAt, lastAt, failed, late }: GroupOutage, open: re
 }
 
 function readGroup(name: string, tally: Tally, units: readonly Units[], period: RecentPeriod): GroupReading {
-  const { faults, before = noTotals, to: time } = period;
+  const { before = noTotals, to: time } = period;
   const { offered, done, late, failed, delays, history } = tally;
   const { outages, otherwise, overdueAt } = judge(history, units, time);
   const open = units.map((each) => ({ since: each.since, count: each.count, overdueAt: overdueAt(each) }));
@@ -119,7 +115,7 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const runOutages = outages.map((outage) => {
-    const cause = causeOf(faults, outage.firstAt - lookBack, outage.from);
+    const cause = causeOf(history.faults, outage.firstAt - lookBack, outage.from);
     const { from, to, hasStopped } = outage;
     const stop = hasStopped && (history.lastDoneAt ?? 0) <= (to ?? time) && { hasStopped };
     return { from, to, ...splitLateUnits(outage, open, time), cause, groups: [], ...stop };

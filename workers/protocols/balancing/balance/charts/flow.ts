@@ -65,15 +65,9 @@ function throughput(slices: Slices<Slice>): Chart {
 }
 
 function inFlightOver({ slices, inFlight }: Flow, time: Nanoseconds): Chart {
-  const points: Timed[] = [...slices.past, slices.current].map((slice, index): Timed => [
-    index * slices.step,
-    slice.inFlight,
-  ]);
-  const line = {
-    name: 'in-flight',
-    title: { key: 'balance.line.in-flight' },
-    points: [...points, [time, inFlight] as const],
-  };
+  const peaks = [...slices.past, slices.current].map((slice, index): Timed => [index * slices.step, slice.inFlight]);
+  const points: Timed[] = [...peaks, [time, inFlight]];
+  const line = { name: 'in-flight', title: { key: 'balance.line.in-flight' }, points };
   return { kind: 'lines', id: 'in-flight', title: { key: 'balance.chart.in-flight' }, unit: 'count', lines: [line] };
 }
 

@@ -41,12 +41,9 @@ const nothing: Seen = {
   changedAt: null,
 };
 
-function slicesMax(servers: number): number {
-  return servers * SLICES <= KEPT ? SLICES : 2 * Math.max(4, Math.floor(KEPT / servers / 2));
-}
-
 function slicesNow({ names, waiting, slices }: Seen, time: Nanoseconds): Slices<Slice> {
-  return slicesAt(slices, time, slicesMax(names.length), {
+  const most = Math.min(SLICES, 2 * Math.max(4, Math.floor(KEPT / names.length / 2)));
+  return slicesAt(slices, time, most, {
     fresh: () => ({ waiting, picks: noCounts }),
     merged: (a, b) => ({
       waiting: mergedCounts(a.waiting, b.waiting, Math.max),
@@ -60,8 +57,9 @@ function see(value: Seen, event: TapeEvent): Seen {
   if (event.input.kind === 'wait' && event.input.what === 'message') seen = withUnread(seen, event);
   for (const effect of event.effects) {
     if (isNote(effect)) seen = noted(seen, event.time, effect);
-    else if (effect.kind === 'node' && !effect.up) seen = emptied(seen, event.time, effect.node);
-    else if (effect.kind === 'removed-node') seen = emptied(seen, event.time, effect.node);
+    else if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') {
+      seen = waitingAt(seen, event.time, seen.names.indexOf(effect.node), 0);
+    }
   }
   return seen;
 }
@@ -88,50 +86,30 @@ function called(seen: Seen, index: number, name: NodeId): Seen {
   return { ...seen, names };
 }
 
+const raised = (counts: Counts, index: number): Counts => withCount(counts, index, countAt(counts, index) + 1);
+
 function picked(seen: Seen, time: Nanoseconds, index: number): Seen {
-  const { names, waiting, picks } = seen;
-  const { step, past, current } = slicesNow(seen, time);
-  const after: Slice = {
-    waiting: current.waiting,
-    picks: withCount(current.picks, index, countAt(current.picks, index) + 1),
-  };
-  return {
-    names,
-    waiting,
-    picks: withCount(picks, index, countAt(picks, index) + 1),
-    slices: { step, past, current: after },
-    changedAt: seen.changedAt,
-  };
+  const slices = slicesNow(seen, time);
+  const current = { ...slices.current, picks: raised(slices.current.picks, index) };
+  return { ...seen, picks: raised(seen.picks, index), slices: { ...slices, current } };
 }
 
+/** @param index -1 for a node that is no known server */
 function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number): Seen {
-  const last = countAt(seen.waiting, index);
-  if (last === count) return seen;
-  const { names, picks } = seen;
-  const { step, past, current } = slicesNow(seen, time);
-  const after: Slice =
-    count > countAt(current.waiting, index)
-      ? { waiting: withCount(current.waiting, index, count), picks: current.picks }
-      : current;
-  return {
-    names,
-    waiting: withCount(seen.waiting, index, count),
-    picks,
-    slices: { step, past, current: after },
-    changedAt: seen.changedAt,
+  if (index < 0 || countAt(seen.waiting, index) === count) return seen;
+  const slices = slicesNow(seen, time);
+  const peaks = slices.current.waiting;
+  const current = {
+    ...slices.current,
+    waiting: count > countAt(peaks, index) ? withCount(peaks, index, count) : peaks,
   };
+  return { ...seen, waiting: withCount(seen.waiting, index, count), slices: { ...slices, current } };
 }
 
 /** A paused server writes no note, while what reaches it waits unread. */
 function withUnread(seen: Seen, { time, node }: TapeEvent): Seen {
   const index = node === null ? -1 : seen.names.indexOf(node);
   return index < 0 ? seen : waitingAt(seen, time, index, countAt(seen.waiting, index) + 1);
-}
-
-/** Records a queue length of 0 for a server that has gone down. */
-function emptied(seen: Seen, time: Nanoseconds, node: NodeId): Seen {
-  const index = seen.names.indexOf(node);
-  return index < 0 ? seen : waitingAt(seen, time, index, 0);
 }
 
 function serverAt(worldView: WorldView, node: NodeId): ServerState | null {

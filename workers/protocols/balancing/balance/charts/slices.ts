@@ -11,13 +11,8 @@ export function slicesOf<Slice>(current: Slice): Slices<Slice> {
   return { step: MILLISECOND, past: [], current };
 }
 
-/** How to begin a slice, and how to merge two. */
-export type Slicing<Slice> = {
-  /** Creates the value of a new time slice. */
-  readonly fresh: () => Slice;
-  /** Merges two adjacent slices. */
-  readonly merged: (first: Slice, second: Slice) => Slice;
-};
+/** How to begin a slice, and how to merge two adjacent ones. */
+type Slicing<Slice> = { readonly fresh: () => Slice; readonly merged: (first: Slice, second: Slice) => Slice };
 
 /**
  * Advances the slices until the current one contains `time`.

@@ -15,7 +15,8 @@ import { accrued, utilisationOf, type BusyTimes } from './utilisation.ts';
 import { grouped } from '../../../../core/util/list.ts';
 
 /** The time between two snapshots. */
-export type Period = { readonly first: Snapshot; readonly last: Snapshot; readonly query: SystemQuery };
+type Span = { readonly first: Snapshot; readonly last: Snapshot };
+export type Period = Span & { readonly query: SystemQuery };
 
 export type Part = { readonly name: string; readonly nodes: readonly NodeId[]; readonly config: Config };
 
@@ -54,7 +55,7 @@ const isBalancer = ({ nodes, config }: Part): boolean => config.balancers.includ
 export const hasWorkers = (part: Part): boolean =>
   !isBalancer(part) && !part.config.clients.includes(part.nodes[0]!) && part.config.instances.length === 0;
 
-function countInPeriod({ first, last }: Period, nodes: readonly NodeId[], count: keyof NodeCounts): number {
+export function countInPeriod({ first, last }: Span, nodes: readonly NodeId[], count: keyof NodeCounts): number {
   const at = (snapshot: Snapshot, node: NodeId): number => (tableGet(snapshot.nodes, node) ?? noNodeCounts)[count];
   return nodes.reduce((sum, node) => sum + at(last, node) - at(first, node), 0);
 }
@@ -109,15 +110,11 @@ function backlogOf(part: Part, instances: readonly InstanceState[], query: Syste
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
 
-export function shareOfPeriod({ first, last }: Omit<Period, 'query'>, node: NodeId, of: keyof BusyTimes): number {
+export function shareOfPeriod({ first, last }: Span, node: NodeId, of: keyof BusyTimes): number {
   const before = tableGet(first.busy, node)?.[of] ?? 0;
   const now = tableGet(last.busy, node)?.[of] ?? 0;
   // An instance that has restarted counts from 0 again.
   return Math.min(1, (now >= before ? now - before : now) / Math.max(1, last.time - first.time));
-}
-
-function utilisationInPeriod(period: Period, node: NodeId, state: InstanceState): number {
-  return period.query.period === 'whole' ? utilisationOf(state.load) : shareOfPeriod(period, node, 'workers');
 }
 
 export function measurePart(part: Part, period: Period): PartLoad {
@@ -125,7 +122,10 @@ export function measurePart(part: Part, period: Period): PartLoad {
   const { worldView } = period.query;
   const up = nodes.filter((node) => isWorking(stateOf(service, worldView, node)));
   const instances = workingInstances(worldView, up);
-  const busy = instances.map((state, at) => utilisationInPeriod(period, up[at]!, state));
+  const isWhole = period.query.period === 'whole';
+  const busy = instances.map(({ load }, at) =>
+    isWhole ? utilisationOf(load) : shareOfPeriod(period, up[at]!, 'workers'),
+  );
   // A frozen instance would hide how busy the others are.
   const ofRunning = busy.filter((_share, at) => !worldView.isPaused(up[at]!));
   const averaged = ofRunning.length > 0 ? ofRunning : busy;
