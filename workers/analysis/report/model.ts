@@ -1,6 +1,5 @@
 /** The report's section on the model: values measured on the real system, and assumed values. */
 import { formatFigure } from '../../core/model/presentation/answer.ts';
-import type { Registry } from '../../core/model/protocol.ts';
 import { listEndpoints } from '../../core/model/recorded.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { UNLIMITED } from '../../core/model/setting.ts';
@@ -9,6 +8,7 @@ import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import { importWarnings } from '../../io/scenarios/short/expand.ts';
 import { numberOf, type Part } from '../../protocols/systems/parts/part.ts';
 import { formatDelay } from '../runs/effect/words.ts';
+import type { Runnable } from '../runs/run.ts';
 import { markup, type Markup } from './markup.ts';
 import type { Text } from './report.ts';
 
@@ -55,14 +55,8 @@ function describePart(part: Part, text: Text): string {
 }
 
 /** @param limiting the part that sets the capacity */
-export function writeAssumed(
-  scenario: Scenario,
-  registry: Registry,
-  parts: readonly Part[],
-  limiting: string | null,
-  text: Text,
-): Markup {
-  const { topology, processes, interventions } = scenario;
+export function writeAssumed(subject: Runnable, parts: readonly Part[], limiting: string | null, text: Text): Markup {
+  const { topology, processes, interventions } = subject.scenario;
   const atStart = interventions.filter(({ at }) => at.time === 0);
   const latencies = topology.links.flatMap(({ directions }) => directions.map(({ latency }) => latency));
   const extremes = [
@@ -78,7 +72,7 @@ export function writeAssumed(
     parts.length === 0 &&
       row(text('report.assumed.nodes'), text('report.assumed.runs', { count: topology.nodes.length, protocols })),
     latencies.length > 0 && row(text('report.assumed.links'), text('report.assumed.latency', { time })),
-    atStart.length > 0 && row(text('report.assumed.events'), writeEventsLine(atStart, registry)),
+    atStart.length > 0 && row(text('report.assumed.events'), writeEventsLine(atStart, subject.registry)),
   ];
   const means = text(parts.some(({ name }) => name === limiting) ? 'report.assumed.limit' : 'report.assumed.means');
   return markup`<section><h2>${text('report.assumed')}</h2><p>${means}</p><table>${rows}</table></section>`;

@@ -3,7 +3,6 @@ import { version } from '../../../package.json';
 import { assembleRecording } from '../../core/contract/assemble-recording.ts';
 import type { ReportRequest, WeakSpots } from '../../core/contract/weak-spots.ts';
 import { behavioursOf } from '../../core/kernel/protocols.ts';
-import type { Registry } from '../../core/model/protocol.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { writeLink } from '../../io/recordings/share.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
@@ -12,13 +11,14 @@ import { expansionOf } from '../../io/scenarios/short/source.ts';
 import { writeShort } from '../../io/scenarios/short/yaml.ts';
 import type { Catalog } from '../../protocols/catalog.ts';
 import { UNTITLED } from '../../io/scenarios/short/expand.ts';
+import type { Runnable } from '../runs/run.ts';
 import { describeCapacity } from '../weak-spots/report/capacity.ts';
 import { restsOnDefaults } from '../weak-spots/report/defaults.ts';
 import { listRows } from '../weak-spots/report/rows.ts';
 import { translator } from '../../core/model/presentation/language.ts';
 import { Sentences } from '../weak-spots/report/sentences.ts';
 import { drawDiagram } from './diagram.ts';
-import { markup, type Markup } from './markup.ts';
+import { markup } from './markup.ts';
 import { writeAssumed, writeGuessed, writeMeasured } from './model.ts';
 import { writeCapacity, writeExpectations, writeHeadline, writeSpots } from './results.ts';
 import { style } from './style.ts';
@@ -31,13 +31,7 @@ const MODEL_FILE = 'model.yaml';
 /** The host names under which a page opens only on the sender's machine. A file has none. */
 const LOCAL_HOST = /^(|(.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 
-async function writeRunAgain(
-  scenario: Scenario,
-  registry: Registry,
-  catalog: Catalog,
-  request: ReportRequest,
-  text: Text,
-): Promise<Markup> {
+async function writeRunAgain({ scenario, registry }: Runnable, catalog: Catalog, request: ReportRequest, text: Text) {
   const { page, options, language } = request;
   const { seed, interventions } = scenario;
   const recording = assembleRecording({ scenario, seed, interventions, behaviours: behavioursOf(scenario, registry) });
@@ -78,13 +72,10 @@ export async function writeReport(scenario: Scenario, request: ReportRequest, ca
   const parts = expansion?.parts ?? [];
   const name = (scenario.text.en.title === UNTITLED.en && fileName) || scenario.text[language].title;
   const title = text(capacity ? 'report.title.system' : 'report.title', { title: name });
-  const diagram = drawDiagram(
-    scenario.topology,
-    parts.length > 0 ? expansion : null,
-    spots.filter(({ accepted }) => !accepted),
-    sentences,
-  );
-  const assumed = writeAssumed(scenario, registry, parts, capacity?.limit.beyond?.bottleneck ?? null, text);
+  const unaccepted = spots.filter(({ accepted }) => !accepted);
+  const diagram = drawDiagram(scenario.topology, parts.length > 0 ? expansion : null, unaccepted, sentences);
+  const subject = { scenario, registry };
+  const assumed = writeAssumed(subject, parts, capacity?.limit.beyond?.bottleneck ?? null, text);
   return markup`<!doctype html>
 <html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
@@ -98,7 +89,7 @@ ${diagram && markup`<section>${diagram}<p>${describeDiagram(weakSpots, sentences
 ${writeExpectations(scenario.expect ?? [], weakSpots, sentences, text)}
 <div class="pair">${capacity && writeCapacity(capacity, text, language)}${assumed}</div>
 ${writeMeasured(scenario, text)}
-${await writeRunAgain(scenario, registry, catalog, request, text)}
+${await writeRunAgain(subject, catalog, request, text)}
 </body></html>
 `.markup;
 }

@@ -57,11 +57,8 @@ function isMeasured({ load, requests }: Saturation): boolean {
   return requests >= REQUESTS_AT_BUSIEST || load * (1 + 3 * Math.sqrt(2 / requests)) < BUSY;
 }
 
-function hasSeenEnough(
-  { parts, saturations, offered }: ReturnType<typeof inspect>,
-  events: number,
-  isPilot = false,
-): boolean {
+function hasSeenEnough(reading: ReturnType<typeof inspect>, events: number, isPilot = false): boolean {
+  const { parts, saturations, offered } = reading;
   if (isPilot) return offered >= PILOT.requests || events >= PILOT.events;
   // A busy part must itself receive `REQUESTS` requests, however small its share.
   const seen = parts.filter(({ utilisationMax }) => utilisationMax >= BUSY).map((part) => part.done + part.failed);

@@ -101,14 +101,8 @@ function runByMethod(kernel: Kernel, method: SweepMethod) {
   if (!capacityRun || kernel.halt) return { ...run, hasKeptUp: undefined, capacity: undefined };
   const { hasKeptUp, isBehind, busiest } = capacityRun.judge(measuredAt(kernel, run.end));
   const named = choosesLength && method.start && busiest && { busiest: busiest.name };
-  const capacity = {
-    load: busiest?.load ?? 0,
-    until: run.end.until,
-    unit: kernel.folds.subject.unit,
-    isBehind,
-    ...named,
-  };
-  return { ...run, hasKeptUp, capacity };
+  const capacity = { load: busiest?.load ?? 0, until: run.end.until, unit: kernel.folds.subject.unit, isBehind };
+  return { ...run, hasKeptUp, capacity: { ...capacity, ...named } };
 }
 
 function startByMethod(scenario: Scenario, registry: Registry, method: SweepMethod) {

@@ -85,11 +85,8 @@ export function measureUsual(subject: Runnable, terms: TrialTerms, trial: Failur
   const kernel = fork(settled, atStart);
   const { recorder, ...found } = runPeriod(kernel, period, terms.deadline);
   const end = period.to + terms.deadline;
-  const usual = {
-    ...found,
-    work: recorder.read(end),
-    outage: sumOutages(runUntil(kernel, end).outages, period.from, end),
-  };
+  const outage = sumOutages(runUntil(kernel, end).outages, period.from, end);
+  const usual = { ...found, work: recorder.read(end), outage };
   settled.longer.set(trial.duration, usual);
   return usual;
 }
@@ -205,15 +202,10 @@ function countAdded(repeated: number, usually: number): number {
   return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
 }
 
-/** Why a longer failure might do harm. */
-function listDoubts({ reactsAfterMs }: FailureTrial, saturated: string | undefined) {
-  return { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
-}
-
 /** @throws InputError where the run halts */
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, known?: Usual): Spot {
   const { unit, fromMs, forMs } = terms.baseline;
-  const { duration } = trial;
+  const { duration, reactsAfterMs } = trial;
   const period = { from: fromMs * MILLISECOND, to: fromMs * MILLISECOND + duration };
   const kernel = fork(settle(subject, trial, period.from), trial.interventions);
   const usual = known ?? measureUsual(subject, terms, trial);
@@ -242,7 +234,9 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const writes = kernel.folds.metricFold(kernel.world, 'writesRepeated') as Writes;
   const loss = findFirstSince(kernel.world.losses, period.from);
   const failure = { ...trial.failure, writesRepeated, ...(writesRepeated > 0 && { repeatedAt: writes.parts }), loss };
-  const doubts = listDoubts(trial, findSaturated(observations, failure));
+  const saturated = findSaturated(observations, failure);
+  // Why a longer failure might do harm.
+  const doubts = { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
   const cause = explainHarm(failure, [...harms, ...costly], observations, kernel.worldView);
   return {
     ...failure,

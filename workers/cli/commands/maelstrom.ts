@@ -46,6 +46,9 @@ type Finished = {
   readonly scenario?: Scenario;
 };
 
+type Job = Readonly<{ test: Test; range: SeedRange; registry: Registry; flags: MaelstromOptions }>;
+type Tested = Pick<Report, 'seeds' | 'shrunk' | 'real'> & { readonly finished: Finished };
+
 const BATCH_MAX = 16;
 
 function rangeOf({ seed, seeds, testCount }: MaelstromOptions): SeedRange {
@@ -160,13 +163,8 @@ async function shrunk(test: Test, seed: number, context: Context): Promise<Scena
 }
 
 /** Tries the seeds, shrinks the first failure, and runs the test that is reported. */
-async function testVirtual(
-  test: Test,
-  range: SeedRange,
-  registry: Registry,
-  flags: MaelstromOptions,
-  context: Context,
-): Promise<Pick<Report, 'seeds' | 'shrunk'> & { readonly finished: Finished }> {
+async function testVirtual(job: Job, context: Context): Promise<Tested> {
+  const { test, range, registry, flags } = job;
   // A shrunk test is exempt from the thresholds, so the full one is tried first.
   const isTriedFirst = range.last > range.first || (flags.shrink && test.below);
   const seeds = isTriedFirst ? await trySeeds(test, range, context) : undefined;
@@ -179,7 +177,7 @@ async function testVirtual(
   if (finished.kernel.world.violations[0]?.args['form'] === 'no-service' && !context.signal()?.aborted) {
     context.terminal.fail('netsplit: the node uses a service that its code does not name; starting again with all');
     const options = { ...test.options, services: [...SERVICES] };
-    return testVirtual({ ...test, options }, range, registry, flags, context);
+    return testVirtual({ ...job, test: { ...test, options } }, context);
   }
   return { finished, ...(seeds && { seeds }), ...(small && { shrunk: shrunkOf(small) }) };
 }
@@ -216,14 +214,7 @@ async function runReal(
 }
 
 /** Runs the seeds in order, up to the first failure: a real run cannot be reproduced. */
-async function testReal(
-  command: Command,
-  test: Test,
-  range: SeedRange,
-  registry: Registry,
-  flags: MaelstromOptions,
-  context: Context,
-): Promise<Pick<Report, 'seeds' | 'shrunk' | 'real'> & { readonly finished: Finished }> {
+async function testReal(command: Command, { test, range, registry, flags }: Job, context: Context): Promise<Tested> {
   const outcomes: SeedOutcome[] = [];
   const start = performance.now();
   for (let seed = range.first; ; seed++) {
@@ -289,9 +280,8 @@ export async function maelstrom(
   const test: Test = code === null ? realTestOf(challenge, flags, warn) : { ...challenge, code };
   const registry = await registryOfTest(test);
   clientWarnings(scenarioOfTest(test, range.first, registry)).forEach(warn);
-  const { finished, ...found } = command
-    ? await testReal(command, test, range, registry, flags, context)
-    : await testVirtual(test, range, registry, flags, context);
+  const job = { test, range, registry, flags };
+  const { finished, ...found } = await (command ? testReal(command, job, context) : testVirtual(job, context));
   const report: Report = {
     ...resultOf(finished.kernel, found.shrunk ? undefined : test.below),
     digest: finished.digest,

@@ -217,64 +217,53 @@ class CurveSearch {
   }
 
   get limit(): Limit {
-    return readLimit(this.#parameter, this.#objections, this.runs);
+    const { name } = this.#parameter;
+    const values = [...this.#objections.keys()].sort((a, b) => a - b);
+    const bad = values.filter((value) => this.#objections.get(value)!.length > 0);
+    const good = values.filter((value) => !bad.includes(value));
+    const isKnown = LOAD.test(name) || CAPACITY.test(name) || good.length === 0 || bad.length === 0;
+    const isHighest = isKnown ? !CAPACITY.test(name) : good[0]! < bad[0]!;
+    const missing = isHighest ? bad : bad.toReversed();
+    const [next] = missing;
+    const value =
+      (isHighest ? good.findLast((each) => each < (next ?? Infinity)) : good.find((each) => each > (next ?? -1))) ??
+      null;
+    const atLimit = this.runs.get(value ?? NaN) ?? [];
+    const rates = atLimit.flatMap(({ metrics }) => metrics['throughputPerS'] ?? []).sort((a, b) => a - b);
+    const throughputPerS = rates[Math.floor(rates.length / 2)] ?? null;
+    const isAnswer = RATE.test(name) && next !== undefined && atLimit[0]?.capacity?.unit === 'requests';
+    return {
+      name,
+      isHighest,
+      value,
+      label: value === null ? null : labelValue(this.#parameter, value),
+      throughputPerS,
+      ...(isAnswer && throughputPerS !== null && { requestsPerS: roundRate(throughputPerS) }),
+      ...([...this.runs.values()].flat().some(({ capacity }) => capacity?.isWarmed) && { isWarmed: true }),
+      beyond: next === undefined ? null : this.#readBeyond(missing),
+    };
   }
-}
 
-type RunsByValue = ReadonlyMap<number, readonly Run[]>;
-
-function readLimit(parameter: Parameter, objections: RunsByValue, runs: RunsByValue): Limit {
-  const { name } = parameter;
-  const values = [...objections.keys()].sort((a, b) => a - b);
-  const [good, bad] = [true, false].map((holds) =>
-    values.filter((value) => (objections.get(value)!.length === 0) === holds),
-  );
-  const isKnown = LOAD.test(name) || CAPACITY.test(name) || good!.length === 0 || bad!.length === 0;
-  const isHighest = isKnown ? !CAPACITY.test(name) : good![0]! < bad![0]!;
-  const missing = isHighest ? bad! : bad!.toReversed();
-  const [next] = missing;
-  const value =
-    (isHighest ? good!.findLast((each) => each < (next ?? Infinity)) : good!.find((each) => each > (next ?? -1))) ??
-    null;
-  const atLimit = runs.get(value ?? NaN) ?? [];
-  const rates = atLimit.flatMap(({ metrics }) => metrics['throughputPerS'] ?? []).sort((a, b) => a - b);
-  const throughputPerS = rates[Math.floor(rates.length / 2)] ?? null;
-  const isAnswer = RATE.test(name) && next !== undefined && atLimit[0]?.capacity?.unit === 'requests';
-  return {
-    name,
-    isHighest,
-    value,
-    label: value === null ? null : labelValue(parameter, value),
-    throughputPerS,
-    ...(isAnswer && throughputPerS !== null && { requestsPerS: roundRate(throughputPerS) }),
-    ...([...runs.values()].flat().some(({ capacity }) => capacity?.isWarmed) && { isWarmed: true }),
-    beyond: next === undefined ? null : readBeyond(parameter, missing, objections, runs),
-  };
-}
-
-/** @param missing the values that do not hold, the nearest first */
-function readBeyond(
-  parameter: Parameter,
-  missing: readonly number[],
-  objections: RunsByValue,
-  runs: RunsByValue,
-): Limit['beyond'] {
-  const value = missing[0]!;
-  // A run with the margin says nothing about the expectations without it.
-  const missed = objections
-    .get(value)!
-    .flatMap((run) => (keepsUp(run) || runs.get(value)?.includes(run) ? missedIn(run) : []));
-  // The limit may show clearly only at a value further beyond it. Where no value holds, there is only a cause.
-  const failing = missing.flatMap((each) => objections.get(each)!);
-  const [limit] = missing.length < objections.size ? failing.flatMap(({ capacity }) => capacity?.limit ?? []) : [];
-  const { bottleneck = null, cause } = failing.find((run) => run.bottleneck) ?? {};
-  return {
-    value,
-    label: labelValue(parameter, value),
-    missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
-    bottleneck: limit ?? bottleneck,
-    ...(!limit && cause && { cause }),
-  };
+  /** @param missing the values that do not hold, the nearest first */
+  #readBeyond(missing: readonly number[]): Limit['beyond'] {
+    const value = missing[0]!;
+    // A run with the margin says nothing about the expectations without it.
+    const missed = this.#objections
+      .get(value)!
+      .flatMap((run) => (keepsUp(run) || this.runs.get(value)?.includes(run) ? missedIn(run) : []));
+    // The limit may show clearly only at a value further beyond it. Where no value holds, there is only a cause.
+    const failing = missing.flatMap((each) => this.#objections.get(each)!);
+    const [limit] =
+      missing.length < this.#objections.size ? failing.flatMap(({ capacity }) => capacity?.limit ?? []) : [];
+    const { bottleneck = null, cause } = failing.find((run) => run.bottleneck) ?? {};
+    return {
+      value,
+      label: labelValue(this.#parameter, value),
+      missed: missed.length > 0 ? [...new Set(missed)] : [KEEPS_UP],
+      bottleneck: limit ?? bottleneck,
+      ...(!limit && cause && { cause }),
+    };
+  }
 }
 
 /** A model with assumed numbers of workers is searched twice more, with one seed, for the edges of its band. */
@@ -356,7 +345,7 @@ export class LimitSearch {
   /** The runs so far as the points of a sweep, and the limit that they show. */
   summarise(): { readonly axes: readonly SweepAxis[]; readonly runs: readonly SweepRun[]; readonly limit: Limit } {
     const [parameter, band, searches] = [this.#parameter, this.#band, this.#searches];
-    const runsOn = (curve: BandCurve): RunsByValue => new Map([...searches[curve].pilots, ...searches[curve].runs]);
+    const runsOn = (curve: BandCurve) => new Map([...searches[curve].pilots, ...searches[curve].runs]);
     const tried = [...new Set(this.curves.flatMap((curve) => [...runsOn(curve).keys()]))].sort((a, b) => a - b);
     const values = tried.map((value) => {
       const set = this.#settingsAt(value);

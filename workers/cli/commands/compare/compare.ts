@@ -162,13 +162,7 @@ function remarksOn(name: string, runs: readonly Measurement[]): string[] {
   );
 }
 
-function reportText(
-  names: readonly string[],
-  compared: Compared,
-  remarks: readonly string[],
-  seeds: string,
-  layout: Layout,
-) {
+function tableText(names: readonly string[], compared: Compared, seeds: string, layout: Layout): string {
   const labelled = [
     ...compared.groups.map((each) => [groupLabel(each), each.metric, each] as const),
     ...compared.differences.map(([metric, each]) => [labelOf(metric), metric, each] as const),
@@ -179,8 +173,7 @@ function reportText(
     formatMean(metric, each.b),
     differenceText(metric, each),
   ]);
-  const heading = [`mean of seeds ${seeds}`, ...names, 'difference (95% interval)'];
-  return `${[answerText(names, compared), ...remarks].map(layout.line).join('')}\n${layout.table(heading, rows)}`;
+  return layout.table([`mean of seeds ${seeds}`, ...names, 'difference (95% interval)'], rows);
 }
 
 /** A file's own expectations and invariants count only with `--strict`: a comparison often shows a bad design. */
@@ -238,7 +231,8 @@ async function compareFigures(
     remarks,
     warnings,
   };
-  await terminal.write(options.json ? jsonText(document) : reportText(names, compared, remarks, range, layout));
+  const text = `${[document.answer, ...remarks].map(layout.line).join('')}\n${tableText(names, compared, range, layout)}`;
+  await terminal.write(options.json ? jsonText(document) : text);
   return judgeSecond(designs[1], pairs, options, context);
 }
 

@@ -5,6 +5,7 @@ import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
 import { EFFORT_USUAL, faultKinds, usualFaults, type FaultKind } from '../../../core/model/fault.ts';
 import { SECOND } from '../../../core/model/time.ts';
+import { grouped } from '../../../core/util/list.ts';
 import type { Hunting } from '../shared/worker-pool.ts';
 import { rate, mergedFiles, type HuntResult } from './hunt-result.ts';
 import { tellStory } from '../../../analysis/hunt/story.ts';
@@ -139,7 +140,7 @@ const NOTHING_FOUND =
 
 function resultTable(result: HuntResult, isShrunk: boolean): string {
   const { seeds, shards, shardCount, violations, unknown, halted, recording } = result;
-  const invariants = [...new Set(violations.map(({ invariant }) => invariant))];
+  const byInvariant = grouped(violations, ({ invariant }) => invariant);
   const rows = [
     ['seeds', `${seeds.first}..${seeds.last}`],
     ...(shardCount > 1 ? [['shares', `${shards.join(', ')} of ${shardCount}`]] : []),
@@ -148,17 +149,9 @@ function resultTable(result: HuntResult, isShrunk: boolean): string {
     ['tried', `${result.tried}${result.interrupted ? ', then interrupted' : ''}`],
     ['fine', String(result.fine)],
     ['violations', String(violations.length)],
-    ...invariants.map((invariant) => [
-      `  ${invariant}`,
-      countText(violations.filter((violation) => violation.invariant === invariant)),
-    ]),
-    ['unknown', unknownText(unknown)],
-    [
-      'halted',
-      halted.length === 0
-        ? '0'
-        : `${halted.length}, first seed ${halted[0]?.seed} (${halted[0]?.text ?? halted[0]?.problem})`,
-    ],
+    ...[...byInvariant].map(([invariant, own]) => [`  ${invariant}`, countText(own, whereViolated)]),
+    ['unknown', countText(unknown, whyUnknown)],
+    ['halted', countText(halted, ({ text, problem }) => `(${text ?? problem})`)],
     ...Object.entries(result.sometimes ?? {}).map(([name, count]) => [
       'sometimes',
       `${name}: ${count === 0 ? 'never reached' : `in ${counted(count, 'seed')}`}`,
@@ -176,10 +169,16 @@ function recordingText({ seed, interventions, events }: Recording): string {
   return `seed ${seed}: ${counted(interventions.length, 'intervention')}, ${events} events`;
 }
 
-function unknownText([first, ...others]: HuntResult['unknown']): string {
-  if (!first) return '0';
-  return `${others.length + 1}, first seed ${first.seed} (${first.invariant}: ${undecidedTexts[first.why ?? 'budget']})`;
+/** How many seeds ended in one way, and a remark on the first. */
+function countText<Seed extends { readonly seed: number }>(seeds: readonly Seed[], remarkOn: (first: Seed) => string) {
+  return seeds[0] ? `${seeds.length}, first seed ${seeds[0].seed} ${remarkOn(seeds[0])}` : '0';
 }
+
+const whyUnknown = ({ invariant, why = 'budget' }: HuntResult['unknown'][number]): string =>
+  `(${invariant}: ${undecidedTexts[why]})`;
+
+const whereViolated = ({ event, time, reason }: HuntResult['violations'][number]): string =>
+  `at event ${event} (${time / SECOND} s)${reason ? `: ${reason}` : ''}`;
 
 /** The story of a failure that was not shrunk may have hundreds of faults. */
 const STORY_LINES_MAX = 60;
@@ -194,13 +193,6 @@ function storyText({ story = [], recording }: HuntResult, isShrunk: boolean): st
   const advice = isShrunk ? '--json has all' : '--shrink makes it short';
   const omitted = left > 0 ? `, without its first ${left} lines (${advice})` : '';
   return `\nSeed ${recording.seed}${isShrunk ? ', shrunk to another run that fails the same check' : ''}${omitted}:\n${table(first!, rows)}`;
-}
-
-function countText(violations: HuntResult['violations']): string {
-  const [first] = violations;
-  return first
-    ? `${violations.length}, first seed ${first.seed} at event ${first.event} (${first.time / SECOND} s)${first.reason ? `: ${first.reason}` : ''}`
-    : '0';
 }
 
 /** Tries many seeds with random faults, or merges the results of shards. @returns 1 when one failed */
@@ -226,6 +218,6 @@ export async function hunt(context: Context, name: string | undefined, options: 
   }
   if (result.interrupted) terminal.fail(`netsplit: interrupted after ${result.tried} seeds: the result is partial`);
   if (result.violations.length > 0 || result.halted.length > 0) return 1;
-  const undecided = result.unknown.length > 0 && `Seeds without a verdict: ${unknownText(result.unknown)}.`;
+  const undecided = result.unknown.length > 0 && `Seeds without a verdict: ${countText(result.unknown, whyUnknown)}.`;
   return searchStatus(result, [undecided], options, context);
 }

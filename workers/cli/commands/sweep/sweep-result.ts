@@ -129,10 +129,8 @@ function limitAnswer(limit: Limit): string {
   return sentences.length === 0 ? '' : `${table([sentences.join(' ')], [])}\n`;
 }
 
-function limitLines(
-  { name: setting, isHighest, label, throughputPerS, beyond, band, prediction }: Limit,
-  expect: readonly string[],
-): readonly string[] {
+function limitLines(limit: Limit, expect: readonly string[]): readonly string[] {
+  const { name: setting, isHighest, label, throughputPerS, beyond, band, prediction } = limit;
   if (prediction?.limit === null && !beyond) return predictionLines(prediction);
   const which = `the ${isHighest ? 'highest' : 'lowest'} ${beyond ? 'value' : 'that was tried'}`;
   const missed = beyond?.missed.includes(KEEPS_UP)

@@ -219,10 +219,8 @@ async function searched(given: Given, options: SweepOptions, context: Context): 
 }
 
 /** Caveats about the figures. */
-function cautionsOf(
-  { axes, runs, metrics, shards, shardCount, limit }: SweepResult,
-  isMerged: boolean,
-): WrittenWarning[] {
+function cautionsOf(result: SweepResult, isMerged: boolean): WrittenWarning[] {
+  const { axes, runs, metrics, shards, shardCount, limit } = result;
   const points = limit ? listAtLimit(pointsOf(axes, runs), limit) : pointsOf(axes, runs);
   const isOfHeadline = headlineMetrics.some((metric) => metrics.includes(metric));
   const unsteady = points.filter((point) => unsteadyRuns(point) > 0).length;
@@ -244,14 +242,14 @@ function cautionsOf(
   return Object.entries(cautions).flatMap(([code, text]) => (text ? [{ code, text }] : []));
 }
 
-function warnOfEmptyFiles(
-  { runs, metrics: [drawn = ''] }: SweepResult,
-  { csv, svg }: SweepOptions,
-  terminal: Terminal,
-): void {
+function writeFiles(result: SweepResult, { csv, svg }: SweepOptions, terminal: Terminal): void {
+  const { axes, runs, metrics } = result;
+  const drawn = metrics[0] ?? '';
+  const hasCurve = runs.some((run) => typeof run.metrics[drawn] === 'number');
   if (csv !== undefined && runs.length === 0) terminal.fail(emptyFileText(csv, 'the result has no run'));
-  const hasCurve = runs.some(({ metrics }) => typeof metrics[drawn] === 'number');
   if (svg !== undefined && !hasCurve) terminal.fail(emptyFileText(svg, `no run has a value of ${drawn}`));
+  if (csv !== undefined) writeFile(csv, Buffer.from(sweepCsv(axes, runs, metrics)));
+  if (svg !== undefined) writeFile(svg, Buffer.from(resultChart(result)));
 }
 
 /** Measures a scenario over the values of settings, or merges the results of shards. */
@@ -270,12 +268,8 @@ export async function sweep(context: Context, name: string | undefined, options:
   // The caveats of one shard do not apply to the merged result.
   const warnings = [...found.warnings.filter(({ code }) => !code.startsWith('sweep-')), ...cautions];
   const result = { ...found, warnings };
-  warnOfEmptyFiles(result, options, terminal);
-  const encoder = new TextEncoder();
   try {
-    const { csv, svg } = options;
-    if (csv !== undefined) writeFile(csv, encoder.encode(sweepCsv(result.axes, result.runs, result.metrics)));
-    if (svg !== undefined) writeFile(svg, encoder.encode(resultChart(result)));
+    writeFiles(result, options, terminal);
   } finally {
     await terminal.write(options.json ? jsonText(documentOf(result)) : resultTable(result));
   }

@@ -121,22 +121,16 @@ async function tryFailures(jobs: readonly Job[], sentences: Sentences, context: 
   return spots;
 }
 
-/** Adds the fixes of each row's worst failure. With `isJson`, all failures get `fixes`, even after an interruption. */
-async function withFixes(
-  ranked: readonly Spot[],
-  scenario: Scenario,
-  method: WeakSpotMethod,
-  isJson: boolean,
-  context: Context,
-): Promise<Spot[]> {
-  const rows = listRows(ranked).map(({ worst, others }) => [worst, ...(isJson ? others : [])].filter(isFixable));
+/** Adds the fixes of each row's worst failure. In JSON all failures get `fixes`, even after an interruption. */
+async function withFixes(ranked: readonly Spot[], { scenario, method, options, context }: Search): Promise<Spot[]> {
+  const rows = listRows(ranked).map(({ worst, others }) => [worst, ...(options.json ? others : [])].filter(isFixable));
   const found = new Map<Spot, Fixes>();
   await inBatches(rows, 1, context, async (workerPool, [spots]) => {
     context.terminal.progress?.(`fixes for ${found.size} of ${rows.flat().length} failures`);
     const fixes = await workerPool.findFixes(scenario, method, spots!);
     spots!.forEach((spot, at) => found.set(spot, fixes[at]!));
   });
-  const none = context.signal()?.aborted && !isJson ? {} : { fixes: [], rejected: [] };
+  const none = context.signal()?.aborted && !options.json ? {} : { fixes: [], rejected: [] };
   return ranked.map((spot) => ({ ...spot, ...(found.get(spot) ?? none) }));
 }
 
@@ -180,7 +174,7 @@ export async function findWeakSpots(search: Search): Promise<WeakSpotsResult> {
   const shardTrials = share({ first: 0, last: all.length - 1 }, shard).map((index) => all[index]!);
   const spots = await tryFailures(shardTrials, new Sentences(baseline, 'en'), context);
   const ranked = rankSpots(spots);
-  const finished = options.fixes ? await withFixes(ranked, scenario, method, options.json ?? false, context) : ranked;
+  const finished = options.fixes ? await withFixes(ranked, search) : ranked;
   return {
     weakSpots: 1,
     ...describeShard(scenario.id, { scenario, method }, seeds, shard),

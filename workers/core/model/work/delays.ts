@@ -35,12 +35,10 @@ export function meanDelayMs({ histogram: { count }, sum }: DelaySamples): number
   return count === 0 ? null : sum / count / MILLISECOND;
 }
 
-export function collectDelays(delays: readonly Nanoseconds[]): DelaySamples {
-  return {
-    histogram: histogramOfSamples(delays),
-    sum: delays.reduce((sum, delay) => sum + delay, 0),
-    max: delays.reduce((max, delay) => Math.max(max, delay), 0),
-  };
+export function withDelays(delays: DelaySamples, more: readonly Nanoseconds[]): DelaySamples {
+  const sum = more.reduce((total, delay) => total + delay, 0);
+  const max = more.reduce((most, delay) => Math.max(most, delay), 0);
+  return addDelays(delays, { histogram: histogramOfSamples(more), sum, max });
 }
 
 export function addDelays(a: DelaySamples, b: DelaySamples): DelaySamples {

@@ -1,14 +1,6 @@
 /** The counts and figures of some groups' work in a period. */
 import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
-import {
-  addDelays,
-  collectDelays,
-  delayAt,
-  meanDelayMs,
-  noDelays,
-  subtractDelays,
-  type DelaySamples,
-} from './delays.ts';
+import { addDelays, delayAt, meanDelayMs, noDelays, subtractDelays, withDelays, type DelaySamples } from './delays.ts';
 import type { Span } from './score.ts';
 import type { Totals } from './tally.ts';
 
@@ -63,7 +55,7 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
 
 /** The delays of finished requests or messages, plus the time that each overdue one has waited so far. */
 export function allDelays({ delays, waits }: Outcomes): DelaySamples {
-  return addDelays(delays, collectDelays(waits));
+  return withDelays(delays, waits);
 }
 
 /** The units on which every share rests: all but those that wait within their deadline. */

@@ -1,5 +1,5 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
-import { tableForEach, tableGet, tableKeys } from '../../../../core/util/table.ts';
+import { tableGet, tableKeys, tableValues } from '../../../../core/util/table.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -60,20 +60,6 @@ export function countInPeriod({ first, last }: Span, nodes: readonly NodeId[], c
   return nodes.reduce((sum, node) => sum + at(last, node) - at(first, node), 0);
 }
 
-/** The calls of a period, by the names of the parts at both ends. */
-function callsInPeriod({ first, last, query: { worldView } }: Period): readonly CallCounts[] {
-  const byParts = new Map<string, CallCounts>();
-  tableForEach(last.calls, (now, key) => {
-    const [from, to] = [partName(worldView, now.from), partName(worldView, now.to)];
-    const pair = joinNames([from, to]);
-    const before = tableGet(first.calls, key);
-    const sum = (count: 'calls' | 'retries' | 'failed'): number =>
-      (byParts.get(pair)?.[count] ?? 0) + now[count] - (before?.[count] ?? 0);
-    byParts.set(pair, { from, to, calls: sum('calls'), retries: sum('retries'), failed: sum('failed') });
-  });
-  return [...byParts.values()];
-}
-
 /** The calls without an answer, by the names of the parts at both ends. */
 function countPending(worldView: WorldView): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
@@ -85,14 +71,19 @@ function countPending(worldView: WorldView): ReadonlyMap<string, number> {
   return counts;
 }
 
-export function measureFlows(period: Period): readonly PartFlow[] {
-  const seconds = Math.max(1, period.last.time - period.first.time) / SECOND;
-  const pending = countPending(period.query.worldView);
-  return callsInPeriod(period).map(({ calls, ...flow }) => ({
-    ...flow,
-    rate: calls / seconds,
-    pending: pending.get(joinNames([flow.from, flow.to])) ?? 0,
-  }));
+/** The calls of a period, by the names of the parts at both ends. */
+export function measureFlows({ first, last, query: { worldView } }: Period): readonly PartFlow[] {
+  const seconds = Math.max(1, last.time - first.time) / SECOND;
+  const pending = countPending(worldView);
+  const partsOf = ({ from, to }: CallCounts) => [partName(worldView, from), partName(worldView, to)] as const;
+  const before = ({ from, to }: CallCounts) => tableGet(first.calls, joinNames([from, to]));
+  return [...grouped(tableValues(last.calls), (call) => joinNames(partsOf(call)))].map(([pair, calls]) => {
+    const [from, to] = partsOf(calls[0]!);
+    const sum = (count: 'calls' | 'retries' | 'failed'): number =>
+      calls.reduce((total, call) => total + call[count] - (before(call)?.[count] ?? 0), 0);
+    const counts = { retries: sum('retries'), failed: sum('failed'), pending: pending.get(pair) ?? 0 };
+    return { from, to, rate: sum('calls') / seconds, ...counts };
+  });
 }
 
 /** The statistics of a part's consumer group; undefined unless the part consumes. */
