@@ -202,10 +202,15 @@ function countAdded(repeated: number, usually: number): number {
   return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
 }
 
+/** Why a longer failure might do harm. */
+function listDoubts({ reactsAfterMs }: FailureTrial, saturated: string | undefined) {
+  return { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
+}
+
 /** @throws InputError where the run halts */
 export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureTrial, known?: Usual): Spot {
   const { unit, fromMs, forMs } = terms.baseline;
-  const { duration, reactsAfterMs } = trial;
+  const { duration } = trial;
   const period = { from: fromMs * MILLISECOND, to: fromMs * MILLISECOND + duration };
   const kernel = fork(settle(subject, trial, period.from), trial.interventions);
   const usual = known ?? measureUsual(subject, terms, trial);
@@ -234,9 +239,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const writes = kernel.folds.metricFold(kernel.world, 'writesRepeated') as Writes;
   const loss = findFirstSince(kernel.world.losses, period.from);
   const failure = { ...trial.failure, writesRepeated, ...(writesRepeated > 0 && { repeatedAt: writes.parts }), loss };
-  const saturated = findSaturated(observations, failure);
-  // Why a longer failure might do harm.
-  const doubts = { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
+  const doubts = listDoubts(trial, findSaturated(observations, failure));
   const cause = explainHarm(failure, [...harms, ...costly], observations, kernel.worldView);
   return {
     ...failure,

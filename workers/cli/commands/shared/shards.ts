@@ -1,7 +1,7 @@
 /** Common to `hunt` and `sweep`: seed ranges, sharding across machines, and the threads of one machine. */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { version } from '../../../../package.json';
+import { version as ownVersion } from '../../../../package.json';
 import type { SweepMethod } from '../../../core/contract/sweep.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shown } from '../../../io/text/input-error.ts';
@@ -80,11 +80,11 @@ export async function inBatches<Item>(
   work: (workerPool: WorkerPool, batch: readonly Item[]) => Promise<void>,
   threads?: number,
 ): Promise<void> {
+  const signal = context.signal();
   let next = 0;
   const thread = async (workerPool: WorkerPool): Promise<void> => {
     const batch = Math.max(1, Math.min(batchMax, Math.floor(items.length / (4 * workerPool.size))));
-    while (next < items.length && !context.signal()?.aborted)
-      await work(workerPool, items.slice(next, (next += batch)));
+    while (next < items.length && !signal?.aborted) await work(workerPool, items.slice(next, (next += batch)));
   };
   await withWorkerPool(context, async (workerPool) =>
     Promise.all(Array.from({ length: threads ?? workerPool.size }, async () => thread(workerPool))),
@@ -104,7 +104,7 @@ export async function measureSeeds(
 /** The values of `shardFields`. @param work the scenario with its settings, and whatever else the results depend on */
 export function describeShard(scenario: string, work: object, seeds: SeedRange, { index, count }: Shard = WHOLE) {
   const of = createHash('sha256').update(JSON.stringify(work)).digest('hex');
-  return { versions: [version], scenario, of, seeds, shardCount: count, shards: [index] };
+  return { versions: [ownVersion], scenario, of, seeds, shardCount: count, shards: [index] };
 }
 
 /** @throws CommandError unless there is either a scenario or `--merge` */
