@@ -80,11 +80,11 @@ export async function inBatches<Item>(
   work: (workerPool: WorkerPool, batch: readonly Item[]) => Promise<void>,
   threads?: number,
 ): Promise<void> {
-  const signal = context.signal();
   let next = 0;
+  const goesOn = (): boolean => next < items.length && !context.signal()?.aborted;
   const thread = async (workerPool: WorkerPool): Promise<void> => {
     const batch = Math.max(1, Math.min(batchMax, Math.floor(items.length / (4 * workerPool.size))));
-    while (next < items.length && !signal?.aborted) await work(workerPool, items.slice(next, (next += batch)));
+    while (goesOn()) await work(workerPool, items.slice(next, (next += batch)));
   };
   await withWorkerPool(context, async (workerPool) =>
     Promise.all(Array.from({ length: threads ?? workerPool.size }, async () => thread(workerPool))),
