@@ -119,6 +119,11 @@ describe('a leader without a majority', () => {
     expect(since(done(...frozen.map((id, at) => [10 * at, { kind: 'pause', node: id }] as const)))).toBe(20);
   });
 
+  test('is no leader that is paused itself', () => {
+    const nodes = cluster(['S3', 'S4']).map((each) => ({ ...each, paused: each.spec.id === 'S1' }));
+    expect(powerless(nodes, wholeNetwork)).toEqual([]);
+  });
+
   test('is judged by the voters that it knows itself', () => {
     const nodes = cluster().map((each) =>
       each.spec.id === 'S1' ? server('S1', ['S1', 'S2', 'S3'], { role: 'leader' }) : each,

@@ -132,11 +132,11 @@ export function islandsOn({ nodes, carries, up, isPaused, whole, voters }: Groun
   };
 }
 
-/** Leaders that cannot reach a majority of the voters that they know. */
+/** Running leaders that cannot reach a majority of the voters that they know. */
 export function powerless(nodes: readonly NodeAt[], links: readonly LinkAt[]): readonly NodeId[] {
   return nodes
     .filter((node) => {
-      const voters = node.up ? votersKnownTo(node) : null;
+      const voters = node.up && !node.paused ? votersKnownTo(node) : null;
       const islands = voters && islandsOf(nodes, links, voters);
       return islands?.of.get(node.spec.id)?.majority === false;
     })

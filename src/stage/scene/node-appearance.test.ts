@@ -37,6 +37,15 @@ test('a node is named by its new distance, also after a jump between two steps a
   expect(nameAt(4)).toContain('distance 4');
 });
 
+test('a crashed node has no standing in a search', () => {
+  const [mark] = new Scene([node('w')], [], new Map()).nodes;
+  const appearance = new Appearance();
+  const crashed = { ...nodeKnowing('w', []), up: false };
+  appearance.update(frameOf([crashed], []), { ...appearance.attention, search: searchAt(5) });
+  const { name } = new NodeAppearances(appearance, new VersionSpread()).of(mark!, null, undefined);
+  expect(name).not.toContain('distance');
+});
+
 test('a member that has left says so beside its circle, and the others say nothing', async () => {
   await loadProtocols(['gossip']);
   const [mark] = new Scene([node('m')], [], new Map()).nodes;

@@ -176,7 +176,7 @@ export class NodeAppearances {
       changed,
       fresh,
       search: this.appearance.search?.classOfNode(id) ?? '',
-      searched: this.appearance.search?.description(id) ?? '',
+      searched: at?.up === false ? '' : (this.appearance.search?.description(id) ?? ''),
       down: at?.up === false,
       paused: at?.paused === true,
       role: role?.name ?? '',

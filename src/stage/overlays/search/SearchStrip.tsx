@@ -10,16 +10,17 @@ import './search.css';
 
 const standings = ['settled', 'queued', 'unfound'] as const;
 
-/** The nodes of a search in their order: settled, in the queue, not found yet. */
+/** The running nodes of a search in their order: settled, in the queue, not found yet. */
 export function SearchStrip({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
   const frame = useFrame(session);
   const search = frame && searchIn(frame);
   if (!search) return null;
+  const down = new Set(frame.nodes.flatMap(({ spec, up }) => (up ? [] : spec.id)));
   return (
     <div className="searchstrip">
       {standings.map((standing) => {
-        const nodes = search.nodes.filter((node) => node.standing === standing);
+        const nodes = search.nodes.filter((node) => node.standing === standing && !down.has(node.node));
         if (nodes.length === 0) return null;
         return (
           <section key={standing}>
