@@ -262,3 +262,20 @@ test('the steps of an edit leave out the packets that an earlier crash loses', a
   expect(steps.length).toBeGreaterThan(1);
   expect(JSON.stringify(steps)).not.toContain('is down, so a packet');
 });
+
+test('the steps of a new instance tell no loss at an earlier crash', async () => {
+  const { act, simulator, run } = await open({
+    until: '3s',
+    parts: {
+      users: { is: 'clients', rate: '10/s', calls: 'api' },
+      api: { is: 'service', count: 2, calls: 'db' },
+      db: { is: 'service' },
+    },
+  });
+  await act(crash('db'));
+  const copy = { kind: 'add-node', node: { id: 'api-3', label: 'api-3' }, like: 'api-1' } as const;
+  const { branch } = await act({ kind: 'redraw', changes: [copy] }, undefined, 2 * SECOND);
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(steps.length).toBeGreaterThan(1);
+  expect(JSON.stringify(steps)).not.toContain('is down, so a packet');
+});

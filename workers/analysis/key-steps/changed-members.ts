@@ -5,7 +5,7 @@ import { changesInstances, isSystem, memberChangesIn } from '../../core/model/me
 import { retargetNode } from '../../core/model/retarget.ts';
 import { partOfInstance } from '../../io/scenarios/part-of-instance.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import type { Happening, HappeningsRead } from './happenings.ts';
+import { isLostToFault, type Happening, type HappeningsRead } from './happenings.ts';
 import { membershipOf } from '../../io/members/membership.ts';
 
 /** `peers` are all nodes of the parts or kinds that have grown or shrunk. */
@@ -52,14 +52,17 @@ export function findChangedInstances(
   return { added, peers: [...others, ...added] };
 }
 
-/** Every change of members opens or closes connections, and may adjust settings. Neither tells what the members do. */
+/**
+ * Every change of members opens or closes connections, may adjust settings, and meets the earlier faults. None of that
+ * tells what the members do.
+ */
 export function withoutSideEffects(run: HappeningsRead, { registry }: Setup): HappeningsRead {
   const transports: unknown[] = registry.flatMap(({ protocol }) => (protocol.isOperatingSystem ? protocol.name : []));
   const isSideEffect = ({ source, key, args, event: { input, process } }: Happening): boolean =>
     input.kind === 'intervention'
       ? key === 'action.configure' && isFollowUp(input.intervention)
       : transports.includes(source === 'note' ? process : args['form']);
-  return { ...run, happenings: run.happenings.filter((each) => !isSideEffect(each)) };
+  return { ...run, happenings: run.happenings.filter((each) => !isSideEffect(each) && !isLostToFault(each)) };
 }
 
 /** Keeps the notes that name these nodes, and all actions and checks. */

@@ -20,6 +20,9 @@ export type Happening = {
   readonly event: TapeEvent;
 };
 
+export const isLostToFault = ({ key }: Happening): boolean =>
+  ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
+
 /** The smaller side, if these links were all that joined two halves of the network. */
 function sideCutOff(cut: readonly LinkId[], { links }: World): NodeId[] | null {
   const present = links.filter(({ removed }) => !removed);

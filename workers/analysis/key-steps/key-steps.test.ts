@@ -32,11 +32,12 @@ describe('the rule', () => {
       'The link Denver–Kansas City is cut.',
       'A packet (Probe 930) from Seattle to New York is lost at the cut.',
       'Denver and Kansas City write a new announcement, without the dead link.',
-      'News of a dead link at Denver and Kansas City is flooded to all 11 nodes.',
+      'News of a dead link at Denver and Kansas City is flooded to other routers.',
       'All 11 nodes recompute routes with Dijkstra.',
       'Probes reach New York again, after a gap of 6 in their numbers.',
     ]);
-    expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到全部 11 个节点。');
+    expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到其他路由器。');
+    expect(zh[4]).toBe('全部 11 个节点用 Dijkstra 算法重算路由。');
     expect(steps[3]!.nodes).toHaveLength(11);
   });
 
@@ -105,7 +106,7 @@ describe('the rule', () => {
       at: 4 * SECOND,
       do: [{ kind: 'pause', node: 'S1', for: 3 * SECOND }],
     });
-    expect(en.slice(-2)).toEqual(['A request has waited too long.', 'S1 runs again.']);
+    expect(en.slice(-2)).toEqual(['A request is not answered in time.', 'S1 runs again.']);
   });
 
   test('does not join what happens seconds apart', async () => {

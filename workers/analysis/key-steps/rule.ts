@@ -27,10 +27,10 @@ import {
 } from './candidates.ts';
 import { narrowTo, withoutSideEffects, type ChangedMembers } from './changed-members.ts';
 import { asEarlierAction, asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
-import { happeningsOf, type Happening, type HappeningsRead } from './happenings.ts';
+import { happeningsOf, isLostToFault, type Happening, type HappeningsRead } from './happenings.ts';
 import { makeSteps } from './step.ts';
 import { watchStuckWork } from './stuck-work.ts';
-import { wordingOf, type Sentences } from './wording.ts';
+import { valuesIn, wordingOf, type Sentences } from './wording.ts';
 
 /** For each run that is read. */
 const EVENTS_MAX = 30_000;
@@ -117,8 +117,15 @@ function followMembers([whole, ...others]: Readings, { added, peers }: ChangedMe
   return nodes ? [narrowTo(nodes, run), ...others.map((other) => narrowTo(nodes, other))] : [run, ...others];
 }
 
-const isLostToFault = ({ happening: { key } }: Candidate): boolean =>
-  ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
+/** Drops numbered news that its origin had issued before the reading began. A repair may let such news spread on. */
+function withoutOldNews([run, ...others]: Readings, sentences: Sentences): Readings {
+  const numbered = run.happenings.filter(({ args }) => 'sequence' in args);
+  const issues = numbered.filter(({ args }) => !('origin' in args));
+  const issued = new Set(issues.map((each) => valuesIn(each, ['node', 'sequence'])));
+  const heard = numbered.filter((each) => 'origin' in each.args && wordingOf(each, sentences));
+  const old = new Set(heard.filter((each) => !issued.has(valuesIn(each, ['origin', 'sequence']))));
+  return [{ ...run, happenings: run.happenings.filter((each) => !old.has(each)) }, ...others];
+}
 
 /** The candidates that follow from the action. A finite job that rests keeps its routine too, but no old losses. */
 function keepEffects(
@@ -134,7 +141,7 @@ function keepEffects(
   const start =
     found.find((each) => each.happening.source === 'action' && !isEarlier(each))?.happening.event.event ?? 0;
   const all = unedited
-    ? found.filter((each) => (each.happening.source === 'action' ? !isEarlier(each) : !isLostToFault(each)))
+    ? found.filter((each) => (each.happening.source === 'action' ? !isEarlier(each) : !isLostToFault(each.happening)))
     : found.filter(({ happening }) => happening.event.event >= start);
   if (run.rests && isFinite) return all.filter(({ happening, isNews }) => isNews || happening.source !== 'lost');
   return withLastTurn(withoutRoutine(all, without.length === 0), run, sentences);
@@ -191,7 +198,8 @@ export function* findByRule(
   const readings: Readings[] = [];
   const hasAction = action !== undefined;
   for (const [at, tape] of tapes.entries()) {
-    const whole = yield* readWithAndWithout(tape, period, action?.[at]);
+    const both = yield* readWithAndWithout(tape, period, action?.[at]);
+    const whole = hasAction ? withoutOldNews(both, sentences) : both;
     readings.push(members ? followMembers(whole, members, tape.setup) : whole);
   }
   const all = readings.map(([run, ...without], at) => {
