@@ -68,6 +68,8 @@ export const texts = {
   'answer.balancer.none': '<b>No balancer</b> is running.',
   'answer.balancer.unaware': '<n>{node}</n> has not taken <n>{nodes}</n> out of rotation.',
   'answer.balancer.unchecked': '<n>{node}</n> sends no health checks, and keeps <n>{nodes}</n> in rotation.',
+  'answer.balancer.idle':
+    '<n>{to}</n> has had <b>no request</b> since its restart. <n>{node}</n> still counts {count} lost {count:request|requests} as open there.',
   'answer.balancer.down': 'The balancer <n>{node}</n> is <b>not running</b>.',
   'answer.balancer.panic':
     '<n>{node}</n> ends in <b>panic mode</b>: so few servers are healthy that it uses the others too.',

@@ -330,3 +330,20 @@ test('a missing majority is not counted while the servers disagree on the voters
   const { out } = await say(['try', 'raft-election', '--with', temporaryFile('join.json', JSON.stringify(actions))]);
   expect(out).toContain('No leader has a majority.');
 });
+
+test('the steps of a repair tell no news from before it', async () => {
+  const steps = await stepsOf('routing-two-ways', ['11s cut A-D', '17s crash C', '23s restore A-D']);
+  expect(steps.join()).toContain('News of the working link');
+  expect(steps.join()).not.toContain('dead link');
+});
+
+test('a restarted server that gets no requests is said to have lost ones counted against it', async () => {
+  const options = ['--set', 'policy=least-connections', '--set', 'rate=40'];
+  expect(await answerTo('balance-round-robin', ['2s crash S2', '10s restart S2'], ...options)).toMatch(
+    /^S2 has had no request since its restart\. LB still counts \d+ lost requests? as open there\./,
+  );
+});
+
+test('`try` names the period of its figures', async () => {
+  expect((await tryCrashOf('api')).out).toMatch(/The runs are compared from 1\ss to \d\ss\./);
+});

@@ -2,6 +2,7 @@ import type { Answered } from '../../../analysis/answer/answer.ts';
 import { answerSuggestion } from '../../../analysis/answer/suggestion.ts';
 import { texts } from '../../../analysis/answer/text.en.ts';
 import { plainText } from '../../../analysis/key-steps/plain-text.ts';
+import { formatDelay } from '../../../analysis/runs/effect/words.ts';
 import type { Runnable } from '../../../analysis/runs/run.ts';
 import {
   formatFigure,
@@ -72,6 +73,12 @@ function resultRow({ text, without, ...result }: Answered['results'][number]): s
   return [text, cell(result), cell(without)];
 }
 
+/** The figures of a written answer count from the start or from the action, as its author has chosen. */
+function periodText({ written, from, until }: Answered): string {
+  const start = written || from === 0 ? 'up' : `from ${formatDelay(from)}`;
+  return `The runs are compared ${start} to ${formatDelay(until)}.`;
+}
+
 function reportText(
   answer: string,
   question: Question,
@@ -82,12 +89,11 @@ function reportText(
     [`${(time / SECOND).toFixed(3)} s`, text],
     ...(reason ? [['', `  ${reason}`]] : []),
   ]);
-  const { figures, results, stoppedAt } = answered;
+  const { figures, results } = answered;
   const [without, changed] = question.suggestion?.compares ? ['A', 'B'] : ['without', 'with'];
-  const period = stoppedAt === null ? [] : [`The runs are compared up to ${formatFigure('Ms', stoppedAt / 1e6)}.`];
   const missed =
     question.suggestion?.answer && !answered.written ? ['The written answer does not hold. What differs:'] : [];
-  const lines = [question.text, ...missed, answer, ...period].filter((line) => line !== '');
+  const lines = [question.text, ...missed, answer, periodText(answered)].filter((line) => line !== '');
   return [
     linesText(lines),
     ...(stepRows.length === 0 ? [] : [table(['time', 'key step'], stepRows)]),

@@ -1,7 +1,8 @@
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import { numberMapValues } from '../../../core/util/number-map.ts';
 import { reachableNodes } from '../../shared/folds/reach.ts';
-import type { Config, State } from './state.ts';
+import type { BalancerState, Config, State } from './state.ts';
 
 /** The servers that gain and lose most requests, if both do so by more than a fifth. */
 function findShift(changed: RunEnd<State>, without: RunEnd<State>) {
@@ -15,6 +16,16 @@ function findShift(changed: RunEnd<State>, without: RunEnd<State>) {
   const least = shifts.at(-1);
   if (!most || !least || most.gain <= 0 || least.gain >= 0) return null;
   return { to: most.node, more: most.gain, from: least.node, fewer: -least.gain };
+}
+
+/** A restarted server without any request, at which the balancer still waits for answers from before the crash. */
+function findIdle({ running }: RunEnd<State>, { underway }: BalancerState) {
+  const [idle] = running.flatMap(({ node, state }) => {
+    if (state.role !== 'server' || state.arrived > 0) return [];
+    const lost = numberMapValues(underway).filter(({ server, at }) => server === state.index && at < state.bootedAt);
+    return lost.length > 0 ? { to: node, count: lost.length } : [];
+  });
+  return idle;
 }
 
 export const balanceResult: ResultTeller<State> = (changed, without) => {
@@ -35,6 +46,8 @@ export const balanceResult: ResultTeller<State> = (changed, without) => {
   const dead = used.filter((server) => !answers(server) || !reached.has(server));
   const why = healthInterval === 0 ? 'unchecked' : 'unaware';
   if (dead.length > 0) return { key: `answer.balancer.${why}`, args: { node, nodes: dead } };
+  const idle = findIdle(changed, balancer.state);
+  if (idle) return { key: 'answer.balancer.idle', args: { node, ...idle } };
   const hasSameRotation = without.running.some(
     ({ state }) => state.role === 'balancer' && state.out.length === out.length,
   );
