@@ -19,7 +19,7 @@ export type TemplatePiece =
   | TemplateSlot
   | { readonly kind: 'mark'; readonly mark: TemplateMark; readonly pieces: readonly TemplatePiece[] };
 
-const token = /<(\/?)([nhvb])>|\{(\w+)([+*]?)(?::([\w ]+)\|([\w ]+))?\}/g;
+const token = /<(\/?)([nhvb])>|\{(\w+)([+*]?)(?::([\p{L}\w ]+)\|([\p{L}\w ]+))?\}/gu;
 
 /** The cache size: more than one screen needs, but small enough to drop the templates of closed runs. */
 const PARSED_MAX = 500;
