@@ -13,6 +13,8 @@ import {
   type ChunkPart,
   type ChunkRequest,
   type ChunkSlot,
+  type RunBranch,
+  type RunId,
   type RunInfo,
   type Simulator,
   type Task,
@@ -37,6 +39,9 @@ export const isCodeStopped = (error: unknown): boolean => error instanceof Worke
 
 /** If a user's code keeps the worker from answering Stop for this long (ms), the worker is terminated. */
 const STOP_WAIT = 500;
+
+type Question<Value> = (remote: Remote<Simulator>) => Promise<Value>;
+type Send = <Value>(question: Question<Value>) => Promise<Value>;
 
 export interface SimulatorClient {
   /** The simulator's proxy, which stays the same object when the worker restarts. */
@@ -122,7 +127,7 @@ class Connection {
   }
 
   /** Calls the worker. If the call throws, the worker's state can no longer be trusted, so it is treated as dead. */
-  async call<Value>(ask: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> {
+  async call<Value>(ask: Question<Value>): Promise<Value> {
     if (this.dead) throw this.dead;
     let giveUp: (reason: WorkerDied) => void = () => {};
     try {
@@ -224,15 +229,15 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
   };
   // Calls the worker like `ask` below, but without marking the page as busy, because polling continues for as long as
   // the worker simulates ahead.
-  const poll = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
+  const poll: Send = async (question) => {
     await greeting;
     return connection.call(question);
   };
-  const ask: typeof poll = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
+  const ask: Send = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
   /** For calls that take as long as a whole run, and that do not hold up any frame. */
-  const askInBackground: typeof poll = (question) => (tracked ? trackWork('tapes', poll(question)) : poll(question));
+  const askInBackground: Send = (question) => (tracked ? trackWork('tapes', poll(question)) : poll(question));
   /** For calls that need no open run: if the worker is terminated because of a user's code, retries in a new worker. */
-  const askAny = async <Value>(question: (remote: Remote<Simulator>) => Promise<Value>): Promise<Value> => {
+  const askAny: Send = async (question) => {
     try {
       return await ask(question);
     } catch (error) {
@@ -246,18 +251,12 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
   // Such a request must not be sent: the worker would throw, and all other runs would be lost.
   const closed = new Set<string>();
   const openedIn = new Map<string, Connection>();
-  const askOf = <Value>(
-    run: string,
-    question: (remote: Remote<Simulator>) => Promise<Value>,
-    send = ask,
-  ): Promise<Value> => {
+  const askOf = <Value>(run: string, question: Question<Value>, send = ask): Promise<Value> => {
     if (closed.has(run)) return new Promise(() => {});
     const death = openedIn.get(run)?.dead;
     return death ? Promise.reject(death) : send(question);
   };
-  const askToOpen = async (
-    question: (remote: Remote<Simulator>) => Promise<Result<RunInfo>>,
-  ): Promise<Result<RunInfo>> => {
+  const askToOpen = async (question: Question<Result<RunInfo>>): Promise<Result<RunInfo>> => {
     const result = await askAny(question);
     if (!result.ok) return result;
     // A new worker reuses the run ids of the old one.
@@ -266,83 +265,46 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     return result;
   };
   /** Makes a method that passes its arguments to the worker's method `name`, by way of `send`. */
-  const forward = <Name extends keyof Simulator>(name: Name, send = ask) =>
+  const forward = <Name extends keyof Simulator>(name: Name, send: Send) =>
     ((...args: unknown[]) => send((remote) => Reflect.apply(remote[name], remote, args))) as Simulator[Name];
-  /** Like `forward`, for a method whose first argument is a run. A call for a closed or lost run is not sent. */
+  /** Like `forward`. If the first argument names a run that is closed or lost, the call is not sent. */
   const forwardForRun = <Name extends keyof Simulator>(name: Name, send = ask) =>
-    ((run: string, ...args: unknown[]) =>
-      askOf(run, (remote) => Reflect.apply(remote[name], remote, [run, ...args]), send)) as Simulator[Name];
+    ((...args: [(RunId | RunBranch)?]) => {
+      const [first] = args;
+      const run = typeof first === 'string' ? first : (first?.run ?? '');
+      return askOf(run, (remote) => Reflect.apply(remote[name], remote, args), send);
+    }) as Simulator[Name];
+
+  const special: Partial<Simulator> = {
+    open: (request) => askToOpen((remote) => remote.open(request)),
+    openFile: (request) => askToOpen((remote) => remote.openFile(request)),
+    openLink: (link) => askToOpen((remote) => remote.openLink(link)),
+    openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
+    readShort: forward('readShort', askAny),
+    restoreCut: forward('restoreCut', askAny),
+    expand: forward('expand', askAny),
+    summarize: forward('summarize', askAny),
+    readRecording: forward('readRecording', askAny),
+    chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
+    progress: forward('progress', poll),
+    stop: (task) => greeting.then(() => connection.stop(task)),
+    index: forwardForRun('index', poll),
+    keySteps: forwardForRun('keySteps', askInBackground),
+    answer: forwardForRun('answer', askInBackground),
+    requests: forwardForRun('requests', askInBackground),
+    follow: forwardForRun('follow', askInBackground),
+    close(run) {
+      closed.add(run);
+      openedIn.delete(run);
+      return ask((remote) => remote.close(run));
+    },
+  };
 
   return {
-    simulator: {
-      hello: (version) => ask((remote) => remote.hello(version)),
-      open: (request) => askToOpen((remote) => remote.open(request)),
-      offers: forward('offers'),
-      shortForm: forwardForRun('shortForm'),
-      readShort: forward('readShort', askAny),
-      restoreCut: forward('restoreCut', askAny),
-      nodeChallenges: forward('nodeChallenges'),
-      expand: forward('expand', askAny),
-      readText: forward('readText'),
-      summarize: forward('summarize', askAny),
-      openFile: (request) => askToOpen((remote) => remote.openFile(request)),
-      chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
-      locate: forwardForRun('locate'),
-      interrupt: forwardForRun('interrupt'),
-      progress: forward('progress', poll),
-      stop: (task) => greeting.then(() => connection.stop(task)),
-      branch: forwardForRun('branch'),
-      selectTargets: (...args) => askOf(args[0].run, (remote) => remote.selectTargets(...args)),
-      shareActions: (...args) => askOf(args[0].run, (remote) => remote.shareActions(...args)),
-      listSpared: (...args) => askOf(args[0].run, (remote) => remote.listSpared(...args)),
-      planInstances: (...args) => askOf(args[0].run, (remote) => remote.planInstances(...args)),
-      index: forwardForRun('index', poll),
-      computeTo: forwardForRun('computeTo'),
-      inspect: forwardForRun('inspect'),
-      measure: forwardForRun('measure'),
-      detours: forwardForRun('detours'),
-      keySteps: forwardForRun('keySteps', askInBackground),
-      answer: forwardForRun('answer', askInBackground),
-      requests: forwardForRun('requests', askInBackground),
-      follow: forwardForRun('follow', askInBackground),
-      consequence: forwardForRun('consequence'),
-      why: forwardForRun('why'),
-      trials: forwardForRun('trials'),
-      operations: forwardForRun('operations'),
-      steps: forwardForRun('steps'),
-      packets: forwardForRun('packets'),
-      packet: forwardForRun('packet'),
-      simulate: forwardForRun('simulate'),
-      capture: forwardForRun('capture'),
-      digest: forwardForRun('digest'),
-      findings: forwardForRun('findings'),
-      export: forwardForRun('export'),
-      share: forwardForRun('share'),
-      openLink: (link) => askToOpen((remote) => remote.openLink(link)),
-      openRecording: (recording) => askToOpen((remote) => remote.openRecording(recording)),
-      readRecording: forward('readRecording', askAny),
-      save: forward('save'),
-      hunt: forward('hunt'),
-      counterexample: forward('counterexample'),
-      explore: forward('explore'),
-      exploredWay: forward('exploredWay'),
-      variables: forward('variables'),
-      planSweep: forward('planSweep'),
-      sweepRun: forward('sweepRun'),
-      planWeakSpots: forward('planWeakSpots'),
-      findFixes: forward('findFixes'),
-      tryFailure: forward('tryFailure'),
-      writeReport: forward('writeReport'),
-      planSuggestion: forwardForRun('planSuggestion'),
-      planLesson: forwardForRun('planLesson'),
-      judgeTask: forwardForRun('judgeTask'),
-      markLesson: forwardForRun('markLesson'),
-      close(run) {
-        closed.add(run);
-        openedIn.delete(run);
-        return ask((remote) => remote.close(run));
-      },
-    },
+    // All other methods are forwarded as they are. With a `then`, the simulator would be taken for a promise.
+    simulator: new Proxy(special as Simulator, {
+      get: (own, name: keyof Simulator | 'then') => (name === 'then' ? undefined : (own[name] ?? forwardForRun(name))),
+    }),
     onDeath(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
