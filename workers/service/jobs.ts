@@ -24,18 +24,19 @@ const SLICE_MILLISECONDS = 10;
 
 type Job = {
   readonly urgency: number;
-  readonly number: number;
   /**
    * Runs the job's generator to its next `yield`.
    * @returns whether the job is done
    */
   readonly step: () => boolean;
-  readonly cancel: () => void;
 };
 
 export class Jobs {
-  #jobs: Job[] = [];
+  /** The oldest first. */
+  readonly #jobs = new Set<Job>();
   readonly #named = new Map<string, { cancel(): void }>();
+  /** The last ticket that `reserve` has given out for each name. */
+  readonly #tickets = new Map<string, number>();
   #count = 0;
   #running = false;
 
@@ -47,26 +48,29 @@ export class Jobs {
     urgency: number,
     work: Iterator<void, Result, void>,
   ): { readonly done: Promise<Result | null>; cancel(): void } {
-    const { promise, resolve, reject } = withResolvers<Result | null>();
-    const step = (): boolean => {
-      try {
-        const next = work.next();
-        if (next.done === true) resolve(next.value);
-        return next.done === true;
-      } catch (error) {
-        reject(error);
-        return true;
-      }
-    };
-    const cancel = (): void => {
-      // End the generator, so that its `finally` blocks run.
-      work.return?.();
-      resolve(null);
-    };
-    const job: Job = { urgency, number: this.#count++, step, cancel };
-    this.#jobs.push(job);
+    let cancel!: () => void;
+    const done = new Promise<Result | null>((resolve, reject) => {
+      const step = (): boolean => {
+        try {
+          const next = work.next();
+          if (next.done === true) resolve(next.value);
+          return next.done === true;
+        } catch (error) {
+          reject(error);
+          return true;
+        }
+      };
+      const job = { urgency, step };
+      this.#jobs.add(job);
+      cancel = () => {
+        this.#jobs.delete(job);
+        // End the generator, so that its `finally` blocks run.
+        work.return?.();
+        resolve(null);
+      };
+    });
     if (!this.#running) void this.#loop();
-    return { done: promise, cancel: () => this.#remove(job) };
+    return { done, cancel };
   }
 
   /** Queues the work as a job that callers cannot cancel, and returns its result. */
@@ -92,48 +96,52 @@ export class Jobs {
    * @returns null if the job is cancelled
    */
   async named<Result>(prefix: string, urgency: number, work: Iterator<void, Result, void>): Promise<Result | null> {
-    const name = `${prefix}${this.#count}`;
+    const name = `${prefix}${this.#count++}`;
     return this.newest(name, urgency, work).finally(() => this.#named.delete(name));
   }
 
-  has(...urgencies: readonly number[]): boolean {
-    return this.#jobs.some((job) => urgencies.includes(job.urgency));
+  /**
+   * Announces a job whose code has yet to load. Loads end in any order, and an older job must not cancel a newer one.
+   * @returns a test of whether this is still the latest job of its name, and has not been called off
+   */
+  reserve(name: string): () => boolean {
+    const ticket = this.#count++;
+    this.#tickets.set(name, ticket);
+    return () => this.#tickets.get(name) === ticket;
   }
 
-  /** Cancels all jobs whose name starts with `name`. */
-  callOff(name: string): void {
-    for (const [known, job] of this.#named) {
-      if (!known.startsWith(name)) continue;
-      job.cancel();
-      this.#named.delete(known);
+  has(...urgencies: readonly number[]): boolean {
+    return [...this.#jobs].some((job) => urgencies.includes(job.urgency));
+  }
+
+  /** Cancels all jobs whose name starts with `prefix`. */
+  callOff(prefix: string): void {
+    for (const name of [...this.#named.keys(), ...this.#tickets.keys()]) {
+      if (!name.startsWith(prefix)) continue;
+      this.#named.get(name)?.cancel();
+      this.#named.delete(name);
+      this.#tickets.delete(name);
     }
   }
 
   /** Advances every job by one step, so that a stopped job notices the stop even while more urgent jobs are queued. */
   advanceAll(): void {
-    for (const job of this.#jobs) if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
-  }
-
-  #remove(job: Job): void {
-    this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
-    job.cancel();
+    for (const job of this.#jobs) if (job.step()) this.#jobs.delete(job);
   }
 
   async #loop(): Promise<void> {
     this.#running = true;
-    while (this.#jobs.length > 0) {
+    while (this.#jobs.size > 0) {
       await pause();
       const end = performance.now() + SLICE_MILLISECONDS;
-      while (this.#jobs.length > 0 && performance.now() < end) this.#advance();
+      while (this.#jobs.size > 0 && performance.now() < end) this.#advance();
     }
     this.#running = false;
   }
 
   #advance(): void {
-    const job = this.#jobs.reduce((best, other) =>
-      other.urgency < best.urgency || (other.urgency === best.urgency && other.number > best.number) ? other : best,
-    );
-    if (job.step()) this.#jobs = this.#jobs.filter((candidate) => candidate !== job);
+    const job = [...this.#jobs].reduce((best, other) => (other.urgency <= best.urgency ? other : best));
+    if (job.step()) this.#jobs.delete(job);
   }
 }
 
@@ -156,18 +164,4 @@ function pause(): Promise<void> {
     port1.onmessage = resume;
     port2.postMessage(null);
   });
-}
-
-function withResolvers<Value>(): {
-  promise: Promise<Value>;
-  resolve: (value: Value) => void;
-  reject: (reason: unknown) => void;
-} {
-  let resolve!: (value: Value) => void;
-  let reject!: (reason: unknown) => void;
-  const promise = new Promise<Value>((accept, refuse) => {
-    resolve = accept;
-    reject = refuse;
-  });
-  return { promise, resolve, reject };
 }

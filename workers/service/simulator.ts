@@ -3,7 +3,7 @@
  * code for files, packets and analyses on first use: it is two thirds of the worker's code, and the first frame needs
  * none of it. Note that a run may be closed while a method awaits such an import.
  */
-import { CONTRACT_VERSION, type RunId, type Simulator } from './contract.ts';
+import { CONTRACT_VERSION, type Simulator } from './contract.ts';
 import { Follower } from './tape-follower.ts';
 import { Jobs } from './jobs.ts';
 import { KEYFRAME_BUDGET } from '../core/tape/keyframes.ts';
@@ -31,10 +31,7 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
   const operationsFollower = new Follower(async (setup) => new (await import('./analyses.ts')).OperationsReader(setup));
   const trafficFollower = new Follower(async (setup) => new (await import('./packets.ts')).TrafficReader(setup));
   const service: Service = { catalog, jobs, tasks, runs, operationsFollower, trafficFollower };
-  const questions = new Map<RunId, unknown>();
-  const stepRequests = new Map<RunId, unknown>();
-  const followQueries = new Map<string, unknown>();
-  const loadFollowing = async () => (await import('./methods/following.ts')).followingMethods(service, followQueries);
+  const loadFollowing = async () => (await import('./methods/following.ts')).followingMethods(service);
   return {
     ...openingMethods(service),
     ...editingMethods(service),
@@ -44,18 +41,14 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     ...searchMethods(service),
     ...lessonMethods(service),
 
-    async answer(...args) {
-      const [run] = args;
-      questions.set(run, args);
-      const isLatest = (): boolean => questions.get(run) === args;
-      return (await import('./methods/answers.ts')).answerMethods(service, isLatest).answer(...args);
+    async answer(run, ...args) {
+      const isLatest = jobs.reserve(`${run}/answer`);
+      return (await import('./methods/answers.ts')).answerMethods(service, isLatest).answer(run, ...args);
     },
 
-    async keySteps(...args) {
-      const [run] = args;
-      stepRequests.set(run, args);
-      const isLatest = (): boolean => stepRequests.get(run) === args;
-      return (await import('./methods/key-steps.ts')).keyStepMethods(service, isLatest).keySteps(...args);
+    async keySteps(run, ...args) {
+      const isLatest = jobs.reserve(`${run}/key-steps`);
+      return (await import('./methods/key-steps.ts')).keyStepMethods(service, isLatest).keySteps(run, ...args);
     },
 
     requests: async (...args) => (await loadFollowing()).requests(...args),
@@ -76,9 +69,6 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     },
 
     async close(run) {
-      questions.delete(run);
-      stepRequests.delete(run);
-      for (const job of followQueries.keys()) if (job.startsWith(`${run}/`)) followQueries.delete(job);
       jobs.callOff(`${run}/`);
       const tapes = runs.close(run);
       operationsFollower.leave(tapes);

@@ -63,7 +63,7 @@ function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[])
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
 type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
 
-/** @param isLatest false once the run has a newer question. Imports end in any order, and the older must not cancel it. */
+/** @param isLatest false once the run has a newer question */
 export function answerMethods(service: Service, isLatest: () => boolean): Pick<Simulator, 'answer'> {
   const { jobs, runs } = service;
 

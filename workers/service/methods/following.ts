@@ -44,11 +44,7 @@ function* followToEnd(...[tape, query, wording, until, earlier]: Parameters<type
   return later && later.outcome !== 'waiting' ? later : followed;
 }
 
-/** @param latest the newest query for each job */
-export function followingMethods(
-  { jobs, runs, catalog }: Service,
-  latest: Map<string, unknown>,
-): Pick<Simulator, 'requests' | 'follow'> {
+export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulator, 'requests' | 'follow'> {
   /** Undefined if the run has been closed meanwhile. */
   async function load(id: RunId, branch: number) {
     const tape = runs.tape(id, branch);
@@ -67,11 +63,11 @@ export function followingMethods(
     },
 
     async follow(id, number, query) {
-      // A choice of a unit must not cancel the story that is shown. Loads end in any order.
+      // A choice of a unit must not cancel the story that is shown.
       const job = `${id}/follow/${'sent' in query || 'unit' in query ? 'story' : 'isForView' in query ? 'view' : 'choice'}`;
-      latest.set(job, query);
+      const isLatest = jobs.reserve(job);
       const loaded = await load(id, number);
-      if (!loaded || latest.get(job) !== query) return null;
+      if (!loaded || !isLatest()) return null;
       const { tape, wording } = loaded;
       const { run, branch } = runs.find(id, number);
       const original = untouched(run, branch).tape.setup;

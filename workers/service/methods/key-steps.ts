@@ -8,7 +8,7 @@ import { Urgency } from '../jobs.ts';
 import { isExperiment, untouched } from './answers.ts';
 import type { Service } from './service.ts';
 
-/** @param isLatest false once the run has a newer request. Imports end in any order, and the older must not cancel it. */
+/** @param isLatest false once the run has a newer request */
 export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () => boolean): Pick<Simulator, 'keySteps'> {
   return {
     async keySteps(id, number, beside) {

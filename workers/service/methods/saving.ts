@@ -1,5 +1,6 @@
 /** Writes runs as files, links and digests, and compares a reopened run with its recording. */
 import type { Simulator } from '../contract.ts';
+import type { Pausable } from '../../core/tape/tape.ts';
 import { Urgency } from '../jobs.ts';
 import { progressInEvents, progressUntil } from '../tasks.ts';
 import { resultOf, type Service } from './service.ts';
@@ -35,17 +36,12 @@ export function savingMethods(service: Service): Pick<Simulator, Method> {
       // meanwhile.
       if (events !== undefined) return jobs.named(`${run}/`, Urgency.ahead, tape.digest(events));
       const track = tasks.stoppable('digest');
-      const last = await jobs.named(
-        `${run}/`,
-        Urgency.answer,
-        track(tape.locate(wanted), () => progressUntil(tape, wanted)),
-      );
-      if (last === null) return null;
-      return jobs.named(
-        `${run}/`,
-        Urgency.answer,
-        track(tape.digest(last + 1), () => progressInEvents(tape.digested, last + 1)),
-      );
+      function* digestAll(): Pausable<string | null> {
+        const last = yield* track(tape.locate(wanted), () => progressUntil(tape, wanted));
+        if (last === null) return null;
+        return yield* track(tape.digest(last + 1), () => progressInEvents(tape.digested, last + 1));
+      }
+      return jobs.named(`${run}/`, Urgency.answer, digestAll());
     },
 
     async findings(id, isSameTape) {
