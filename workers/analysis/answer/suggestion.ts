@@ -1,7 +1,7 @@
 /** Applies a scenario's suggested change. */
 import type { BranchEdit, PlannedSuggestion } from '../../core/contract/types.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { Address, AddressedIntervention } from '../../core/model/intervention.ts';
+import { inOrder, type Address, type AddressedIntervention } from '../../core/model/intervention.ts';
 import { beginsAgain, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
@@ -95,10 +95,23 @@ export function listEdits({ at, added }: SuggestedRun, suggestion: Suggestion): 
   ];
 }
 
-/** The comparison run gets the same actions at the same moment, unless the suggestion is for one run only. */
-function kernelBeside({ scenario, registry }: Runnable, suggestion: Suggestion, lead: SuggestedRun): Kernel {
-  if (suggestion.in) return kernelOf({ scenario, registry });
-  return kernelOf({ scenario: applySettings(scenario, suggestion, registry), registry }, lead.interventions);
+/**
+ * The scenario's run, or its runs A and B: as `opened`, and as `changed` by a suggestion. Both get the same actions at
+ * the same moment `at`, unless the suggestion is for one run only.
+ * @throws InputError where the suggestion does not fit the scenario
+ */
+export function* applySuggestion({ scenario: a, registry }: Runnable, suggestion: Suggestion, now: Nanoseconds) {
+  const { beside } = a.opening;
+  const scenarios = beside ? [a, applySettings(a, { set: beside }, registry)] : [a];
+  const opened = { scenario: scenarios.at(suggestion.in === 'B' ? -1 : 0)!, registry };
+  const { at, added } = yield* suggestedRun(opened, suggestion, now);
+  const changed = scenarios.map((own, run) => {
+    const isChanged = !beside || suggestion.in !== 'BA'[run];
+    const scenario = isChanged ? applySettings(own, suggestion, registry) : own;
+    const kept = scenario.interventions.filter(({ id }) => !suggestion.without?.includes(id));
+    return { scenario, registry, interventions: inOrder(isChanged ? [...kept, ...added] : scenario.interventions) };
+  });
+  return { opened, changed, at };
 }
 
 /**
@@ -107,26 +120,13 @@ function kernelBeside({ scenario, registry }: Runnable, suggestion: Suggestion, 
  * @throws InputError where the scenario has no suggestion, or one that does not fit
  */
 export function* answerSuggestion(run: Runnable, now = 0): Pausable<Answered> {
-  const { kernels, from } = yield* startSuggested(run, now);
-  return yield* answerChange(kernels, from, run.scenario.suggestion);
-}
-
-/** The two runs that a scenario's question is about, and the moment from which its answer counts. */
-function* startSuggested(
-  { scenario, registry }: Runnable,
-  now: Nanoseconds,
-): Pausable<{ readonly kernels: readonly [Kernel, Kernel]; readonly from: Address }> {
-  const { suggestion, opening } = scenario;
+  const { suggestion } = run.scenario;
   if (!suggestion) throw new InputError('suggestion.none');
-  const a = { scenario, registry };
-  const b = { scenario: applySettings(scenario, { set: opening.beside ?? {} }, registry), registry };
-  const [lead, other] = suggestion.in === 'B' ? [b, a] : [a, b];
-  const suggested = yield* suggestedRun(lead, suggestion, now);
-  const changed = kernelOf(suggested, suggested.interventions);
-  const from = countsFromAction(suggestion) ? suggested.at : BEGINNING;
-  if (!suggestion.compares) return { kernels: [kernelOf(lead), changed], from };
-  const beside = kernelBeside(other, suggestion, suggested);
-  return { kernels: lead === a ? [changed, beside] : [beside, changed], from };
+  const { opened, changed, at } = yield* applySuggestion(run, suggestion, now);
+  const start = (index: number): Kernel => kernelOf(changed.at(index)!, changed.at(index)!.interventions);
+  const without = suggestion.compares ? start(0) : kernelOf(opened);
+  const kernels = [without, start(suggestion.compares || suggestion.in === 'B' ? -1 : 0)] as const;
+  return yield* answerChange(kernels, countsFromAction(suggestion) ? at : BEGINNING, suggestion);
 }
 
 /**

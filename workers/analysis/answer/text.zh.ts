@@ -65,7 +65,8 @@ export const texts = {
   'answer.balancer.none': '<b>没有负载均衡器</b>在运行。',
   'answer.balancer.unaware': '<n>{node}</n> 没有摘除无法应答的 <n>{nodes}</n>。',
   'answer.balancer.unchecked': '<n>{node}</n> 不做主动健康检查，仍向 <n>{nodes}</n> 分发请求。',
-  'answer.balancer.idle': '<n>{to}</n> 重启后<b>没有收到请求</b>。之前丢失的 {count} 个请求，<n>{node}</n> 仍算作它没处理完。',
+  'answer.balancer.idle':
+    '<n>{to}</n> 重启后<b>没有收到请求</b>。之前丢失的 {count} 个请求，<n>{node}</n> 仍算作它没处理完。',
   'answer.balancer.down': '负载均衡器 <n>{node}</n> <b>没有在运行</b>。',
   'answer.balancer.panic': '<n>{node}</n> 最后处于<b>恐慌模式</b>：健康的服务器太少，不健康的也照样使用。',
   'answer.balancer.servers': '最后 <n>{node}</n> 的 {all} 台服务器中有 {count} 台参与分流。',

@@ -110,8 +110,14 @@ export const keySteps: FamilySteps = {
       '{node+} {node+:announces|announce} a working link.',
       '{node+} 通告有链路可用。',
     ),
-    'link-state.learn-gained': say('News of the working link reaches {node+:another router|other routers}.', '链路可用的消息传到{node+:另一台|其他}路由器。'),
-    'link-state.learn-cost': say('News of the changed cost reaches {node+:another router|other routers}.', '代价变化的消息传到{node+:另一台|其他}路由器。'),
+    'link-state.learn-gained': say(
+      'News of the working link reaches {node+:another router|other routers}.',
+      '链路可用的消息传到{node+:另一台|其他}路由器。',
+    ),
+    'link-state.learn-cost': say(
+      'News of the changed cost reaches {node+:another router|other routers}.',
+      '代价变化的消息传到{node+:另一台|其他}路由器。',
+    ),
     'link-state.spf-same': recomputed,
     'link-state.spf-longer': recomputed,
     'link-state.spf-shorter': recomputed,
