@@ -22,7 +22,7 @@ import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
 import { useActionAnswer, useAnswerInStrip, useBranchAnswer, type Asked } from './useBranchAnswer.ts';
-import { keyStepText } from '../key-steps/KeyStepText.tsx';
+import { keyStepText } from '../key-steps/key-step-text.ts';
 import './answer.css';
 
 type Props = {
@@ -143,7 +143,7 @@ function Footer({ runs, asked: { session, answer, isOfPair }, compareSettings }:
   return (
     value && (
       <>
-        <Figures runs={isOfPair ? runs : []} answer={value} />
+        <AnswerFigures runs={isOfPair ? runs : []} answer={value} />
         <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
         {suggestion && !value.isSuggested && value.without === null && !isOfPair ? (
           <SuggestionButton runs={runs} suggestion={suggestion} />
@@ -171,7 +171,7 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
       {actedRuns.map(({ session, letter, value }) => (
         <div key={letter} className="answerinrun">
           <RunLabel session={session} />
-          {value ? <Figures runs={[]} answer={value} /> : null}
+          {value ? <AnswerFigures runs={[]} answer={value} /> : null}
         </div>
       ))}
       {last?.value ? <AnswerButtons session={last.session} answer={last.value} compareSettings={undefined} /> : null}
@@ -226,11 +226,4 @@ function Sentence({ answer }: SentenceProps): ReactNode {
       </>
     )
   );
-}
-
-/** @param runs the two runs that are compared; none for one run without and with an action */
-function Figures({ runs, answer }: { readonly runs: readonly RunOnPage[]; readonly answer: BranchAnswer }): ReactNode {
-  const text = useText();
-  const [a, b] = runs.map(({ session, letter }) => <RunLabel key={letter} session={session} />);
-  return <AnswerFigures answer={answer} headings={[a ?? text('answer.without'), b ?? text('answer.with')]} />;
 }

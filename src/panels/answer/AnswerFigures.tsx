@@ -10,8 +10,11 @@ import { SECOND } from '../../../workers/core/model/time.ts';
 import { formatDuration, shortInstant } from '../../base/i18n/format.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { translateOr, useLanguage, useText } from '../../base/i18n/text.ts';
+import type { RunOnPage } from '../../run/state/runs.ts';
+import { RunLabel } from '../settings/RunLabel.tsx';
 
-type Props = { readonly answer: RunDifference; readonly headings: readonly [ReactNode, ReactNode] };
+/** `runs`: the two runs that are compared; none for one run without and with an action. */
+type Props = { readonly answer: RunDifference; readonly runs: readonly RunOnPage[] };
 
 /** A metric's label, without the unit at its end if the formatted value already has a unit. */
 function metricName(name: string): string {
@@ -20,7 +23,7 @@ function metricName(name: string): string {
 }
 
 /** Figures, each without and with the action. Figures over different periods have a heading each. */
-export function AnswerFigures({ answer, headings }: Props): ReactNode {
+export function AnswerFigures({ answer, runs }: Props): ReactNode {
   const { figures, tracks, written, from, until, stoppedAt, shownAt } = answer;
   const text = useText();
   const language = useLanguage();
@@ -39,13 +42,14 @@ export function AnswerFigures({ answer, headings }: Props): ReactNode {
     formatFigure(name, value ?? text('answer.none'));
   const countsFromAction = (at: number) => !written || (from > 0 && tracks?.[at]?.isSinceAction);
   const periods = figures.map((_figure, at) => (countsFromAction(at) ? sinceAction : sinceStart));
+  const [a, b] = runs.map(({ session, letter }) => <RunLabel key={letter} session={session} />);
   return (
     <table className="answerfigures">
       <thead>
         <tr>
           <th scope="col">{keepUnits([answer.group, periods[0]].filter(Boolean).join(text('stage.separator')))}</th>
-          <th scope="col">{headings[0]}</th>
-          <th scope="col">{headings[1]}</th>
+          <th scope="col">{a ?? text('answer.without')}</th>
+          <th scope="col">{b ?? text('answer.with')}</th>
         </tr>
       </thead>
       {[...new Set(periods)].map((heading, group) => (

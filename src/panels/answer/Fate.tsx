@@ -9,7 +9,7 @@ import { IconButton } from '../../base/ui/IconButton.tsx';
 import { plainRequest } from '../../run/interventions/sentences.ts';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Session } from '../../run/state/types.ts';
-import { keyStepText } from '../key-steps/KeyStepText.tsx';
+import { keyStepText } from '../key-steps/key-step-text.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { useFollowed } from '../follow/useFollowed.ts';
 import { RepairButton } from './AnswerButtons.tsx';

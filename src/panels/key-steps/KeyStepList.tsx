@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchAnswer, KeyStep, KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import { NamesContext } from '../../base/i18n/names.ts';
+import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { useRuns } from '../../run/state/runs.ts';
@@ -10,7 +10,7 @@ import { longNames } from '../../run/state/session-names.ts';
 import type { KeyStepControls, Session } from '../../run/state/types.ts';
 import { classes } from '../../stage/scene/classes.ts';
 import { keepInView } from './keep-in-view.ts';
-import { KeyStepText } from './KeyStepText.tsx';
+import { keyStepText } from './key-step-text.ts';
 import { useKeySteps } from './useKeySteps.ts';
 import './key-steps.css';
 
@@ -123,18 +123,13 @@ type SentenceProps = { readonly session: Session; readonly step: KeyStep };
 function Sentence({ session, step: { run, sentence, reason } }: SentenceProps): ReactNode {
   const names = longNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
   return (
-    <NamesContext value={names}>
-      <span>
-        {run ? (
-          <b className="runlabel" data-run={run}>
-            <i>{run}</i>
-          </b>
-        ) : null}{' '}
-        <KeyStepText text={sentence} />{' '}
-        <small>
-          <KeyStepText text={reason} />
-        </small>
-      </span>
-    </NamesContext>
+    <span>
+      {run ? (
+        <b className="runlabel" data-run={run}>
+          <i>{run}</i>
+        </b>
+      ) : null}{' '}
+      {keepUnits(keyStepText(sentence, names))} <small>{keepUnits(keyStepText(reason, names))}</small>
+    </span>
   );
 }

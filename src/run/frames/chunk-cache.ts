@@ -7,7 +7,7 @@ import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { assignGlyphs } from '../../base/protocols/appearance.ts';
-import { eventInChunk, prepareChunk } from './frame.ts';
+import { eventInChunk, indexOf } from './frame.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 type Slot = 'current' | 'ahead';
@@ -207,7 +207,8 @@ export class ChunkCache {
     if (this.asked[slot] !== request) return;
     this.asked[slot] = null;
     if (chunk) {
-      prepareChunk(chunk);
+      // Indexed now, the chunk's first frame takes no longer than the others.
+      indexOf(chunk);
       assignGlyphs(chunk.events);
       const key = this.key(chunk.branch, this.number(request.first));
       this.loaded.delete(key);

@@ -1,7 +1,7 @@
 /** Indexes a chunk (a block of consecutive events) to find the packets in flight, or just lost, after any event. */
 import type { PacketInFlight, EventChunk } from '../../../workers/service/contract.ts';
 import { arrivedPacket, type Effect, type TapeEvent } from '../../../workers/core/model/event.ts';
-import type { DropReason, Flight, PacketId } from '../../../workers/core/model/packet.ts';
+import type { PacketId } from '../../../workers/core/model/packet.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { TornPacket } from '../state/types.ts';
 import { lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
@@ -20,6 +20,8 @@ const CHECKPOINT_EVERY = 64;
 
 /** One packet on one hop, from the event that puts the packet on the link to the event that takes the packet off. */
 type Span = { readonly packet: PacketInFlight; readonly start: number; end: number };
+
+type Dropped = Pick<TornPacket, 'packet' | 'reason'> & Partial<Pick<TornPacket, 'link' | 'position'>>;
 
 type Loss = Omit<TornPacket, 'age'> & { readonly event: number; readonly time: Nanoseconds };
 
@@ -63,62 +65,29 @@ class FlightRecorder {
     const { input } = event;
     const arrived = arrivedPacket(input);
     if (arrived !== undefined) this.end(arrived, event.event);
-    if (input.kind === 'drop') {
-      const ended = this.end(input.packet, event.event);
-      if (ended && input.link !== undefined && input.position !== undefined) {
-        this.lose(ended, event, input.link, input.position, input.reason);
-      }
-    }
+    if (input.kind === 'drop') this.lose(input, event);
   }
 
   effect(effect: Effect, event: TapeEvent): void {
-    switch (effect.kind) {
-      case 'send':
-        if (effect.flight) this.send(effect, effect.flight, event);
-        return;
-      case 'flight':
-        return this.flight(effect, event);
-      case 'lost': {
-        const ended = this.end(effect.packet, event.event);
-        if (ended) this.lose(ended, event, effect.link, effect.position, 'hand');
-        return;
-      }
-      default:
-    }
+    if (effect.kind === 'send' && effect.flight) {
+      const { packet, to, bytes, message, flight } = effect;
+      // A forwarded packet stays attributed to the process that first sent it.
+      const process = this.processes.get(packet) ?? event.process ?? '';
+      this.depart({ packet, process, to, bytes, message, flight, sent: event.event }, event.event);
+    } else if (effect.kind === 'flight') {
+      // The packet's arrival was rescheduled, or it is a new duplicate.
+      const { packet, process, to, bytes, message, flight } = effect;
+      const sent = this.end(packet, event.event)?.sent ?? event.event;
+      this.depart({ packet, process, to, bytes, message, flight, sent }, event.event);
+    } else if (effect.kind === 'lost') this.lose({ ...effect, reason: 'hand' }, event);
   }
 
-  /** Records that a packet enters a link. A forwarded packet stays attributed to the process that first sent it. */
-  private send(
-    { packet, to, bytes, message }: Extract<Effect, { kind: 'send' }>,
-    flight: Flight,
-    event: TapeEvent,
-  ): void {
-    const process = this.processes.get(packet) ?? event.process ?? '';
-    this.depart({ packet, process, to, bytes, message, flight, sent: event.event }, event.event);
-  }
-
-  /** Records a packet in flight whose arrival was rescheduled, or a new duplicate of such a packet. */
-  private flight(
-    { packet, process, to, bytes, message, flight }: Extract<Effect, { kind: 'flight' }>,
-    event: TapeEvent,
-  ): void {
-    const before = this.end(packet, event.event);
-    this.depart({ packet, process, to, bytes, message, flight, sent: before?.sent ?? event.event }, event.event);
-  }
-
-  private lose(lost: PacketInFlight, event: TapeEvent, link: string, position: number, reason: DropReason): void {
-    const { packet, process, message, flight } = lost;
-    this.losses.push({
-      packet,
-      process,
-      message,
-      link,
-      from: flight.from,
-      position,
-      reason,
-      event: event.event,
-      time: event.time,
-    });
+  /** Ends a packet's flight. Only a loss at a place on a link is drawn. */
+  private lose({ packet, link, position, reason }: Dropped, { event, time }: TapeEvent): void {
+    const lost = this.end(packet, event);
+    if (!lost || link === undefined || position === undefined) return;
+    const { process, message, flight } = lost;
+    this.losses.push({ packet, process, message, link, from: flight.from, position, reason, event, time });
   }
 }
 
@@ -174,9 +143,9 @@ export function packetsAfter(index: FlightIndex, event: number): PacketInFlight[
 export function tornAt(index: FlightIndex, event: number, time: Nanoseconds): TornPacket[] {
   const torn: TornPacket[] = [];
   for (let at = lastIndexWhere(index.losses, (loss) => loss.event <= event); at >= 0; at--) {
-    const { event: lostIn, time: lostAt, ...packet } = index.losses[at]!;
+    const { event: _event, time: lostAt, ...packet } = index.losses[at]!;
     const age = time - lostAt;
-    if (age >= TORN_FOR || lostIn > event) break;
+    if (age >= TORN_FOR) break;
     torn.push({ ...packet, age });
   }
   return torn.reverse();

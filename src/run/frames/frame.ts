@@ -4,35 +4,26 @@
  */
 import type { EventChunk } from '../../../workers/service/contract.ts';
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
+import { getOrInsert } from '../../../workers/core/util/map.ts';
 import { indexFlights, packetsAfter, tornAt, type FlightIndex } from './flights.ts';
-import { indexNetwork, networkAfter, type NetworkIndex } from './network-index.ts';
+import { indexNetwork, type NetworkIndex } from './network-index.ts';
 import type { Frame, Playhead } from '../state/types.ts';
 
-type Still = Pick<Frame, 'topology' | 'nodes' | 'links' | 'flights' | 'panels' | 'current'> & {
-  readonly event: number;
-};
+/** The parts of a frame that stay the same between two events. */
+type Still = Omit<Frame, 'playhead' | 'torn'>;
 
 type ChunkIndex = {
   readonly network: NetworkIndex;
   readonly flights: FlightIndex;
-  /** Caches the parts of the last requested frame that stay the same between two events. */
-  still: Still | null;
+  /** Of the frame that was requested last. */
+  last?: { readonly event: number; readonly still: Still };
 };
 
 /** Each chunk's index, built once and garbage-collected with the chunk. */
 const indices = new WeakMap<EventChunk, ChunkIndex>();
 
 export function indexOf(chunk: EventChunk): ChunkIndex {
-  const known = indices.get(chunk);
-  if (known) return known;
-  const index: ChunkIndex = { network: indexNetwork(chunk), flights: indexFlights(chunk), still: null };
-  indices.set(chunk, index);
-  return index;
-}
-
-/** Builds a chunk's index ahead of time, so that its first frame takes no longer than the others. */
-export function prepareChunk(chunk: EventChunk): void {
-  indexOf(chunk);
+  return getOrInsert(indices, chunk, () => ({ network: indexNetwork(chunk), flights: indexFlights(chunk) }));
 }
 
 /** Returns `previous` if it has the same items as `next`, so that callers who compare with `===` see no change. */
@@ -43,11 +34,10 @@ function reuse<Item>(previous: readonly Item[] | undefined, next: readonly Item[
 }
 
 function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
-  const previous = index.still;
-  if (previous?.event === event) return previous;
-  const { topology, nodes, links, panels } = networkAfter(index.network, event);
+  if (index.last?.event === event) return index.last.still;
+  const previous = index.last?.still;
+  const { topology, nodes, links, panels } = index.network(event);
   const still: Still = {
-    event,
     topology,
     nodes: reuse(previous?.nodes, nodes),
     links: reuse(previous?.links, links),
@@ -55,7 +45,7 @@ function stillAt(index: ChunkIndex, chunk: EventChunk, event: number): Still {
     current: eventInChunk(chunk, event),
     flights: packetsAfter(index.flights, event),
   };
-  index.still = still;
+  index.last = { event, still };
   return still;
 }
 
@@ -70,15 +60,9 @@ export function eventInChunk(chunk: EventChunk, event: number): TapeEvent | null
  */
 export function frameAt(chunk: EventChunk, playhead: Playhead): Frame {
   const index = indexOf(chunk);
-  const { topology, nodes, links, panels, current, flights } = stillAt(index, chunk, playhead.event);
   return {
+    ...stillAt(index, chunk, playhead.event),
     playhead: { event: playhead.event, time: playhead.time },
-    topology,
-    nodes,
-    links,
-    flights,
     torn: tornAt(index.flights, playhead.event, playhead.time),
-    current,
-    panels,
   };
 }

@@ -4,11 +4,11 @@
  */
 import type { ProcessPanels, EventChunk } from '../../../workers/service/contract.ts';
 import { clockOf, isTrue, type Clock } from '../../../workers/core/model/clock.ts';
-import type { Effect, LinkState, TapeEvent } from '../../../workers/core/model/event.ts';
+import type { Effect, TapeEvent } from '../../../workers/core/model/event.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { LinkId, NodeId } from '../../../workers/core/model/topology.ts';
 import type { View } from '../../../workers/core/model/presentation/view.ts';
-import type { LinkAt, NodeAt } from '../state/types.ts';
+import type { Frame, LinkAt, NodeAt } from '../state/types.ts';
 import { lastAtMost, lastIndexWhere } from '../../../workers/core/util/binary-search.ts';
 
 /** A value's history: the events that changed it, oldest first, and the value after each. */
@@ -24,15 +24,8 @@ type Epoch = {
 /** Returns the state of each node, or of each link, after `event`. */
 type Reading<Value> = (event: number) => readonly Value[];
 
-export type NetworkIndex = {
-  readonly epochs: readonly {
-    readonly event: number;
-    readonly nodes: Reading<NodeAt>;
-    readonly links: Reading<LinkAt>;
-  }[];
-  /** For each process of the watched (inspected) node, the history of its inspector panels. */
-  readonly panels: readonly Track<ProcessPanels | null>[];
-};
+/** The network after an event. Within a chunk, the number `topology` rises whenever a node or link comes or goes. */
+export type NetworkIndex = (event: number) => Pick<Frame, 'topology' | 'nodes' | 'links' | 'panels'>;
 
 function startTrack<Value>(event: number, value: Value): Track<Value> {
   return { events: [event], values: [value] };
@@ -51,6 +44,10 @@ function record<Value>(track: Track<Value>, event: number, value: Value): void {
   }
 }
 
+function update<Value>(track: Track<Value> | undefined, event: number, change: (value: Value) => Value): void {
+  if (track) record(track, event, change(latest(track)));
+}
+
 function valueAt<Value>(track: Track<Value>, event: number): Value | undefined {
   return track.values[lastAtMost(track.events, event)];
 }
@@ -62,6 +59,12 @@ function withView(node: NodeAt, process: string, view: View): NodeAt {
     : [...node.processes, { process, view }];
   return { ...node, processes };
 }
+
+/** A crash erases the state of the node's processes; after a restart, their start events supply new state. */
+const withUp = (node: NodeAt, up: boolean): NodeAt => ({ ...node, up, processes: up ? node.processes : [] });
+
+const withPaused = ({ paused: _before, ...node }: NodeAt, paused: boolean): NodeAt =>
+  paused ? { ...node, paused } : node;
 
 /** Sets a node's `clock`, or omits the field if the clock has neither offset nor drift. */
 function withClock(node: NodeAt, clock: Clock): NodeAt {
@@ -88,9 +91,9 @@ class NetworkRecorder {
 
   event(event: TapeEvent): void {
     for (const effect of event.effects) this.effect(effect, event.event, event.time);
-    if (event.node !== null && event.process !== null && event.view) {
-      const track = this.nodes.get(event.node);
-      if (track) record(track, event.event, withView(latest(track), event.process, event.view));
+    const { node, process, view } = event;
+    if (node !== null && process !== null && view) {
+      update(this.nodes.get(node), event.event, (at) => withView(at, process, view));
     }
     this.closeEpoch(event.event);
   }
@@ -105,13 +108,13 @@ class NetworkRecorder {
   private effect(effect: Effect, event: number, time: Nanoseconds): void {
     switch (effect.kind) {
       case 'link':
-        return this.setLink(event, effect.link, effect.state);
+        return update(this.links.get(effect.link), event, (link) => ({ ...link, state: effect.state }));
       case 'node':
-        return this.setUp(event, effect.node, effect.up);
+        return update(this.nodes.get(effect.node), event, (node) => withUp(node, effect.up));
       case 'paused':
-        return this.setPaused(event, effect.node, effect.paused);
+        return update(this.nodes.get(effect.node), event, (node) => withPaused(node, effect.paused));
       case 'clock':
-        return this.setClock(event, effect.node, effect.clock);
+        return update(this.nodes.get(effect.node), event, (node) => withClock(node, effect.clock));
       case 'added-node':
         return this.addNode(
           event,
@@ -132,29 +135,6 @@ class NetworkRecorder {
     }
   }
 
-  private setLink(event: number, link: LinkId, state: LinkState): void {
-    const track = this.links.get(link);
-    if (track) record(track, event, { ...latest(track), state });
-  }
-
-  private setUp(event: number, node: NodeId, up: boolean): void {
-    const track = this.nodes.get(node);
-    // A crash erases the state of the node's processes; after a restart, their start events supply new state.
-    if (track) record(track, event, { ...latest(track), up, ...(up ? {} : { processes: [] }) });
-  }
-
-  private setPaused(event: number, node: NodeId, paused: boolean): void {
-    const track = this.nodes.get(node);
-    if (!track) return;
-    const { paused: _before, ...rest } = latest(track);
-    record(track, event, paused ? { ...rest, paused } : rest);
-  }
-
-  private setClock(event: number, node: NodeId, clock: Clock): void {
-    const track = this.nodes.get(node);
-    if (track) record(track, event, withClock(latest(track), clock));
-  }
-
   private removeNode(node: NodeId): void {
     this.nodes.delete(node);
     for (const [link, track] of this.links) if (latest(track).spec.ends.includes(node)) this.links.delete(link);
@@ -171,22 +151,20 @@ function endsOfWatched({ watch, events }: EventChunk): readonly number[] {
   return events.filter(({ effects }) => effects.some(ends)).map(({ event }) => event);
 }
 
+/** For each process of the watched (inspected) node, the history of its inspector panels. */
 function indexPanels(chunk: EventChunk): Track<ProcessPanels | null>[] {
-  const tracks = chunk.opening.panels.map((panels) => startTrack<ProcessPanels | null>(chunk.opening.event, panels));
-  const trackOf = new Map(chunk.opening.panels.map(({ process }, at) => [process, tracks[at]!]));
-  const changes = [...chunk.panels, ...endsOfWatched(chunk).map((event) => ({ event, panels: null }))].sort(
-    (a, b) => a.event - b.event,
-  );
-  for (const { event, panels } of changes) {
-    const track = panels && trackOf.get(panels.process);
-    if (track) record(track, event, panels);
-    else if (panels) {
-      const started = startTrack<ProcessPanels | null>(event, panels);
-      trackOf.set(panels.process, started);
-      tracks.push(started);
-    } else for (const each of tracks) record(each, event, null);
+  const { opening } = chunk;
+  const tracks = new Map<string, Track<ProcessPanels | null>>();
+  const changes = [
+    ...opening.panels.map((panels) => ({ event: opening.event, panels })),
+    ...chunk.panels,
+    ...endsOfWatched(chunk).map((event) => ({ event, panels: null })),
+  ];
+  for (const { event, panels } of changes.sort((a, b) => a.event - b.event)) {
+    if (panels && !tracks.has(panels.process)) tracks.set(panels.process, startTrack(event, panels));
+    for (const track of panels ? [tracks.get(panels.process)!] : tracks.values()) record(track, event, panels);
   }
-  return tracks;
+  return [...tracks.values()];
 }
 
 export function indexNetwork(chunk: EventChunk): NetworkIndex {
@@ -196,13 +174,17 @@ export function indexNetwork(chunk: EventChunk): NetworkIndex {
   for (const link of opening.links) recorder.addLink(opening.event, link);
   recorder.closeEpoch(opening.event);
   for (const event of chunk.events) recorder.event(event);
-  return {
-    epochs: recorder.epochs.map(({ event, nodes, links }) => ({
-      event,
-      nodes: readingOf(nodes),
-      links: readingOf(links),
-    })),
-    panels: indexPanels(chunk),
+  const { epochs } = recorder;
+  const readings = epochs.map(({ nodes, links }) => ({ nodes: readingOf(nodes), links: readingOf(links) }));
+  const panels = indexPanels(chunk);
+  return (event) => {
+    const topology = lastIndexWhere(epochs, (epoch) => epoch.event <= event);
+    return {
+      topology,
+      nodes: readings[topology]?.nodes(event) ?? [],
+      links: readings[topology]?.links(event) ?? [],
+      panels: panels.flatMap((track) => valueAt(track, event) ?? []),
+    };
   };
 }
 
@@ -217,37 +199,5 @@ function readingOf<Value>(tracks: readonly Track<Value>[]): Reading<Value> {
     const values = changing.length === 0 ? last : [...last];
     for (const at of changing) values[at] = valueAt(tracks[at]!, event)!;
     return values;
-  };
-}
-
-function valuesAt<Value>(tracks: readonly Track<Value | null>[], event: number): Value[] {
-  const values: Value[] = [];
-  for (const track of tracks) {
-    const value = valueAt(track, event);
-    if (value !== undefined && value !== null) values.push(value);
-  }
-  return values;
-}
-
-/**
- * The nodes, links and inspector panels after `event`. Within a chunk, the number `topology` rises whenever a node or
- * link is added or removed.
- */
-export function networkAfter(
-  index: NetworkIndex,
-  event: number,
-): {
-  readonly topology: number;
-  readonly nodes: readonly NodeAt[];
-  readonly links: readonly LinkAt[];
-  readonly panels: ProcessPanels[];
-} {
-  const topology = lastIndexWhere(index.epochs, (epoch) => epoch.event <= event);
-  const epoch = index.epochs[topology];
-  return {
-    topology,
-    nodes: epoch?.nodes(event) ?? [],
-    links: epoch?.links(event) ?? [],
-    panels: valuesAt(index.panels, event),
   };
 }

@@ -61,57 +61,35 @@ function actionArgs(action: Action, names?: DisplayNames): NoteArgs {
       node: members.flatMap(({ member, copy }) => (copy ? [] : member)),
     };
   }
+  const ownTexts = Object.entries(action).filter((entry): entry is [string, string] => typeof entry[1] === 'string');
+  return { ...Object.fromEntries(ownTexts), ...formatFields(action, names) };
+}
+
+/** The values that are not simply a text in the action, as its node, link or packet are. */
+function formatFields(action: Action, names?: DisplayNames): NoteArgs {
   switch (action.kind) {
-    case 'cut':
-      return { link: action.link, from: action.from ?? null };
-    case 'restore':
-    case 'remove-link':
-      return { link: action.link };
     case 'partition':
       return { count: action.cuts.length, links: action.cuts.map((cut) => cut.link) };
     case 'heal':
       return { count: action.links.length, links: action.links };
     case 'set-link':
-      return { link: action.link, from: action.from ?? null, set: directionText(action.set) };
-    case 'crash':
-    case 'stop':
-    case 'restart':
-    case 'resume':
-    case 'remove-node':
-      return { node: action.node };
+      return { set: directionText(action.set) };
     case 'pause':
-      return { node: action.node, span: formatDuration(action.for ?? 0) };
+      return { span: formatDuration(action.for ?? 0) };
     case 'set-clock':
-      return { node: action.node, set: clockText(action) };
-    case 'drop':
-    case 'hold':
-    case 'release':
-    case 'duplicate':
-    case 'change':
-    case 'damage':
-      return { packet: action.packet };
+      return { set: clockText(action) };
     case 'drop-next':
       return { what: Object.values(action.message).map(String).join(' '), nth: action.nth ?? 1 };
-    case 'set-breakpoint':
-    case 'clear-breakpoint':
-      return { filter: action.filter };
     case 'delay':
-      return { packet: action.packet, by: formatDuration(action.by) };
+      return { by: formatDuration(action.by) };
     case 'add-node':
       return { label: action.node.name ?? action.node.label };
     case 'add-link':
       return { a: action.link.ends[0], b: action.link.ends[1] };
     case 'redraw':
       return { count: action.changes.length };
-    case 'rename':
-      return { label: action.label };
-    case 'settings':
-    case 'source':
-    case 'run':
-      return {};
     case 'request':
       return {
-        node: action.node,
         process: protocolName(action.process),
         request:
           appearanceOf(action.process)?.requestText?.(action.request, names?.node) ?? JSON.stringify(action.request),
@@ -124,6 +102,8 @@ function actionArgs(action: Action, names?: DisplayNames): NoteArgs {
         set: Object.entries(action.set).map(([name, value]) => settingText(action.process, name, value)),
         ...settingArgs(action),
       };
+    default:
+      return {};
   }
 }
 

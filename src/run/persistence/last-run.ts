@@ -50,17 +50,8 @@ function lastRun(): LastRun | null {
 }
 
 function isLastRun(value: unknown): value is LastRun {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'scenario' in value &&
-    typeof value.scenario === 'string' &&
-    'event' in value &&
-    typeof value.event === 'number' &&
-    'interventions' in value &&
-    Array.isArray(value.interventions) &&
-    (!('beside' in value) || Array.isArray(value.beside))
-  );
+  const { scenario, event, interventions, beside = [] } = (value ?? {}) as Partial<LastRun>;
+  return typeof scenario === 'string' && typeof event === 'number' && [interventions, beside].every(Array.isArray);
 }
 
 /**

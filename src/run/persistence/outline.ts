@@ -5,6 +5,7 @@
 import type { Recording } from '../../../workers/service/contract.ts';
 import { attachmentOf } from '../../../workers/core/model/attachment.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
+import { getOrInsert } from '../../../workers/core/util/map.ts';
 import { randomId } from '../../base/util/random-id.ts';
 import type { KeptRun } from '../state/source.ts';
 
@@ -40,22 +41,13 @@ function lengthOf(scenario: Scenario): number {
 
 /** The length of a recording's scenarios as JSON, in characters. */
 export function scenarioJsonLength(recording: Recording): number {
-  let size = 0;
-  for (const scenario of scenariosInRecording(recording)) {
-    if (!sizes.has(scenario)) sizes.set(scenario, lengthOf(scenario));
-    size += sizes.get(scenario)!;
-  }
-  return size;
+  const sizeOf = (scenario: Scenario): number => getOrInsert(sizes, scenario, () => lengthOf(scenario));
+  return scenariosInRecording(recording).reduce((sum, scenario) => sum + sizeOf(scenario), 0);
 }
 
 /** Remembers the key of a scenario that was read from storage, so that it is not written again. */
 export function setKey(scenario: Scenario, key: string): void {
   keys.set(scenario, key);
-}
-
-function keyOf(scenario: Scenario): string {
-  if (!keys.has(scenario)) keys.set(scenario, randomId());
-  return keys.get(scenario)!;
 }
 
 /**
@@ -80,6 +72,6 @@ export function withScenarioOutlines<Run extends KeptRun>(run: Run): Run {
   return {
     ...run,
     recording: withScenarios(run.recording, scenarios.map(outlineOf)),
-    scenarioKeys: scenarios.map(keyOf),
+    scenarioKeys: scenarios.map((scenario) => getOrInsert(keys, scenario, randomId)),
   };
 }

@@ -27,17 +27,6 @@ export function keptRun(): KeptRun | null {
 
 /** Checks only the rough shape of a stored run; the worker later validates its recording like an imported one. */
 export function isKept(value: unknown): value is KeptRun {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'id' in value &&
-    typeof value.id === 'string' &&
-    'writer' in value &&
-    typeof value.writer === 'string' &&
-    'hash' in value &&
-    typeof value.hash === 'string' &&
-    'own' in value &&
-    typeof value.own === 'boolean' &&
-    'recording' in value
-  );
+  const { id, writer, hash, own, recording } = (value ?? {}) as Partial<KeptRun>;
+  return [id, writer, hash].every((name) => typeof name === 'string') && typeof own === 'boolean' && !!recording;
 }

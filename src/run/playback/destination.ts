@@ -25,11 +25,6 @@ export class Destination {
     }
   }
 
-  /** The event that a run is seeking; undefined while that event is not known yet. */
-  eventOf(run: Screen): number | undefined {
-    return this.stops.get(run)?.event ?? undefined;
-  }
-
   /** The position that a run is seeking; undefined if the run has none yet and will follow the other runs' time. */
   stopOf(run: Screen): Stop | undefined {
     return this.stops.get(run);
@@ -61,13 +56,8 @@ export class Destination {
       if (event === null) return [];
       // The playhead's time may lie beyond the run's last event, but never beyond the time of a next event.
       const until = run.chunks.timeAfter(branch, event) ?? Infinity;
-      return [
-        {
-          run,
-          branch,
-          playhead: { event, time: Math.min(until, Math.max(run.chunks.timeOf(branch, event) ?? 0, time)) },
-        },
-      ];
+      const since = run.chunks.timeOf(branch, event) ?? 0;
+      return { run, branch, playhead: { event, time: Math.min(until, Math.max(since, time)) } };
     });
   }
 

@@ -181,7 +181,7 @@ export class Playback {
     this.target = target;
     if (this.played) this.played = { at: this.options.clock.now(), pace: null, rest: 0 };
     const [first] = stops;
-    if (first) this.direction = (target.eventOf(first[0]) ?? Infinity) < first[0].playhead.event ? -1 : 1;
+    if (first) this.direction = (target.stopOf(first[0])?.event ?? Infinity) < first[0].playhead.event ? -1 : 1;
     this.arrive();
   }
 

@@ -10,23 +10,19 @@ import type { Frame, LoadedStep, Player, Playhead } from '../state/types.ts';
 
 export class TapePlayer implements Player {
   readonly screen: Screen;
-  private shared: Playback;
+  /** The playback loop; side-by-side runs share one. */
+  playback: Playback;
 
   constructor({ clock, reducedMotion, ...options }: ScreenOptions & PlaybackOptions) {
     this.screen = new Screen(options);
-    this.shared = new Playback({ clock, reducedMotion }, this.screen);
-  }
-
-  /** The playback loop; side-by-side runs share one. */
-  get playback(): Playback {
-    return this.shared;
+    this.playback = new Playback({ clock, reducedMotion }, this.screen);
   }
 
   /** Makes another run play in sync with this run, and seeks it to this run's time. */
   join(other: TapePlayer): void {
-    other.shared.leave(other.screen);
-    other.shared = this.shared;
-    this.shared.join(other.screen);
+    other.playback.leave(other.screen);
+    other.playback = this.playback;
+    this.playback.join(other.screen);
   }
 
   get playhead(): Playhead {
@@ -34,7 +30,7 @@ export class TapePlayer implements Player {
   }
 
   get seeks(): number {
-    return this.shared.seeks;
+    return this.playback.seeks;
   }
 
   frame(): Frame | null {
@@ -50,21 +46,21 @@ export class TapePlayer implements Player {
   }
 
   inNextFrame(work: () => void): () => void {
-    return this.shared.inNextFrame(work);
+    return this.playback.inNextFrame(work);
   }
 
   play(): void {
-    this.shared.play();
+    this.playback.play();
   }
 
   pause(): void {
-    this.shared.pause();
+    this.playback.pause();
   }
 
   step(direction: 1 | -1, node?: NodeId): void {
-    this.shared.turns.after(() => {
-      if (node === undefined) this.shared.step(this.screen, direction);
-      else this.shared.stepTo(this.screen, node, direction);
+    this.playback.turns.after(() => {
+      if (node === undefined) this.playback.step(this.screen, direction);
+      else this.playback.stepTo(this.screen, node, direction);
     });
   }
 
@@ -78,15 +74,15 @@ export class TapePlayer implements Player {
   }
 
   seekTime(time: Nanoseconds): void {
-    this.shared.turns.after(() => this.shared.seekTime(Math.max(0, time)));
+    this.playback.turns.after(() => this.playback.seekTime(Math.max(0, time)));
   }
 
   seekEvent(event: number, time?: Nanoseconds): void {
-    this.shared.turns.after(() => this.goTo(this.screen.store.getState().branch, event, time ?? null));
+    this.playback.turns.after(() => this.goTo(this.screen.store.getState().branch, event, time ?? null));
   }
 
   passTo(event: number, time: Nanoseconds, duration: number): void {
-    this.shared.passTo(this.screen, { event, time }, duration);
+    this.playback.passTo(this.screen, { event, time }, duration);
   }
 
   /**
@@ -94,11 +90,11 @@ export class TapePlayer implements Player {
    * loaded.
    */
   goTo(branch: BranchId, event: number | null, time: Nanoseconds | null): void {
-    this.shared.goTo(new Map([[this.screen, { branch, event, time }]]));
+    this.playback.goTo(new Map([[this.screen, { branch, event, time }]]));
   }
 
   dispose(): void {
-    this.shared.leave(this.screen);
+    this.playback.leave(this.screen);
     this.screen.dispose();
   }
 }

@@ -54,7 +54,7 @@ export class Stepper {
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
     const state = run.store.getState();
     const isWanted: Search['isWanted'] = (event, chunk) => event.node === node && isStep(chunk, event.event, state);
-    const from = this.mover.target()?.eventOf(run) ?? run.playhead.event;
+    const from = this.mover.target()?.stopOf(run)?.event ?? run.playhead.event;
     this.look({ run, isWanted, direction, from, toEnd: false }, false);
   }
 

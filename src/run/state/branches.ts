@@ -54,13 +54,7 @@ export function findBranch(branches: readonly BranchInfo[], branch: BranchId): B
 /** A branch and its ancestors, the branch first. */
 export function branchWithAncestors(branches: readonly BranchInfo[], branch: BranchId): BranchInfo[] {
   const line: BranchInfo[] = [];
-  for (
-    let info = findBranch(branches, branch);
-    info;
-    info = info.parent === null ? undefined : findBranch(branches, info.parent)
-  ) {
-    line.push(info);
-  }
+  for (let info = findBranch(branches, branch); info; info = findBranch(branches, info.parent ?? -1)) line.push(info);
   return line;
 }
 

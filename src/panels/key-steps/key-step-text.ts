@@ -1,9 +1,7 @@
-import { use, type ReactNode } from 'react';
 import type { Configure } from '../../../workers/core/model/intervention.ts';
 import type { StepText } from '../../../workers/service/contract.ts';
-import { keepUnits } from '../../base/i18n/keep-units.tsx';
-import { NamesContext, type DisplayNames } from '../../base/i18n/names.ts';
-import { currentLanguage, hasText, translate, useText } from '../../base/i18n/text.ts';
+import type { DisplayNames } from '../../base/i18n/names.ts';
+import { currentLanguage, hasText, translate } from '../../base/i18n/text.ts';
 import { actionLabel } from '../../run/interventions/sentences.ts';
 
 /** The same change of a setting at one or more nodes, in the words of the inspector. Null if the setting has none. */
@@ -21,9 +19,4 @@ export function keyStepText(text: StepText | null, names: DisplayNames): string 
   if (!('key' in text)) return changeText(text.changes ?? [], names) ?? text[currentLanguage()];
   const { key, args } = text;
   return hasText(key) ? translate(key, args, names) : '';
-}
-
-export function KeyStepText({ text }: { readonly text: StepText | null }): ReactNode {
-  useText();
-  return keepUnits(keyStepText(text, use(NamesContext)));
 }
