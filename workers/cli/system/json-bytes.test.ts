@@ -23,3 +23,10 @@ test.each<[string, readonly unknown[]]>([
 ])('%s: the bytes are those of JSON.stringify', (_what, values) => {
   expect(written(values)).toBe(stringified(values));
 });
+
+test('a key at the very end of the buffer is written whole', () => {
+  for (let room = 4; room < 20; room++) {
+    const values = ['a'.repeat((1 << 20) - room), { ab: 1 }];
+    expect(written(values).slice(-20)).toBe(stringified(values).slice(-20));
+  }
+});

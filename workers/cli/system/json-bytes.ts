@@ -6,11 +6,16 @@
  */
 
 const code = (character: string): number => character.charCodeAt(0);
-const [QUOTE, BACKSLASH, COMMA, COLON, ZERO] = [code('"'), code('\\'), code(','), code(':'), code('0')];
+const [QUOTE, BACKSLASH, COMMA, ZERO] = [code('"'), code('\\'), code(','), code('0')];
 const [SPACE, TILDE, NEWLINE] = [code(' '), code('~'), code('\n')];
 const [BRACKET, BRACKET_END, BRACE, BRACE_END] = [code('['), code(']'), code('{'), code('}')];
 /** Numbers below this have at most nine digits, and fit into 32 bits. */
 const BILLION = 1_000_000_000;
+
+/** Two views of one buffer. */
+type Output = { readonly bytes: Uint8Array; readonly view: DataView };
+
+const outputOf = (bytes: Uint8Array): Output => ({ bytes, view: new DataView(bytes.buffer) });
 
 /** The slow path: fractions, negative numbers, and strings with escapes or beyond ASCII. */
 function writeStringified(bytes: Uint8Array, at: number, value: string | number): number {
@@ -56,60 +61,87 @@ function writeNumber(bytes: Uint8Array, at: number, number: number): number {
   return writeDigits(bytes, writeDigits(bytes, at, billions | 0, 1), (number - billions * BILLION) | 0, 9);
 }
 
-function writeArray(bytes: Uint8Array, start: number, items: readonly unknown[]): number {
+/** A key with its quotes and colon, padded to words of four bytes. */
+type EncodedKey = { readonly length: number; readonly words: Int32Array };
+
+/** Keys are half of an event's text, and few. The limit is for a user's algorithm, whose keys may be data. */
+const encodedKeys = new Map<string, EncodedKey>();
+const KEYS_MAX = 1000;
+
+function encodeKey(key: string): EncodedKey {
+  const text = Buffer.from(`${JSON.stringify(key)}:`);
+  const padded = Buffer.concat([text], 4 * Math.ceil(text.length / 4));
+  const words = Int32Array.from({ length: padded.length / 4 }, (_word, index) => padded.readInt32LE(4 * index));
+  const encoded = { length: text.length, words };
+  if (encodedKeys.size < KEYS_MAX) encodedKeys.set(key, encoded);
+  return encoded;
+}
+
+function writeKey({ bytes, view }: Output, at: number, key: string): number {
+  const { length, words } = encodedKeys.get(key) ?? encodeKey(key);
+  if (at + 4 * words.length <= bytes.length) {
+    for (let index = 0; index < words.length; index++) view.setInt32(at + 4 * index, words[index]!, true);
+  }
+  return at + length;
+}
+
+function writeArray(output: Output, start: number, items: readonly unknown[]): number {
+  const { bytes } = output;
   let at = start;
   bytes[at++] = BRACKET;
   for (let index = 0; index < items.length; index++) {
     if (index > 0) bytes[at++] = COMMA;
-    at = writeValue(bytes, at, items[index]);
+    at = writeValue(output, at, items[index]);
   }
   bytes[at] = BRACKET_END;
   return at + 1;
 }
 
-function writeObject(bytes: Uint8Array, start: number, object: { readonly [key: string]: unknown }): number {
+function writeObject(output: Output, start: number, object: { readonly [key: string]: unknown }): number {
+  const { bytes } = output;
   let at = start;
   bytes[at++] = BRACE;
   for (const key in object) {
     const value = object[key];
     if (value === undefined) continue;
     if (at > start + 1) bytes[at++] = COMMA;
-    at = writeString(bytes, at, key);
-    bytes[at++] = COLON;
-    at = writeValue(bytes, at, value);
+    at = writeKey(output, at, key);
+    at = writeValue(output, at, value);
   }
   bytes[at] = BRACE_END;
   return at + 1;
 }
 
-function writeValue(bytes: Uint8Array, at: number, value: unknown): number {
+function writeValue(output: Output, at: number, value: unknown): number {
+  const { bytes } = output;
   if (typeof value === 'string') return writeString(bytes, at, value);
   if (typeof value === 'number') return writeNumber(bytes, at, value);
   if (typeof value === 'boolean') return writeWord(bytes, at, value ? 'true' : 'false');
   if (value === null || value === undefined) return writeWord(bytes, at, 'null');
-  if (Array.isArray(value)) return writeArray(bytes, at, value);
-  return writeObject(bytes, at, value as { readonly [key: string]: unknown });
+  if (Array.isArray(value)) return writeArray(output, at, value);
+  return writeObject(output, at, value as { readonly [key: string]: unknown });
 }
 
 /** Lines of JSON in a buffer that grows. */
 export class JsonLines {
-  #buffer = new Uint8Array(1 << 20);
+  #output = outputOf(new Uint8Array(1 << 20));
   #length = 0;
 
   /** Valid until the next change. */
   get bytes(): Uint8Array {
-    return this.#buffer.subarray(0, this.#length);
+    return this.#output.bytes.subarray(0, this.#length);
   }
 
   add(value: unknown): void {
-    const end = writeValue(this.#buffer, this.#length, value);
-    if (end >= this.#buffer.length) {
+    const end = writeValue(this.#output, this.#length, value);
+    // The last key may have needed room for its padding.
+    if (end + 4 >= this.#output.bytes.length) {
       const larger = new Uint8Array(2 * end);
       larger.set(this.bytes);
-      this.#buffer = larger;
+      this.#output = outputOf(larger);
       return this.add(value);
     }
-    this.#buffer[end] = NEWLINE;
+    this.#output.bytes[end] = NEWLINE;
     this.#length = end + 1;
   }
 

@@ -78,7 +78,8 @@ function prepareWork(folder: Folder): Work[] {
 function compare(folder: Folder, roots: readonly string[], { name, args, most, measure = cpuTime }: Work): Cell[] {
   const builds = roots.map((root) => ({ line: args(root), seconds: [] as number[], megabytes: [] as number[] }));
   for (let round = 0; round < ROUNDS; round++) {
-    for (const { line, seconds, megabytes } of builds) {
+    // Each build goes first in turn, so that a machine which slows down burdens both alike.
+    for (const { line, seconds, megabytes } of round % 2 === 0 ? builds : builds.toReversed()) {
       seconds.push(measure(() => void megabytes.push(folder.peakMegabytes([process.execPath, ...line]))) / 1e9);
     }
   }
