@@ -134,8 +134,7 @@ export class JsonLines {
 
   add(value: unknown): void {
     const end = writeValue(this.#output, this.#length, value);
-    // The last key may have needed room for its padding.
-    if (end + 4 >= this.#output.bytes.length) {
+    if (end >= this.#output.bytes.length) {
       const larger = new Uint8Array(2 * end);
       larger.set(this.bytes);
       this.#output = outputOf(larger);
