@@ -14,6 +14,7 @@ import type { ProcessSpec, Scenario } from '../model/scenario.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
 import { memberChangesIn } from '../model/members.ts';
+import { getOrInsert } from '../util/map.ts';
 
 /** A protocol's registry entry. If the protocol runs as several clusters, `nodes` lists the nodes of one cluster. */
 export type ClusterEntry = ProtocolEntry & { readonly nodes?: ReadonlySet<NodeId> };
@@ -35,6 +36,7 @@ class Cluster {
   readonly scenario: Scenario;
   readonly #others: readonly ProcessSpec[];
   readonly #steps = new Map<Metric['step'], Metric['step']>();
+  readonly #chartSteps = new Map<ChartFold['step'], ChartFold['step']>();
 
   constructor(scenario: Scenario, name: string, interventions: Scenario['interventions']) {
     const processes = scenario.processes.map((spec) => withCopies(spec, interventions));
@@ -92,12 +94,9 @@ class Cluster {
    */
   #stepOf(fold: Pick<Metric, 'step'>): Metric['step'] {
     const step = Reflect.get(fold, 'step');
-    if (!this.#steps.has(step)) {
-      this.#steps.set(step, (value, event, worldView) =>
-        this.concerns(event) ? fold.step(value, event, worldView) : value,
-      );
-    }
-    return this.#steps.get(step)!;
+    const wrapper: Metric['step'] = (value, event, worldView) =>
+      this.concerns(event) ? fold.step(value, event, worldView) : value;
+    return getOrInsert(this.#steps, step, () => wrapper);
   }
 
   metric(metric: Metric): Metric {
@@ -121,7 +120,7 @@ class Cluster {
     };
     const step: ChartFold['step'] = (value, event, worldView) =>
       this.concerns(event) ? fold.step(value, event, this.view(worldView)) : value;
-    return { ...fold, step, read };
+    return { ...fold, step: getOrInsert(this.#chartSteps, Reflect.get(fold, 'step'), () => step), read };
   }
 
   end({ worldView, running, agreement, metric }: RunEnd): RunEnd {
