@@ -101,7 +101,7 @@ export function listEdits({ at, added }: SuggestedRun, suggestion: Suggestion): 
  * @throws InputError where the suggestion does not fit the scenario
  */
 export function* applySuggestion({ scenario: a, registry }: Runnable, suggestion: Suggestion, now: Nanoseconds) {
-  const { beside } = a.opening;
+  const beside = a.opening.beside ?? (suggestion.compares ? {} : undefined);
   const scenarios = beside ? [a, applySettings(a, { set: beside }, registry)] : [a];
   const opened = { scenario: scenarios.at(suggestion.in === 'B' ? -1 : 0)!, registry };
   const { at, added } = yield* suggestedRun(opened, suggestion, now);
