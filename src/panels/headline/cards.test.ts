@@ -128,3 +128,12 @@ test('while the clients are served, the cause is that of the stalled consumer', 
   const { recent, system } = measureAt(computeTape({ ...chains, interventions }, 12 * SECOND), 4000);
   expect([recent.reliability, system.cause?.name]).toEqual([1, 'mail-b']);
 });
+
+test('a queue that moves is not the cause of a stall at a dead part behind it', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 50/s, calls: api, timeout: 10s }
+  api: { is: service, workers: 2, work: 90ms, calls: pay }
+  pay: service
+events: [{ at: 3s, crash: pay }]`);
+  expect(measureAt(tape, 5500).system.cause).toMatchObject({ name: 'pay', reason: 'down' });
+});

@@ -54,10 +54,15 @@ export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>)
   return charges;
 }
 
-/** The period's charges, scaled so that a request that waits all through it weighs at least as much as a failed one. */
+/** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
+const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
+
+/** The period's charges, scaled so that a request that is stuck all through it weighs as much as a failed one. */
 function chargesInStall(period: Period): readonly Charge[] {
   const factor = Math.max(1, FAILURE_WEIGHT / Math.max(1, period.last.time - period.first.time));
-  return chargesInPeriod(period).map((charge) => ({ ...charge, time: factor * charge.time }));
+  return chargesInPeriod(period).map((charge) =>
+    isQueue(charge) ? charge : { ...charge, time: factor * charge.time },
+  );
 }
 
 /** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
@@ -141,5 +146,5 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
 /** The worst hold-up that has done harm. A queue without failures or an outage has not: it only shows the limit. */
 export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
-  return holdUps.find(({ reason, failed }) => hasOutage || failed > 0 || !['waiting', 'pool'].includes(reason)) ?? null;
+  return holdUps.find((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp)) ?? null;
 }
