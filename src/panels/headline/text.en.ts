@@ -2,7 +2,7 @@
 export const texts = {
   'headline.title': 'Live metrics',
   'headline.open-story': 'Show what happened',
-  'headline.none': 'none yet',
+  'headline.none': 'none',
   'headline.last': 'last {window}',
   'headline.now': 'at this instant',
   'headline.scope': '{unit}, {period}',

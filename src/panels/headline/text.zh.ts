@@ -1,7 +1,7 @@
 export const texts = {
   'headline.title': '实时指标',
   'headline.open-story': '查看事件经过',
-  'headline.none': '暂无',
+  'headline.none': '无',
   'headline.last': '最近 {window}',
   'headline.now': '此刻',
   'headline.scope': '{unit}，{period}',

@@ -271,7 +271,7 @@ function termOfNode(at: NodeAt | undefined): string | null {
 }
 
 /** A server's queue length and current work, as text. */
-function lineText({ processes }: NodeAt): string {
+function lineText({ processes, paused }: NodeAt): string {
   const queues = processes.findLast(({ view }) => view.queues !== undefined)?.view.queues;
   if (queues) {
     return queues
@@ -284,7 +284,8 @@ function lineText({ processes }: NodeAt): string {
       .join(translate('stage.separator'));
   }
   const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line;
-  if (!line) return '';
+  // A paused server's own count lacks the requests that wait unread.
+  if (!line || paused) return '';
   const waiting = translate('stage.node.waiting', { count: line.length });
   const serving = translate('stage.node.serving', { count: line.serving.length });
   return [
