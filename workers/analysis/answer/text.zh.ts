@@ -115,7 +115,7 @@ export const texts = {
   'answer.work.better': '{work}{harm}的比例下降了：从 {before}/{allBefore} 降到 <b>{now}/{all}</b>。',
   'answer.work.none': '{work}{harm}的比例没有明显差别：现在是 {now}/{all}，原来是 {before}/{allBefore}。',
   'answer.work.same': '无论是否改动，{work}都有 {now}/{all} {harm}。',
-  'answer.work.counts': '{work}有 {now}/{all} {harm}，原来有 {before} 个。',
+  'answer.work.counts': '{work}有 {now}/{all} {harm}，原来是 {before}/{allBefore}。',
   'answer.work.unharmed': '无论是否改动，此后都没有{work}{harm}。',
   'answer.work.new': '{work}有 <b>{now}/{all}</b> 按时完成。',
   'answer.work.idle': '无论是否改动，此后都没有新的{work}。',

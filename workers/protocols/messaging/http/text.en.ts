@@ -170,7 +170,7 @@ export const texts = {
   'invariant.http.ordered-once.broken': '<n>{node}</n> stored the same order a second time: {before} and {location}.',
   'rule.post-repeated': 'A POST is not retried automatically',
   'rule.all-asked-again': 'After a GOAWAY only requests above the last stream are sent again',
-  'metric.pageCompleteMs': 'Page complete (ms)',
+  'metric.pageCompleteMs': 'Page loaded (ms)',
   'setting.http.looksUp': 'DNS lookup first',
   'setting.http.version': 'HTTP version',
   'setting.http.connections': 'maximum connections (HTTP/2 always uses one)',

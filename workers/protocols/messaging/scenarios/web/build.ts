@@ -32,4 +32,4 @@ export function webScenario({ direction, spare, config, parameters, ...rest }: D
   });
 }
 
-export const pageComplete = figure('pageCompleteMs', 'Page complete', '网页加载完成');
+export const pageComplete = figure('pageCompleteMs', 'Page loaded', '网页加载完成');
