@@ -1,13 +1,12 @@
 // The user's faults stay through an edit of the design.
 import { expect, test } from 'vitest';
-import type { Intervention, Target } from '../core/model/intervention.ts';
+import { listHit, type Intervention, type Target } from '../core/model/intervention.ts';
 import { SECOND } from '../core/model/time.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { loadRecording, recordedScenario } from '../io/recordings/recording.ts';
 import { readLink, writeLink } from '../io/recordings/share.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { shortFormOf } from '../io/scenarios/short/describe.ts';
-import { listHit } from '../io/scenarios/target-members.ts';
 import { catalog, registry } from '../protocols/registry.ts';
 import { keptBy, recordedBranches, type Result, type BranchEdit, type BranchInfo } from './contract.ts';
 import { createSimulator } from './simulator.ts';

@@ -1,5 +1,6 @@
 /** Says why a change does harm: the timers that its outage waits for, or else what a harmed unit meets. */
 import type { Followed, HarmCause } from '../../core/contract/follow.ts';
+import { listHit } from '../../core/model/intervention.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { RunDifference } from '../../core/model/presentation/answer.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
@@ -8,7 +9,6 @@ import { isNamed } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { listHit } from '../../io/scenarios/target-members.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';

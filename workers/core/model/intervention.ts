@@ -142,3 +142,11 @@ export const actionIdOf = ({ id }: AddressedIntervention): string => id.replace(
 export const isFollowUp = (each: AddressedIntervention): boolean => actionIdOf(each) !== each.id;
 
 export const withoutTarget = ({ target: _target, ...others }: AddressedIntervention): AddressedIntervention => others;
+
+/** The node or the links that an intervention names. */
+export function listHit(action: Intervention): readonly string[] {
+  if (action.kind === 'partition') return action.cuts.map(({ link }) => link);
+  if (action.kind === 'heal') return action.links;
+  const id = 'link' in action ? action.link : 'node' in action && action.node;
+  return typeof id === 'string' ? [id] : [];
+}

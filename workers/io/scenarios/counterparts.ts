@@ -1,14 +1,19 @@
 /** Carries a user's actions over from one run to another whose scenario (design) differs, as in side-by-side runs. */
 import type { SharedActions } from '../../core/contract/types.ts';
 import type { Setup } from '../../core/kernel/world.ts';
-import type { Action, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
+import {
+  listHit,
+  type Action,
+  type AddressedIntervention,
+  type Intervention,
+  type NetworkChange,
+} from '../../core/model/intervention.ts';
 import { changesInstances, designAfter, memberChangesIn } from '../../core/model/members.ts';
 import { partsOf, retargetPart, type Designs } from '../../core/model/retarget.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { highestNumber, instancesOf, renameInstanceChange } from './instances.ts';
 import { partOfInstance } from './short/part-nodes.ts';
-import { listHit } from './target-members.ts';
 import { retargetAction } from './targets.ts';
 
 type Run = Pick<Setup, 'scenario' | 'interventions'>;

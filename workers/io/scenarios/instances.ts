@@ -2,7 +2,13 @@
  * Instances that join and leave a system during a run. The design, which is the scenario as written, stays as it is.
  * A new instance gets the region, the links and the events that it would have in a design with one more instance.
  */
-import type { Address, AddressedIntervention, Intervention, NetworkChange } from '../../core/model/intervention.ts';
+import {
+  listHit,
+  type Address,
+  type AddressedIntervention,
+  type Intervention,
+  type NetworkChange,
+} from '../../core/model/intervention.ts';
 import { compareAddresses, inOrder, isFollowUp, withFollowUps, type FollowUp } from '../../core/model/intervention.ts';
 import { commonIdOf } from '../../core/model/same-action.ts';
 import { changesInstances, dependsOnDesign, designAfter, findKind, memberChangesIn } from '../../core/model/members.ts';
@@ -16,7 +22,7 @@ import { expandShort } from './short/expand.ts';
 import { isList, objectOf, omitted, partObjectOf } from './short/reader.ts';
 import type { Json } from '../../core/util/json.ts';
 import { partOfInstance } from './short/part-nodes.ts';
-import { aimAt, listHit, listMembers, listStaying } from './target-members.ts';
+import { aimAt, listMembers, listStaying } from './target-members.ts';
 import { findUnrepaired, renameNode, retargetAction } from './targets.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 

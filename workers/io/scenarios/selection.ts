@@ -1,5 +1,5 @@
 /** Among the nodes of a system, a part, a region or a border is chosen by selecting all of it. */
-import type { Action, NodeGroup, Target } from '../../core/model/intervention.ts';
+import { listHit, type Action, type NodeGroup, type Target } from '../../core/model/intervention.ts';
 import type { BranchEdit } from '../../core/contract/types.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { designAfter } from '../../core/model/members.ts';
@@ -8,7 +8,7 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import type { LinkId, NodeId } from '../../core/model/topology.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findPartNode } from './short/part-nodes.ts';
-import { aimAt, listHit, listMembers } from './target-members.ts';
+import { aimAt, listMembers } from './target-members.ts';
 import { findUnrepaired } from './targets.ts';
 
 /** The groups that a node is in, the widest first. */

@@ -1,5 +1,6 @@
 /** Finds the nodes or links of a target: the part, region or border between groups at which a user aimed an action. */
 import {
+  listHit,
   withoutTarget,
   type AddressedIntervention,
   type Intervention,
@@ -39,14 +40,6 @@ export function listMembers(target: Target, design: Scenario): string[] {
   const otherSide = nodesIn(target.otherSide ?? [{}]);
   const leaves = (a: NodeId, b: NodeId): boolean => side.has(a) && !side.has(b) && otherSide.has(b);
   return design.topology.links.filter(({ ends: [a, b] }) => leaves(a, b) || leaves(b, a)).map(({ id }) => id);
-}
-
-/** The node or the links that an intervention names. */
-export function listHit(action: Intervention): readonly string[] {
-  if (action.kind === 'partition') return action.cuts.map(({ link }) => link);
-  if (action.kind === 'heal') return action.links;
-  const id = 'link' in action ? action.link : 'node' in action && action.node;
-  return typeof id === 'string' ? [id] : [];
 }
 
 /** The same intervention on other nodes or links. */

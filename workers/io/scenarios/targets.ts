@@ -1,5 +1,5 @@
 /** Resolves what an action is aimed at in another design: after an edit, for a new instance, and side by side. */
-import type { AddressedIntervention, Intervention } from '../../core/model/intervention.ts';
+import { listHit, type AddressedIntervention, type Intervention } from '../../core/model/intervention.ts';
 import { isSameAction } from '../../core/model/same-action.ts';
 import { isSystem } from '../../core/model/members.ts';
 import { retargetNode, retargetPart, type Designs } from '../../core/model/retarget.ts';
@@ -7,7 +7,7 @@ import type { LinkId, NodeId } from '../../core/model/topology.ts';
 import type { JsonObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { findPartNode } from './short/part-nodes.ts';
-import { listHit, listMembers, resolveTarget } from './target-members.ts';
+import { listMembers, resolveTarget } from './target-members.ts';
 
 type Interventions = readonly AddressedIntervention[];
 
