@@ -193,10 +193,7 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
   };
 }
 
-/** The charts of packet delivery and throughput. */
-export const trafficChart: ChartFold = {
-  name: 'network.traffic',
-  tracks: true,
+const packetSums: Omit<ChartFold, 'name' | 'read'> = {
   on: ['receive', 'drop', 'intervention'],
   initial: {
     arrived: 0,
@@ -210,6 +207,13 @@ export const trafficChart: ChartFold = {
     lostOn: emptyTable<number>(),
   },
   step: (value, event) => see(value as Seen, event),
+};
+
+/** The charts of packet delivery and throughput. */
+export const trafficChart: ChartFold = {
+  ...packetSums,
+  name: 'network.traffic',
+  tracks: true,
   read(value, time) {
     const seen = value as Seen;
     if (seen.arrived === 0) return seen.lost.length === 0 ? {} : { tracks: [deliveryTrack(seen)] };
@@ -217,12 +221,10 @@ export const trafficChart: ChartFold = {
   },
 };
 
-/** The delays of packets by link. It shares the value of `trafficChart`. */
+/** The delays of packets by link. */
 export const delaysTable: ChartFold = {
+  ...packetSums,
   name: 'network.delays',
-  on: trafficChart.on,
-  initial: trafficChart.initial,
-  step: trafficChart.step,
   read(value, _time, worldView) {
     const seen = value as Seen;
     return seen.arrived === 0 ? {} : { delays: delaysOf(seen, worldView) };
