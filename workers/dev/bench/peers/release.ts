@@ -14,7 +14,7 @@ import { balancedRequests, system } from './simpy.ts';
 import { EXPLORE_COMMIT } from './spin.ts';
 import { WRITE_CAPTURE } from './tshark.ts';
 
-const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 3);
+const ROUNDS = Number(process.env['NETSPLIT_BENCH_ROUNDS'] ?? 5);
 
 /** Pretends a terminal, and ends the program when it shows a row above its line of progress. */
 const END_AT_FIRST_ROW = `process.env.TERM = 'xterm';
@@ -83,7 +83,8 @@ function compare(folder: Folder, roots: readonly string[], { name, args, most, m
       seconds.push(measure(() => void megabytes.push(folder.peakMegabytes([process.execPath, ...line]))) / 1e9);
     }
   }
-  const [old = 0, now = 0] = builds.map(({ seconds }) => median(seconds));
+  // Other work on the host only ever adds time, so the fastest round is the steadiest.
+  const [old = 0, now = 0] = builds.map(({ seconds }) => Math.min(...seconds));
   return [name, old, now, now / old, ...builds.map(({ megabytes }) => median(megabytes)), atMost(most, now / old)];
 }
 
