@@ -79,13 +79,11 @@ export class Run {
         (fold) => !fold.concerns || configsOf(entry).some((config) => fold.concerns!(config)),
       ),
     );
-    const charts = folds.some(
-      (fold) => !fold.logs && !fold.activity && !fold.tracks && !fold.messages && !fold.overlay,
-    );
+    const charts = folds.some(({ part = 'charts' }) => ['charts', 'warnings', 'waterfalls'].includes(part));
     const logs = entries
-      .filter((entry) => entry.charts?.some((fold) => fold.logs && folds.includes(fold)))
+      .filter((entry) => entry.charts?.some((fold) => fold.part === 'logs' && folds.includes(fold)))
       .map(({ protocol }) => protocol.name);
-    const activity = folds.some((fold) => fold.activity);
+    const activity = folds.some((fold) => fold.part === 'activity');
     const streams = entries.filter((entry) => entry.charts?.some((fold) => fold.streams)).flatMap(configsOf).length;
     const chartTabs = folds.flatMap(({ tab }) => tab ?? []).toSorted((a, b) => a.place - b.place);
     const isCapture = entries.some(({ view }) => view.recorded);

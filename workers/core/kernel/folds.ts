@@ -95,7 +95,7 @@ export class Folds {
       .toSorted((a, b) => Number(a.view.streams ?? false) - Number(b.view.streams ?? false));
     const appearanceOf = (name: string) => entries.find(({ protocol }) => protocol.name === name)?.view;
     const chartsOf = ({ charts = [], protocol }: (typeof entries)[number]) =>
-      charts.filter(({ tracks }) => !tracks || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
+      charts.filter(({ part }) => part !== 'tracks' || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
     this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart, delaysTable] : [];
     this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
     const counting: Reader | undefined = system && {
@@ -326,7 +326,7 @@ export class Folds {
   /**
    * Reads the charts.
    * @param time not before the last event, and not after the next
-   * @param shown a reducer that serves only another large part is not read
+   * @param shown the reducers of the other large parts are not read
    */
   chartReading(
     world: World,
@@ -335,10 +335,10 @@ export class Folds {
     start?: PeriodStart,
     shown: readonly LargePart[] = LARGE_PARTS,
   ): ChartReading {
-    const hidden = (['tracks', 'activity', 'messages'] as const).filter((part) => !shown.includes(part));
+    const hidden = new Set<string>(LARGE_PARTS.filter((part) => !shown.includes(part)));
     const firstChart = this.#recordOf.length - this.charts.length;
     const readings = this.charts.map((chart, index) => {
-      if (hidden.some((part) => chart[part])) return {};
+      if (hidden.has(chart.part ?? 'charts')) return {};
       const account = this.#accounts.findIndex(({ entry }) => entry?.charts?.includes(chart));
       const work = (): AccountReading => this.#readAccount(world, account, time, start);
       return chart.read(this.#recorded(world, firstChart + index), time, worldView, work);

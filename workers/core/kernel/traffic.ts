@@ -213,7 +213,7 @@ const packetSums: Omit<ChartFold, 'name' | 'read'> = {
 export const trafficChart: ChartFold = {
   ...packetSums,
   name: 'network.traffic',
-  tracks: true,
+  part: 'tracks',
   read(value, time) {
     const seen = value as Seen;
     if (seen.arrived === 0) return seen.lost.length === 0 ? {} : { tracks: [deliveryTrack(seen)] };
@@ -225,6 +225,7 @@ export const trafficChart: ChartFold = {
 export const delaysTable: ChartFold = {
   ...packetSums,
   name: 'network.delays',
+  part: 'overlay',
   read(value, _time, worldView) {
     const seen = value as Seen;
     return seen.arrived === 0 ? {} : { delays: delaysOf(seen, worldView) };

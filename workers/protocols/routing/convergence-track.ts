@@ -96,7 +96,7 @@ function see(protocol: string, value: Exchanged, { input, process, time, effects
 export function exchangeConvergence(protocol: string): ChartFold<Exchanged> {
   return {
     name: `${protocol}.convergence`,
-    tracks: true,
+    part: 'tracks',
     on: ['start', 'receive', 'timer', 'link', 'intervention'],
     initial: { ...nothingSpent, changed: null },
     step: (value, event) => see(protocol, value, event),

@@ -100,7 +100,6 @@ export function playingMethods(service: Service) {
         expectations: judgeRun(kernel, readAt),
         windows: folds.countsByWindow(world, readAt),
         warnings: live.system?.warning ? [live.system.warning, ...live.warnings] : live.warnings,
-        ...Object.fromEntries(LARGE_PARTS.filter((part) => !parts.includes(part)).map((part) => [part, []])),
       };
     },
   } satisfies Partial<Simulator>;

@@ -347,17 +347,10 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
   /** @param worldView the state after the event, for data that the event itself does not carry */
   step(value: Value, event: TapeEvent, worldView: WorldView): Value;
   /**
-   * This reducer produces no charts, only the rows for the tab that shows the servers' replicated logs side by side.
+   * The part of a reading that this reducer produces; by default `charts`. A large part is read only while it is shown.
+   * `activity` includes its sums, and `overlay` is anything that stands on the stage or in the inspector.
    */
-  readonly logs?: true;
-  /** This reducer produces only the activity timeline and its sums, and is read only while they are shown. */
-  readonly activity?: true;
-  /** This reducer produces only timeline charts (`ChartReading.tracks`), and is read only while they are shown. */
-  readonly tracks?: true;
-  /** This reducer produces only the rows of numbered messages, and is read only while they are shown. */
-  readonly messages?: true;
-  /** This reducer produces no charts, only what stands on the stage or in the inspector. */
-  readonly overlay?: true;
+  readonly part?: LargePart | 'logs' | 'warnings' | 'waterfalls' | 'overlay';
   /**
    * The active data streams, whose load on each link this reducer measures. The page draws the loads as link widths only
    * if the scenario has several streams (it lists this protocol more than once).

@@ -131,7 +131,7 @@ export const lengthChart: ChartFold<Lengths> = {
 
 export const logChart: ChartFold<Deleted> = {
   name: 'replication.logs',
-  logs: true,
+  part: 'logs',
   on: ['replication.rewind'],
   initial: {},
   step: eachNote('replication.rewind', (all, { node, first, gone }) => ({ ...all, [node]: deletedCells(first, gone) })),

@@ -40,7 +40,7 @@ function showLog(
 
 export const replicationMessages: ChartFold<readonly MessageRow[]> = {
   name: 'replication.messages',
-  messages: true,
+  part: 'messages',
   on,
   initial: [],
   step(before, event) {

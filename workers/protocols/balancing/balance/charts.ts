@@ -6,6 +6,13 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { flowCharts } from './charts/flow.ts';
 import { latencyChart } from './charts/latency.ts';
 import { poolCharts } from './charts/pool.ts';
-import { sharesChart, waitingChart } from './charts/servers.ts';
+import { overloadWarnings, sharesChart, waitingChart } from './charts/servers.ts';
 
-export const balanceCharts: readonly ChartFold[] = [waitingChart, latencyChart, poolCharts, sharesChart, flowCharts];
+export const balanceCharts: readonly ChartFold[] = [
+  waitingChart,
+  latencyChart,
+  poolCharts,
+  sharesChart,
+  flowCharts,
+  overloadWarnings,
+];

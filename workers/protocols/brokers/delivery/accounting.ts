@@ -29,7 +29,7 @@ export function accounting(holdings: Holdings): Accounting {
   const warnings: ChartFold<Ledger> = {
     ...fold,
     name: 'broker.warnings',
-    overlay: true,
+    part: 'warnings',
     read: (ledger, _time, worldView) => ({ warnings: warningsOf(read(ledger, worldView), ledger) }),
   };
   const metrics = [

@@ -116,7 +116,7 @@ function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
 
 export const deliveries: ChartFold<Ledger> = {
   name: 'broker.deliveries',
-  activity: true,
+  part: 'activity',
   ...fold,
   read(ledger) {
     const { open, done } = ledger;

@@ -103,7 +103,7 @@ function read({ ledger, rows: kept }: Value, holdings: Holdings, worldView: Worl
 export function messageRows(holdings: Holdings): ChartFold<Value> {
   return {
     name: 'broker.messages',
-    messages: true,
+    part: 'messages',
     on: recorded,
     initial: { ledger: noLedger, rows: [] },
     step(before, event) {

@@ -85,6 +85,7 @@ function partitionsOf(worldView: WorldView): readonly Partition[] {
 function warningOf(key: string, concerns: (partition: Partition, worldView: WorldView) => boolean): ChartFold {
   return {
     name: key,
+    part: 'warnings',
     ...stateless,
     read(_value, _time, worldView) {
       const count = partitionsOf(worldView).filter((partition) => concerns(partition, worldView)).length;

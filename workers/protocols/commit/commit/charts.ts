@@ -125,7 +125,7 @@ function rowsOfAll(rows: SpanRows, worldView: WorldView): SpanRows {
 export const phaseChart: ChartFold<SpanRows> = {
   ...phases,
   name: 'commit.phases',
-  activity: true,
+  part: 'activity',
   read(value, time, worldView) {
     const rows = rowsOfAll(value, worldView);
     return { activity: rows.map((row) => rowOf(row, worldView)), sums: longestLock(rows, time) };
@@ -135,6 +135,6 @@ export const phaseChart: ChartFold<SpanRows> = {
 export const blockingChart: ChartFold<SpanRows> = {
   ...phases,
   name: 'commit.blocking',
-  tracks: true,
+  part: 'tracks',
   read: (value, time, worldView) => ({ tracks: blockingTrack(rowsOfAll(value, worldView), time) }),
 };

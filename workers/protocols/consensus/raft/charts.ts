@@ -19,7 +19,7 @@ type Deleted = ByServer<readonly LogCell[]>;
 
 const logs: ChartFold<Deleted> = {
   name: 'raft-logs',
-  logs: true,
+  part: 'logs',
   on: ['raft.truncate'],
   initial: nobody,
   step: eachNote('raft.truncate', (deleted, { node, first, gone }) =>

@@ -40,7 +40,7 @@ function withAnswer(
 
 export const answerChart: ChartFold<readonly ActivityRow[], Config> = {
   name: 'consul.answers',
-  activity: true,
+  part: 'activity',
   concerns: (config) => (config.readers ?? []).length > 0,
   on: ['consul.found'],
   initial: [],

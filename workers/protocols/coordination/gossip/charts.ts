@@ -148,7 +148,7 @@ function patienceTrack(node: string, waits: readonly Wait[]): Track {
 /** Shows the member that has lately waited in vain for the longest time. A wait has no length until it ends in a suspicion. */
 export const patienceChart: ChartFold<readonly Wait[]> = {
   name: 'gossip.patience',
-  tracks: true,
+  part: 'tracks',
   on: ['gossip.indirect', 'gossip.suspect'],
   initial: [],
   step(waits, event) {

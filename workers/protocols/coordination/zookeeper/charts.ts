@@ -126,7 +126,7 @@ const lockHistory: Omit<ChartFold<Locks, Config>, 'name' | 'read'> = {
 export const lockChart: ChartFold<Locks, Config> = {
   ...lockHistory,
   name: 'zookeeper.locks',
-  activity: true,
+  part: 'activity',
   read(locks, _time, worldView) {
     const config = configOf(zookeeper, worldView, locks.rows[0]?.node ?? '');
     const rows = (config ? [...config.clients, config.storage] : []).flatMap((node) =>
@@ -146,7 +146,7 @@ export const lockChart: ChartFold<Locks, Config> = {
 export const lockBeliefs: ChartFold<Locks, Config> = {
   ...lockHistory,
   name: 'zookeeper.beliefs',
-  overlay: true,
+  part: 'warnings',
   read({ rows, expired }, _time, worldView) {
     const config = configOf(zookeeper, worldView, rows[0]?.node ?? '');
     if (!config) return {};

@@ -25,7 +25,7 @@ function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) =>
 
 const activityChart: ChartFold<Rows> = {
   name: 'calls.activity',
-  activity: true,
+  part: 'activity',
   on: ['calls.call', 'calls.begin', ...ends, 'intervention', 'exit'],
   initial: [],
   step(value, event) {

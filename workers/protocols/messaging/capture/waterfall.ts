@@ -47,7 +47,7 @@ function rowOf({ name, status, outcome, start, phases }: Config['requests'][numb
 
 export const captureWaterfall: ChartFold<null, Config> = {
   name: 'capture.waterfall',
-  activity: true,
+  part: 'activity',
   concerns: (config) => (contentsOf(config).requests ?? []).length > 0,
   ...stateless,
   read(_value, time, worldView) {

@@ -79,7 +79,7 @@ const on = [
 
 export const activityChart: ChartFold<readonly Row[]> = {
   name: 'grpc.activity',
-  activity: true,
+  part: 'activity',
   on: [...on, 'intervention', 'exit'],
   initial: [],
   step(value, event) {

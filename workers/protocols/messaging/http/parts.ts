@@ -22,7 +22,7 @@ const on = ['http.answer', 'http.read', 'http.done', 'http.drop'] as const;
 
 export const httpParts: ChartFold<Response | null> = {
   name: 'http.parts',
-  messages: true,
+  part: 'messages',
   on,
   initial: null,
   step: (before, event) =>

@@ -263,7 +263,7 @@ const others = [
 
 export const waterfall: ChartFold<Value> = {
   name: 'http.waterfall',
-  activity: true,
+  part: 'activity',
   on: [...own, ...others, 'start', 'receive', 'timer', 'told', 'drop', 'intervention', 'exit'],
   initial: { browser: '', rows: [], opening: [], flying: [] },
   step(before, event, worldView) {

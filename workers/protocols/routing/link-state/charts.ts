@@ -82,7 +82,7 @@ function trackOf(seen: Seen): Track {
 
 export const convergenceChart: ChartFold<Seen> = {
   name: 'link-state.convergence',
-  tracks: true,
+  part: 'tracks',
   on: ['start', 'receive', 'timer', 'link', 'intervention'],
   initial: { ...nothingSpent, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },
   step: see,

@@ -128,7 +128,7 @@ function trackOf(
 
 const streamChart: ChartFold<readonly Seen[]> = {
   name: 'probe.stream',
-  tracks: true,
+  part: 'tracks',
   on: ['receive', 'drop', 'intervention', 'probe.sent'],
   initial: [],
   step: seeAll,

@@ -66,7 +66,7 @@ export function streamsNow(worldView: WorldView): readonly DataStream[] {
 
 export const probeLoads: ChartFold<Seen> = {
   name: 'probe.loads',
-  overlay: true,
+  part: 'overlay',
   streams: streamsNow,
   on: ['hop', 'probe.sent'],
   initial: { since: 0, now: nothing, before: nothing },

@@ -45,7 +45,7 @@ function isStillTaken({ from, link }: Hop, destination: NodeId, worldView: World
 
 export const probeRoute: ChartFold<Seen> = {
   name: 'probe.route',
-  overlay: true,
+  part: 'overlay',
   on: ['hop', 'probe.sent', 'intervention'],
   initial: { now: emptyTable(), before: emptyTable() },
   step: see,

@@ -248,7 +248,7 @@ function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
 export function leadershipCharts(words: Election): ChartFold<Seen> {
   return {
     name: words.name,
-    tracks: true,
+    part: 'tracks',
     on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
     initial: nothing,
     step: (value, event) => see(value, event, words),

@@ -2,7 +2,7 @@ import { defineEntry } from '../../../core/model/protocol.ts';
 import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './measuring/checks.ts';
 import { hasNodeWithWorkers, serviceHeadline } from './measuring/headline.ts';
-import { loadCharts } from './load/charts.ts';
+import { loadCharts, loadPanels } from './load/charts.ts';
 import { serviceView } from './panels.ts';
 import { systemLoad } from './load/system-load.ts';
 import { service } from './protocol.ts';
@@ -19,7 +19,7 @@ export const serviceDefinition = defineEntry({
   requests: serviceRequests,
   invariants: serviceInvariants,
   metrics: serviceMetrics,
-  charts: [loadCharts, rateCharts],
+  charts: [loadCharts, rateCharts, loadPanels],
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',

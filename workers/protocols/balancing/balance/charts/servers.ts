@@ -210,9 +210,16 @@ export const waitingChart: ChartFold<Seen> = {
   name: 'balance.waiting',
   tab: { chart: 'waiting', name: 'balance.tab.waiting', place: 2 },
   ...record,
+  read: (value, time) => ({ charts: [waitingOf({ ...value, slices: slicesNow(value, time) }, time)] }),
+};
+
+export const overloadWarnings: ChartFold<Seen> = {
+  name: 'balance.overloaded',
+  part: 'warnings',
+  ...record,
   read(value, time, worldView) {
     const seen = { ...value, slices: slicesNow(value, time) };
-    return { charts: [waitingOf(seen, time)], warnings: warnings(seen, time, worldView) };
+    return { warnings: warnings(seen, time, worldView) };
   },
 };
 

@@ -213,7 +213,7 @@ function rowsOf(all: Table<NodeActivity>, time: Nanoseconds, worldView: WorldVie
 
 export const patternsActivity: ChartFold<Value> = {
   name: 'patterns.activity',
-  activity: true,
+  part: 'activity',
   on: ['start', 'receive', 'timer', 'request', 'told', 'drop', 'intervention'],
   initial: { all: emptyTable<NodeActivity>(), ladder: [] },
   copy: ({ all, ladder }) => ({ all: tableMap(all, copyActivity), ladder: [...ladder] }),

@@ -138,7 +138,7 @@ function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: Wo
 
 export const patternsMessages: ChartFold<Value> = {
   name: 'patterns.messages',
-  messages: true,
+  part: 'messages',
   on: [...tallied.on, 'start', 'told'],
   initial: { tally: tallied.initial, rows: [], flying: emptyTable() },
   step(before, event, worldView) {

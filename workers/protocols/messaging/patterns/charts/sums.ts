@@ -82,7 +82,7 @@ function measuredSums(seen: Tally, now: Nanoseconds, worldView: WorldView): read
 
 export const patternsSums: ChartFold<Tally> = {
   name: 'patterns.sums',
-  activity: true,
+  part: 'activity',
   ...tallied,
   read(seen, time, worldView) {
     const measured = seen.delivered === 0 || time === 0 ? [] : measuredSums(seen, time, worldView);
@@ -93,6 +93,7 @@ export const patternsSums: ChartFold<Tally> = {
 
 export const deliveredAgain: ChartFold<Tally> = {
   name: 'patterns.delivered-again',
+  part: 'warnings',
   ...tallied,
   read: ({ again }) => ({
     warnings: again > 0 ? [{ key: 'patterns.warning.again', args: { count: again } }] : [],

@@ -11,7 +11,7 @@ const round = (number: number): number => Math.round(number * 100) / 100;
 /** The part of the delay that comes after the network's. */
 export const patternsWaiting: ChartFold<Waits> = {
   name: 'patterns.waiting',
-  activity: true,
+  part: 'activity',
   on: begins,
   initial: { begun: 0, sum: 0 },
   step: eachNote(begins, ({ begun, sum }, { waited }) => ({ begun: begun + 1, sum: sum + waited })),

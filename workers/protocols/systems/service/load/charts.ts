@@ -1,5 +1,6 @@
 /** Utilisation, queue and instances of each part over time. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
+import { stateless } from '../../../../core/model/invariant.ts';
 import type { Chart, ChartFold, NodePanel } from '../../../../core/model/presentation/chart.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
@@ -63,7 +64,7 @@ export const loadCharts: ChartFold<Table<Reports>> = {
   step: reported,
   read(reports, time, worldView) {
     const running = instanceLoads(worldView, time);
-    if (running.length === 0 && reports.size === 0) return { charts: [], warnings: [] };
+    if (running.length === 0 && reports.size === 0) return {};
     const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
     const linesOf = (index: number, heldSeconds: number) =>
       all.map(({ name, second, curves }) => ({
@@ -86,6 +87,13 @@ export const loadCharts: ChartFold<Table<Reports>> = {
       { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: queues },
       { kind: 'lines', id: 'instances', title: { key: 'service.chart.instances' }, unit: 'count', lines: instances },
     ];
-    return { charts, warnings: [], panels: running.map(loadPanel) };
+    return { charts };
   },
+};
+
+export const loadPanels: ChartFold = {
+  name: 'service.load-panels',
+  part: 'overlay',
+  ...stateless,
+  read: (_value, time, worldView) => ({ panels: instanceLoads(worldView, time).map(loadPanel) }),
 };
