@@ -24,11 +24,12 @@ function isContradictory(strip: ReturnType<typeof readStrip>, seconds: number): 
     /([\d,]+) of ([\d,]+) (?:newly )?(?:failed|overdue|backlogged)(?:, ([\d,]+) newly (?:overdue|backlogged))?/.exec(
       state,
     ) ?? [];
+  const isInOutage = /^outage (since|ongoing)/.test(detail);
   const edge = numberIn(/^outage \w+ (.*) s/.exec(detail)?.[1]);
   return [
-    state === 'Healthy' && (percent !== 100 || rate === 0 || detail.startsWith('outage since')),
+    state === 'Healthy' && (percent !== 100 || rate === 0 || isInOutage),
     state === 'Stalled' && (rate !== 0 || percent > 0),
-    state === 'Idle' && (rate > 0 || percent >= 0 || detail.startsWith('outage since')),
+    state === 'Idle' && (rate > 0 || percent >= 0 || isInOutage),
     state.startsWith('Failing') && percent === 100,
     Math.abs(100 - (100 * (numberIn(missed) + numberIn(more))) / numberIn(all) - percent) > 0.11,
     state.endsWith('done late') && percent !== 100,

@@ -131,6 +131,19 @@ test('a stalled consumer is named beside the figures of clients that are served'
   expect(strip).toMatchObject({ state: 'billing is stalled', reliability: '100%', period: 'last 1 s' });
 });
 
+test('a stall is not dated by the earlier outage of a consumer', () => {
+  const text = `
+    parts:
+      users: { is: clients, rate: 5/s, calls: api }
+      api: { is: service, publishes: bus }
+      bus: { is: rabbitmq }
+      billing: { is: service, consumes: bus }
+    events: [{ at: 1s, crash: billing }, { at: 8s, pause: api }]`;
+  const tape = computeTape(readShort(text, registry).scenario, 12 * SECOND);
+  expect(readStrip(tape, 7.5 * SECOND).detail).toMatch(/^outage since 1\./);
+  expect(readStrip(tape, 10 * SECOND)).toMatchObject({ state: 'Stalled', detail: 'outage ongoing' });
+});
+
 test('a long backlog at one server of four does not become the median of the last second', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
   const { folds, world } = run(scenario, 20 * SECOND).kernel;

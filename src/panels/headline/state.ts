@@ -116,6 +116,13 @@ function countOverdue(now: HeadlineReading, text: Translate): string {
   return text(`headline.all.${overdueWord(now)}`, { count: formatCount(now.overdue) });
 }
 
+/** An outage that another has joined a deadline later has two starts, and the state or the cause may be of either. */
+function describeLasting({ from }: RunOutage, { headline, periods }: WorkReport, text: Translate): string {
+  const starts = periods.filter((period) => covers(period, headline.time) && period.countsFrom === undefined);
+  const isJoined = starts.some((period) => period.from > from + (headline.overdueAfter ?? 0));
+  return isJoined ? text('headline.lasting.undated') : text('headline.lasting', { time: shortInstant(from) });
+}
+
 /** The most important fact beyond the period's counts, if any. */
 function describeFact(report: WorkReport, text: Translate): string {
   const { headline, outages, lacking } = report;
@@ -124,7 +131,7 @@ function describeFact(report: WorkReport, text: Translate): string {
   if (lacking) {
     return text(hasEndedWithoutOutcome(headline) ? 'headline.decision.failed' : `headline.${lacking}.none`);
   }
-  if (lastOutage?.to === null) return text('headline.lasting', { time: shortInstant(lastOutage.from) });
+  if (lastOutage?.to === null) return describeLasting(lastOutage, report, text);
   if (overdue > recent.overdue) return countOverdue(headline, text);
   // An outage's last timeouts and late work come after its end, and would seem to deny that end.
   const hasRecentHarm = recent.failed + recent.late + recent.overdue > 0;

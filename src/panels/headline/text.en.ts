@@ -42,6 +42,7 @@ export const texts = {
   'headline.original': 'originally {value}',
   'headline.so-far': 'so far',
   'headline.lasting': 'outage since {time}',
+  'headline.lasting.undated': 'outage ongoing',
   'headline.ended': 'outage until {time}',
   'headline.waiting': '{count} unfinished',
   'headline.bad.failed': '{count} of {all} failed',

@@ -5,7 +5,7 @@ export const texts = {
   'headline.last': '最近 {window}',
   'headline.now': '此刻',
   'headline.scope': '{unit}，{period}',
-  'headline.mean': '{period}的平均值',
+  'headline.mean': '平均值，{period}',
   'headline.from-start': '从开始至今',
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时，场景发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
@@ -40,6 +40,7 @@ export const texts = {
   'headline.original': '原来：{value}',
   'headline.so-far': '（至今）',
   'headline.lasting': '{time} 起服务中断',
+  'headline.lasting.undated': '服务中断仍在持续',
   'headline.ended': '中断持续到 {time}',
   'headline.waiting': '{count} 个未完成',
   'headline.bad.failed': '{all} 个中 {count} 个失败',
