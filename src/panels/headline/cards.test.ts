@@ -137,3 +137,15 @@ test('a queue that moves is not the cause of a stall at a dead part behind it', 
 events: [{ at: 3s, crash: pay }]`);
   expect(measureAt(tape, 5500).system.cause).toMatchObject({ name: 'pay', reason: 'down' });
 });
+
+test('the chart of queues has the queue of a paused instance, as its card does', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 100/s, requests: 100, calls: web }
+  web: { is: service, count: 2, workers: 1, work: 40ms }
+events: [{ at: 0.9s, pause: web-2 }]`);
+  const { system, charts } = measureAt(tape, 5500);
+  const { waiting } = system.parts[0]!;
+  const chart = charts.find(({ id }) => id === 'queues');
+  expect(waiting).toBeGreaterThan(0);
+  expect(chart?.kind === 'lines' && chart.lines[0]!.points.at(-1)).toEqual([5 * SECOND, waiting]);
+});

@@ -1,12 +1,12 @@
 /** Utilisation, queue and instances of each part over time. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import { stateless } from '../../../../core/model/invariant.ts';
+import { stateless, type WorldView } from '../../../../core/model/invariant.ts';
 import type { Chart, ChartFold, NodePanel } from '../../../../core/model/presentation/chart.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
 import { notesOf } from '../../../shared/folds/notes.ts';
-import { instanceLoads, listParts, type InstanceLoad } from './parts.ts';
+import { instanceLoads, listParts, workingInstances, type InstanceLoad } from './parts.ts';
 import { fieldsPanel } from '../../../../core/model/presentation/panel.ts';
 
 /** The reports of a part's instances in one second, and its curves before that second. */
@@ -33,20 +33,19 @@ function curvesBefore(reports: Reports, second: number): readonly Curve[] {
   return second > next ? curvesOf({ ...reports, second: next, count: 0, busy: 0, waiting: 0, curves }) : curves;
 }
 
-function reported(parts: Table<Reports>, event: TapeEvent): Table<Reports> {
-  const { part, percent, waiting } = notesOf(event, 'service.load')[0]!;
+function reported(parts: Table<Reports>, event: TapeEvent, worldView: WorldView): Table<Reports> {
+  const { part, percent } = notesOf(event, 'service.load')[0]!;
   const [name, second] = [part, Math.max(1, Math.floor(event.time / SECOND))];
   const before = tableGet(parts, name);
-  const now =
-    before?.second === second
-      ? before
-      : { name, second, count: 0, busy: 0, waiting: 0, curves: before ? curvesBefore(before, second) : [] };
-  return tableSet(parts, name, {
-    ...now,
-    count: now.count + 1,
-    busy: now.busy + percent / 100,
-    waiting: now.waiting + waiting,
-  });
+  const busy = percent / 100;
+  if (before?.second === second) {
+    return tableSet(parts, name, { ...before, count: before.count + 1, busy: before.busy + busy });
+  }
+  // A paused instance has a queue, but does not report.
+  const instances = workingInstances(worldView).filter((state) => state.part === part);
+  const waiting = instances.reduce((sum, state) => sum + state.waiting.size, 0);
+  const curves = before ? curvesBefore(before, second) : [];
+  return tableSet(parts, name, { name, second, count: 1, busy, waiting, curves });
 }
 
 /** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */
