@@ -8,7 +8,7 @@ import { drawTexts } from '../paint/placer.ts';
 import type { Box } from '../layout/geometry.ts';
 import type { NodeMark, Scene } from '../scene/scene.ts';
 import { committedIn, logHuesIn, drawLogs, withStaleMark } from './logs.ts';
-import { leadingBelow } from '../scene/roles.ts';
+import { frameBadge } from '../scene/roles.ts';
 import { drawFramedQueues, widestLabelInColumn } from './framed-queues.ts';
 import { drawQueuesBeside, measureRoomBeside, type Beside } from './queue-places.ts';
 import './sources.css';
@@ -46,8 +46,8 @@ export function mountQueues(svg: SVGSVGElement): QueueLayer {
           const logs = marked.map(({ name, isLog, isStale }) =>
             isLog ? [committed.get(name), hues.get(name), isStale] : [],
           );
-          // A frame's title is its label and its role, so text beside it begins after both.
-          const label = [mark.spec.label, leadingBelow(states.get(mark.spec.id))].filter(Boolean).join(' · ');
+          // A frame's title is its label and its badge, so text beside it begins after both.
+          const label = [mark.spec.label, frameBadge(states.get(mark.spec.id))].filter(Boolean).join(' · ');
           const rest = `${label} ${width} ${currentLanguage()} ${logs.join()}`;
           const last = drawn.get(this);
           const content = last?.queues === queues ? last.content : JSON.stringify(queues);

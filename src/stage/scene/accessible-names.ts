@@ -76,15 +76,17 @@ export class AccessibleNames {
       node.inside || (label.length <= SHORT_LABEL && node.disc < CROWDED && !this.appearance.named.includes(id))
         ? ''
         : label;
-    // A node with queues shows their captions instead of its status.
-    const hasQueues = node.outline === 'frame' || at?.processes.some(({ view }) => view.queues !== undefined);
+    const { processes = [], paused } = at ?? {};
+    // A running node with queues shows their captions instead of its status.
+    const hasQueues = processes.some(({ view }) => view.queues !== undefined);
+    const hasCaptions = node.outline === 'frame' || (hasQueues && !paused);
     // On a small stage, a waiting node needs no status: the line to its ticket is enough.
     const isTold =
       detail !== 'full' &&
       !roleOf(at) &&
       !this.appearance.isLookedAt(id) &&
-      at?.processes.some(({ view }) => view.ticket !== undefined);
-    const value = at?.up && node.outline !== 'box' && !hasQueues && !isTold ? this.saidBy(at) : clockText(at?.clock);
+      processes.some(({ view }) => view.ticket !== undefined);
+    const value = at?.up && node.outline !== 'box' && !hasCaptions && !isTold ? this.saidBy(at) : clockText(at?.clock);
     return text || value ? { text, value, block: null } : null;
   }
 

@@ -6,6 +6,7 @@ import { VersionSpread } from './version-spread.ts';
 import { NodeAppearances } from './node-appearance.ts';
 import { Scene } from './scene.ts';
 import { frameOf, node, nodeKnowing } from '../testing/network.ts';
+import type { LaneView } from './lane-view.ts';
 import type { SearchView } from './search-view.ts';
 
 /** A search that has just found a shorter path to every node. */
@@ -56,4 +57,23 @@ test('a member that has left says so beside its circle, and the others say nothi
     return new AccessibleNames(appearance).of(mark!, 'full')?.value ?? '';
   };
   expect([wordsOf({ role: 'left' }), wordsOf({})]).toEqual(['Has left', '']);
+});
+
+test('a node whose queues have captions still says that it is paused', () => {
+  const [mark] = new Scene([node('w')], [], new Map()).nodes;
+  const processes = [{ process: 'service', view: { glyph: 'service', numbers: {}, queues: [] } }];
+  const appearance = new Appearance();
+  const attention = {
+    ...appearance.attention,
+    lanes: { description: () => '' } as Pick<LaneView, 'description'> as LaneView,
+  };
+  appearance.update(frameOf([{ spec: node('w'), up: true, paused: true, processes }], []), attention);
+  const frame = new NodeAppearances(appearance, new VersionSpread()).of(
+    { ...mark!, outline: 'frame' },
+    null,
+    undefined,
+  );
+  const beside = new AccessibleNames(appearance).of({ ...mark!, outline: 'diamond' }, 'full');
+  expect([frame.badge, beside?.value]).toEqual(['paused', 'paused']);
+  expect(frame.name.match(/paused/g)).toHaveLength(1);
 });

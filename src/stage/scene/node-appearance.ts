@@ -8,7 +8,7 @@ import { termNameOf, termOf } from '../../base/protocols/appearance.ts';
 import { hasSameFields, type Appearance } from './appearance.ts';
 import type { VersionSpread } from './version-spread.ts';
 import type { Block } from './block.ts';
-import { leadingBelow, roleOf, roleText } from './roles.ts';
+import { frameBadge, roleOf, roleText } from './roles.ts';
 import { describeDrawn, statusOf } from './node-status.ts';
 import type { NodeMark } from './scene.ts';
 import type { NodeWords } from './accessible-names.ts';
@@ -190,7 +190,7 @@ export class NodeAppearances {
         node.outline === 'disc'
           ? (term ?? this.appearance.badgeOf(id) ?? '')
           : node.outline === 'frame'
-            ? leadingBelow(at)
+            ? frameBadge(at)
             : '',
       links: node.links.length,
       cuts,
@@ -208,7 +208,7 @@ export class NodeAppearances {
       facts.out,
       facts.down ? '' : facts.searched,
       facts.term ?? facts.badge,
-      facts.says,
+      facts.says === facts.badge ? '' : facts.says,
       ...facts.drawn,
       distance === undefined ? '' : translate('stage.node.distance', { distance }),
       facts.fresh ? translate('stage.node.fresh') : '',

@@ -28,10 +28,11 @@ export function roleOf(at: NodeAt | undefined): NodeRole | null {
 }
 
 /**
- * The role of a node that leads in a layer below its own, as a Consul server does in Raft; otherwise empty. A broker's
- * Raft is left out, because its partitions have leaders of their own.
+ * The word after a frame's label: that its node is paused, or leads in a layer below its own, as a Consul server does
+ * in Raft. A broker's Raft is left out, because its partitions have leaders of their own.
  */
-export function leadingBelow(at: NodeAt | undefined): string {
+export function frameBadge(at: NodeAt | undefined): string {
+  if (at?.paused) return translate('stage.node.paused');
   const role = roleOf(at);
   const own = at?.processes.findLast((each) => kindOf(each));
   const isBelow = own && own.view.role === undefined && !appearanceOf(own.process)?.seenThrough;

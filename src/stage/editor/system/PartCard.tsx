@@ -57,17 +57,10 @@ function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: b
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
-/** How many instances are down, or else paused; null if none. Shown in place of the load, which would mislead. */
-function describeStopped(crashed: number, paused: number, text: Translate): string | null {
-  if (crashed > 0) return text('system.down', { count: crashed });
-  return paused > 0 ? text('system.paused', { count: paused }) : null;
-}
-
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
 ): ReactNode {
-  const text = useText();
   const { editing, card, form, frame, measures, isLit, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
@@ -87,14 +80,9 @@ export function PartCard(
     lit: isLit,
     onpath: path.includes(part) || failed.includes(part),
   };
-  const stopped = describeStopped(crashed, nodes.filter(({ paused }) => paused).length, text);
-  const state = stopped ? (
-    <>
-      <span className="handtext">{stopped}</span> <Waiting {...props} />
-    </>
-  ) : (
-    <PartDetails {...props} />
-  );
+  const paused = nodes.filter((node) => node.paused).length;
+  const state =
+    crashed + paused > 0 ? <Stopped {...props} crashed={crashed} paused={paused} /> : <PartDetails {...props} />;
   return (
     <div className="part" style={{ left: x, top: y, width, height }}>
       <button
@@ -113,6 +101,18 @@ export function PartCard(
       <small>{note ?? (isFull && figure)}</small>
       <CrashButtons {...props} />
     </div>
+  );
+}
+
+/** How many instances are down or paused. Shown in place of the load, which would mislead. */
+function Stopped({ crashed, paused, ...props }: Props & Record<'crashed' | 'paused', number>): ReactNode {
+  const text = useText();
+  return (
+    <>
+      {crashed > 0 ? <span className="handtext">{text('system.down', { count: crashed })} </span> : null}
+      {paused > 0 ? <span className="handtext">{text('system.paused', { count: paused })} </span> : null}
+      <Waiting {...props} />
+    </>
   );
 }
 

@@ -55,7 +55,7 @@ export const texts = {
   'system.waiting': '排队 {count}',
   'system.backlog': '积压 {count}',
   'system.pending': '{count} 个在等 {part}',
-  'system.failing': '{count} 次调用失败',
+  'system.failing': '调用失败 {count} 次',
   'system.failing.requests': '{count} 个请求失败',
   'system.retries': '重试 {count}',
   'system.reconfigured': '设置已被事件修改',
