@@ -100,7 +100,7 @@ describe('any action has an answer', () => {
     const [failed, done] = figures;
     expect(sentences).toMatchObject([
       { key: 'answer.instances.none', args: { part: 'db' } },
-      { key: 'answer.work.worse', args: { now: String(failed!.with) } },
+      { key: 'answer.work.worse', args: { now: String(failed!.with), shareBefore: '0%' } },
       { key: 'answer.outage.lasts' },
     ]);
     expect(failed!.without).toBe(0);

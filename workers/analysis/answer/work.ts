@@ -21,7 +21,7 @@ import {
   missingShare,
 } from '../runs/effect/effect.ts';
 import { noUnits } from '../runs/effect/units.ts';
-import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
+import { countHarmed, formatShare, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
 import { tellRecovery } from './recovery.ts';
 import type { RunWatch } from './run-watch.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
@@ -59,14 +59,10 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
 
 function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
-  const args = {
-    now: formatCount(countHarmed(finding, 'with')),
-    all: formatCount(changed.judged),
-    before: formatCount(countHarmed(finding, 'without')),
-    allBefore: formatCount(without.judged),
-  };
-  const isSame = args.now === args.before && args.all === args.allBefore && !isClear(finding);
-  if (isSame && countHarmed(finding, 'with') > 0) return { key: 'answer.work.same', args };
+  const [before, now] = [countHarmed(finding, 'without'), countHarmed(finding, 'with')];
+  const args = { now: formatCount(now), all: formatCount(changed.judged), before: formatCount(before) };
+  const isSame = now === before && changed.judged === without.judged && !isClear(finding);
+  if (isSame && now > 0) return { key: 'answer.work.same', args };
   const isNew = countBad(without) === 0 && countBad(changed) > 0;
   const differ = (a: number, b: number): boolean => Math.abs(a - b) >= Math.min(a, b, FEW_UNITS) && isNotable(a, b);
   const countsDiffer = differ(without.failed, changed.failed) || differ(without.late, changed.late);
@@ -74,8 +70,10 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
     return { key: 'answer.work.none', args };
   }
   if (countBad(without) + countBad(changed) === 0) return { key: 'answer.work.unharmed', args };
-  if (!isClear(finding) || without.judged === 0) return { key: 'answer.work.counts', args };
-  return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args };
+  if (!isClear(finding) || without.judged === 0 || changed.judged === 0) return { key: 'answer.work.counts', args };
+  // The runs' totals differ, if only by the work that is pending at the end, so shares are compared.
+  const shares = { share: formatShare(now / changed.judged), shareBefore: formatShare(before / without.judged) };
+  return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args: { ...args, ...shares } };
 }
 
 /** The weightiest of the clear findings, as a reader would weigh them. */
@@ -221,9 +219,8 @@ function withNewOffers(finding: Finding, { underWay }: RunWatch): Finding {
 
 /** After a sentence on losses, tells the late work too, lest all the rest seem to be done in time. */
 function tellLate({ kind, without, with: { late } }: Finding, { args }: AnswerSentence): AnswerSentence[] {
-  if (kind !== 'lost' || !('all' in args)) return [];
-  if (late > 0) return [{ key: 'answer.work.rest', args: { now: formatCount(late) } }];
-  return without.late > 0 ? [{ key: 'answer.work.rest-before', args: { before: formatCount(without.late) } }] : [];
+  if (kind !== 'lost' || !('all' in args) || late + without.late === 0) return [];
+  return [{ key: 'answer.work.late', args: { now: formatCount(late), before: formatCount(without.late) } }];
 }
 
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {

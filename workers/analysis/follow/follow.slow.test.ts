@@ -382,7 +382,7 @@ describe('an answer says why', () => {
     await act(1391, { kind: 'crash', node: 'print' });
     expect((await answer()).sentences.slice(0, 2).map(({ key }) => key)).toEqual([
       'answer.work.worse',
-      'answer.work.rest',
+      'answer.work.late',
     ]);
   });
 
@@ -560,7 +560,8 @@ test('a message that cannot reach its broker counts only in the queues that it i
   const { act, answer } = await open('broker-topic-exchange');
   await act(1005, isolate('broker-topic-exchange', 'shop'));
   const { args } = (await answer()).sentences.find(({ key }) => key === 'answer.work.worse')!;
-  expect(args['all']).toBe(args['allBefore']);
+  // The run without the cut has as many messages to invoices.
+  expect(args['all']).toBe('9');
 });
 
 test('a lower mean delay is no gain where more requests are stuck', async () => {

@@ -70,7 +70,7 @@ parts:
   const { spot, sentences } = search(queue, 'crash');
   const ranked = rankSpots(['billing', 'api', 'db'].map(spot));
   expect(ranked.map(({ target }) => target)).toEqual(['db', 'api', 'billing']);
-  expect(sentences.verdict(ranked)).toBe('When db crashes, 100% of messages to billing are lost.');
+  expect(sentences.verdict(ranked)).toBe('When db crashes, 100% of messages to billing are dropped.');
 });
 
 test('calls to a dead async callee are lost', () => {

@@ -48,7 +48,8 @@ export function introduceExample(
 
 /** `fail or wait over 1 s`: what becomes of the units that `countHarmed` counts. */
 export function nameHarm({ kind, group, lateAfterMs, hasBacklog, without, with: now }: Finding): InEachLanguage {
-  const failed = losesFailed(group) || group.unit === 'probes' ? 'lost' : 'failed';
+  // Not “lost”: the metrics count messages that are skipped or refused apart from lost ones.
+  const failed = losesFailed(group) || group.unit === 'probes' ? 'dropped' : 'failed';
   const hasLate = kind !== 'lost' && without.late + now.late > 0;
   const late = without.failed + now.failed > 0 ? (`${failed}-or-late` as const) : 'late';
   const time = formatTime(lateAfterMs);

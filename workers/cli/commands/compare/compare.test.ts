@@ -43,7 +43,7 @@ test('an async callee is judged apart from the clients, and --metric takes its f
   const design = (errors: string) =>
     file({ api: { ...api, calls: 'mail', async: true }, mail: { is: 'service', errors } });
   const args = [design('50%'), design('0%'), '--seeds', '1..3'];
-  expect((await compared(...args)).answer).toMatch(/, 0% of requests to mail are lost, instead of [45]\d/);
+  expect((await compared(...args)).answer).toMatch(/, 0% of requests to mail are dropped, instead of [45]\d/);
   expect((await compared(...args, '--metric', 'mail.reliability')).metrics['mail.reliability'].b).toBe(1);
   expect((await say(['compare', ...args, '--metric', 'post.reliability'])).error).toContain('users, mail');
 });

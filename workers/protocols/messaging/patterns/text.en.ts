@@ -21,10 +21,9 @@ export const texts = {
   'patterns.acknowledged.sentence': '<n>{node}</n> receives the acknowledgement of message <b>{message}</b>.',
   'patterns.acknowledged.why': '<v>took</v>= <b>{took}</b> ms since it was first sent; in flight: <b>{underway}</b>',
   'patterns.again.sentence':
-    '<n>{node}</n> has no acknowledgement from <n>{to}</n>, and resends message <b>{message}</b> of <n>{origin}</n>.',
+    '<n>{node}</n> has no acknowledgement from <n>{to}</n>, and resends message <b>{message}</b>.',
   'patterns.again.why': '<v>waited</v>= <b>{waited}</b> ms; attempt <b>{attempt}</b> of <b>{tries}</b>',
-  'patterns.lost.sentence':
-    '<n>{node}</n> gives up on message <b>{message}</b> from <n>{origin}</n>: no answer has come from <n>{to}</n>.',
+  'patterns.lost.sentence': '<n>{node}</n> gives up on message <b>{message}</b>: no answer has come from <n>{to}</n>.',
   'patterns.lost.why': '<v>waited</v>= <b>{waited}</b> ms after attempt <b>{attempt}</b>',
   'patterns.handle.sentence':
     '<n>{node}</n> receives message <b>{message}</b> from <n>{origin}</n>, and needs <b>{takes}</b> ms to handle it.',

@@ -20,11 +20,9 @@ export const texts = {
     '<v>等待</v>= 传输与重发 <b>{way}</b> + 下一节点 <b>{spent}</b> = <b>{took}</b> ms；还有 <b>{underway}</b> 条未应答',
   'patterns.acknowledged.sentence': '<n>{node}</n> 收到消息 <b>{message}</b> 的确认。',
   'patterns.acknowledged.why': '<v>用时</v>= <b>{took}</b> ms，从第一次发出算起；还在途中 <b>{underway}</b> 条',
-  'patterns.again.sentence':
-    '<n>{node}</n> 没有收到 <n>{to}</n> 的确认，重发 <n>{origin}</n> 的消息 <b>{message}</b>。',
+  'patterns.again.sentence': '<n>{node}</n> 没有收到 <n>{to}</n> 的确认，重发消息 <b>{message}</b>。',
   'patterns.again.why': '<v>已等</v>= <b>{waited}</b> ms；第 <b>{attempt}</b> 次，最多 <b>{tries}</b> 次',
-  'patterns.lost.sentence':
-    '<n>{node}</n> 一直没有收到 <n>{to}</n> 的应答，放弃了 <n>{origin}</n> 的消息 <b>{message}</b>。',
+  'patterns.lost.sentence': '<n>{node}</n> 一直没有收到 <n>{to}</n> 的应答，放弃了消息 <b>{message}</b>。',
   'patterns.lost.why': '<v>已等</v>= <b>{waited}</b> ms，在第 <b>{attempt}</b> 次发送之后',
   'patterns.handle.sentence':
     '<n>{node}</n> 收到 <n>{origin}</n> 的消息 <b>{message}</b>，处理需要 <b>{takes}</b> ms。',
