@@ -20,7 +20,7 @@ function startCounting() {
   return { simulator, open, count: () => step.mock.calls.length };
 }
 
-test('broker-rebalance lists its steps within 35,000 events, and answers within 1.5 times its runs', async () => {
+test('broker-rebalance lists its steps within 20,000 events, and answers within 1.5 times its runs', async () => {
   const { simulator, open, count } = startCounting();
   // While code loads, the worker would compute ahead for an unknown time.
   const early = await open({ scenario: 'broker-retained' });
@@ -39,7 +39,7 @@ test('broker-rebalance lists its steps within 35,000 events, and answers within 
   const answer = simulator.answer(b.run, 0, { kind: 'beside', run: a.run, branch: 0 });
   const [found] = await Promise.all([simulator.keySteps(a.run, 0, { run: b.run, branch: 0 }), show(a), show(b)]);
   expect(found!.steps.length).toBeGreaterThan(2);
-  expect.soft(count() - start).toBeLessThan(35_000);
+  expect.soft(count() - start).toBeLessThan(20_000);
   expect(await answer).toMatchObject({ value: { isSuggested: true } });
   const events = (await simulator.locate(a.run, 0, horizon)) + (await simulator.locate(b.run, 0, horizon));
   expect((count() - start - 2 * CHUNK) / events).toBeLessThan(1.5);

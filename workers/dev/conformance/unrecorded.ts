@@ -61,9 +61,12 @@ export const unrecorded: { readonly [suite: string]: Unrecorded } = {
   'kafka-experiments': { cases: 18, differing: 7, differences: [] },
   'kafka-newest': { cases: 17, differing: 10, differences: [] },
   'kafka-answers': {
-    cases: 4,
-    differing: 1,
-    differences: ['1 case: in earlier revisions of `broker-consumer-protocol`, the answer depends on who joins first'],
+    cases: 9,
+    differing: 3,
+    differences: [
+      '1 case: in earlier revisions of `broker-consumer-protocol`, the answer depends on who joins first',
+      '2 cases: in `broker-exactly-once` and a variant of `broker-pipeline`, billing began a second late on an overloaded machine, and its crash did not have the effect that the answer names',
+    ],
   },
   // Seeds 70001 to 70100.
   rabbitmq: {

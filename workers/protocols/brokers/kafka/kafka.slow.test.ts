@@ -8,6 +8,7 @@ import { tableGet } from '../../../core/util/table.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
 import { registry } from '../../registry.ts';
 import { at, metric, notes, run, violations, type Run } from '../../../dev/testing/run.ts';
+import { crashAndRestart } from '../../shared/scenarios/builder.ts';
 import { exactlyOnce } from '../scenarios/kafka/exactly-once.ts';
 import { allBatches } from './log.ts';
 import type { Message } from './messages.ts';
@@ -253,7 +254,7 @@ test('with acks=0 every message is handled or counts as lost', () => {
 test('a transaction whose batch is given up is aborted, and its input read again', () => {
   const scenario = applySettings(
     exactlyOnce,
-    { set: { 'transactional.id': 'billing', messages: 30, 'delivery.timeout.ms': 2 } },
+    { set: { 'transactional.id': 'billing', messages: 30, publishRate: 10, 'delivery.timeout.ms': 2 } },
     registry,
   );
   const patient = (node: string, time: number) =>
@@ -276,8 +277,8 @@ test('a compacted topic refuses messages without a key, and the producer does no
 
 test('a marker that waits for a dead follower times out like any other write', () => {
   const scenario = applySettings(
-    exactlyOnce,
-    { set: { 'transactional.id': 'b', 'delivery.timeout.ms': 1500, 'request.timeout.ms': 1000 } },
+    { ...exactlyOnce, interventions: crashAndRestart('billing', 5700 * MILLISECOND, 7 * SECOND) },
+    { set: { 'transactional.id': 'b', publishRate: 10, 'delivery.timeout.ms': 1500, 'request.timeout.ms': 1000 } },
     registry,
   );
   expect(huntSeed({ scenario, registry, faults: survivableFaults }, 5).outcome.result).toBe('fine');

@@ -35,7 +35,7 @@ export const kafkaSteps: StepDrafts = {
     steps: [
       'kafka.rebalance',
       inA('kafka.revoke'),
-      inB('broker.work', { node: 'c1', since: 10 }),
+      inB('broker.work', { node: 'c1', since: 7 }),
       inA('kafka.assigned', { node: 'c1' }),
       inB('kafka.revoke'),
       inB('kafka.resume', { node: 'c3' }),
@@ -49,7 +49,7 @@ export const kafkaSteps: StepDrafts = {
       'Kafka 报告的积压还包括已处理但尚未提交的订单。',
     ),
     step('kafka.assigned', { node: 'c2' }),
-    step('broker.publish', { since: 35 }, 'The shop is at order {number}.', 'shop 已发到订单 {number}。'),
+    step('broker.publish', { since: 25 }, 'The shop is at order {number}.', 'shop 已发到订单 {number}。'),
     step('broker.handle', 'By now, {node} is at order {number}.', '此时 {node} 处理到订单 {number}。'),
   ]),
   'broker-dead-leader': {

@@ -23,7 +23,8 @@ import { pipeline as rabbitPipeline } from './rabbitmq/pipeline.ts';
 import { unroutable } from './rabbitmq/unroutable.ts';
 import { workQueue } from './rabbitmq/work-queue.ts';
 
-const { kernel } = run(applySettings(exactlyOnce, { set: { 'transactional.id': 'billing' } }, registry), 4.5 * SECOND);
+const transactional = applySettings(exactlyOnce, { set: { 'transactional.id': 'billing', publishRate: 10 } }, registry);
+const { kernel } = run({ ...transactional, interventions: [] }, 4.5 * SECOND);
 const { charts } = kernel.folds.chartReading(kernel.world, kernel.worldView);
 
 function lastOf(id: string, line: string): number | undefined {

@@ -21,14 +21,14 @@ test('the books get bills twice without a transaction; with one, it is aborted a
   const twice = runs
     .map((done) => handledBy(done, 'books').map(({ args }) => args['causeNumber']))
     .map((numbers) => numbers.length - new Set(numbers).size);
-  expect(twice).toEqual([15, 0]);
+  expect(twice).toEqual([8, 0]);
   expect(runs.map((done) => metric(done, 'outputsDuplicated'))).toEqual(twice);
   expect(notes(runs[1]!, 'kafka.decide').filter(({ args }) => args['form'] === 'abort')).toHaveLength(1);
 });
 
 test('c1 is idle during an eager rebalance, and reads on during a cooperative one', () => {
-  const [eager, cooperative] = bothOf(rebalance, 12).map(
-    (done) => handledBy(done, 'c1').filter(({ time }) => time > 10 * SECOND).length,
+  const [eager, cooperative] = bothOf(rebalance, 9).map(
+    (done) => handledBy(done, 'c1').filter(({ time }) => time > 7 * SECOND).length,
   );
-  expect([eager, cooperative]).toEqual([0, 18]);
+  expect([eager, cooperative]).toEqual([0, 12]);
 });

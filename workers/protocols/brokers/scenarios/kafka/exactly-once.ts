@@ -33,7 +33,7 @@ export const exactlyOnce = kafkaScenario({
   config: {
     output: 'bills',
     'num.partitions': 1,
-    publishRate: 10,
+    publishRate: 5,
     handling: [40 * MILLISECOND, 5 * MILLISECOND],
     'max.poll.records': 5,
     'session.timeout.ms': 6000,
@@ -42,7 +42,7 @@ export const exactlyOnce = kafkaScenario({
   },
   others: [['books', { topic: 'bills', output: '', 'group.id': 'books', 'isolation.level': 'read_committed' }]],
   parameters: ['transactional.id', 'auto.commit.interval.ms', 'max.poll.records', 'publishRate'],
-  interventions: crashAndRestart('billing', 5700 * MILLISECOND, 7 * SECOND),
+  interventions: crashAndRestart('billing', 3700 * MILLISECOND, 5 * SECOND),
   horizon: 25 * SECOND,
-  opening: { time: 5500 * MILLISECOND, speed: 0.1, beside: { 'transactional.id': 'billing' } },
+  opening: { time: 3500 * MILLISECOND, speed: 0.1, beside: { 'transactional.id': 'billing' } },
 });

@@ -41,5 +41,5 @@ export const lag = kafkaScenario({
   parameters: ['num.partitions', 'publishRate', 'handling', 'max.poll.records', 'auto.commit.interval.ms'],
   late: [['c2', 15 * SECOND]],
   horizon: 40 * SECOND,
-  opening: { time: 10 * SECOND, speed: 0.5 },
+  opening: { time: 5 * SECOND, speed: 0.5 },
 });

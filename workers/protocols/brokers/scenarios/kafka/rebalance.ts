@@ -21,7 +21,7 @@ export const rebalance = kafkaScenario({
   },
   suggestion: {
     compares: true,
-    at: 9200 * MILLISECOND,
+    at: 6250 * MILLISECOND,
     within: 14 * SECOND,
     answer: {
       en: 'Cooperative. In an eager rebalance c1 gives up all its partitions, and has nothing to do for {before.idleMs}.',
@@ -37,14 +37,14 @@ export const rebalance = kafkaScenario({
   // A key for each partition. c2 is slow, so it is in the middle of a long poll when it is asked to rejoin.
   config: {
     'num.partitions': 6,
-    publishRate: 18,
+    publishRate: 12,
     messageKeys: ['ned', 'ben', 'eve', 'tom', 'dee', 'ada'],
-    handling: [30 * MILLISECOND, 280 * MILLISECOND, 30 * MILLISECOND],
+    handling: [30 * MILLISECOND, 600 * MILLISECOND, 30 * MILLISECOND],
     'session.timeout.ms': 10_000,
     'group.initial.rebalance.delay.ms': 100,
   },
   parameters: ['partition.assignment.strategy', 'num.partitions', 'session.timeout.ms', 'publishRate', 'handling'],
-  late: [['c3', 8 * SECOND]],
-  horizon: 30 * SECOND,
-  opening: { time: 7900 * MILLISECOND, speed: 0.2, beside: { 'partition.assignment.strategy': 'cooperative-sticky' } },
+  late: [['c3', 5 * SECOND]],
+  horizon: 25 * SECOND,
+  opening: { time: 4900 * MILLISECOND, speed: 0.2, beside: { 'partition.assignment.strategy': 'cooperative-sticky' } },
 });

@@ -41,9 +41,9 @@ export const staticMembership = kafkaScenario({
   },
   parameters: ['group.instance.id', 'session.timeout.ms', 'publishRate'],
   interventions: [
-    happens('stop', 5 * SECOND, { kind: 'stop', node: 'c1' }),
-    happens('restart', 10 * SECOND, { kind: 'restart', node: 'c1' }),
+    happens('stop', 2 * SECOND, { kind: 'stop', node: 'c1' }),
+    happens('restart', 7 * SECOND, { kind: 'restart', node: 'c1' }),
   ],
-  horizon: 25 * SECOND,
-  opening: { time: 4800 * MILLISECOND, speed: 0.5, beside: { 'group.instance.id': '${HOSTNAME}' } },
+  horizon: 22 * SECOND,
+  opening: { time: 1800 * MILLISECOND, speed: 0.5, beside: { 'group.instance.id': '${HOSTNAME}' } },
 });
