@@ -13,7 +13,7 @@ export const texts = {
   'stage.node.clock': 'clock at {speed} speed',
   'stage.node.crashed': 'down',
   'stage.node.starting': 'Starting',
-  'stage.node.fresh': 'has the news',
+  'stage.node.fresh': 'has an update',
   'stage.node.distance': 'distance {distance}',
   'stage.node.links_one': '{count} link',
   'stage.node.links_other': '{count} links',

@@ -32,7 +32,8 @@ export function listFaults(kernel: Kernel, reached: readonly string[]): WordedFa
 /** The faults around the node that a reason names, or between its nodes. Without a direct link, that may be anywhere. */
 export function listFaultsNamed(kernel: Kernel, args: NoteArgs): WordedFact[] {
   const { nodes } = kernel.worldView;
-  const values = Object.values(args).flat();
+  // A message's origin is part of its name, and says nothing of where it is held.
+  const values = Object.values({ ...args, origin: null }).flat();
   const named = nodes.filter((node) => values.includes(node));
   if (named.length < 2) return listFaults(kernel, named);
   const links = linksOf(kernel).filter(({ spec }) => spec.ends.every((end) => named.includes(end)));

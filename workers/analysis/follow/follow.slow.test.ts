@@ -415,7 +415,7 @@ describe('an answer says why', () => {
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });
-    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/Propagation took/);
+    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/Propagation on all its hops took/);
   });
 
   test('the crash of its client is the last step of a request', async () => {
@@ -595,6 +595,14 @@ test('a repair that takes a while says when the system recovers, and what that w
   await act(45_000, { kind: 'restart', node: 'C' });
   expect((await answer()).sentences.at(-1)).toEqual({ key: 'answer.outage.ends-at', args: { time: '55.2 s' } });
   expect(await cause()).toMatch(/SPF delay/);
+});
+
+test('a message that meets a full queue is not told of a cut towards another subscriber', async () => {
+  const { act, answer } = await open('message-slow-subscriber', { manner: 'asynchronous' });
+  await act(500, { kind: 'crash', node: 'print' });
+  await act(700, { kind: 'cut', link: 'orders-mail' });
+  await act(710, { kind: 'restart', node: 'print' });
+  expect((await answer()).afterword?.map(textOf).at(-1)).toBe('patterns.full.sentence');
 });
 
 test('a request that cannot cross a cut is not told of a frozen instance that it never calls', async () => {

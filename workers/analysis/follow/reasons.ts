@@ -44,10 +44,7 @@ function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
   const visitsToEnd = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
   const searched = ['timer', 'retry', 'wait'].includes(kind) ? visitsToEnd : path;
   const causes = listObstacles(searched, trail, [...STOPS, 'hold']).slice(0, 1);
-  const share = {
-    says: shares[kind],
-    args: { where, time: formatDelay(duration), node: [...new Set(nodesOf({ visits: path }))] },
-  };
+  const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
   const isUnexplained = causes.length === 0 && faults.length > 0 && (kind === 'wait' || kind === 'queue');
   if (isUnexplained) return [share, { says: facts.start, args: {} }, ...faults];
   return causes.length > 0 ? [{ says: facts.first, args: {} }, ...causes, share] : [share];
@@ -83,7 +80,7 @@ export function explainRetries(trail: Trail): FateReason[] {
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
-export const nodesOf = ({ visits }: { readonly visits: readonly UnitVisit[] }): string[] =>
+export const nodesOf = ({ visits }: Trail): string[] =>
   visits.flatMap(({ node }) => node ?? []);
 
 /** The unit's last message or call, if that is still held on its way, as in a connection across a cut. */

@@ -49,7 +49,7 @@ export const queueLabel = (others: number) =>
 /** Where most of the time went. */
 export const shares = {
   transmission: { en: 'Transmission took {time}.', zh: '其中发送时延占 {time}。' },
-  propagation: { en: 'Propagation took {time} between {node}.', zh: '其中 {node} 之间的传播时延占 {time}。' },
+  propagation: { en: 'Propagation on all its hops took {time}.', zh: '其中各跳的传播时延共占 {time}。' },
   queue: { en: 'It spent {time} in the queue at {where}.', zh: '其中 {time} 在 {where} 排队。' },
   work: { en: '{where} worked on it for {time}.', zh: '其中 {where} 处理了 {time}。' },
   timer: { en: 'It waited {time} for a timer at {where}.', zh: '其中 {time} 在等 {where} 的定时器。' },
