@@ -36,7 +36,7 @@ class Cluster {
   readonly scenario: Scenario;
   readonly #others: readonly ProcessSpec[];
   readonly #steps = new Map<Metric['step'], Metric['step']>();
-  readonly #chartSteps = new Map<ChartFold['step'], ChartFold['step']>();
+  readonly #views = new WeakMap<WorldView, WorldView>();
 
   constructor(scenario: Scenario, name: string, interventions: Scenario['interventions']) {
     const processes = scenario.processes.map((spec) => withCopies(spec, interventions));
@@ -61,13 +61,24 @@ class Cluster {
     return node === null || input.kind === 'intervention' || this.#has(node, process);
   }
 
+  /** The world with only this cluster's processes. Every event needs it, so it is made once, and reads `whole` anew. */
   view(whole: WorldView): WorldView {
+    return getOrInsert(this.#views, whole, () => this.#makeView(whole));
+  }
+
+  #makeView(whole: WorldView): WorldView {
     const has = (node: NodeId, process: string): boolean => this.#has(node, process);
     const { nodes } = this;
     return {
-      time: whole.time,
-      event: whole.event,
-      lastDropped: whole.lastDropped,
+      get time() {
+        return whole.time;
+      },
+      get event() {
+        return whole.event;
+      },
+      get lastDropped() {
+        return whole.lastDropped;
+      },
       get nodes() {
         return whole.nodes;
       },
@@ -89,13 +100,13 @@ class Cluster {
   }
 
   /**
-   * Wraps a reducer's `step` so that it sees only this cluster's events. The wrapper is cached: `Folds` computes
+   * Wraps a reducer's `step` so that it sees only this cluster. The wrapper is cached: `Folds` computes
    * identical reducers only once, and recognises them by their having the same `step` function.
    */
   #stepOf(fold: Pick<Metric, 'step'>): Metric['step'] {
     const step = Reflect.get(fold, 'step');
     const wrapper: Metric['step'] = (value, event, worldView) =>
-      this.concerns(event) ? fold.step(value, event, worldView) : value;
+      this.concerns(event) ? fold.step(value, event, this.view(worldView)) : value;
     return getOrInsert(this.#steps, step, () => wrapper);
   }
 
@@ -118,9 +129,7 @@ class Cluster {
       }));
       return { ...reading, charts };
     };
-    const step: ChartFold['step'] = (value, event, worldView) =>
-      this.concerns(event) ? fold.step(value, event, this.view(worldView)) : value;
-    return { ...fold, step: getOrInsert(this.#chartSteps, Reflect.get(fold, 'step'), () => step), read };
+    return { ...fold, step: this.#stepOf(fold), read };
   }
 
   end({ worldView, running, agreement, metric }: RunEnd): RunEnd {
