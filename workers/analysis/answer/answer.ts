@@ -42,16 +42,18 @@ export function* answerChange(
   const runs = yield* runBoth(kernels, from, wantedBy(suggestion, kernels[1]), eventsMax, limit, (sofar) => {
     if (!suggestion.answer) earlier.push(readResult(sofar));
   });
-  const { results, written, figures, measured, tracks } = judgeWritten(suggestion, runs);
+  const ofWritten = judgeWritten(suggestion, runs);
   const period = { from: runs.from, until: runs.until, stoppedAt: runs.isCutShort ? runs.until : null };
-  const shownAt = [findEnd(kernels[1], runs.until, suggestion.compares ? kernels[0] : undefined)];
-  if (written) return { ...period, shownAt, results, written, sentences: [], figures, measured, tracks };
+  if (ofWritten.written) {
+    const end = findEnd(kernels[1], runs.until, suggestion.compares ? kernels[0] : undefined);
+    return { ...period, ...ofWritten, shownAt: [end], sentences: [] };
+  }
   const tell = (told: TwoRuns): Answered => ({
     ...period,
     until: told.until,
     shownAt: listResultPlaces(told, earlier),
-    results,
-    written,
+    results: ofWritten.results,
+    written: null,
     measured: listChangedFigures(told),
     ...tellDifferences(told),
   });

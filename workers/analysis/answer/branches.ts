@@ -10,7 +10,7 @@ import { applySettings } from '../../io/scenarios/settings.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { underway } from '../runs/facts.ts';
 import { BEGINNING, runTo } from '../runs/run.ts';
-import { addressAfter, countsFromAction } from './suggestion.ts';
+import { addressAfter, countsFromAction, suggestionIn } from './suggestion.ts';
 
 /** The scenario fields that determine a run's events, besides its interventions. */
 const RUN_PARTS = ['seed', 'bugs', 'ttl', 'topology', 'processes', 'workload'] as const;
@@ -48,7 +48,8 @@ export function findSuggested(original: Scenario | null, run: Setup, suggestion:
       : isSameJson({ ...done, position: 0 }, { ...actions[at], position: 0 });
   const isComplete = added.length === actions.length && run.interventions.length === kept.length + added.length;
   if (!isComplete || !added.every(isSuggested)) return null;
-  if (later.some(({ after }, at) => added[first.length + at]!.at.time !== added[0]!.at.time + after)) return null;
+  const delays = added.slice(first.length).map(({ at }) => at.time - added[0]!.at.time);
+  if (later.some(({ after }, at) => after !== delays[at])) return null;
   if (!countsFromAction(suggestion)) return BEGINNING;
   return added[0]?.at ?? (typeof suggestion.at === 'number' ? addressAfter(kept, suggestion.at) : BEGINNING);
 }
@@ -65,8 +66,8 @@ export function findAnswerStart(original: Scenario, unchanged: Setup, changed: S
     const base = suggestion.in === 'B' ? beside : original;
     return findSuggested(base, unchanged, {}) && findSuggested(base, changed, suggestion);
   }
-  const a = findSuggested(original, unchanged, suggestion.in === 'B' ? {} : suggestion);
-  const b = findSuggested(beside, changed, suggestion.in === 'A' ? {} : suggestion);
+  const a = findSuggested(original, unchanged, suggestionIn(0, suggestion));
+  const b = findSuggested(beside, changed, suggestionIn(1, suggestion));
   return a && b && (suggestion.in === 'A' ? a : b);
 }
 

@@ -13,6 +13,7 @@ import { readWork, type TwoRuns } from './two-runs.ts';
 import { tellWork, type Told } from './work.ts';
 
 const nothing: Told = { sentences: [], figures: [] };
+/** The sentences that compare how much work is offered. */
 const OF_AMOUNT: readonly unknown[] = ['answer.work.offered', 'answer.work.more', 'answer.work.fewer'];
 
 function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence | null {
@@ -25,8 +26,10 @@ function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRun
 
 /** Compares when a finite job's last message arrives in each run. Such a job has too few units for a mean delay. */
 function tellEnd({ without, with: changed, until }: TwoRuns): Told {
-  const [usual, now] = [without.report(until).headline, changed.report(until).headline];
-  const [before, after] = [usual.lastDoneAt, now.lastDoneAt ?? 0];
+  const usual = without.report(until).headline;
+  const now = changed.report(until).headline;
+  const before = usual.lastDoneAt;
+  const after = now.lastDoneAt ?? 0;
   const { unit } = changed.kernel.folds.subject;
   if (!before || !isNotable(before, after)) return nothing;
   // A job that only the change lets finish had no end to compare with.
@@ -48,11 +51,13 @@ function tellEnd({ without, with: changed, until }: TwoRuns): Told {
   };
 }
 
+/** What the change does to the work. For a finite job, that may be only when it ends. */
 function tellCost(runs: TwoRuns, { findings }: Effect): Told {
   if (!runs.with.kernel.folds.subject.resultMetrics) return tellWork(runs, findings);
   // A finite job's outcome already covers its few units of work.
   if (runs.with.report(runs.until).headline.agreement) return tellEnd(runs);
-  const [work, end] = [tellWork(runs, findings), tellEnd(runs)];
+  const work = tellWork(runs, findings);
+  const end = tellEnd(runs);
   return work.figures.length === 0 && end !== nothing ? end : work;
 }
 
@@ -80,6 +85,7 @@ export function tellDifferences(runs: TwoRuns): Told {
   const isUntried = isIdle && !runs.with.report(runs.until).headline.agreement;
   const isWorkChanged = cost.sentences.length > 0 && (effect.findings.some(isClear) || cost.harm === 'fails');
   const isOfAmount = OF_AMOUNT.includes(cost.sentences[0]?.key);
+  // A stopped sender explains another amount of work, so it comes first, in place of the result.
   const results = sender && isOfAmount ? [sender] : tellResults(runs, isUntried || isWorkChanged);
   const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
   const told = [tellChecks(effect, runs), ...results, tellLostLeaders(runs), fixed, ...cost.sentences, sender];

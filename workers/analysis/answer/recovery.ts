@@ -32,17 +32,17 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   const { without, with: changed, from, until } = runs;
   const report = changed.report(until);
   const { at, isLasting } = findRecovery(report, from);
-  const usual = outagesSince(without.report(until), isLasting ? until : from);
+  const usualReport = without.report(until);
+  const hasOutageAnyway = outagesSince(usualReport, isLasting ? until : from).length > 0;
   const mayBeChance = report.headline.state !== 'stalled' && findings.some((each) => countBad(each.without) > 0);
-  const isNew = usual.length === 0 && !mayBeChance;
+  const isNew = !hasOutageAnyway && !mayBeChance;
   if (!isNew && !endsOutage(runs) && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
   if (at === from || at === Infinity || leavesHarm(runs, findings)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
-  const hadBegun = outagesSince(without.report(until), outages[0]!.from).some((outage) => outage.from < from);
+  const hadBegun = outagesSince(usualReport, outages[0]!.from).some((outage) => outage.from < from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];
-  return [
-    { key: 'answer.outage.ends', args: { count: outages.length, time: formatDelay(sumOutages(outages, 0, at)) } },
-  ];
+  const length = sumOutages(outages, 0, at);
+  return [{ key: 'answer.outage.ends', args: { count: outages.length, time: formatDelay(length) } }];
 }

@@ -15,6 +15,7 @@ export function findEnd(kernel: Kernel, until: Nanoseconds, beside = kernel): Ev
   return { event: kernel.world.event - 1, time: Math.max(...times) };
 }
 
+/** A place in the changed run, and what its picture `shows` of the answer. */
 export function readResult({ without, with: changed, until }: TwoRuns) {
   const { recent, overdue } = changed.report(until).headline;
   return {

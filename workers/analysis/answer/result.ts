@@ -8,18 +8,20 @@ import type { RunEnd } from '../../core/model/result.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { tableKeys } from '../../core/util/table.ts';
+import { isAboutRouting, listStreams } from '../paths.ts';
 import { isNotable } from '../runs/effect/effect.ts';
 import { tellRoutes } from './routes.ts';
 import type { TwoRuns } from './two-runs.ts';
-import { isAboutRouting, listStreams } from '../paths.ts';
-import { tableKeys } from '../../core/util/table.ts';
 
 const RESULTS_SHOWN = 2;
 
+/** Entries are made anew for each reader, so a cluster is recognised by its protocol and its first node. */
 function isSameCluster(a: ClusterEntry, b: ClusterEntry | undefined): boolean {
   return a.protocol.name === b?.protocol.name && [...(a.nodes ?? [])][0] === [...(b.nodes ?? [])][0];
 }
 
+/** What a protocol's `result` gets to see of a run. */
 function endOf(kernel: Kernel, entry: ClusterEntry, until: Nanoseconds): RunEnd {
   const { world, worldView, folds } = kernel;
   const running = world.processes.flatMap(({ name, state, node: at, entry: { view } }) => {
@@ -60,10 +62,11 @@ function tellNewMember(runs: TwoRuns): AnswerSentence | null {
     return count > 0 ? { key: 'answer.joined.routes', args: { node, count } } : null;
   }
   const own = world.processes.filter((process) => process.node === world.nodeIndices.get(node));
-  if (!own.some(({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer')) {
-    return null;
-  }
-  return handled.size > 0 ? { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0 } } : null;
+  const isConsumer = own.some(
+    ({ entry, state }) => state !== undefined && entry.view.project(state).glyph === 'consumer',
+  );
+  if (!isConsumer || handled.size === 0) return null;
+  return { key: 'answer.joined.messages', args: { node, count: handled.get(node) ?? 0 } };
 }
 
 /** The consumer that handles what another one no longer does. */
@@ -105,13 +108,10 @@ export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSe
 export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
   const { agreement, overdue } = changed.report(until).headline;
   if (overdue + changed.workSince(until).failed <= 0) return null;
-  const { workload } = changed.kernel.setup.scenario;
-  const [node, other] = new Set(workload.map((request) => request.node));
-  const hasOtherLeader =
-    changed.kernel.folds.subject.unit === 'entries' &&
-    agreement &&
-    agreement.value !== null &&
-    agreement.value !== node;
+  const { setup, folds } = changed.kernel;
+  const [node, other] = new Set(setup.scenario.workload.map((request) => request.node));
+  const leader = agreement?.value ?? null;
+  const hasOtherLeader = folds.subject.unit === 'entries' && leader !== null && leader !== node;
   return node && !other && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node } } : null;
 }
 

@@ -12,7 +12,8 @@ type Route = {
   readonly to: NodeId;
   readonly before: Path | null;
   readonly now: Path | null;
-  readonly costs: readonly (number | null)[];
+  readonly costBefore: number | null;
+  readonly costNow: number | null;
 };
 
 /** The ends of the links that work in only one of two runs. */
@@ -22,6 +23,8 @@ function nodesAtChange({ worldView: before }: Kernel, { worldView: now }: Kernel
   return now.links.filter(differs).flatMap(({ ends }) => ends);
 }
 
+const costOf = ({ worldView }: Kernel, from: NodeId, to: NodeId) => tableGet(worldView.routes(from), to)?.cost ?? null;
+
 /** The routes that carry the scenario's traffic, and those between the routers that run after the change. */
 function listRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRuns) {
   const pairs = samplePairs(kernel, nodesAtChange(unchanged, kernel));
@@ -30,7 +33,8 @@ function listRoutes({ without: { kernel: unchanged }, with: { kernel } }: TwoRun
     to,
     before: pathBetween(unchanged, from, to),
     now: pathBetween(kernel, from, to),
-    costs: [unchanged, kernel].map(({ worldView }) => tableGet(worldView.routes(from), to)?.cost ?? null),
+    costBefore: costOf(unchanged, from, to),
+    costNow: costOf(kernel, from, to),
   });
   return {
     ofTraffic: listStreams(kernel).map(compare),
@@ -44,20 +48,21 @@ function findChanged(routes: readonly Route[]): Route | undefined {
   return (
     moved.find(({ now, before }) => !now || !before) ??
     moved[0] ??
-    routes.find(({ now, costs }) => now && costs[0] !== costs[1])
+    routes.find(({ now, costBefore, costNow }) => now && costBefore !== costNow)
   );
 }
 
-function tellRoute({ from, to, before, now, costs }: Route): AnswerSentence {
+function tellRoute({ from, to, before, now, costBefore, costNow }: Route): AnswerSentence {
   if (!now) return { key: 'answer.route.none', args: { from, to } };
   if (!before) return { key: 'answer.route.back', args: { from, to } };
-  if (isSamePath(before, now)) return { key: 'answer.distance', args: { from, to, before: costs[0]!, now: costs[1]! } };
+  if (isSamePath(before, now)) return { key: 'answer.distance', args: { from, to, before: costBefore, now: costNow } };
   const detour = now.nodes.filter((node) => !before.nodes.includes(node));
-  const via = detour[detour.length >> 1];
+  const via = detour[Math.floor(detour.length / 2)];
   if (via !== undefined) return { key: 'answer.route.via', args: { from, to, via } };
   return { key: 'answer.route.other', args: { from, to, path: now.nodes } };
 }
 
+/** Tells one changed route, if possible one that the stage draws: the traffic's, or one to the scenario's destination. */
 function tellChangedRoutes(runs: TwoRuns): AnswerSentence[] {
   const { ofTraffic, others } = listRoutes(runs);
   const followed = runs.with.kernel.setup.scenario.processes.map(({ config }) => config['destination']);
@@ -70,6 +75,7 @@ function tellChangedRoutes(runs: TwoRuns): AnswerSentence[] {
   return [...kept.map(({ from, to }) => ({ key: 'answer.route.kept', args: { from, to } }) as const), tellRoute(other)];
 }
 
+/** In a run about routing: its changed route, after a newly frozen router, which goes on forwarding. */
 export function tellRoutes(runs: TwoRuns): AnswerSentence[] {
   const { kernel } = runs.with;
   if (!isAboutRouting(kernel)) return [];

@@ -11,9 +11,7 @@ import {
   type FigureValue,
 } from '../../core/model/presentation/answer.ts';
 import type { Fact } from '../../core/model/presentation/lesson.ts';
-import type { View } from '../../core/model/presentation/view.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
-import type { NodeId } from '../../core/model/topology.ts';
 import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -35,18 +33,19 @@ type Sightings = { count: number; first?: Sighting; last?: Sighting };
 /** A figure is read at each of its first changes, and then ever more seldom: one more is skipped after this many. */
 const READINGS_EXACT = 200;
 
+/** A figure's values so far. It is read again once its `changes` exceed `due`. */
 type Followed = { changes: number; due: number; readonly history: FigureHistory[number][] };
-
-/** The metric of every run that a figure stands for; null if only a `RunWatch` can measure the figure. */
-export function metricOf(figure: AnswerFigure): string | null {
-  const { name, metric = name } = figure;
-  const hasOtherSource = figureSources.some((source) => source !== 'metric' && source in figure);
-  return hasOtherSource || ANSWER_FIGURES.some((each) => each === metric) ? null : metric;
-}
 
 /** The count of the live metrics that a figure takes from the action on. */
 export function countOf({ since }: AnswerFigure) {
   return (['offered', 'done', 'late', 'failed'] as const).find((count) => count === since);
+}
+
+/** The count or metric of every run that a figure stands for; null if only a `RunWatch` can measure the figure. */
+export function metricOf(figure: AnswerFigure): string | null {
+  const { name, metric = name } = figure;
+  const hasOtherSource = figureSources.some((source) => source !== 'metric' && source in figure);
+  return countOf(figure) ?? (hasOtherSource || ANSWER_FIGURES.some((each) => each === metric) ? null : metric);
 }
 
 export function isSinceAction({ name, metric = name, since, count, first, last, sent }: AnswerFigure): boolean {
@@ -92,7 +91,8 @@ export class RunWatch {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });
       // An outage is judged in hindsight, so its length has no history.
       const isOutage = (figure.metric ?? figure.name) === 'outageMs';
-      if (figure.label === undefined || (countOf(figure) ?? metricOf(figure)) !== null || isOutage) continue;
+      // The page reads a metric from the run itself, and does not show a figure without a label.
+      if (isOutage || metricOf(figure) !== null || figure.label === undefined) continue;
       this.#followed.set(figure, { changes: 0, due: 0, history: [] });
       this.#record(figure, { event: -1, time: from });
     }
@@ -112,6 +112,7 @@ export class RunWatch {
         this.#record(figure, event);
       }
     }
+    // The other figures are costly to read, and hardly change without a note or an action.
     if (!event.effects.some(({ kind }) => kind === 'note') && event.input.kind !== 'intervention') return;
     for (const figure of this.#followed.keys()) if (!this.#sightings.has(figure)) this.#record(figure, event);
   }
@@ -164,12 +165,6 @@ export class RunWatch {
     return { ...usual, ...Object.fromEntries(wanted) };
   }
 
-  /** The views of each node's running processes. */
-  views(): ReadonlyMap<NodeId, readonly View[]> {
-    const { world } = this.kernel;
-    return new Map(world.nodes.map((node) => [node.spec.id, viewsOf(world, node)]));
-  }
-
   /** A node's name as people read it; any other text stays as it is. */
   nameOf(id: string): string {
     const { world } = this.kernel;
@@ -181,18 +176,22 @@ export class RunWatch {
   #read(figure: AnswerFigure, usual: () => Figures, until: Nanoseconds): FigureValue | undefined {
     const { name, metric = name, since, first, last, slot, role, number, node, route } = figure;
     const seen = this.#sightings.get(figure);
-    if (seen) return first || last ? this.#tell(first ? seen.first : seen.last, slot) : seen.count;
+    if (seen) return first || last ? this.#valueOf(first ? seen.first : seen.last, slot) : seen.count;
     if (since === 'state') return this.report(until).headline.state;
     if (since) return this.workSince(until)[since];
     if (route) return this.#textOf(pathBetween(this.kernel, ...route)?.nodes ?? null, ' → ');
-    const nodes = [...this.views()].flatMap(([id, views]) => ((node ?? id) === id ? [views] : []));
-    if (role) return nodes.filter((views) => views.some((view) => view.role === role)).length;
-    if (!number) return lookUp(usual(), metric);
-    const numbers = nodes.flat().flatMap((view) => lookUp(view.numbers, number) ?? []);
+    if (!role && !number) return lookUp(usual(), metric);
+    const { world } = this.kernel;
+    const viewsByNode = world.nodes
+      .filter(({ spec }) => (node ?? spec.id) === spec.id)
+      .map((each) => viewsOf(world, each));
+    if (!number) return viewsByNode.filter((views) => views.some((view) => view.role === role)).length;
+    const numbers = viewsByNode.flat().flatMap((view) => lookUp(view.numbers, number) ?? []);
     return numbers.length === 0 ? null : numbers.reduce((sum, each) => sum + each, 0);
   }
 
-  #tell(sighting: Sighting | undefined, slot: string | undefined): FigureValue {
+  /** The value of a note's slot, or without a slot the time from the action to that note (ms). */
+  #valueOf(sighting: Sighting | undefined, slot: string | undefined): FigureValue {
     if (!sighting) return null;
     if (slot === undefined) return (sighting.time - this.#from) / MILLISECOND;
     const value = lookUp(sighting.args, slot) ?? null;

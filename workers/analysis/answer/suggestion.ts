@@ -20,6 +20,11 @@ type SuggestedRun = Runnable & {
   readonly interventions: readonly AddressedIntervention[];
 };
 
+/** What a suggestion does in run A (0) or B (1) of a pair: nothing, if it is meant for the other run. */
+export function suggestionIn(run: number, suggestion: Suggestion): Suggestion {
+  return suggestion.in === (run === 0 ? 'B' : 'A') ? {} : suggestion;
+}
+
 function checkKnown(names: readonly string[], known: readonly { readonly id: string }[], key: string): void {
   const unknown = names.find((name) => !known.some(({ id }) => id === name));
   if (unknown === undefined) return;
@@ -62,7 +67,7 @@ export function addressAfter(interventions: readonly AddressedIntervention[], ti
 /** The number of instants that are played before a violation. */
 const STEPS_BEFORE = 3;
 
-/** A run that is played step by step would take minutes to reach a promised violation, and begins just before it. */
+/** Where the playhead starts. Step by step, a run would take minutes to reach a promised violation, so it skips ahead. */
 function* findStart(run: SuggestedRun, { expect = [] }: Suggestion): Pausable<Nanoseconds> {
   const isPromised = expect.some((each) => typeof each !== 'string' && each.kind === 'check' && each.violated);
   if (!isPromised || run.scenario.opening.speed !== 'even') return run.at.time;
@@ -83,6 +88,7 @@ export function* planSuggestion(run: Runnable, suggestion: Suggestion, now: Nano
   return { edits: listEdits(suggested, suggestion), time };
 }
 
+/** The edits that make the suggested run of the scenario's own. */
 export function listEdits({ at, added }: SuggestedRun, suggestion: Suggestion): BranchEdit[] {
   const { set = {}, bugs, seed, without = [] } = suggestion;
   const settings = { kind: 'settings', set, ...(bugs && { bugs }), ...(seed !== undefined && { seed }) } as const;
@@ -106,10 +112,11 @@ export function* applySuggestion({ scenario: a, registry }: Runnable, suggestion
   const opened = { scenario: scenarios.at(suggestion.in === 'B' ? -1 : 0)!, registry };
   const { at, added } = yield* suggestedRun(opened, suggestion, now);
   const changed = scenarios.map((own, run) => {
-    const isChanged = !beside || suggestion.in !== 'BA'[run];
-    const scenario = isChanged ? applySettings(own, suggestion, registry) : own;
+    const isForOtherRun = beside && suggestion.in === (run === 0 ? 'B' : 'A');
+    if (isForOtherRun) return { scenario: own, registry, interventions: inOrder(own.interventions) };
+    const scenario = applySettings(own, suggestion, registry);
     const kept = scenario.interventions.filter(({ id }) => !suggestion.without?.includes(id));
-    return { scenario, registry, interventions: inOrder(isChanged ? [...kept, ...added] : scenario.interventions) };
+    return { scenario, registry, interventions: inOrder([...kept, ...added]) };
   });
   return { opened, changed, at };
 }

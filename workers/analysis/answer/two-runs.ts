@@ -14,7 +14,8 @@ import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
-const VISITS = 8;
+/** Two runs are computed in this many parts, and shown to a visitor between them. */
+const PARTS = 8;
 /** The time that a failover may take after the protocol's own timeouts. */
 const FAILOVER_MAX = 5 * SECOND;
 /** A recovery is awaited for this long after the change. */
@@ -47,6 +48,7 @@ const countEvents = (first: RunWatch, second: RunWatch): number => first.kernel.
 
 /**
  * The run that is behind takes the next step, so that both can stop at any time.
+ * @param eventsLast at this total of events, both stop at the end of their instant
  * @returns the time up to which both runs are computed
  */
 function* advance(first: RunWatch, second: RunWatch, end: Nanoseconds, eventsLast: number): Pausable<Nanoseconds> {
@@ -94,14 +96,15 @@ export function* runBoth(
   visit: (runs: TwoRuns) => void = () => {},
 ): Pausable<TwoRuns> {
   for (const kernel of kernels) yield* runTo(kernel, from);
-  const [without, changed] = [new RunWatch(kernels[0], from.time, wanted), new RunWatch(kernels[1], from.time, wanted)];
+  const without = new RunWatch(kernels[0], from.time, wanted);
+  const changed = new RunWatch(kernels[1], from.time, wanted);
   const end = Math.min(limit, Math.max(...kernels.map(({ setup }) => endOf(setup, from.time))));
   const eventsLast = countEvents(without, changed) + eventsMax;
   for (let part = 1; ; part++) {
-    const next = from.time + Math.ceil(((end - from.time) * part) / VISITS);
+    const next = from.time + Math.ceil(((end - from.time) * part) / PARTS);
     const until = yield* advance(without, changed, next, eventsLast);
     const runs = { without, with: changed, from: from.time, until, isCutShort: until < next };
-    if (runs.isCutShort || part === VISITS) return conclude(runs);
+    if (runs.isCutShort || part === PARTS) return conclude(runs);
     visit(runs);
   }
 }

@@ -1,5 +1,5 @@
 /** Tells the weightiest finding about the work of two runs, with its figures. */
-import { groupKinds, type Finding, type GroupCounts } from '../../core/contract/effect.ts';
+import { groupKinds, type Finding, type GroupCounts, type UnitsRecord } from '../../core/contract/effect.ts';
 import { percentile } from '../../core/model/histogram.ts';
 import {
   FIGURES_SHOWN,
@@ -57,6 +57,7 @@ function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   return tellCounts(finding, isStalled);
 }
 
+/** The harmed units of both runs, with a verdict only where the difference is clear, or clearly none. */
 function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
   const [before, now] = [countHarmed(finding, 'without'), countHarmed(finding, 'with')];
@@ -93,12 +94,14 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   return failing ? { ...failing, kind: 'lost', size: failing.with.failed / failing.with.judged } : first;
 }
 
+/** The units of a group without the change and with it. */
+type UnitsOf = (group: Finding['group']) => readonly [before: UnitsRecord, now: UnitsRecord];
+
 /** The group whose count of bad units has changed most, then that of stuck ones, or else the largest group of clients. */
-function chooseUnclear(runs: TwoRuns, findings: readonly Finding[]): Finding | undefined {
-  const records = readWork(runs);
+function chooseUnclear(findings: readonly Finding[], unitsOf: UnitsOf): Finding | undefined {
   const stuck = ({ group }: Finding): number => {
-    const [before = 0, now = 0] = records.map((record) => findGroup(record, group)?.units.overdue);
-    return Math.abs(now - before);
+    const [before, now] = unitsOf(group);
+    return Math.abs(now.overdue - before.overdue);
   };
   const change = (finding: Finding): number => Math.abs(countBad(finding.with) - countBad(finding.without));
   const size = (finding: Finding): number => finding.with.judged + finding.without.judged;
@@ -166,13 +169,10 @@ function listOthers(told: Finding, findings: readonly Finding[]): Finding[] {
 }
 
 /** Tells the longest wait if the runs differ in it widely. A client that waits has too few units for a finding. */
-function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]) {
-  const records = readWork(runs);
+function tellLongestWait(findings: readonly Finding[], unitsOf: UnitsOf) {
+  const longestOf = ({ delays, waiting }: UnitsRecord): number => Math.max(delays.max, percentile(waiting, 100) ?? 0);
   const waits = findings.flatMap(({ group }) => {
-    const [before = 0, now = 0] = records.map((record) => {
-      const { delays, waiting } = findGroup(record, group)?.units ?? noUnits;
-      return Math.max(delays.max, percentile(waiting, 100) ?? 0);
-    });
+    const [before = 0, now = 0] = unitsOf(group).map(longestOf);
     const shorter = Math.min(before, now);
     if (shorter === 0 || Math.max(before, now) <= Math.max(DEADLINE_MIN, 2 * shorter)) return [];
     const args = { now: formatTime(now / MILLISECOND), before: formatTime(before / MILLISECOND) };
@@ -185,9 +185,9 @@ function tellLongestWait(runs: TwoRuns, findings: readonly Finding[]) {
 }
 
 /** Tells how much work still waits, if all does, or if work is stuck in only one run and no count shows that. */
-function tellWaiting(runs: TwoRuns, finding: Finding, isStalled: boolean): AnswerSentence | null {
+function tellWaiting(finding: Finding, unitsOf: UnitsOf, isStalled: boolean): AnswerSentence | null {
   const { kind, without, with: changed } = finding;
-  const [before = noUnits, now = noUnits] = readWork(runs).map((record) => findGroup(record, finding.group)?.units);
+  const [before, now] = unitsOf(finding.group);
   const wasStuck = before.overdue > 0;
   const isStuck = now.overdue > 0 || (isStalled && now.waiting.count > before.waiting.count);
   const countsTell = isClear(finding) || countBad(changed) > countBad(without) || now.failed !== before.failed;
@@ -199,6 +199,7 @@ function tellWaiting(runs: TwoRuns, finding: Finding, isStalled: boolean): Answe
   };
 }
 
+/** The kind of harm that a sentence tells, by which the answer's cause chooses its example. */
 function findHarm({ kind, size, without, with: changed }: Finding, { key }: AnswerSentence): Told['harm'] {
   if (kind === 'slower' && size > 0) return 'waits';
   const failures = changed.failed - without.failed;
@@ -224,34 +225,34 @@ function tellLate({ kind, without, with: { late } }: Finding, { args }: AnswerSe
 }
 
 function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
+  const [usual, changed] = readWork(runs);
+  const unitsOf: UnitsOf = (group) => [
+    findGroup(usual, group)?.units ?? noUnits,
+    findGroup(changed, group)?.units ?? noUnits,
+  ];
   const findings = found.map((each) => (each.kind === 'missing' ? withNewOffers(each, runs.with) : each));
-  const first = findings.find(isClear);
-  const told = first ? chooseClear(first, findings) : chooseUnclear(runs, findings);
+  const clear = findings.find(isClear);
+  const told = clear ? chooseClear(clear, findings) : chooseUnclear(findings, unitsOf);
   const recovery = tellRecovery(runs, findings);
   if (!told) return { sentences: recovery, figures: [] };
-  const waiting = tellWaiting(runs, told, recovery.length > 0);
-  const wait = first ? undefined : tellLongestWait(runs, findings);
+  const isStalled = recovery.length > 0;
+  const waiting = tellWaiting(told, unitsOf, isStalled);
+  const wait = clear ? undefined : tellLongestWait(findings, unitsOf);
   // The wait of work that is stuck for good is only the length of the run.
   const longest = waiting && wait?.harm === 'improves' ? undefined : wait;
   const words = { work: nameWork(told.group, findings), harm: nameHarm(told) };
-  const sentence = longest?.sentence ?? {
-    ...(waiting ?? sentenceOf(told, recovery.length > 0)),
-    words,
-  };
+  const sentence = longest?.sentence ?? { ...(waiting ?? sentenceOf(told, isStalled)), words };
   const mayBeChance = sentence.key === 'answer.work.unharmed' && hasUnclearDelay(told);
   const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
   const others = listOthers(told, findings).map((other) => figureOf(other, findings));
   // Beside the rows of other groups, a row has to name its own.
   const own =
     others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, told.kind === 'slower' || mayBeChance);
-  const group =
-    own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name)
-      ? told.group.name
-      : '';
+  const needsHeading = own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name);
   return {
     sentences: [sentence, ...tellLate(told, sentence), ...doubt, ...recovery],
     figures: [...own, ...others],
-    group,
+    group: needsHeading ? told.group.name : '',
     harm: longest?.harm ?? findHarm(told, sentence),
     harmed: longest?.group ?? told.group,
   };

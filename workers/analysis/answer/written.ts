@@ -5,14 +5,14 @@ import {
   FIGURES_SHOWN,
   figureSources,
   formatFigure,
-  splitAnswer,
+  listAnswerSlots,
   type AnswerFigure,
   type ComparedFigure,
   type FigureTrack,
   type FigureValue,
   type RunDifference,
 } from '../../core/model/presentation/answer.ts';
-import { textInLanguage, type Fact } from '../../core/model/presentation/lesson.ts';
+import { textInLanguage, type Fact, type LessonText } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { checkExpectation } from '../../io/scenarios/expectations.ts';
@@ -58,7 +58,8 @@ function valueOf(reference: string, after: Figures, before: Figures): FigureValu
   // A group may have the same name as a prefix.
   if (lookUp(after, reference) !== undefined) return lookUp(after, reference);
   const [, prefix, name = ''] = PREFIX.exec(reference)!;
-  const [now, was] = [lookUp(after, name), lookUp(before, name)];
+  const now = lookUp(after, name);
+  const was = lookUp(before, name);
   if (now === undefined && was === undefined) return undefined;
   if (prefix === undefined || prefix === 'before') return (prefix ? was : now) ?? null;
   if (typeof now !== 'number' || typeof was !== 'number') return null;
@@ -87,6 +88,7 @@ function checkFigureNames({ expect = [], figures = [], answer = '' }: Suggestion
     if (typeof each !== 'string') continue;
     const [, reference = each, sign = '', , bound = ''] = EXPECTATION.exec(each) ?? [];
     const name = PREFIX.exec(reference)![2]!;
+    // Only the name and the syntax are checked, so any number can stand for the bound.
     const plain = `${name} ${sign} ${bound === 'before' || bound === 'none' ? 0 : bound}`;
     const path = `suggestion.expect[${index}]`;
     if (!own.includes(name)) {
@@ -99,13 +101,14 @@ function checkFigureNames({ expect = [], figures = [], answer = '' }: Suggestion
   if (unknown !== undefined) throw new InputError('scenario.reference', { path: 'suggestion', found: shown(unknown) });
 }
 
+/** Looks up a figure as `valueOf` does. */
 type Known = (reference: string) => FigureValue | undefined;
 
-function slotsOf(answer: NonNullable<Suggestion['answer']>): string[] {
-  const texts = [textInLanguage('en', answer), textInLanguage('zh', answer)];
-  return texts.flatMap((text) => splitAnswer(text).filter((_piece, at) => at % 2 === 1));
+function slotsOf(answer: LessonText): string[] {
+  return [textInLanguage('en', answer), textInLanguage('zh', answer)].flatMap(listAnswerSlots);
 }
 
+/** Null if there is no written answer, or one of its slots has no value. */
 function fillIn({ answer }: Suggestion, known: Known): RunDifference['written'] {
   if (answer === undefined) return null;
   const slots: [string, string][] = [];
@@ -121,7 +124,7 @@ function trackOf(figure: AnswerFigure, { without, with: changed }: TwoRuns): Fig
   const count = countOf(figure);
   return {
     isSinceAction: isSinceAction(figure),
-    metric: count ?? metricOf(figure),
+    metric: metricOf(figure),
     ...(count && { atAction: { without: without.workBefore[count], with: changed.workBefore[count] } }),
     without: without.historyOf(figure),
     with: changed.historyOf(figure),
@@ -135,7 +138,8 @@ type WrittenAnswer = Required<Pick<RunDifference, 'written' | 'figures' | 'track
 
 /** @throws InputError for a figure that neither run has */
 export function judgeWritten(suggestion: Suggestion, runs: TwoRuns): WrittenAnswer {
-  const [before, after] = [runs.without.figures(runs.until), runs.with.figures(runs.until)];
+  const before = runs.without.figures(runs.until);
+  const after = runs.with.figures(runs.until);
   const known: Known = (reference) => valueOf(reference, after, before);
   checkFigureNames(suggestion, runs, known);
   const { expect = [], figures = [] } = suggestion;

@@ -2,8 +2,9 @@
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { hasConsequence, type Consequence, type TimedEvent } from '../../core/model/consequence.ts';
 import type { RunOutage, WorkReport } from '../../core/model/headline.ts';
+import { listHit } from '../../core/model/intervention.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
-import type { NodeId } from '../../core/model/topology.ts';
+import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { joinOutages } from '../../core/model/work/outages.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isAboutRouting } from '../paths.ts';
@@ -16,7 +17,7 @@ const EVENTS_MAX = 60_000;
 /** The work is sampled again when the time since the fault has grown by this fraction. */
 const READING_STEP = 1 / 12;
 /** A hanging unit of work is detected within this many deadlines. */
-const LIMITS_AWAITED = 3;
+const DEADLINES_AWAITED = 3;
 
 type Reading = TimedEvent & { readonly work: WorkReport };
 
@@ -33,14 +34,12 @@ function outageSince(reading: Reading, fault: Nanoseconds): RunOutage | null {
   return outages.length === 0 ? null : joinOutages(outages);
 }
 
-/** The nodes at which the next intervention happens. */
+/** The ends of the links that the next intervention names, or that lead to the node that it names. */
 function nodesAtFault({ setup, world, worldView }: Kernel): readonly NodeId[] {
   const action = setup.interventions[world.intervention]!.do;
-  const isHit = ({ id, ends }: (typeof worldView.links)[number]): boolean =>
-    ('link' in action && action.link === id) ||
-    ('node' in action && ends.some((end) => end === action.node)) ||
-    (action.kind === 'heal' && action.links.includes(id)) ||
-    (action.kind === 'partition' && action.cuts.some(({ link }) => link === id));
+  const hit = listHit(action);
+  const isHit = ({ id, ends }: LinkSpec): boolean =>
+    ('node' in action ? ends : [id]).some((name) => hit.includes(name));
   return [...new Set(worldView.links.filter(isHit).flatMap(({ ends }) => ends))];
 }
 
@@ -66,10 +65,10 @@ function* follow(kernel: Kernel, fault: TimedEvent, { news, routes }: Observers)
     readings.push(reading);
     due = event.time + Math.max(MILLISECOND, READING_STEP * (event.time - fault.time));
     const { overdueAfter, pending } = reading.work.headline;
-    const hanging = pending > 0 ? LIMITS_AWAITED * (overdueAfter ?? 0) : 0;
-    const patience = Math.max(world.settling, 2 * folds.subject.window, hanging);
-    const quiet = event.time - Math.max(news.lastTime, findRecovery(reading.work, fault.time).at);
-    if (quiet > patience && !routes.isBroken) break;
+    const timeToNoticeHanging = pending > 0 ? DEADLINES_AWAITED * (overdueAfter ?? 0) : 0;
+    const quietNeeded = Math.max(world.settling, 2 * folds.subject.window, timeToNoticeHanging);
+    const quietFor = event.time - Math.max(news.lastTime, findRecovery(reading.work, fault.time).at);
+    if (quietFor > quietNeeded && !routes.isBroken) break;
   }
   return [...readings, readWork(kernel)];
 }

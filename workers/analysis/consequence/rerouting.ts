@@ -17,6 +17,7 @@ export class RouteFollower {
   readonly #intact: readonly LinkSpec[];
   readonly #routes: readonly Followed[];
   readonly #streams: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  /** For each router at a failed link, the event in which it notices the failure; null until then. */
   readonly #noticed = new Map<NodeId, number | null>();
 
   /**
@@ -46,6 +47,7 @@ export class RouteFollower {
     if (!changesNetwork && !changesRoutes) return;
     for (const route of this.#routes) {
       const was = pathNow(route);
+      // A router's new table cannot move a path that does not pass through it.
       if (changesRoutes && was && !was.nodes.includes(node!)) continue;
       const path = pathBetween(this.#kernel, route.from, route.to);
       if (route.paths.length === 0 || !isSamePath(was, path)) route.paths.push({ event, time, path });

@@ -109,6 +109,10 @@ export function splitAnswer(text: string): readonly string[] {
   return text.split(/\{([^{}]+)\}/);
 }
 
+export function listAnswerSlots(text: string): string[] {
+  return splitAnswer(text).filter((_piece, at) => at % 2 === 1);
+}
+
 /** Whole numbers with all digits, others with three: `1,537`, `38.7`. */
 function formatDigits(value: number): string {
   if (Math.abs(value) < 100) return String(Number(value.toPrecision(3)));
