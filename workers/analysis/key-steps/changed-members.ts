@@ -5,8 +5,9 @@ import { changesInstances, isSystem, memberChangesIn } from '../../core/model/me
 import { retargetNode } from '../../core/model/retarget.ts';
 import { partOfInstance } from '../../io/scenarios/part-of-instance.ts';
 import type { NodeId } from '../../core/model/topology.ts';
-import { isLostToFault, type Happening, type HappeningsRead } from './happenings.ts';
 import { membershipOf } from '../../io/members/membership.ts';
+import { isLostToFault, type Happening } from './happenings.ts';
+import { keepOnly, type ComparedRun, type HappeningsRead } from './reading.ts';
 
 /** `peers` are all nodes of the parts or kinds that have grown or shrunk. */
 export type ChangedMembers = { readonly added: readonly NodeId[]; readonly peers: readonly NodeId[] };
@@ -26,12 +27,12 @@ function groupNodes({ scenario, registry }: Setup) {
   }));
 }
 
+/** The members in which two designs differ; undefined unless a part or kind that both have has grown or shrunk. */
 export function findChangedMembers(before: Setup, after: Setup): ChangedMembers | undefined {
-  const [old, now] = [groupNodes(before), groupNodes(after)];
-  const isResized = (group: string): boolean => {
-    const [was, is] = [old, now].map((nodes) => nodes.filter((node) => node.group === group).length);
-    return was !== 0 && was !== is;
-  };
+  const old = groupNodes(before);
+  const now = groupNodes(after);
+  const sizeIn = (nodes: typeof now, group: string): number => nodes.filter((node) => node.group === group).length;
+  const isResized = (group: string): boolean => sizeIn(old, group) > 0 && sizeIn(old, group) !== sizeIn(now, group);
   const resized = [...new Set(now.map(({ group }) => group))].filter(isResized);
   if (resized.length === 0) return undefined;
   const peers = now.flatMap(({ id, group }) => (resized.includes(group) ? id : []));
@@ -56,24 +57,30 @@ export function findChangedInstances(
  * Every change of members opens or closes connections, may adjust settings, and meets the earlier faults. None of that
  * tells what the members do.
  */
-export function withoutSideEffects(run: HappeningsRead, { registry }: Setup): HappeningsRead {
+function withoutSideEffects(run: HappeningsRead, { registry }: Setup): HappeningsRead {
   const transports: unknown[] = registry.flatMap(({ protocol }) => (protocol.isOperatingSystem ? protocol.name : []));
   const isSideEffect = ({ source, key, args, event: { input, process } }: Happening): boolean =>
     input.kind === 'intervention'
       ? key === 'action.configure' && isFollowUp(input.intervention)
       : transports.includes(source === 'note' ? process : args['form']);
-  return { ...run, happenings: run.happenings.filter((each) => !isSideEffect(each) && !isLostToFault(each)) };
+  return keepOnly(run, (each) => !isSideEffect(each) && !isLostToFault(each));
 }
 
 /** Keeps the notes that name these nodes, and all actions and checks. */
-export function narrowTo(nodes: readonly unknown[], run: HappeningsRead): HappeningsRead {
-  const happenings = run.happenings.filter(
-    ({ source, args }) =>
-      source === 'action' ||
-      source === 'check' ||
-      Object.values(args)
-        .flat()
-        .some((value) => nodes.includes(value)),
+function narrowTo(nodes: readonly unknown[], run: HappeningsRead): HappeningsRead {
+  const namesNode = (value: unknown): boolean => [value].flat().some((item) => nodes.includes(item));
+  return keepOnly(
+    run,
+    ({ source, args }) => ['action', 'check'].includes(source) || Object.values(args).some(namesNode),
   );
-  return { ...run, happenings };
+}
+
+/** Narrows both runs to the new members, or to their peers if there are none or they only repeat one note. */
+export function narrowToMembers(compared: ComparedRun, { added, peers }: ChangedMembers): ComparedRun {
+  const run = withoutSideEffects(compared.run, compared.setup);
+  const takePart = (nodes: readonly NodeId[]): boolean =>
+    new Set(narrowTo(nodes, run).happenings.flatMap(({ source, key }) => (source === 'note' ? key : []))).size > 1;
+  const nodes = [added, peers].find(takePart);
+  if (!nodes) return { ...compared, run };
+  return { ...compared, run: narrowTo(nodes, run), without: compared.without && narrowTo(nodes, compared.without) };
 }

@@ -1,16 +1,16 @@
-/** Reads from a run what a key step can be about: notes, actions, lost messages and failed checks. */
+/** Reads from a run what a key step can be about: notes, actions, lost messages, stuck work and failed checks. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
-import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { writeSettings } from '../runs/changed-settings.ts';
-import type { Period } from '../runs/recorder.ts';
 
 const NAME_MAX = 40;
+const STUCK_WORK_INTERVAL = SECOND / 4;
 
 /** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON`, `stuck.UNIT` or `check.NAME`. */
 export type Happening = {
@@ -23,21 +23,23 @@ export type Happening = {
 export const isLostToFault = ({ key }: Happening): boolean =>
   ['lost.cut', 'lost.receiver-down', 'lost.paused'].includes(key);
 
-/** The smaller side, if these links were all that joined two halves of the network. */
+/** The smaller side, if these links were all that joined two halves of the network, and those are not two single nodes. */
 function sideCutOff(cut: readonly LinkId[], { links }: World): NodeId[] | null {
   const present = links.filter(({ removed }) => !removed);
-  const ends = present.filter(({ spec }) => cut.includes(spec.id)).map(({ spec }) => spec.ends);
+  const cutEnds = present.filter(({ spec }) => cut.includes(spec.id)).map(({ spec }) => spec.ends);
   const working = present.filter((link) => link.cut.includes(null)).map(({ spec }) => spec.ends);
-  const sides = (ends[0] ?? []).map((end) => {
+  // The nodes that each end of one cut link still reaches.
+  const sides = (cutEnds[0] ?? []).map((end) => {
     const side = new Set([end]);
     for (const node of side) for (const pair of working) if (pair.includes(node)) side.add(pair[0]).add(pair[1]);
     return [...side];
   });
-  const parted = sides.filter((side) => ends.every(([a, b]) => side.includes(a) !== side.includes(b)));
+  const parted = sides.filter((side) => cutEnds.every(([a, b]) => side.includes(a) !== side.includes(b)));
   const [smaller = null, larger] = parted.sort((a, b) => a.length - b.length);
   return larger?.length === 1 ? null : smaller;
 }
 
+/** The one changed value that a sentence names, in the unit of that sentence. */
 function linkChange({ loss, latency, cost, bandwidth }: Partial<LinkDirection>): NoteArgs {
   if (typeof loss === 'number') return { form: 'loss', value: loss * 100 };
   if (latency !== undefined) return { form: 'latency', value: latency / MILLISECOND };
@@ -110,13 +112,23 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
   return found;
 }
 
-/** `until` is the time up to which the run was read. A run that `rests` has no further event. */
-export type HappeningsRead = {
-  readonly happenings: readonly Happening[];
-  readonly until: Nanoseconds;
-  readonly rests: boolean;
-  /** The notes of this period are no effects of the action. */
-  readonly calm?: Period | undefined;
-  /** The nodes and values in the result of a run that rests, if an action has changed it. */
-  readonly result?: NoteArgs | undefined;
-};
+/**
+ * Work that waits writes no note, so the accounts of work are asked for it. Only a kernel with metrics has accounts.
+ * @returns a function that is given each event, and tells once of each account that it has overdue work
+ */
+export function watchStuckWork({ folds, world }: Kernel): (event: TapeEvent) => Happening[] {
+  const told = new Set<number>();
+  let next = 0;
+  return (event) => {
+    if (event.time < next) return [];
+    next = event.time + STUCK_WORK_INTERVAL;
+    return folds.judgedAccounts(world).flatMap(({ account, kept }, at): Happening[] => {
+      if (told.has(at)) return [];
+      const { groups, details } = account.read(kept, event.time);
+      if (![...groups, ...details].some(({ whole }) => whole.overdue > 0)) return [];
+      told.add(at);
+      const args = { form: account.entry?.protocol.name ?? null };
+      return [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }];
+    });
+  };
+}

@@ -285,3 +285,11 @@ test('a step of a crash leaves out the router that reports an earlier fault mean
   expect(told).toContain('Atlanta and New York write a new announcement');
   expect(told).not.toMatch(/(Denver|Sunnyvale).* (tells? the neighbours|is flooded)/);
 });
+
+test('an LSA is old news unless its origin has issued it after the action', async () => {
+  const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
+  const issued = { node: 'A', sequence: 4 };
+  const fresh = { node: 'B', origin: 'A', sequence: 4 };
+  const old = { node: 'B', origin: 'A', sequence: 3 };
+  expect(findOldNews.flatMap((find) => find([issued, fresh, old]))).toEqual([old]);
+});

@@ -2,7 +2,9 @@
 import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import { listAnswerSlots } from '../../core/model/presentation/answer.ts';
 import { KEY_STEPS_MAX, type FamilySteps, type NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
@@ -10,13 +12,13 @@ import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
-import { countsFromAction } from '../answer/suggestion.ts';
+import { countsFromAction, suggestionIn } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
-import { defaultMoment } from './answer-moment.ts';
 import type { ChangedMembers } from './changed-members.ts';
-import { findByRule, type Action } from './rule.ts';
 import { findNamed } from './named.ts';
+import type { Action } from './reading.ts';
+import { findByRule } from './rule.ts';
 import { startsAgain } from './sentences.ts';
 
 export type StepsRequest = {
@@ -39,7 +41,7 @@ function areSuggested({ tapes, original }: StepsRequest, suggestion: Suggestion)
   if (tapes.length !== (beside ? 2 : 1)) return false;
   return tapes.every(({ setup }, at) => {
     const scenario = beside && at === 1 ? withSettings(original, { set: beside }, setup) : original;
-    return findSuggested(scenario, setup, suggestion.in === 'BA'[at] ? {} : suggestion) !== null;
+    return findSuggested(scenario, setup, suggestionIn(at, suggestion)) !== null;
   });
 }
 
@@ -50,10 +52,8 @@ function* isOnTime({ at }: Suggestion, setup: Setup, actedAt: Nanoseconds): Paus
   return (yield* runToMoment(kernelOf(setup, earlier), at))?.at.time === actedAt;
 }
 
-function* namedFor(
-  request: StepsRequest,
-  actedAt: Nanoseconds | undefined,
-): Pausable<readonly NamedStep[] | undefined> {
+/** The steps that the scenario names for these runs: as they open, or with its suggestion at its proper moment. */
+function* listNamed(request: StepsRequest, actedAt: Nanoseconds | undefined) {
   const { tapes, original, wording } = request;
   const { suggestion = {} } = original;
   const { steps, stepsBefore } = { ...lookUp(wording.named ?? {}, original.id), ...suggestion };
@@ -68,20 +68,22 @@ function* namedFor(
   return isSame ? steps : undefined;
 }
 
-/** The latest action, in each run. A suggestion is one action, even if its fault ends later. */
-function findAction(request: StepsRequest): Action[] | undefined {
-  const { tapes, original, unedited, before = [] } = request;
-  const isSuggested = areSuggested(request, original.suggestion ?? {});
+/** The latest action, in each run; undefined if there is none. A suggestion is one action, even if its fault ends later. */
+function findActions(
+  { tapes, original, unedited, before = [] }: StepsRequest,
+  isSuggested: boolean,
+): Action[] | undefined {
   if (unedited && !isSuggested) return [{ at: BEGINNING, without: unedited.setup.interventions, unedited }];
   const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
     const scripted = [...original.interventions, ...scenario.interventions];
     const added = interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
-    const latest = isSuggested ? added : added.filter(({ at }) => at.time === added.at(-1)!.at.time);
+    const latest = isSuggested ? added : added.filter(({ at }) => at.time === added.at(-1)?.at.time);
     const without = (!isSuggested && before[run]) || interventions.filter((each) => !latest.includes(each));
     return { at: firstDifference(without, interventions)?.address, without, interventions };
   });
   const time = Math.max(...found.flatMap(({ at }) => at?.time ?? []));
   if (time < 0) return undefined;
+  // A run that the latest action has left alone is read from the same time, and is its own run without the action.
   return found.map(({ at, without, interventions }) =>
     at?.time === time ? { at, without } : { at: { ...BEGINNING, time }, without: interventions },
   );
@@ -93,6 +95,7 @@ function inTimeOrder(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySte
   return { steps, answerAt: step ? { ...step.last, run: step.run } : null, leadsToEnd };
 }
 
+/** An edit has no event, so it gets a first step of its own at the start of the run. */
 function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Partial<ChangedMembers> = {}): KeyStep[] {
   const start = { event: 0, time: 0 };
   const lit = { nodes: added.length > 0 ? added : peers, links: [], packets: [], labels: [] };
@@ -100,38 +103,45 @@ function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Par
   return [edit, ...steps.slice(1 - KEY_STEPS_MAX)];
 }
 
-function isAnsweredAtEnd(request: StepsRequest): boolean {
-  const { tapes, original, wording } = request;
-  const { id, suggestion = {} } = original;
-  const moment = lookUp(wording.named ?? {}, id)?.answerAt ?? defaultMoment(suggestion, tapes.length > 1);
-  return moment === 'end' && areSuggested(request, suggestion);
+/** Whether a written answer quotes a count, which is reached only at the end of the run. */
+function quotesCount({ answer = '', figures = [] }: Suggestion, isPair: boolean): boolean {
+  // A single run never shows the figures of the run without the suggestion.
+  const slots = listAnswerSlots(textInLanguage('en', answer)).filter((slot) => isPair || !slot.startsWith('before.'));
+  return slots.some((slot) => {
+    const name = slot.slice(slot.lastIndexOf('.') + 1);
+    const { first, last, route, metric = name } = figures.find((figure) => figure.name === name) ?? {};
+    // A duration, an outcome, a route or the value of one note is no count.
+    return !name.endsWith('Ms') && metric !== 'outcome' && (first ?? last ?? route) === undefined;
+  });
 }
 
-/** The steps end where the scenario's answer is read. */
-function findAnswerLimit(request: StepsRequest, actedAt: Nanoseconds | undefined): Nanoseconds {
-  const { suggestion, opening } = request.original;
-  if (suggestion?.within === undefined || !areSuggested(request, suggestion)) return Infinity;
+/** The steps of a suggestion end where its answer is read. */
+function findAnswerLimit({ suggestion, opening }: Scenario, actedAt: Nanoseconds | undefined): Nanoseconds {
+  if (suggestion?.within === undefined) return Infinity;
   const start = countsFromAction(suggestion) ? (actedAt ?? Number(suggestion.at)) : 0;
   return answerLimit(suggestion, start, opening.time);
 }
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, wording, members } = request;
-  const action = findAction(request);
-  const actedAt = action?.[0]?.at.time;
+  const { tapes, original, wording, members } = request;
+  const { suggestion = {} } = original;
+  const isSuggested = areSuggested(request, suggestion);
+  const actions = findActions(request, isSuggested);
+  const actedAt = actions?.[0]?.at.time;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
-  const to = findAnswerLimit(request, actedAt);
+  const to = isSuggested ? findAnswerLimit(original, actedAt) : Infinity;
+  const answerAt = lookUp(wording.named ?? {}, original.id)?.answerAt;
   function* byRule(): Pausable<KeySteps> {
-    const hasOtherMembers = members && !request.before?.[0];
-    const { steps, rests } = yield* hasOtherMembers
+    // Without a run before its action, a run with other members has begun again.
+    const beginsAgain = members && !request.before?.[0];
+    const { steps, rests } = yield* beginsAgain
       ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
-      : findByRule(tapes, { from, to }, action, wording, members);
-    const isNamedEnd = lookUp(wording.named ?? {}, request.original.id)?.answerAt === 'end';
-    const isEdit = hasOtherMembers || action?.[0]?.unedited;
-    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, rests || isNamedEnd);
+      : findByRule(tapes, { from, to }, actions, wording, members);
+    const isEdit = beginsAgain || actions?.[0]?.unedited;
+    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, rests || answerAt === 'end');
   }
-  const named = yield* namedFor(request, actedAt);
+  const named = yield* listNamed(request, actedAt);
   if (!named) return yield* byRule();
   const found: KeyStep[] = [];
   for (const [at, tape] of tapes.entries()) {
@@ -140,5 +150,6 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
     if (missing) return { ...(yield* byRule()), missing };
     found.push(...steps);
   }
-  return inTimeOrder(found, isAnsweredAtEnd(request));
+  const leadsToEnd = answerAt ? answerAt === 'end' : quotesCount(suggestion, tapes.length > 1);
+  return inTimeOrder(found, isSuggested && leadsToEnd);
 }

@@ -30,6 +30,7 @@ class StepSearch {
   readonly #named: readonly NamedStep[];
   readonly #sentences: Sentences;
   readonly #facts: FactWatch;
+  /** The happenings so far of the step that is sought, which may need several. */
   #members: Happening[] = [];
 
   constructor(kernel: Kernel, named: readonly NamedStep[], sentences: Sentences) {
@@ -49,18 +50,20 @@ class StepSearch {
     this.#facts.see(event);
     const step = this.sought;
     if (!step || event.time < (step.time ?? 0)) return;
+    // A step that names no note is about the event itself.
     const bare: Happening = { source: 'note', key: '', args: { node: event.node }, event };
     const matching = step.note === undefined ? [bare] : found.filter((each) => matches(step, each));
-    if (matching.length === 0 || (step.facts?.length && !this.#facts.allHold(step.facts))) return;
-    const first = this.#members[0] ?? matching[0]!;
+    if (!matching[0] || (step.facts?.length && !this.#facts.allHold(step.facts))) return;
+    const first = this.#members[0] ?? matching[0];
     const wording = step.says === undefined ? { ...wordingOf(first, this.#sentences), ...step } : step;
     if (wording.says === undefined && step.note === undefined) return;
     const same = ['form', ...slotsOf(wording).same];
     const agrees = (other: Happening): boolean => valuesIn(other, same) === valuesIn(first, same);
     const { count = 1 } = step;
-    if (this.#members.push(...matching.filter(agrees)) < count) return;
+    this.#members.push(...matching.filter(agrees));
+    if (this.#members.length < count) return;
     const isLike = (other: Happening): boolean => step.count === undefined && matches(step, other) && agrees(other);
-    this.chosen.push({ run: step.in ?? null, members: this.#members.slice(0, count), wording, isLike });
+    this.chosen.push({ run: step.in ?? null, members: [first, ...this.#members.slice(1, count)], wording, isLike });
     this.#members = [];
   }
 }

@@ -2,34 +2,36 @@
 import type { KeyStep } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import { shownArgs, type TapeEvent } from '../../core/model/event.ts';
+import { wholeTopology } from '../../core/model/members.ts';
 import type { StepLabel, StepLabels, StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
 import { generalSentences } from './sentences.ts';
 import { fillIn, nameOf, slotsOf, valuesIn } from './wording.ts';
-import { wholeTopology } from '../../core/model/members.ts';
 
-export type Chosen = {
+/** A step that is yet to be worded. `members` are the happenings that its sentence tells. */
+export type Chosen<Each extends Happening = Happening> = {
   readonly run: KeyStep['run'];
-  readonly members: readonly Happening[];
+  readonly members: readonly [Each, ...Each[]];
   /** Without `says`, the step shows the caption of its note. */
   readonly wording: Partial<StepWording>;
   /** Whether a later happening is of the same kind. */
-  readonly isLike: (other: Happening) => boolean;
+  readonly isLike: (other: Each) => boolean;
 };
 
-/** Adds the happenings of which the same sentence is true. A later action begins another part of the story. */
-function joinLike(
-  { members, wording, isLike }: Chosen,
-  all: readonly Happening[],
-  before: number,
-): readonly Happening[] {
+/**
+ * Adds the happenings of which the same sentence is true. A later action begins another part of the story.
+ * @param before the number of the event before which the step has to end
+ */
+function joinLike<Each extends Happening>(chosen: Chosen<Each>, all: readonly Each[], before: number): readonly Each[] {
+  const { members, wording, isLike } = chosen;
   const { same, listed } = slotsOf(wording);
   if (listed.length === 0 || members.length > 1) return members;
-  const first = members[0]!;
+  const [first] = members;
   const joined = new Map([[valuesIn(first, listed), first]]);
-  for (const other of all.slice(all.indexOf(first) + 1)) {
+  // `first` may be a copy of its entry in `all`, but no two entries share their `args`.
+  for (const other of all.slice(all.findIndex(({ args }) => args === first.args) + 1)) {
     const isLater = other.event.time > first.event.time;
     // Actions of one instant are one step, whatever happens between them.
     const isOver = first.source === 'action' ? isLater : other.event.event >= before;
@@ -54,10 +56,8 @@ function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefi
   return firsts.some(({ from }) => receivers.has(from)) ? firsts : undefined;
 }
 
-function litBy(
-  members: readonly Happening[],
-  { nodes, links }: Topology,
-): Pick<KeyStep, 'nodes' | 'links' | 'packets'> {
+/** What the stage highlights for a step. Stuck work has no place: its event is only the one at which it was noticed. */
+function litBy(members: readonly Happening[], { nodes, links }: Topology) {
   const own = members.filter(({ source }) => source !== 'stuck');
   const parts = findFlood(own) ?? own.flatMap(({ event }) => [event.input, ...event.effects]);
   const named = new Set<unknown>([
@@ -77,6 +77,7 @@ function captionOf({ source, key, args }: Happening): Pick<KeyStep, 'sentence' |
   return { sentence: text(String(args['sentence'] ?? `invariant.${String(args['invariant'])}.broken`)), reason: null };
 }
 
+/** A change of settings also carries its interventions, which the page tells in the words of its inspector. */
 function sentenceOf(says: StepWording['says'], members: readonly Happening[], topology: Topology): KeyStep['sentence'] {
   const text = fillIn(says, members, topology);
   if (says !== generalSentences['action.configure']?.says) return text;
@@ -84,24 +85,21 @@ function sentenceOf(says: StepWording['says'], members: readonly Happening[], to
   return { ...text, changes: changes.filter((each) => each.kind === 'configure') };
 }
 
-function labelOf(happening: Happening, labels: StepLabels): StepLabel | undefined {
-  const label = lookUp(labels, nameOf(happening));
-  return typeof label === 'function' ? label(happening.args, happening.event.process) : label;
-}
-
-function placeLabel(happening: Happening, label: StepLabel | undefined, topology: Topology): KeyStep['labels'] {
-  const { node } = happening.args;
-  if (!label?.[0] || typeof node !== 'string') return [];
-  const [en, zh = en] = label;
-  return [{ node, event: happening.event.event, text: fillIn({ en, zh }, [happening], topology) }];
+/** The label at a happening's node: the step's `own`, or else that of its note. */
+function labelOf(happening: Happening, own: StepLabel | undefined, labels: StepLabels, topology: Topology) {
+  const { args, event } = happening;
+  const declared = own ?? lookUp(labels, nameOf(happening));
+  const [en, zh = en] = (typeof declared === 'function' ? declared(args, event.process) : declared) ?? [''];
+  if (!en || typeof args['node'] !== 'string') return [];
+  return { node: args['node'], event: event.event, text: fillIn({ en, zh }, [happening], topology) };
 }
 
 const placeOf = ({ event, time }: TapeEvent): KeyStep['first'] => ({ event, time });
 
 /** @param chosen of one run, in the order of its events */
-export function makeSteps(
-  chosen: readonly Chosen[],
-  all: readonly Happening[],
+export function makeSteps<Each extends Happening>(
+  chosen: readonly Chosen<Each>[],
+  all: readonly Each[],
   setup: Setup,
   labels: StepLabels,
 ): KeyStep[] {
@@ -111,17 +109,17 @@ export function makeSteps(
   // Backwards, because a step has to end before the one that it leads to. A lost packet or a wait follows from none.
   for (const each of chosen.toReversed()) {
     const members = joinLike(each, all, before);
-    if (!['lost', 'stuck'].includes(members[0]!.source)) before = members.at(-1)!.event.event;
+    const [first] = each.members;
+    const last = members.at(-1) ?? first;
+    if (!['lost', 'stuck'].includes(first.source)) before = last.event.event;
     const { says, why, label } = each.wording;
     steps.unshift({
       run: each.run,
-      first: placeOf(members[0]!.event),
-      last: placeOf(members.at(-1)!.event),
+      first: placeOf(first.event),
+      last: placeOf(last.event),
       ...litBy(members, topology),
-      labels: members.flatMap((member) => placeLabel(member, label ?? labelOf(member, labels), topology)),
-      ...(says === undefined
-        ? captionOf(members[0]!)
-        : { sentence: sentenceOf(says, members, topology), reason: null }),
+      labels: members.flatMap((member) => labelOf(member, label, labels, topology)),
+      ...(says === undefined ? captionOf(first) : { sentence: sentenceOf(says, members, topology), reason: null }),
       ...(why !== undefined && { reason: fillIn(why, members, topology) }),
     });
   }

@@ -6,6 +6,7 @@ import type { FamilySteps, StepWording } from '../../core/model/presentation/key
 import { textInLanguage, type LessonText } from '../../core/model/presentation/lesson.ts';
 import { fillTemplate, listSlots } from '../../core/model/presentation/template.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { Happening } from './happenings.ts';
 import { generalSentences } from './sentences.ts';
@@ -19,6 +20,7 @@ const LISTED_MAX = 5;
 export const nameOf = ({ key, args: { form } }: Pick<Happening, 'key' | 'args'>): string =>
   typeof form === 'string' ? `${key}_${form}` : key;
 
+/** Undefined for a note that is told by its caption. A protocol may give the reason for a loss or for stuck work. */
 export function wordingOf(happening: Happening, sentences: Sentences): StepWording | undefined {
   const { source, key, args } = happening;
   const name = nameOf(happening);
@@ -38,6 +40,34 @@ export function slotsOf({ says = '', why = '' }: Partial<StepWording>): { same: 
   };
 }
 
+/** A happening with its short sentence, if it has one, and with what it is compared by. */
+export type Worded = Happening & {
+  readonly wording: StepWording | undefined;
+  readonly slots: ReturnType<typeof slotsOf>;
+  /** Its sentence, or else its key and form. */
+  readonly kind: string;
+  /** Its kind, and whom it is about: its node, or in a sentence that lists nodes, the names that they share. */
+  readonly topic: string;
+};
+
+/** A run has thousands of happenings, and only a few sentences. */
+const knownSlots = new WeakMap<StepWording, Worded['slots']>();
+const NO_SLOTS = slotsOf({});
+
+const isName = (value: unknown): boolean => typeof value === 'string' && Number.isNaN(Number(value));
+
+export function withWording(happening: Happening, sentences: Sentences): Worded {
+  const { source, key, args, event } = happening;
+  const wording = wordingOf(happening, sentences);
+  const slots = wording ? getOrInsert(knownSlots, wording, () => slotsOf(wording)) : NO_SLOTS;
+  // The notes of a user's code carry their key in `args`.
+  const variant = args['en' in args ? 'key' : 'form'] ?? '';
+  const kind = wording ? textInLanguage('en', wording.says) : `${key} ${String(variant)}`;
+  const about = slots.listed.includes('node') ? slots.same.map((slot) => args[slot]).filter(isName) : args['node'];
+  return { source, key, args, event, wording, slots, kind, topic: `${kind} ${String(about)}` };
+}
+
+/** The values of some slots as one text, by which happenings are compared. */
 export function valuesIn({ args }: Happening, slots: readonly string[]): string {
   return JSON.stringify(slots.map((slot) => lookUp(args, slot)));
 }
@@ -53,24 +83,22 @@ export function namesIn({ nodes, links }: Topology): ReadonlyMap<unknown, string
 
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
-/** A long list of nodes is told by its length. */
+/** A list in words. A long list of nodes is told by its length, and another long list by its beginning. */
 function listText(items: readonly string[], { nodes }: Topology): InEachLanguage {
   const count = items.length;
   const sorted = items.toSorted(byName);
-  const first = (length: number, comma: string): string => sorted.slice(0, length).join(comma);
-  if (count === 1) return { en: items[0]!, zh: items[0]! };
-  if (count <= LISTED_MAX) {
-    return { en: `${first(-1, ', ')} and ${sorted.at(-1)}`, zh: `${first(-1, '、')} 和 ${sorted.at(-1)}` };
-  }
+  const upTo = (end: number, comma: string): string => sorted.slice(0, end).join(comma);
+  const last = sorted.at(-1) ?? '';
+  if (count === 1) return { en: last, zh: last };
+  if (count <= LISTED_MAX) return { en: `${upTo(-1, ', ')} and ${last}`, zh: `${upTo(-1, '、')} 和 ${last}` };
   const labels = new Set(nodes.map(({ name, label }) => name ?? label));
-  if (!items.every((item) => labels.has(item))) {
-    return { en: `${first(2, ', ')} and ${count - 2} more`, zh: `${first(2, '、')} 等` };
-  }
-  return count === nodes.length
-    ? { en: `all ${count} nodes`, zh: `全部 ${count} 个节点` }
-    : { en: `${count} nodes`, zh: `${count} 个节点` };
+  const areNodes = items.every((item) => labels.has(item));
+  if (!areNodes) return { en: `${upTo(2, ', ')} and ${count - 2} more`, zh: `${upTo(2, '、')} 等` };
+  if (count === nodes.length) return { en: `all ${count} nodes`, zh: `全部 ${count} 个节点` };
+  return { en: `${count} nodes`, zh: `${count} 个节点` };
 }
 
+/** Fills a text's slots with the values of all `members`. A slot that they lack stays in braces, so that tests see it. */
 export function fillIn(
   text: LessonText,
   members: readonly Pick<Happening, 'args'>[],

@@ -1,3 +1,4 @@
+import type { NoteArgs } from '../../core/model/event.ts';
 import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import { because, completeSteps, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
 import { probeTracer } from './probe/tracer.ts';
@@ -47,7 +48,16 @@ const viaNeighbour = [
   '经 {from} 到 {to}：{told} + {cost} = {metric}',
 ] as const;
 
+/** The notes about another router's LSA whose origin has no note about it. A repair may let such an old LSA spread on. */
+function findOldLsas(notes: readonly NoteArgs[]): NoteArgs[] {
+  const lsaOf = ({ node, origin = node, sequence }: NoteArgs): string => JSON.stringify([origin, sequence]);
+  const numbered = notes.filter((note) => 'sequence' in note);
+  const issued = new Set(numbered.filter((note) => !('origin' in note)).map(lsaOf));
+  return numbered.filter((note) => !issued.has(lsaOf(note)));
+}
+
 export const keySteps: FamilySteps = {
+  findOldNews: [findOldLsas],
   tracers: { probe: probeTracer },
   timers: {
     'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },

@@ -49,6 +49,8 @@ export type FamilySteps = {
   readonly sentences?: { readonly [note: string]: StepWording };
   /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
   readonly labels?: StepLabels;
+  /** Each finds, among the notes after an action, those that only pass on news from before it. They are no step. */
+  readonly findOldNews?: readonly ((notes: readonly NoteArgs[]) => readonly NoteArgs[])[];
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };
