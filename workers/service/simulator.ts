@@ -41,14 +41,14 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
     ...searchMethods(service),
     ...lessonMethods(service),
 
-    async answer(run, ...args) {
+    async answer(run, branch, compared) {
       const isLatest = jobs.reserve(`${run}/answer`);
-      return (await import('./methods/answers.ts')).answerMethods(service, isLatest).answer(run, ...args);
+      return (await import('./methods/answers.ts')).answerBranch(service, { run, branch }, compared, isLatest);
     },
 
-    async keySteps(run, ...args) {
+    async keySteps(run, branch, beside) {
       const isLatest = jobs.reserve(`${run}/key-steps`);
-      return (await import('./methods/key-steps.ts')).keyStepMethods(service, isLatest).keySteps(run, ...args);
+      return (await import('./methods/key-steps.ts')).listKeySteps(service, { run, branch }, beside, isLatest);
     },
 
     requests: async (...args) => (await loadFollowing()).requests(...args),

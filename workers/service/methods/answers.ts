@@ -1,20 +1,22 @@
 /** Compares a branch with the same run without its change, or with the run beside it. */
 import type { PreparedAnswer } from '../../analysis/answer/prepared.ts';
-import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Simulator } from '../contract.ts';
+import type { BranchAnswer, BranchEdit, BranchInfo, Compared, Result, RunBranch } from '../contract.ts';
 import { keptBy } from '../../core/contract/source-edits.ts';
 import { beginsAgain, changesRun } from '../../core/model/presentation/suggestion.ts';
 import { algorithmCode, type Scenario } from '../../core/model/scenario.ts';
 import { KEYFRAME_BUDGET, KeyframeStore } from '../../core/tape/keyframes.ts';
 import { interventionsAfterEdit, Tape } from '../../core/tape/tape.ts';
 import { actionIdOf, inOrder } from '../../core/model/intervention.ts';
+import { memberChangesIn } from '../../core/model/members.ts';
 import { registryFor } from '../../io/scenarios/needs.ts';
 import { Urgency } from '../jobs.ts';
 import { requestedScenario } from '../requested-scenario.ts';
 import type { Branch, Run } from '../run.ts';
 import { resultOf, type Service } from './service.ts';
-import { memberChangesIn } from '../../core/model/members.ts';
 
 const loadBranches = () => import('../../analysis/answer/branches.ts');
+
+const NO_ANSWER = { ok: true, value: null } as const;
 
 /** By the tape of the untouched run. */
 const preparedAnswers = new WeakMap<Tape, PreparedAnswer>();
@@ -27,7 +29,8 @@ export function untouched(run: Run, branch: Branch): Branch {
 }
 
 /** Drawing a network, writing code and a half-built system are no experiments. */
-export function isExperiment({ edit }: BranchInfo, scenario: Scenario): boolean {
+export function isExperiment({ info: { edit }, tape }: Branch): boolean {
+  const { scenario } = tape.setup;
   if (edit?.kind !== 'draw') return edit !== null;
   if (scenario.topology.nodes.length === 0) return false;
   if (memberChangesIn(edit.do).length > 0) return true;
@@ -63,82 +66,84 @@ function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[])
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
 type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
 
+/** The runs that a branch may be compared with. The last one serves unless the question is about an earlier one. */
+async function listBaselines(service: Service, run: Run, branch: Branch, compared: Compared): Promise<Baseline[]> {
+  if (compared.kind === 'beside') {
+    const other = service.runs.find(compared.run, compared.branch);
+    const { scenario } = untouched(other.run, other.branch).tape.setup;
+    return [{ tape: other.branch.tape, branch: null, original: scenario }];
+  }
+  const before = run.before(branch);
+  if (!before && compared.before) {
+    const { scenario, registry } = await requestedScenario({ scenario: compared.before }, service.catalog);
+    const setup = { scenario, registry, seed: scenario.seed, interventions: inOrder(scenario.interventions) };
+    return [{ tape: Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET)), branch: null, original: scenario }];
+  }
+  if (!before || !isExperiment(branch)) return [];
+  const last = run.lastFinished(before);
+  const first = untouched(run, last);
+  const original = first.tape.setup.scenario;
+  return [
+    { tape: first.tape, branch: first.info.branch, original },
+    { tape: withoutDropped(last.tape, branch.info), branch: last.info.branch, original },
+  ];
+}
+
+/** Computes the answer to the scenario's question while the worker is idle, before its button is pressed. */
+async function prepareAnswer({ jobs, runs, catalog }: Service, run: Run, tape: Tape, isLatest: () => boolean) {
+  const { scenario } = tape.setup;
+  const asksAboutChange = scenario.suggestion && changesRun(scenario.suggestion) && !scenario.opening.beside;
+  // A user's code may block the worker.
+  if (!asksAboutChange || algorithmCode(scenario) !== undefined || preparedAnswers.has(tape)) return;
+  // The click should not wait for its code either.
+  const [{ PreparedAnswer }] = await Promise.all([import('../../analysis/answer/prepared.ts'), loadBranches()]);
+  if (!isLatest() || !runs.tape(run.id, 0)) return;
+  const prepared = new PreparedAnswer();
+  preparedAnswers.set(tape, prepared);
+  const steps = prepared.prepare(tape, (changed, edits) => prepareTape(run, changed, edits));
+  await jobs.newest(`${run.id}/answer`, Urgency.idle, steps);
+  if (beginsAgain(scenario.suggestion)) await registryFor(scenario, catalog);
+}
+
 /** @param isLatest false once the run has a newer question */
-export function answerMethods(service: Service, isLatest: () => boolean): Pick<Simulator, 'answer'> {
+export async function answerBranch(
+  service: Service,
+  place: RunBranch,
+  compared: Compared,
+  isLatest: () => boolean,
+): Promise<Result<BranchAnswer | null>> {
   const { jobs, runs } = service;
-
-  /** The runs that a branch may be compared with. The last one serves unless the question is about an earlier one. */
-  async function baselinesOf(run: Run, branch: Branch, compared: Compared): Promise<Baseline[]> {
-    if (compared.kind === 'beside') {
-      const other = runs.find(compared.run, compared.branch);
-      const { scenario } = untouched(other.run, other.branch).tape.setup;
-      return [{ tape: other.branch.tape, branch: null, original: scenario }];
-    }
-    const before = run.before(branch);
-    if (!before && compared.before) {
-      const { scenario, registry } = await requestedScenario({ scenario: compared.before }, service.catalog);
-      const interventions = inOrder(scenario.interventions);
-      const setup = { scenario, registry, seed: scenario.seed, interventions };
-      return [{ tape: Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET)), branch: null, original: scenario }];
-    }
-    if (!before || !isExperiment(branch.info, branch.tape.setup.scenario)) return [];
-    const last = run.lastFinished(before);
-    const first = untouched(run, last);
-    const original = first.tape.setup.scenario;
-    return [
-      { tape: first.tape, branch: first.info.branch, original },
-      { tape: withoutDropped(last.tape, branch.info), branch: last.info.branch, original },
-    ];
+  // Either run may have been closed while this module loaded.
+  const isOpen = ({ run, branch }: RunBranch) => runs.tape(run, branch) !== undefined;
+  if (!isOpen(place) || (compared.kind === 'beside' && !isOpen(compared))) return NO_ANSWER;
+  const { run, branch } = runs.find(place.run, place.branch);
+  const baselines = await listBaselines(service, run, branch, compared);
+  if (baselines.length === 0) {
+    // An error recurs when the question is asked, and is told then.
+    if (place.branch === 0) prepareAnswer(service, run, branch.tape, isLatest).catch(() => {});
+    return NO_ANSWER;
   }
-
-  async function prepareAnswer(run: Run, tape: Tape): Promise<void> {
-    const { scenario } = tape.setup;
-    const asksAboutChange = scenario.suggestion && changesRun(scenario.suggestion) && !scenario.opening.beside;
-    // A user's code may block the worker.
-    if (!asksAboutChange || algorithmCode(scenario) !== undefined || preparedAnswers.has(tape)) return;
-    // The click should not wait for its code either.
-    const [{ PreparedAnswer }] = await Promise.all([import('../../analysis/answer/prepared.ts'), loadBranches()]);
-    const prepared = new PreparedAnswer();
-    if (!isLatest() || !runs.tape(run.id, 0)) return;
-    preparedAnswers.set(tape, prepared);
-    const steps = prepared.prepare(tape, (changed, edits) => prepareTape(run, changed, edits));
-    await jobs.newest(`${run.id}/answer`, Urgency.idle, steps);
-    if (beginsAgain(scenario.suggestion)) await registryFor(scenario, service.catalog);
-  }
-
-  return {
-    async answer(id, number, compared) {
-      // Either run may have been closed while this module loaded.
-      const isOpen = runs.tape(id, number) && (compared.kind !== 'beside' || runs.tape(compared.run, compared.branch));
-      if (!isOpen) return { ok: true, value: null };
-      const { run, branch } = runs.find(id, number);
-      const baselines = await baselinesOf(run, branch, compared);
-      if (baselines.length === 0) {
-        // An error recurs when the question is asked, and is told then.
-        if (number === 0) prepareAnswer(run, branch.tape).catch(() => {});
-        return { ok: true, value: null };
-      }
-      const protocols = branch.tape.setup.scenario.processes.map(({ protocol }) => protocol);
-      const [{ findAnswerStart }, { answerTapes }, wording] = await Promise.all([
-        loadBranches(),
-        import('../../analysis/causes/explained-answer.ts'),
-        service.catalog.keySteps({ families: [], protocols }),
-      ]);
-      if (!isLatest()) return { ok: true, value: null };
-      const found = baselines.map(({ tape, original }) => findAnswerStart(original, tape.setup, branch.tape.setup));
-      const at = found.findIndex((from) => from !== null);
-      const { tape, branch: without, original } = baselines.at(at)!;
-      const asked = at < 0 ? null : { suggestion: original.suggestion!, from: found[at]! };
-      const prepared = asked && preparedAnswers.get(tape);
-      const steps = prepared?.isAbout(tape.setup, branch.tape.setup)
-        ? prepared.finish()
-        : answerTapes(tape, branch.tape, asked, wording);
-      // An answer that could be prepared is short, and need not wait for the key steps.
-      const urgency = prepared?.isDone ? Urgency.ahead : Urgency.comparison;
-      return resultOf(async () => {
-        const answered = await jobs.newest(`${id}/answer`, urgency, steps);
-        return answered && { isSuggested: true, ...answered, without };
-      });
-    },
-  };
+  const { setup } = branch.tape;
+  const [{ findAnswerStart }, { answerTapes }, wording] = await Promise.all([
+    loadBranches(),
+    import('../../analysis/causes/explained-answer.ts'),
+    service.catalog.keySteps({ families: [], protocols: setup.scenario.processes.map(({ protocol }) => protocol) }),
+  ]);
+  if (!isLatest()) return NO_ANSWER;
+  const withStarts = baselines.map((each) => ({
+    ...each,
+    from: findAnswerStart(each.original, each.tape.setup, setup),
+  }));
+  const { tape, branch: without, original, from } = withStarts.find((each) => each.from) ?? withStarts.at(-1)!;
+  const asked = from && { suggestion: original.suggestion!, from };
+  const prepared = asked && preparedAnswers.get(tape);
+  const steps = prepared?.isAbout(tape.setup, setup)
+    ? prepared.finish()
+    : answerTapes(tape, branch.tape, asked, wording);
+  // An answer that could be prepared is short, and need not wait for the key steps.
+  const urgency = prepared?.isDone ? Urgency.ahead : Urgency.comparison;
+  return resultOf(async () => {
+    const answered = await jobs.newest(`${run.id}/answer`, urgency, steps);
+    return answered && { isSuggested: true, ...answered, without };
+  });
 }

@@ -38,6 +38,7 @@ async function withKept(edit: BranchEdit, before: Setup, registry: Registry): Pr
   return { ...edit, do: { ...drawing, kept: (await loadRerun()).rerun(before, after, registry, renumbered) } };
 }
 
+/** An action that adds or removes a system's instances gets their names and links, and its follow-ups. */
 async function withInstances(edit: BranchEdit, setup: Setup): Promise<BranchEdit> {
   if (edit.kind !== 'add' || !changesInstances(edit.do, setup.scenario)) return edit;
   const { changeInstances } = await import('../../io/scenarios/instances.ts');
@@ -125,14 +126,11 @@ export function editingMethods(service: Service) {
 
     async branch(run, parent, edit) {
       const found = runs.find(run, parent);
-      if (
-        'id' in edit &&
-        edit.kind !== 'add' &&
-        !found.branch.info.interventions.some((intervention) => intervention.id === edit.id)
-      ) {
+      const { setup } = found.branch.tape;
+      const { interventions } = found.branch.info;
+      if (edit.kind !== 'add' && edit.kind !== 'draw' && !interventions.some(({ id }) => id === edit.id)) {
         return { ok: false, problem: { key: 'branch.no-intervention', args: { id: edit.id } } };
       }
-      const { setup } = found.branch.tape;
       const made = await resultOf(async () => {
         const registry = await registryAfter(edit, setup);
         const whole = await withInstances(edit, setup);

@@ -4,7 +4,7 @@ import { canFollow, follow } from '../../analysis/follow/follow.ts';
 import { findRequestAccount } from '../../analysis/follow/units.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { deadlineAfter } from '../../analysis/runs/run.ts';
-import type { OfferedRequest } from '../../core/contract/follow.ts';
+import type { FollowQuery, OfferedRequest } from '../../core/contract/follow.ts';
 import type { Tracers } from '../../core/model/presentation/tracer.ts';
 import type { Tape } from '../../core/tape/tape.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -44,6 +44,12 @@ function* followToEnd(...[tape, query, wording, until, earlier]: Parameters<type
   return later && later.outcome !== 'waiting' ? later : followed;
 }
 
+/** A query cancels only those of the same purpose: the choice of a unit must not cancel the story that is shown. */
+function purposeOf(query: FollowQuery): string {
+  if ('sent' in query || 'unit' in query) return 'story';
+  return 'isForView' in query ? 'view' : 'choice';
+}
+
 export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulator, 'requests' | 'follow'> {
   /** Undefined if the run has been closed meanwhile. */
   async function load(id: RunId, branch: number) {
@@ -63,8 +69,7 @@ export function followingMethods({ jobs, runs, catalog }: Service): Pick<Simulat
     },
 
     async follow(id, number, query) {
-      // A choice of a unit must not cancel the story that is shown.
-      const job = `${id}/follow/${'sent' in query || 'unit' in query ? 'story' : 'isForView' in query ? 'view' : 'choice'}`;
+      const job = `${id}/follow/${purposeOf(query)}`;
       const isLatest = jobs.reserve(job);
       const loaded = await load(id, number);
       if (!loaded || !isLatest()) return null;

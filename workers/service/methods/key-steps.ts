@@ -3,33 +3,39 @@ import { findChangedInstances, findChangedMembers } from '../../analysis/key-ste
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
-import type { Simulator } from '../contract.ts';
+import type { KeySteps, RunBranch } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
+import type { Branch, Run } from '../run.ts';
 import { isExperiment, untouched } from './answers.ts';
 import type { Service } from './service.ts';
 
+/** The members that a branch's edit adds or removes, while the run goes on or by beginning it again. */
+function findMembers(run: Run, { info: { edit, parent }, tape }: Branch, isPair: boolean) {
+  if (edit?.kind === 'add') return isPair ? undefined : findChangedInstances(edit.do, tape.setup);
+  const beginsAgain = edit?.kind === 'draw' && (edit.do.kind === 'source' || memberChangesIn(edit.do).length > 0);
+  return beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, tape.setup) : undefined;
+}
+
 /** @param isLatest false once the run has a newer request */
-export function keyStepMethods({ jobs, runs, catalog }: Service, isLatest: () => boolean): Pick<Simulator, 'keySteps'> {
-  return {
-    async keySteps(id, number, beside) {
-      const asked = [{ run: id, branch: number }, ...(beside ? [beside] : [])];
-      const areOpen = (): boolean => asked.every(({ run, branch }) => runs.tape(run, branch));
-      if (!areOpen()) return null;
-      const { run, branch } = runs.find(id, number);
-      const tapes = asked.map((each) => runs.tape(each.run, each.branch)!);
-      const request = await loadStepsRequest(untouched(run, branch).tape.setup.scenario, tapes, catalog);
-      if (!areOpen() || !isLatest()) return null;
-      const { edit, parent } = branch.info;
-      const beginsAgain = edit?.kind === 'draw' && (edit.do.kind === 'source' || memberChangesIn(edit.do).length > 0);
-      const instances = !beside && edit?.kind === 'add' ? findChangedInstances(edit.do, branch.tape.setup) : undefined;
-      const members = beginsAgain ? findChangedMembers(run.branch(parent!)!.tape.setup, branch.tape.setup) : instances;
-      const found = asked.map((each) => runs.find(each.run, each.branch));
-      const before = found.map((each) =>
-        each.branch.info.edit?.kind === 'draw' ? undefined : each.run.before(each.branch)?.info.interventions,
-      );
-      const isEdit = !beside && edit?.kind === 'draw' && isExperiment(branch.info, branch.tape.setup.scenario);
-      const unedited = isEdit ? run.lastFinished(run.before(branch)!).tape : undefined;
-      return jobs.newest(`${id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, before, members, unedited }));
-    },
-  };
+export async function listKeySteps(
+  { jobs, runs, catalog }: Service,
+  first: RunBranch,
+  beside: RunBranch | undefined,
+  isLatest: () => boolean,
+): Promise<KeySteps | null> {
+  const asked = beside ? [first, beside] : [first];
+  const areOpen = (): boolean => asked.every(({ run, branch }) => runs.tape(run, branch));
+  if (!areOpen()) return null;
+  const { run, branch } = runs.find(first.run, first.branch);
+  const found = asked.map((each) => runs.find(each.run, each.branch));
+  const tapes = found.map((each) => each.branch.tape);
+  const request = await loadStepsRequest(untouched(run, branch).tape.setup.scenario, tapes, catalog);
+  if (!areOpen() || !isLatest()) return null;
+  const before = found.map((each) =>
+    each.branch.info.edit?.kind === 'draw' ? undefined : each.run.before(each.branch)?.info.interventions,
+  );
+  const members = findMembers(run, branch, beside !== undefined);
+  const isEdit = !beside && branch.info.edit?.kind === 'draw' && isExperiment(branch);
+  const unedited = isEdit ? run.lastFinished(run.before(branch)!).tape : undefined;
+  return jobs.newest(`${run.id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, before, members, unedited }));
 }

@@ -33,21 +33,10 @@ export function searchMethods(service: Service) {
   }
 
   return {
-    async hunt(request, seeds) {
-      return resultOf(async () => (await loadSearches()).hunt(request, seeds));
-    },
-
-    async counterexample(request, seed, small) {
-      return resultOf(async () => (await loadSearches()).counterexample(request, seed, small));
-    },
-
-    async explore(request, states) {
-      return resultOf(async () => (await loadSearches()).explore(request, states));
-    },
-
-    async exploredWay() {
-      return (await loadSearches()).exploredWay();
-    },
+    hunt: (...args) => resultOf(async () => (await loadSearches()).hunt(...args)),
+    counterexample: (...args) => resultOf(async () => (await loadSearches()).counterexample(...args)),
+    explore: (...args) => resultOf(async () => (await loadSearches()).explore(...args)),
+    exploredWay: async () => (await loadSearches()).exploredWay(),
 
     async variables(request) {
       const { variablesOf } = await loadSweeps();

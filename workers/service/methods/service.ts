@@ -23,7 +23,7 @@ export type Service = {
   readonly trafficFollower: Follower<TrafficReader>;
 };
 
-/** Calls `work`, and returns an `InputError` as a failed `Answer`. Any other error is a bug, and is rethrown. */
+/** Calls `work`, and returns an `InputError` as a failed `Result`. Any other error is a bug, and is rethrown. */
 export async function resultOf<Value>(work: () => Value | Promise<Value>): Promise<Result<Value>> {
   try {
     return { ok: true, value: await work() };
