@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { actionText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { useText } from '../../base/i18n/text.ts';
-import { listLastAction } from '../../run/state/act-together.ts';
+import { listLastAction } from '../../run/state/last-action.ts';
 import { continuesAction, findBranch } from '../../run/state/branches.ts';
 import { nextMove } from '../../run/state/moves.ts';
 import { useRuns } from '../../run/state/runs.ts';

@@ -34,7 +34,7 @@ function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] 
   const listIn = (run: Session) => listActions(run.store.getState().branches, findLatest(run));
   if (!pair) return listIn(session).map((info, number) => ({ session, info, number }));
   const all = pair.runs.flatMap((run) =>
-    listIn(run).map((info) => ({ session: run, info, number: pair.numberOf(run, info.branch) ?? 0 })),
+    listIn(run).map((info) => ({ session: run, info, number: pair.numberOf(run, info.branch) })),
   );
   const isFirstOfAction = ({ number }: Listed, at: number) => all.findIndex((other) => other.number === number) === at;
   return all.filter((each, at) => each.number > 0 && isFirstOfAction(each, at)).sort((a, b) => a.number - b.number);
@@ -47,6 +47,7 @@ type Props = { readonly session: Session; readonly hidesEarlier: boolean; readon
 export function ActionList({ session, hidesEarlier, children }: Props): ReactNode {
   const text = useText();
   const { pair } = use(CompareContext);
+  // The list is read from the stores, and has to be read again in another branch.
   useStore(session.store, (state) => state.branch);
   const actions = listInOrder(session, pair);
   const show = ({ session: run, info, number }: Listed): void => {

@@ -6,7 +6,7 @@ import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { CompareContext } from '../../run/session/compare-context.ts';
-import { listLastAction } from '../../run/state/act-together.ts';
+import { listLastAction } from '../../run/state/last-action.ts';
 import { findBranch } from '../../run/state/branches.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
@@ -31,8 +31,8 @@ function repairOf(action: Intervention): Repair | null {
 const targetOf = ({ kind: _kind, ...target }: Intervention) => target;
 
 /** Whether a repair still applies. A scenario's event may have made it already, or have crashed the paused node. */
-function isNeeded(repair: Repair, { index, followed }: SessionState): boolean {
-  const past = index?.marks.flatMap((mark) => (followed && mark.time <= followed.fault.time && mark.do) || []) ?? [];
+function isNeeded(repair: Repair, { index }: SessionState, until: number): boolean {
+  const past = (index?.marks ?? []).filter(({ time }) => time <= until).flatMap((mark) => mark.do ?? []);
   const lastOnTarget = past.findLast((action) => isSameJson(targetOf(repairOf(action) ?? action), targetOf(repair)));
   return !lastOnTarget || repairOf(lastOnTarget)?.kind === repair.kind;
 }
@@ -45,11 +45,11 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   const state = session.store.getState();
   const edit = findBranch(state.branches, state.branch)?.edit;
   // The card is about the last action, also where a later event of the scenario is followed.
-  const faults =
-    edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time
-      ? listLastAction(state)
-      : [followed.action];
-  const repairs = faults.flatMap((each) => repairOf(each) ?? []).filter((each) => isNeeded(each, state));
+  const isOfLastAction = edit?.kind === 'add' && edit.do.kind !== 'request' && edit.at.time <= followed.fault.time;
+  const faults = isOfLastAction ? listLastAction(state) : [followed.action];
+  const repairs = faults
+    .flatMap((each) => repairOf(each) ?? [])
+    .filter((each) => isNeeded(each, state, followed.fault.time));
   const [repair] = repairs;
   if (!repair) return null;
   return (
@@ -64,7 +64,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   );
 }
 
-/** The run without the action goes to the left. */
+/** Opens the run without the action to the left of this one, or closes it again. */
 function BesideButton({ session, answer: { without }, compareSettings }: Props): ReactNode {
   const text = useText();
   const { session: open, pair, compareBranch, separate } = use(CompareContext);
@@ -85,9 +85,9 @@ function BesideButton({ session, answer: { without }, compareSettings }: Props):
     pair?.focus(pair.runs[1]);
     separate();
   };
-  if (pair ? pair.runs[0].store.getState().info.scenario.suggestion?.compares : without === null && !compareSettings) {
-    return null;
-  }
+  const needsBothRuns = pair?.runs[0].store.getState().info.scenario.suggestion?.compares;
+  const hasNoOtherRun = !pair && without === null && !compareSettings;
+  if (needsBothRuns || hasNoOtherRun) return null;
   return (
     <button type="button" className="btn" onClick={pair ? keepChanged : () => void compare()}>
       <Icon name="beside" />

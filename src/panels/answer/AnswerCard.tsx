@@ -1,6 +1,6 @@
 import { use, useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Result, BranchAnswer, Followed } from '../../../workers/service/contract.ts';
+import type { BranchAnswer, Followed } from '../../../workers/service/contract.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { NamesContext } from '../../base/i18n/names.ts';
@@ -21,7 +21,7 @@ import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
 import { SuggestionButton } from './SuggestionButton.tsx';
-import { useActionAnswer, useAnswerInStrip, useBranchAnswer, type Asked } from './useBranchAnswer.ts';
+import { useActionAnswer, useAnswerInStrip, useBranchAnswer, valueOf, type Asked } from './useBranchAnswer.ts';
 import { keyStepText } from '../key-steps/key-step-text.ts';
 import './answer.css';
 
@@ -60,22 +60,19 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       {followed === null && asked.actedIn.length > 0 ? (
         <AnswerInEach runs={runs} actedIn={asked.actedIn} />
       ) : (
-        <Story focused={focused} followed={followed} runs={runs} asked={asked} compareSettings={compareSettings} />
+        <Story session={focused} followed={followed} runs={runs} asked={asked} compareSettings={compareSettings} />
       )}
     </section>
   );
 }
 
-/** The answer itself: null if nothing has been changed, undefined while it is computed or if that has failed. */
-const valueOf = ({ answer }: Asked): BranchAnswer | null | undefined => (answer?.ok ? answer.value : undefined);
-
-const hasNoChange = (asked: Asked): boolean => asked.actedIn.length === 0 && valueOf(asked) === null;
+const hasNoChange = ({ actedIn, answer }: Asked): boolean => actedIn.length === 0 && valueOf(answer) === null;
 
 /** The scenario's question, or a general heading if the answer is about another action, or else a hint. */
 function Heading({ asked, question }: { readonly asked: Asked; readonly question: string }): ReactNode {
   const text = useText();
   if (hasNoChange(asked) && question === '') return <Hint session={asked.session} />;
-  const answer = valueOf(asked);
+  const answer = valueOf(asked.answer);
   const { suggestion } = asked.session.store.getState().info.scenario;
   // The same action at another moment may not be what the question is about.
   const missesQuestion = answer && (!answer.isSuggested || (suggestion?.answer !== undefined && !answer.written));
@@ -83,10 +80,12 @@ function Heading({ asked, question }: { readonly asked: Asked; readonly question
   return <h2>{keepUnits(isGeneral ? text('answer.question') : question)}</h2>;
 }
 
+type AskedProps = { readonly runs: readonly RunOnPage[]; readonly asked: Asked };
+
 /** The change that is answered, in the list of the user's earlier and later actions. */
-function Actions({ runs, asked }: Pick<FooterProps, 'runs' | 'asked'>): ReactNode {
+function Actions({ runs, asked }: AskedProps): ReactNode {
   const { session, isOfPair, actedIn } = asked;
-  const answer = valueOf(asked);
+  const answer = valueOf(asked.answer);
   const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
   return (
     <ActionList session={change.session} hidesEarlier={change.isOfPair || answer?.isSuggested === true}>
@@ -95,11 +94,10 @@ function Actions({ runs, asked }: Pick<FooterProps, 'runs' | 'asked'>): ReactNod
   );
 }
 
-type StoryProps = FooterProps & { readonly focused: Session; readonly followed: Followed | null | undefined };
+type StoryProps = AskedProps & Props & { readonly followed: Followed | null | undefined };
 
 /** The steps and outcome of the followed request or message, or else the steps and answer of the last action. */
-function Story({ focused, followed, ...props }: StoryProps): ReactNode {
-  const { runs, asked } = props;
+function Story({ session: focused, followed, runs, asked, compareSettings }: StoryProps): ReactNode {
   if (followed !== null) {
     const beside = runs.find(({ session }) => session !== focused);
     return (
@@ -115,41 +113,28 @@ function Story({ focused, followed, ...props }: StoryProps): ReactNode {
       </KeyStepList>
     );
   }
-  const { session, answer } = asked;
-  const value = valueOf(asked);
+  const { session, answer, isOfPair } = asked;
+  const value = valueOf(answer);
+  const { suggestion } = runs[0]!.session.store.getState().info.scenario;
+  // A run that the settings dialog has opened has no Undo, which would lead back to the scenario's button.
+  const offersSuggestion = suggestion && !value?.isSuggested && value?.without === null && !isOfPair;
+  const footer = value && (
+    <>
+      <AnswerFigures runs={isOfPair ? runs : []} answer={value} />
+      <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
+      {offersSuggestion ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
+    </>
+  );
   return (
     <KeyStepList
       session={session}
-      actedAt={timeOfAction(value)}
+      actedAt={value === null ? null : (value?.from ?? 0)}
       answers={runs.map((run) => (run.session === session ? value : undefined))}
       followed={null}
-      footer={<Footer {...props} />}
+      footer={footer}
     >
       <Paragraph session={session} answer={answer} />
     </KeyStepList>
-  );
-}
-
-/** The time of the answered action. Null if nothing has been changed; 0 while the answer is being computed. */
-function timeOfAction(answer: BranchAnswer | null | undefined): number | null {
-  return answer === null ? null : (answer?.from ?? 0);
-}
-
-type FooterProps = Pick<Props, 'compareSettings'> & { readonly runs: readonly RunOnPage[]; readonly asked: Asked };
-
-function Footer({ runs, asked: { session, answer, isOfPair }, compareSettings }: FooterProps): ReactNode {
-  const { suggestion } = runs[0]!.session.store.getState().info.scenario;
-  const value = answer?.ok ? answer.value : undefined;
-  return (
-    value && (
-      <>
-        <AnswerFigures runs={isOfPair ? runs : []} answer={value} />
-        <AnswerButtons session={session} answer={value} compareSettings={compareSettings} />
-        {suggestion && !value.isSuggested && value.without === null && !isOfPair ? (
-          <SuggestionButton runs={runs} suggestion={suggestion} />
-        ) : null}
-      </>
-    )
   );
 }
 
@@ -159,10 +144,7 @@ type InEachProps = { readonly runs: readonly RunOnPage[]; readonly actedIn: read
 function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   const actedAt = useStore(actedIn[0]!.store, ({ branches, branch }) => findBranch(branches, branch)?.forkTime ?? 0);
   const answers = [useActionAnswer(runs[0]!.session, actedIn), useActionAnswer(runs.at(-1)!.session, actedIn)];
-  const inEach = runs.map(({ session, letter }, at) => {
-    const answer = answers[at];
-    return { session, letter, answer, value: answer?.ok ? answer.value : undefined };
-  });
+  const inEach = runs.map((run, at) => ({ ...run, answer: answers[at], value: valueOf(answers[at]) }));
   const actedRuns = inEach.filter(({ session }) => actedIn.includes(session));
   const last = actedRuns.at(-1);
   // Both sentences come before the tables, so that the whole answer fits a screen.
@@ -196,20 +178,18 @@ function AnswerInEach({ runs, actedIn }: InEachProps): ReactNode {
   );
 }
 
-type SentenceProps = { readonly answer: Result<BranchAnswer | null> | undefined };
-
-function Paragraph({ session, answer }: SentenceProps & { readonly session: Session }): ReactNode {
+function Paragraph({ session, answer }: Pick<Asked, 'session' | 'answer'>): ReactNode {
   const names = useMemo(() => longNames(session), [session]);
   return (
     <NamesContext value={names}>
-      <p className={answer?.ok && answer.value ? 'answer' : 'hint'} aria-live="polite">
+      <p className={valueOf(answer) ? 'answer' : 'hint'} aria-live="polite">
         <Sentence answer={answer} />
       </p>
     </NamesContext>
   );
 }
 
-function Sentence({ answer }: SentenceProps): ReactNode {
+function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   const text = useText();
   const language = useLanguage();
   const names = use(NamesContext);
@@ -217,13 +197,12 @@ function Sentence({ answer }: SentenceProps): ReactNode {
   if (!answer.ok) return text(runtimeKey(answer.problem.key), answer.problem.args);
   const sentencesOf = (reasons: BranchAnswer['cause'] = []) =>
     keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
+  if (!answer.value) return null;
   return (
-    answer.value && (
-      <>
-        {sentencesOf(answer.value.cause)}
-        <AnswerText answer={answer.value} />
-        {sentencesOf(answer.value.afterword)}
-      </>
-    )
+    <>
+      {sentencesOf(answer.value.cause)}
+      <AnswerText answer={answer.value} />
+      {sentencesOf(answer.value.afterword)}
+    </>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { keptBy, type BranchAnswer, type BranchId } from '../../../workers/service/contract.ts';
+import { memberChangesIn } from '../../../workers/core/model/members.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
@@ -11,14 +12,13 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { branchWithAncestors, continuesAction, factsOfBranch, findBranch } from '../../run/state/branches.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import { longNames } from '../../run/state/session-names.ts';
-import { listLastAction } from '../../run/state/act-together.ts';
+import { listLastAction } from '../../run/state/last-action.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { editLabel } from './edit-label.ts';
 import { useScenarioBefore } from './useBranchAnswer.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 import { abridged, suggestionLabel } from './suggestion-label.ts';
-import { memberChangesIn } from '../../../workers/core/model/members.ts';
 
 type Props = {
   readonly runs: readonly RunOnPage[];
@@ -88,7 +88,8 @@ function undoAction(session: Session): void {
 /** Names the change that the answer is about, with a button to undo it. */
 export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const text = useText();
-  const [a, b] = [useRunName(runs[0]!.session), useRunName(runs.at(-1)!.session)];
+  const a = useRunName(runs[0]!.session);
+  const b = useRunName(runs.at(-1)!.session);
   const branch = useStore(session.store, (state) => state.branch);
   const { scenario } = runs[0]!.session.store.getState().info;
   const suggestion = answer?.isSuggested ? scenario.suggestion : undefined;
@@ -100,11 +101,11 @@ export function Change({ runs, session, answer, isOfPair }: Props): ReactNode {
   const usual = isOfPair ? ofPair : describeChange(session, branch, answer, before);
   const suggested =
     suggestion && changesRun(suggestion) && suggestionLabel(suggestion, scenario, longNames(session), runs.length > 1);
-  // A suggestion may be several edits.
   const undo = (): void => {
-    const stop = suggested ? untouchedBranch(session.store.getState()) : null;
-    if (stop === null || findBranch(session.store.getState().branches, branch)?.parent === stop) undoAction(session);
-    else for (const run of runs) run.session.switchBranch(untouchedBranch(run.session.store.getState()));
+    const state = session.store.getState();
+    const isSeveralEdits = suggested && findBranch(state.branches, branch)?.parent !== untouchedBranch(state);
+    if (!isSeveralEdits) return undoAction(session);
+    for (const run of runs) run.session.switchBranch(untouchedBranch(run.session.store.getState()));
   };
   return (
     <div className="change">

@@ -31,6 +31,7 @@ export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNo
   const request =
     sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request, longNames(session).node);
   const { example, from = 0, to = 0 } = exampleOf(session) ?? {};
+  // An example such as the slowest, and a bare verb such as `publish`, may have a question of their own.
   const exampleKey = `follow.question.${example}`;
   const question = text(hasText(exampleKey) ? exampleKey : 'follow.question', {
     from: formatDuration(from - (from % MICROSECOND)),

@@ -22,20 +22,17 @@ function iconFor(suggestion: Suggestion): IconName {
   return icons[suggestion.do?.[0]?.kind ?? ''] ?? (changesRun(suggestion) ? 'play' : 'eye');
 }
 
+type Props = { readonly runs: readonly RunOnPage[]; readonly suggestion: Suggestion };
+
 /** Performs the scenario's suggested action. For a question about two runs, it first reopens the second run. */
-export function SuggestionButton({
-  runs,
-  suggestion,
-}: {
-  readonly runs: readonly RunOnPage[];
-  readonly suggestion: Suggestion;
-}): ReactNode {
+export function SuggestionButton({ runs, suggestion }: Props): ReactNode {
   const text = useText();
   const openMenu = use(OpenMenuContext);
   const { compare } = use(CompareContext);
   const [isBusy, setBusy] = useState(false);
   const first = runs[0]!.session;
   const { scenario } = first.store.getState().info;
+  const label = suggestionLabel(suggestion, scenario, longNames(first), runs.length > 1);
   const lacksSecondRun = suggestion.compares === true && runs.length === 1;
   const perform = async (): Promise<void> => {
     if (lacksSecondRun) return compare(scenario.opening.beside ?? {});
@@ -55,11 +52,7 @@ export function SuggestionButton({
       onClick={isBusy ? undefined : press}
     >
       <Icon name={lacksSecondRun ? 'beside' : iconFor(suggestion)} />
-      <span>
-        {lacksSecondRun
-          ? text('answer.compare')
-          : suggestionLabel(suggestion, scenario, longNames(first), runs.length > 1)}
-      </span>
+      <span>{lacksSecondRun ? text('answer.compare') : label}</span>
     </button>
   );
 }

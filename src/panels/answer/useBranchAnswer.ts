@@ -7,6 +7,7 @@ import { CompareContext } from '../../run/session/compare-context.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
+import { useRunBranch } from '../../run/state/useRunBranch.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 
 /** `answer` is undefined while the runs are computed, and its value is null where nothing has been changed. */
@@ -18,6 +19,11 @@ export type Asked = {
   /** The side-by-side runs in which the user's own action gets an answer each, in place of `answer`. */
   readonly actedIn: readonly Session[];
 };
+
+const NOTHING = { ok: true, value: null } as const;
+
+/** The answer itself: null if nothing has been changed, undefined while it is computed or if that has failed. */
+export const valueOf = (answer: Asked['answer']) => (answer?.ok ? answer.value : undefined);
 
 const isUntouched = (state: SessionState): boolean => state.branch === untouchedBranch(state);
 
@@ -39,6 +45,7 @@ function hasNothingToAnswer(a: Session, b: Session, wantsComparison: boolean): b
   return !suggestion.compares || changesRun(suggestion) || !wantsComparison;
 }
 
+/** The side-by-side runs that the user's latest action has changed. */
 function useActedIn(): readonly Session[] {
   const { pair } = use(CompareContext);
   const subscribe = useCallback(
@@ -49,14 +56,14 @@ function useActedIn(): readonly Session[] {
     [pair],
   );
   const list = () => pair?.actedIn() ?? [];
+  // The list is new each time, so React compares the sessions' numbers instead.
   useSyncExternalStore(subscribe, () => String(list().map(({ number }) => number)));
   return list();
 }
 
 /** The effect of a run's last action on that run, if it is among `actedIn`. */
 export function useActionAnswer(session: Session, actedIn: readonly Session[]): Asked['answer'] {
-  const run = useStore(session.store, ({ info }) => info.run);
-  const branch = useStore(session.store, (now) => now.branch);
+  const { run, branch } = useRunBranch(session);
   const hasActed = actedIn.includes(session);
   const ask = useCallback(
     async () => (hasActed ? session.simulator.answer(run, branch, { kind: 'without' }) : NOTHING),
@@ -70,17 +77,15 @@ export function useActionAnswer(session: Session, actedIn: readonly Session[]): 
  * asks about an action in one of them.
  */
 export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
-  const [first, second] = [runs[0]!.session, runs.at(-1)!.session];
+  const first = runs[0]!.session;
+  const second = runs.at(-1)!.session;
   const { suggestion, opening } = useStore(first.store, ({ info }) => info.scenario);
   const isAboutOneRun = first === second || (suggestion !== undefined && !suggestion.compares && !!opening.beside);
   const session = isAboutOneRun && suggestion?.in !== 'B' ? first : second;
   const before = useScenarioBefore();
   // Subscribe to the state that `hasNothingToAnswer` and the request read.
-  const [run, branch] = [useStore(session.store, ({ info }) => info.run), useStore(session.store, (now) => now.branch)];
-  const [firstRun, firstBranch] = [
-    useStore(first.store, ({ info }) => info.run),
-    useStore(first.store, (now) => now.branch),
-  ];
+  const { run, branch } = useRunBranch(session);
+  const inFirst = useRunBranch(first);
   const isButtonPressed = useStore(first.store, (now) => now.suggestedBranch !== undefined);
   // Compute ahead, once the key steps are there: the answer's events then become the tapes, and are computed only once.
   const shouldCompute = useStore(first.store, (now) => isButtonPressed || Boolean(now.keySteps));
@@ -90,9 +95,9 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
   const isHidden = hasNothingToAnswer(first, second, isButtonPressed);
   const ask = useCallback(async (): Promise<Result<BranchAnswer | null>> => {
     const without: Compared = { kind: 'without', ...(before && { before }) };
-    const compared: Compared = isAboutOneRun ? without : { kind: 'beside', run: firstRun, branch: firstBranch };
+    const compared: Compared = isAboutOneRun ? without : { kind: 'beside', ...inFirst };
     return skipsComputing ? NOTHING : session.simulator.answer(run, branch, compared);
-  }, [session, run, branch, firstRun, firstBranch, isAboutOneRun, before, skipsComputing]);
+  }, [session, run, branch, inFirst, isAboutOneRun, before, skipsComputing]);
   const answer = useAsync(session, ask);
   const isUnchanged = skipsComputing || isHidden || (isAboutOneRun && branch === 0 && !before);
   const actedIn = isOwnAction || (answer?.ok && !answer.value?.isSuggested) ? acted : [];
@@ -101,11 +106,12 @@ export function useBranchAnswer(runs: readonly RunOnPage[]): Asked {
 
 /** Stores the author's answer for the strip of figures, and whether the action is unsuggested. `first` is run A. */
 export function useAnswerInStrip({ session, answer, isOfPair, actedIn }: Asked, first: Session): void {
-  const tellsOwnAction = actedIn.length > 0 || (answer?.ok === true && answer.value?.isSuggested === false);
+  const value = valueOf(answer);
+  const tellsOwnAction = actedIn.length > 0 || value?.isSuggested === false;
   useEffect(() => {
     for (const { store } of [first, session]) store.setState({ tellsOwnAction });
   }, [first, session, tellsOwnAction]);
-  const written = answer?.ok && answer.value?.written ? answer.value : null;
+  const written = value?.written ? value : null;
   useEffect(() => {
     if (!written) return undefined;
     session.store.setState({ answered: { answer: written, side: 'with' } });
@@ -113,5 +119,3 @@ export function useAnswerInStrip({ session, answer, isOfPair, actedIn }: Asked, 
     return () => [first, session].forEach(({ store }) => store.setState({ answered: undefined }));
   }, [session, first, written, isOfPair]);
 }
-
-const NOTHING = { ok: true, value: null } as const;

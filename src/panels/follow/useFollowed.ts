@@ -7,6 +7,7 @@ import { branchWithAncestors } from '../../run/state/branches.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
+import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 /** What to follow: the requests sent since the user's last choice or edit, or else that choice; null for nothing. */
 function queryOf({
@@ -29,8 +30,7 @@ function queryOf({
 export function useFollowed(session: Session): Followed | null | undefined {
   const { store, simulator } = session;
   const letter = useRuns(session).find((each) => each.session === session)?.letter ?? null;
-  const run = useStore(store, ({ info }) => info.run);
-  const branch = useStore(store, (state) => state.branch);
+  const { run, branch } = useRunBranch(session);
   const following = useStore(store, (state) => state.following);
   const { pair } = use(CompareContext);
   const isUnchangedInPair = pair?.actedIn().every((each) => each !== session) ?? false;

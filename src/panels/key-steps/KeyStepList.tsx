@@ -18,8 +18,9 @@ type Props = {
   readonly session: Session;
   /** Whether the action has left the run beside as it was. */
   readonly isAlone?: boolean;
-  /** The time of the action that the answer is about; null without an answer. */
+  /** The time of the action that the answer is about; 0 while that answer is computed, and null without one. */
   readonly actedAt: Nanoseconds | null;
+  /** About A and B. The steps end where these do. */
   readonly answers: readonly (BranchAnswer | null | undefined)[];
   /** Null unless a unit is followed. */
   readonly followed: KeySteps | null | undefined;

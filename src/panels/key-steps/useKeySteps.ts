@@ -5,14 +5,13 @@ import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { inRun } from '../../run/key-steps/stops.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
-import { type Session, type SessionState } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
+import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 const NONE = { steps: [], answerAt: null };
 
-const runOf = ({ info }: SessionState) => info.run;
 const endOfSentRequest = ({ followedUnit }: SessionState) => followedUnit?.sentBy && followedUnit.answerAt;
-const branchOf = ({ branch }: SessionState) => branch;
 
 /**
  * Asks the worker for the key steps of the runs on the page, and lets them drive the playhead.
@@ -28,18 +27,19 @@ export function useKeySteps(
 ): SessionState['keySteps'] {
   const { session, pair } = use(CompareContext);
   const [a, b] = pair?.runs ?? [session!, session!];
-  const [run, branch] = [useStore(a.store, runOf), useStore(a.store, branchOf)];
-  const [runB, branchB] = [useStore(b.store, runOf), useStore(b.store, branchOf)];
+  const placeA = useRunBranch(a);
+  const placeB = useRunBranch(b);
   // The calm first screen asks its question first.
-  const waits = useStore(a.store, ({ calm }) => calm === true) && branch === 0;
+  const waits = useStore(a.store, ({ calm }) => calm === true) && placeA.branch === 0;
   const isNeeded = !waits && followed === null;
   const letter = only && (only === a ? 'A' : 'B');
   const ask = useCallback(async () => {
     if (!isNeeded) return NONE;
-    if (!letter) return a.simulator.keySteps(run, branch, runB === run ? undefined : { run: runB, branch: branchB });
-    const own = await (letter === 'A' ? a.simulator.keySteps(run, branch) : a.simulator.keySteps(runB, branchB));
-    return own && inRun(own, letter);
-  }, [a, run, branch, runB, branchB, isNeeded, letter]);
+    const { run, branch } = letter === 'B' ? placeB : placeA;
+    const beside = letter || placeB.run === run ? undefined : placeB;
+    const steps = await a.simulator.keySteps(run, branch, beside);
+    return steps && letter ? inRun(steps, letter) : steps;
+  }, [a, placeA, placeB, isNeeded, letter]);
   const found = useAsync(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),

@@ -24,7 +24,8 @@ export function useStepTables({ player, simulator }: Session): StepTables | null
       if (isBusy || !chunk) return;
       const place = [chunk.run, chunk.branch, Math.min(player.playhead.event, STEP_EVENTS_MAX)] as const;
       if (place.join() === asked) return;
-      [asked, isBusy] = [place.join(), true];
+      asked = place.join();
+      isBusy = true;
       // If the worker has died, the session tells the user, so the error is ignored here.
       const answer = await simulator.steps(...place).catch(() => null);
       isBusy = false;

@@ -40,6 +40,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   #lastFrame: number | null = null;
   /** The run has paused by itself at the last stop. */
   #rests = false;
+  /** The user has gone to a step of this list. */
   #wasPressed = false;
   #awaitsSteps = false;
 
@@ -83,6 +84,7 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
   step(direction: 1 | -1): void {
     const current = this.#current;
     const stop = this.#stops[current];
+    // Back first returns to the current step, if the playhead has gone beyond it.
     const isPast = stop && isReached(stop) && !standsAt(stop) && !(this.#move && !this.#state.playing);
     this.goTo(direction === -1 && isPast ? current : current + direction);
   }
@@ -130,11 +132,13 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
 
   /** The stop that is being shown; −1 if none is. "Auto" does not show a step during the wait before it. */
   get #shown(): number {
-    const [move, visited] = [this.#move, this.#stops[this.#visited]];
+    const move = this.#move;
+    const visited = this.#stops[this.#visited];
     if (!move) return visited && standsAt(visited) ? this.#visited : -1;
     return this.#state.playing && this.#runs[0]!.playhead.time < move.passage.departure ? -1 : move.to;
   }
 
+  /** The stop that is being shown, or else the last one that the playhead has passed. */
   get #current(): number {
     return this.#shown >= 0 ? this.#shown : this.#stops.findLastIndex(isReached);
   }
@@ -223,8 +227,11 @@ export class KeyStepPlayer implements Driver, KeyStepControls {
     this.interrupt();
   }
 
+  /** Writes the current step into each run's store, if that changes anything. */
   #publish(): void {
-    const [keyStep, shown, isPassing] = [this.#current, this.#stops[this.#shown], this.isMoving];
+    const keyStep = this.#current;
+    const shown = this.#stops[this.#shown];
+    const isPassing = this.isMoving;
     for (const run of this.#runs) {
       const litStep = shown?.step && runOf(this.#runs, shown.step) === run ? shown.step : null;
       const state = run.store.getState();

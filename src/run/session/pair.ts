@@ -86,6 +86,7 @@ export class Pair {
   /** The number of actions from before the comparison. */
   private actionsBefore = 0;
   private stops: readonly (() => void)[] = [];
+  /** `share` is at work, and must not copy its own changes back. */
   private sharing = false;
 
   constructor(first: OpenSession, second: OpenSession) {
@@ -129,11 +130,10 @@ export class Pair {
 
   private join(): void {
     const [first, second] = this.runs;
-    const { speed, isAuto = false, drawer, tool, selection } = first.store.getState();
+    const state = first.store.getState();
+    const { speed, isAuto = false, drawer, tool, selection, hidden = [] } = state;
     second.store.setState({ speed, isAuto, drawer, tool, selection: counterpartSelection(selection, first, second) });
-    if (haveSameLayers(first.store.getState(), second.store.getState())) {
-      second.store.setState({ hidden: first.store.getState().hidden ?? [] });
-    }
+    if (haveSameLayers(state, second.store.getState())) second.store.setState({ hidden });
     this.stops = this.runs.map((run) => run.store.subscribe((now, before) => this.share(run, now, before)));
     for (const run of this.runs) run.pair = this;
     first.player.join(second.player);
@@ -185,7 +185,7 @@ export class Pair {
    */
   lastDone(): readonly OpenSession[] {
     // An edit of the network from before the comparison cannot be undone: the second run began with it.
-    const numbers = this.runs.map((run) => this.numberOf(run, placeOf(run).branch) ?? 0);
+    const numbers = this.runs.map((run) => this.numberOf(run, placeOf(run).branch));
     if (this.runs.some((run, at) => numbers[at] === 0 && branchOf(run).edit?.kind === 'draw')) return [];
     return this.runs.filter((_run, at) => numbers[at] === Math.max(...numbers));
   }
@@ -195,13 +195,13 @@ export class Pair {
     return this.lastDone().filter((run, _at, affected) => {
       const { edit, branch } = branchOf(run);
       const isAction = edit !== null && (edit.kind !== 'draw' || affected.length > 1);
-      return isAction && (this.numberOf(run, branch) ?? 0) > this.actionsBefore;
+      return isAction && this.numberOf(run, branch) > this.actionsBefore;
     });
   }
 
   /** The runs that the next redo affects. */
   lastUndone(): readonly OpenSession[] {
-    const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().undone?.at(-1) ?? -1) ?? Infinity);
+    const numbers = this.runs.map((run) => this.numberOf(run, run.store.getState().undone?.at(-1) ?? -1) || Infinity);
     return this.runs.filter((_run, at) => numbers[at] === Math.min(...numbers));
   }
 
@@ -225,14 +225,13 @@ export class Pair {
 
   /** Does `work` in both runs as the latest action, and moves their playheads. The user has acted in `lead`. */
   private async perform(lead: OpenSession, work: (run: OpenSession) => Promise<Stop | null>): Promise<void> {
-    const shared = (): string => this.sharedHistory(lead, placeOf(lead).branch);
-    const before = shared();
+    const before = this.sharedHistory(lead);
     const targets = await Promise.all(this.runs.map((run) => this.track(run, work)));
     for (const [run, stop] of targets) if (!stop) run.store.setState({ undone: [] });
     this.store.setState({ actions: this.actions.length });
     // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
     // applied to only one run, the other run must switch to a branch without those later actions too.
-    this.go(targets.map((each) => (each[1] || shared() === before ? each : this.follow(lead))));
+    this.go(targets.map((each) => (each[1] || this.sharedHistory(lead) === before ? each : this.follow(lead))));
   }
 
   /** Does `work` in a run, and records the branches that it creates as part of the latest action. */
@@ -284,7 +283,7 @@ export class Pair {
   private follow(lead: OpenSession): RunTarget {
     const other = this.other(lead);
     const { branches, branch } = other.store.getState();
-    const wanted = this.sharedHistory(lead, placeOf(lead).branch);
+    const wanted = this.sharedHistory(lead);
     if (this.sharedHistory(other, branch) === wanted) return [other, null];
     const ofDesign = branches.filter((info) => sourceBranch(branches, info.branch) === sourceBranch(branches, branch));
     const counterpart = ofDesign.findLast((info) => this.sharedHistory(other, info.branch) === wanted);
@@ -292,23 +291,21 @@ export class Pair {
   }
 
   /** The serial numbers of the actions leading to `branch` that were applied to both runs, joined into a string. */
-  private sharedHistory(run: OpenSession, branch: BranchId): string {
+  private sharedHistory(run: OpenSession, branch = placeOf(run).branch): string {
     const ancestry = branchWithAncestors(run.store.getState().branches, branch);
-    const numbers = new Set(ancestry.flatMap((info) => this.numberOf(run, info.branch) ?? []));
+    const numbers = new Set(ancestry.flatMap((info) => this.numberOf(run, info.branch) || []));
     return [...numbers].filter((number) => this.actions[number - 1]!.some((each) => each.run !== run)).join(' ');
   }
 
   /** The nearest of `last` and its ancestors that includes no action after action `number`. */
   branchAfter(run: OpenSession, last: BranchId, number: number): BranchId {
     const ancestry = branchWithAncestors(run.store.getState().branches, last);
-    return ancestry.find(({ branch }) => (this.numberOf(run, branch) ?? 0) <= number)?.branch ?? 0;
+    return ancestry.find(({ branch }) => this.numberOf(run, branch) <= number)?.branch ?? 0;
   }
 
-  /** The serial number, from 1, of the action that created a branch; undefined if no listed action did. */
-  numberOf(run: OpenSession, branch: BranchId): number | undefined {
-    return (
-      this.actions.findIndex((made) => made.some((each) => each.run === run && each.branch === branch)) + 1 || undefined
-    );
+  /** The serial number, from 1, of the action that created a branch; 0 if no listed action did. */
+  numberOf(run: OpenSession, branch: BranchId): number {
+    return this.actions.findIndex((made) => made.some((each) => each.run === run && each.branch === branch)) + 1;
   }
 
   /** Gives each action an id that neither run uses. Both runs get that id, so a saved comparison can match them. */

@@ -25,17 +25,6 @@ import type { Playhead, Session } from './types.ts';
 const INTERVAL_PLAYING = 300;
 const INTERVAL_STEPPING = 50;
 
-export interface MeasuresStore {
-  /** The latest metrics; null until an answer has arrived that includes the optional `part`. */
-  readonly current: (part?: LargePart) => Measures | null;
-  /**
-   * While there are subscribers, the store fetches metrics as the playhead moves, including every optional `part` that
-   * a subscriber has asked for.
-   * @returns a function that unsubscribes
-   */
-  readonly subscribe: (changed: () => void, part?: LargePart) => () => void;
-}
-
 /** The parts of a session that measuring needs. */
 export type Measurable = {
   readonly simulator: Pick<Simulator, 'measure'>;
@@ -67,7 +56,7 @@ type MeasuresRequest = {
   readonly parts: readonly LargePart[];
 };
 
-class RunMeasures implements MeasuresStore {
+export class MeasuresStore {
   private readonly session: Measurable;
   private readonly where: MeasuredAt;
   private readonly eventNow: () => number;
@@ -76,7 +65,7 @@ class RunMeasures implements MeasuresStore {
   private parts: readonly LargePart[] = [];
   private asked: MeasuresRequest | null = null;
   private askedAt = -Infinity;
-  private answers = 0;
+  private pendingRequests = 0;
   private cancelPause: (() => void) | undefined;
   private stopFollowing: (() => void) | null = null;
 
@@ -86,8 +75,10 @@ class RunMeasures implements MeasuresStore {
     this.eventNow = eventNow;
   }
 
+  /** The latest metrics; null until an answer has arrived that includes the optional `part`. */
   readonly current = (part?: LargePart): Measures | null => (part && !this.parts.includes(part) ? null : this.measures);
 
+  /** While there are subscribers, metrics are fetched with each `part` that one of them has asked for. */
   readonly subscribe = (changed: () => void, part?: LargePart): (() => void) => {
     this.listeners.set(changed, part);
     this.stopFollowing ??= this.follow();
@@ -128,7 +119,7 @@ class RunMeasures implements MeasuresStore {
     if (!place || (this.asked && covers(this.asked, place))) return;
     const { playing } = this.session.store.getState();
     // A new request cancels the pending one. While playing, let the pending one finish, or none might ever complete.
-    if (playing && this.answers > 0) return;
+    if (playing && this.pendingRequests > 0) return;
     const wait = this.askedAt + (playing ? INTERVAL_PLAYING : INTERVAL_STEPPING) - performance.now();
     if (wait <= 0) void this.ask(place);
     else this.cancelPause = delayWork(() => this.updateAfterPause(), wait);
@@ -142,12 +133,12 @@ class RunMeasures implements MeasuresStore {
   private async ask(place: MeasuresRequest): Promise<void> {
     this.asked = place;
     this.askedAt = performance.now();
-    this.answers++;
+    this.pendingRequests++;
     // If the worker has died, the session tells the user, so the error is ignored here.
     const answer = await this.session.simulator
       .measure(place.run, place.branch, place.event, this.where, place.parts, place.time)
       .catch(() => null);
-    this.answers--;
+    this.pendingRequests--;
     if (answer && this.asked === place) {
       this.measures = answer;
       this.parts = place.parts;
@@ -167,7 +158,7 @@ function covers(asked: MeasuresRequest, { run, branch, event, time, outages, par
  * A store of the run's metrics at the event that `eventNow` returns, which is evaluated whenever the playhead moves.
  */
 export function measuresAt(session: Measurable, where: MeasuredAt, eventNow: () => number): MeasuresStore {
-  return new RunMeasures(session, where, eventNow);
+  return new MeasuresStore(session, where, eventNow);
 }
 
 const stores = new WeakMap<Measurable, MeasuresStore>();
