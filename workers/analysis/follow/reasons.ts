@@ -80,8 +80,7 @@ export function explainRetries(trail: Trail): FateReason[] {
   return count > 0 ? [{ says: facts.retries, args: { count } }] : [];
 }
 
-export const nodesOf = ({ visits }: Trail): string[] =>
-  visits.flatMap(({ node }) => node ?? []);
+export const nodesOf = ({ visits }: Trail): string[] => visits.flatMap(({ node }) => node ?? []);
 
 /** The unit's last message or call, if that is still held on its way, as in a connection across a cut. */
 function findHeld({ visits, roles }: Trail) {

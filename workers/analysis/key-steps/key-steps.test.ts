@@ -288,8 +288,28 @@ test('a step of a crash leaves out the router that reports an earlier fault mean
 
 test('an LSA is old news unless its origin has issued it after the action', async () => {
   const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
-  const issued = { node: 'A', sequence: 4 };
-  const fresh = { node: 'B', origin: 'A', sequence: 4 };
-  const old = { node: 'B', origin: 'A', sequence: 3 };
+  const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 } };
+  const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 } };
+  const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 } };
   expect(findOldNews.flatMap((find) => find([issued, fresh, old]))).toEqual([old]);
+});
+
+test('a new source for Dijkstra is told by the search that follows the last of the earlier faults', async () => {
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.open({ scenario: 'routing-textbook' });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const { run, scenario } = opened.value;
+  const link = scenario.topology.links.find(({ ends }) => ends.join() === 'u,x')!.id;
+  await simulator.branch(run, 0, { kind: 'add', at: { time: 0, done: 40, order: 0 }, do: { kind: 'cut', link } });
+  await simulator.branch(run, 1, {
+    kind: 'add',
+    at: { time: 0, done: 80, order: 1 },
+    do: { kind: 'crash', node: 'y' },
+  });
+  await simulator.branch(run, 2, { kind: 'draw', do: { kind: 'settings', set: { source: 'z' } } });
+  const { steps } = (await simulator.keySteps(run, 3))!;
+  const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en'));
+  expect(told.at(-1)).toMatch(/from z is complete/);
+  expect(told.join()).not.toMatch(/\by\b/);
+  await simulator.close(run);
 });

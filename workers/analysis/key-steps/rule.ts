@@ -24,11 +24,10 @@ const STEP_LENGTH_MAX = SECOND;
 
 type RankedRun = ComparedRun & { readonly candidates: readonly Candidate[] };
 
-/** Drops the sentences that would tell news from before the action as its effect. */
+/** Drops the notes that would read as effects of the action, but do not lead from it to its result. */
 function withoutOldNews(run: HappeningsRead, { findOldNews = [] }: FamilySteps): HappeningsRead {
-  const notes = run.happenings.map(({ args }) => args);
-  const old = new Set(findOldNews.flatMap((find) => find(notes)));
-  return keepOnly(run, ({ args, wording }) => !wording || !old.has(args));
+  const old = new Set(findOldNews.flatMap((find) => find(run.happenings)));
+  return keepOnly(run, (happening) => !old.has(happening));
 }
 
 /** The candidates that follow from the action. A finite job that rests keeps its routine too, but no old losses. */

@@ -1,5 +1,4 @@
-import type { NoteArgs } from '../../core/model/event.ts';
-import { say, type FamilySteps } from '../../core/model/presentation/key-steps.ts';
+import { say, type FamilySteps, type StepNote } from '../../core/model/presentation/key-steps.ts';
 import { because, completeSteps, inA, inB, labelled, step } from '../shared/scenarios/key-steps.ts';
 import { probeTracer } from './probe/tracer.ts';
 
@@ -49,15 +48,21 @@ const viaNeighbour = [
 ] as const;
 
 /** The notes about another router's LSA whose origin has no note about it. A repair may let such an old LSA spread on. */
-function findOldLsas(notes: readonly NoteArgs[]): NoteArgs[] {
-  const lsaOf = ({ node, origin = node, sequence }: NoteArgs): string => JSON.stringify([origin, sequence]);
-  const numbered = notes.filter((note) => 'sequence' in note);
-  const issued = new Set(numbered.filter((note) => !('origin' in note)).map(lsaOf));
+function findOldLsas(notes: readonly StepNote[]): StepNote[] {
+  const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
+  const numbered = notes.filter(({ key, args }) => key.startsWith('link-state.') && 'sequence' in args);
+  const issued = new Set(numbered.filter(({ args }) => !('origin' in args)).map(lsaOf));
   return numbered.filter((note) => !issued.has(lsaOf(note)));
 }
 
+/** Each change of the network starts Dijkstra's search again, and only the last search gives the result. */
+function findEarlierSearches(notes: readonly StepNote[]): StepNote[] {
+  const lastStart = notes.findLastIndex(({ key }) => key === 'dijkstra.map-changed');
+  return notes.filter(({ key }, at) => key.startsWith('dijkstra.') && at < lastStart);
+}
+
 export const keySteps: FamilySteps = {
-  findOldNews: [findOldLsas],
+  findOldNews: [findOldLsas, findEarlierSearches],
   tracers: { probe: probeTracer },
   timers: {
     'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },

@@ -37,6 +37,8 @@ export type NamedSteps = {
 /** Where the picture shows the answer. Default: at the end of the run if the answer quotes a count. */
 export type AnswerMoment = 'last-step' | 'end';
 
+export type StepNote = { readonly key: string; readonly args: NoteArgs };
+
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
   readonly tracers?: Tracers;
@@ -49,8 +51,8 @@ export type FamilySteps = {
   readonly sentences?: { readonly [note: string]: StepWording };
   /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
   readonly labels?: StepLabels;
-  /** Each finds, among the notes after an action, those that only pass on news from before it. They are no step. */
-  readonly findOldNews?: readonly ((notes: readonly NoteArgs[]) => readonly NoteArgs[])[];
+  /** Each finds, among the notes after an action, those that are from before it or out of date. They are no step. */
+  readonly findOldNews?: readonly ((notes: readonly StepNote[]) => readonly StepNote[])[];
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };
