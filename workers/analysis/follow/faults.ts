@@ -33,7 +33,7 @@ export function listFaults(kernel: Kernel, reached: readonly string[]): WordedFa
 export function listFaultsNamed(kernel: Kernel, args: NoteArgs): WordedFact[] {
   const { nodes } = kernel.worldView;
   // A message's origin is part of its name, and says nothing of where it is held.
-  const values = Object.values({ ...args, origin: null }).flat();
+  const values = Object.entries(args).flatMap(([slot, value]) => (slot === 'origin' ? [] : value));
   const named = nodes.filter((node) => values.includes(node));
   if (named.length < 2) return listFaults(kernel, named);
   const links = linksOf(kernel).filter(({ spec }) => spec.ends.every((end) => named.includes(end)));
