@@ -149,3 +149,24 @@ events: [{ at: 0.9s, pause: web-2 }]`);
   expect(waiting).toBeGreaterThan(0);
   expect(chart?.kind === 'lines' && chart.lines[0]!.points.at(-1)).toEqual([5 * SECOND, waiting]);
 });
+
+test('the charts show a paused part as stopped and idle until it resumes, and a crash at once', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 40/s, calls: api }
+  api: { is: service, count: 2, calls: db }
+  db: { is: database, work: 10ms }
+events: [{ at: 1.5s, pause: db, for: 3s }, { at: 5.2s, crash: api-2 }]`);
+  const { charts } = measureAt(tape, 5300);
+  const pointsOf = (id: string, part: string) =>
+    charts
+      .flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []))
+      .find(({ name }) => name === part)!
+      .points.map(([time, value]) => [time / SECOND, value]);
+  expect(pointsOf('instances', 'db')).toEqual([
+    [0, 1],
+    [1.5, 0],
+    [4.5, 1],
+  ]);
+  expect(pointsOf('instances', 'api').at(-1)).toEqual([5.2, 1]);
+  expect(pointsOf('utilisation', 'db')).toContainEqual([3, 0]);
+});

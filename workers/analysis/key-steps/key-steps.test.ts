@@ -34,7 +34,7 @@ describe('the rule', () => {
       'Denver and Kansas City write a new announcement, without the dead link.',
       'News of a dead link at Denver and Kansas City is flooded to other routers.',
       'All 11 nodes recompute routes with Dijkstra.',
-      'Probes reach New York again, after a gap of 6 in their numbers.',
+      'Probes reach New York again, with 6 still missing.',
     ]);
     expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到其他路由器。');
     expect(zh[4]).toBe('全部 11 个节点用 Dijkstra 算法重算路由。');

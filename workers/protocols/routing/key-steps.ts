@@ -88,7 +88,7 @@ export const keySteps: FamilySteps = {
     'link-state.cost-changed': ['cost to {neighbour}: {was} → {cost}', '到 {neighbour} 的代价：{was} → {cost}'],
     'link-state.withdrawn': ['advertises cost {cost}', '通告代价 {cost}'],
     'link-state.elected': ['designated router: {designated}', '指定路由器：{designated}'],
-    'probe.gap': ['probes missed: {skipped}', '漏收 {skipped} 个探测包'],
+    'probe.gap': ['probes missing: {skipped}', '{skipped} 个探测包未到'],
     'distance-vector.first': viaNeighbour,
     'distance-vector.longer': viaNeighbour,
     'distance-vector.shorter': viaNeighbour,
@@ -140,8 +140,8 @@ export const keySteps: FamilySteps = {
     'link-state.spf-lost': recomputed,
     'link-state.spf-gained': recomputed,
     'probe.gap': say(
-      'Probes reach {node} again, after a gap of {skipped} in their numbers.',
-      '探测包又能到达 {node} 了，序号跳过了 {skipped} 个。',
+      'Probes reach {node} again, with {skipped} still missing.',
+      '探测包又能到达 {node} 了，前面还有 {skipped} 个没到。',
     ),
     'dijkstra.find': say(
       '{to} is reached via {via}, at distance {distance}.',

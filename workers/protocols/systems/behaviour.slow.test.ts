@@ -322,7 +322,10 @@ test('the utilisation of a crashed part is drawn up to its last report, and char
       .chartReading(world, worldView, later)
       .charts.flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []))[0]!;
   expect(lineOf('utilisation').until).toBe(2 * SECOND);
-  expect(lineOf('instances').points.map(([, count]) => count)).toEqual([1, 1, 0]);
+  expect(lineOf('instances').points).toEqual([
+    [0, 1],
+    [2.5 * SECOND, 0],
+  ]);
   expect(lineOf('outcomes').until).toBe(later - (later % SECOND));
 });
 

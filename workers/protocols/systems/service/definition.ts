@@ -3,6 +3,7 @@ import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './measuring/checks.ts';
 import { hasNodeWithWorkers, serviceHeadline } from './measuring/headline.ts';
 import { loadCharts, loadPanels } from './load/charts.ts';
+import { instanceChart } from './load/instance-chart.ts';
 import { serviceView } from './panels.ts';
 import { systemLoad } from './load/system-load.ts';
 import { service } from './protocol.ts';
@@ -19,7 +20,7 @@ export const serviceDefinition = defineEntry({
   requests: serviceRequests,
   invariants: serviceInvariants,
   metrics: serviceMetrics,
-  charts: [loadCharts, rateCharts, loadPanels],
+  charts: [loadCharts, instanceChart, rateCharts, loadPanels],
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',

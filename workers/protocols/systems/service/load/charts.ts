@@ -1,4 +1,4 @@
-/** Utilisation, queue and instances of each part over time. */
+/** Utilisation and queue of each part over time. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import { stateless, type WorldView } from '../../../../core/model/invariant.ts';
 import type { Chart, ChartFold, NodePanel } from '../../../../core/model/presentation/chart.ts';
@@ -22,8 +22,7 @@ type Reports = {
 function curvesOf({ second, count, busy, waiting, curves }: Reports): readonly Curve[] {
   // A line holds its value until the next point, and utilisation is that of the second before.
   const withBusy = withPoint(curves, 'busy', [(second - 1) * SECOND, busy / Math.max(1, count)]);
-  const withWaiting = withPoint(withBusy, 'waiting', [second * SECOND, waiting]);
-  return withPoint(withWaiting, 'instances', [(second - 1) * SECOND, count]);
+  return withPoint(withBusy, 'waiting', [second * SECOND, waiting]);
 }
 
 /** The curves up to `second`. A part that was down since its last report counts as idle, with an empty queue. */
@@ -45,7 +44,9 @@ function reported(parts: Table<Reports>, event: TapeEvent, worldView: WorldView)
   const instances = workingInstances(worldView).filter((state) => state.part === part);
   const waiting = instances.reduce((sum, state) => sum + state.waiting.size, 0);
   const curves = before ? curvesBefore(before, second) : [];
-  return tableSet(parts, name, { name, second, count: 1, busy, waiting, curves });
+  // After a silence, the first report is not about the last second.
+  const isAfterSilence = before !== undefined && second > before.second + 1;
+  return tableSet(parts, name, { name, second, count: 1, busy: isAfterSilence ? 0 : busy, waiting, curves });
 }
 
 /** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */
@@ -54,16 +55,15 @@ function loadPanel({ node, utilisation }: InstanceLoad): NodePanel {
   return { node, panel: fieldsPanel('load', 'service.panel.load', fields) };
 }
 
-const lineOf = (name: string) => ({ name, title: { key: 'service.line.part', args: { part: name } } });
+export const lineOf = (name: string) => ({ name, title: { key: 'service.line.part', args: { part: name } } });
 
 export const loadCharts: ChartFold<Table<Reports>> = {
   name: 'service.loads',
   on: ['service.load'],
   initial: emptyTable(),
   step: reported,
-  read(reports, time, worldView) {
-    const running = instanceLoads(worldView, time);
-    if (running.length === 0 && reports.size === 0) return {};
+  read(reports, _time, worldView) {
+    if (workingInstances(worldView).length === 0 && reports.size === 0) return {};
     const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
     const linesOf = (index: number, heldSeconds: number) =>
       all.map(({ name, second, curves }) => ({
@@ -71,12 +71,6 @@ export const loadCharts: ChartFold<Table<Reports>> = {
         points: curves[index]!.points,
         until: (second + heldSeconds) * SECOND,
       }));
-    // The instances report one after the other, so the count of the present second is not complete.
-    const instances = tableValues(reports).map((part) => {
-      const second = Math.max(part.second, Math.floor(time / SECOND));
-      const curves = second > part.second ? curvesBefore(part, second) : part.curves;
-      return { ...lineOf(part.name), points: curves[2]?.points ?? [], until: (second - 1) * SECOND };
-    });
     const busy = linesOf(0, 0);
     // A consumer's messages wait at the broker, so its own empty queue would deny its backlog.
     const consumers = listParts(worldView).flatMap(({ name, config }) => (config.consumes ? name : []));
@@ -84,7 +78,6 @@ export const loadCharts: ChartFold<Table<Reports>> = {
     const charts: readonly Chart[] = [
       { kind: 'lines', id: 'utilisation', title: { key: 'service.chart.utilisation' }, unit: 'part', lines: busy },
       { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: queues },
-      { kind: 'lines', id: 'instances', title: { key: 'service.chart.instances' }, unit: 'count', lines: instances },
     ];
     return { charts };
   },
