@@ -212,6 +212,7 @@ export function createWorld(setup: Setup, folds: readonly Json[]): World {
     settledAt: null,
     rested: false,
     overdue: 0,
+    passedUntil: -1,
     sweepAt: SWEEP_MIN,
     sent: 0,
     dropped: 0,

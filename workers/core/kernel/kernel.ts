@@ -202,8 +202,9 @@ export class Kernel {
     const { work } = entry;
     // Do not decrement the count of pending foreground work for a stale timer: that was done when the timer was cleared
     // or moved.
-    if (work.kind === 'timer') passAlarm(this.world, entry);
-    else if (!entry.background) this.world.foreground--;
+    if (work.kind === 'timer') return passAlarm(this.world, entry);
+    this.world.passedUntil = entry.time;
+    if (!entry.background) this.world.foreground--;
     if (work.kind === 'request') this.world.requests--;
     if (work.kind === 'carrier') this.#checkCarrier(entry, work.link, work.end);
   }
@@ -389,6 +390,7 @@ export class Kernel {
     const { world } = this;
     const process = handled.process === null ? null : world.processes[handled.process]!;
     const event: TapeEvent = recordOf(world.event++, world.time, cause, by, process?.name ?? null, handled);
+    world.passedUntil = -1;
     const mayTellStory = process && !this.setup.isUnwatched && world.storyEnd !== world.time;
     if (mayTellStory && tellsStory(process, event)) world.storyEnd = world.time;
     this.folds.step(world, event, this.worldView);

@@ -373,6 +373,11 @@ export type World = {
   rested: boolean;
   /** How many of the invariants' deadlines for quiescence have been missed since the last intervention or request. */
   overdue: number;
+  /**
+   * The time of the latest input that has made no event since the last event, such as a check of a link; else −1. A look
+   * at the next event passes such inputs, so the state is of no use to a run that intervenes before them.
+   */
+  passedUntil: Nanoseconds;
   /** The size of the event queue at which stale entries are next removed. */
   sweepAt: number;
   /** Packets sent and dropped so far, for the timeline. */
@@ -512,6 +517,7 @@ export function copyWorld(world: World): World {
     settledAt: world.settledAt,
     rested: world.rested,
     overdue: world.overdue,
+    passedUntil: world.passedUntil,
     sweepAt: world.sweepAt,
     sent: world.sent,
     dropped: world.dropped,

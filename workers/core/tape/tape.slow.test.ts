@@ -307,6 +307,17 @@ describe('branches', () => {
     expect(digest(parent.fork(early))).toBe(digestOf(eventsOf(new Kernel(chatter(early)), Infinity, EVENTS)));
   });
 
+  test('a repair before a cut is detected is the same run, also where somebody has looked at the next event', () => {
+    const scenario = scenarioOf(lineOf(['a', 'b']), [couriers]);
+    const cut = [5 * MILLISECOND, { kind: 'cut', link: 'a-b' }] as const;
+    const repaired = actions(cut, [9 * MILLISECOND, { kind: 'restore', link: 'a-b' }]);
+    const parent = computed(Tape.start(setupOf(scenario, [courierEntry], actions(cut)), store()), 10);
+    finish(parent.locate(9 * MILLISECOND));
+    const fromStart = eventsOf(new Kernel(setupOf(scenario, [courierEntry], repaired)));
+    const fork = computed(parent.fork(repaired), 10);
+    expect([fork.events, digest(fork, fork.events)]).toEqual([fromStart.length, digestOf(fromStart)]);
+  });
+
   test('what was known of a branch’s digest is shared with its forks', () => {
     const parent = computed(Tape.start(chatter(), store()), EVENTS);
     digest(parent);

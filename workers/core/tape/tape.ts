@@ -451,6 +451,7 @@ export function firstDifference(
 
 /** Whether a keyframe was taken before an intervention scheduled at `address` would be applied. */
 function isBefore(keyframe: Keyframe, address: Address): boolean {
+  if (keyframe.world.passedUntil >= address.time) return false;
   return (
     keyframe.time < address.time ||
     (keyframe.time === address.time && keyframe.done <= address.done) ||
