@@ -706,3 +706,21 @@ test('a recovery that waits for an LSA to be sent again says so', async () => {
   await act(90_000, { kind: 'restart', node: 'HSTN' });
   expect(await cause()).toMatch(/SPF delay.*RxmtInterval/);
 });
+
+test('a recovery that waits for a frozen router to be given up is not blamed on the LSAs sent to it', async () => {
+  const { act, cause } = await open('routing-nsfnet');
+  await act(2000, { kind: 'crash', node: 'TX' });
+  await act(4000, { kind: 'cut', link: 'CO-NE' });
+  await act(6000, { kind: 'restart', node: 'TX' });
+  await act(8000, { kind: 'pause', node: 'TX' });
+  expect(await cause()).toMatch(/^The recovery waits for the SPF delay, and for the dead interval\./);
+});
+
+test('a frozen consumer that has given up its partition is not said to keep it', async () => {
+  const { act, answer } = await open('broker-partitions');
+  await act(1000, { kind: 'crash', node: 'c1' });
+  await act(2000, { kind: 'crash', node: 'b2' });
+  await act(3000, { kind: 'restart', node: 'c1' });
+  await act(4000, { kind: 'pause', node: 'c2' });
+  expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.reader.waiting');
+});

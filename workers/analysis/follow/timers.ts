@@ -21,7 +21,7 @@ function listNames({ input, process, effects }: TapeEvent): string[] {
     : notes;
 }
 
-type Moment = Pick<TapeEvent, 'time' | 'node'> & {
+type Moment = Pick<TapeEvent, 'time' | 'node' | 'cause'> & {
   readonly sender: NodeId | null;
   readonly timer: InEachLanguage | undefined;
 };
@@ -40,6 +40,23 @@ function keepCausalPast(moments: readonly Moment[]): Moment[] {
   return past.reverse();
 }
 
+/** Drops the timers that run out while a longer one runs, with their earlier rounds: retries until a peer is given up. */
+function withoutInnerTimers(moments: readonly Moment[]): Moment[] {
+  const inner = new Set<InEachLanguage>();
+  const outer = [];
+  // The event that has set the latest timer to be kept.
+  let outerSetBy = Infinity;
+  for (const moment of moments.toReversed()) {
+    const { timer, cause } = moment;
+    if (!timer) continue;
+    if (cause !== null && cause > outerSetBy) inner.add(timer);
+    if (inner.has(timer)) continue;
+    outerSetBy = cause ?? outerSetBy;
+    outer.push(moment);
+  }
+  return outer.reverse();
+}
+
 /**
  * A sentence that names the timers for which a period has mostly waited, or null. A timer is charged with the time
  * since the one before it. That includes messages, so no figure is told.
@@ -52,14 +69,14 @@ export function* tellTimers(
   const moments: Moment[] = [];
   let since = from;
   yield* replayUntil(yield* kernelBefore(tape, from, { folds: 'invariants' }), to, (event) => {
-    const { time, node, input } = event;
+    const { time, node, cause, input } = event;
     // Up to a repair, it was the repair that everybody waited for.
     if (input.kind === 'intervention' && isRepair(input.intervention.do)) since = time;
     const [timer] = listNames(event).flatMap((name) => lookUp(timers, name) ?? []);
-    moments.push({ time, node, timer, sender: input.kind === 'receive' ? input.from : null });
+    moments.push({ time, node, cause, timer, sender: input.kind === 'receive' ? input.from : null });
   });
   const waits = new Map<InEachLanguage, Nanoseconds>();
-  for (const { timer, time } of keepCausalPast(moments)) {
+  for (const { timer, time } of withoutInnerTimers(keepCausalPast(moments))) {
     if (!timer || time < since) continue;
     waits.set(timer, (waits.get(timer) ?? 0) + time - since);
     since = time;

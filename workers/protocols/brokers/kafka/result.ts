@@ -43,7 +43,8 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
   const read = now.flatMap(({ partitions }) => partitions);
   const absent = changed.running
     .flatMap(({ state }) => (state.role === 'broker' ? tableValues(state.groups) : []))
-    .flatMap(({ members }) => members)
+    // In a rebalance, the members' assignments are out of date.
+    .flatMap(({ phase, members }) => (phase === 'Stable' ? members : []))
     .filter(({ node }) => !now.some((each) => each.node === node))
     .find(({ partitions }) => partitions.some((each) => !read.includes(each)));
   if (absent) {
