@@ -32,7 +32,10 @@ const formatCount = (count: number): string => formatFigure('', count);
 
 const countInTime = (counts: GroupCounts): number => counts.judged - countBad(counts);
 
-/** @param isStalled an outage is told too, so the counts stand without a verdict */
+/**
+ * The sentence for a finding: about delay, about how much work is offered, or else about harmed units.
+ * @param isStalled an outage is told too, so the counts stand without a verdict
+ */
 function sentenceOf(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
   if (kind === 'slower') {

@@ -53,7 +53,10 @@ export type GroupCounts = {
   readonly delayMeanMs: number | null;
 };
 
-/** The weightiest first. */
+/**
+ * The weightiest first: messages are `lost`; work fails or is late until the end (`lasting`) or for a while
+ * (`unserved`); less work is offered (`missing`); it is `slower`; there is too little work to tell (`not-tested`).
+ */
 export const findingKinds = ['lost', 'lasting', 'unserved', 'missing', 'slower', 'not-tested', 'none'] as const;
 
 export type Finding = {

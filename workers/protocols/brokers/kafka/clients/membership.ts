@@ -52,7 +52,8 @@ export function findCoordinator(self: Process, state: ClientState): ClientState 
 export function found(self: Process, state: ClientState, node: NodeId | null): ClientState {
   const coordinator = node && asCoordinator(node);
   if (coordinator === null || self.monotonic < (silenceOf(state, coordinator)?.until ?? 0)) return later(self, state);
-  // `HeartbeatRequestState` takes `max.poll.interval.ms` for its jitter, so its backoff is none or the longest.
+  // The Java client (`HeartbeatRequestState`) passes `max.poll.interval.ms` as the jitter factor of its backoff.
+  // That factor is so large that the backoff is clamped to one of its bounds.
   const backoff = !isClassic(self) && silenceOf(state, coordinator) ? self.random(2) * RETRY_MAX : 0;
   if (state.consumes!.phase === 'stable') self.setTimer('heartbeat', backoff, true);
   renewSession(self);
