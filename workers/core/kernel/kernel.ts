@@ -135,12 +135,14 @@ export class Kernel {
   step(until: Nanoseconds = Infinity): TapeEvent | null {
     this.observer?.before(until);
     const event = this.world.halt ? null : this.#computeNext(until);
+    // Without an event, the checks have judged all the time up to the next one.
+    if (!event) this.world.passedUntil = TIME_MAX;
     this.observer?.after(event);
     return event;
   }
 
   #computeNext(until: Nanoseconds): TapeEvent | null {
-    const entry = this.#nextEntry();
+    const entry = this.#nextEntry(until);
     const intervention = this.#nextIntervention();
     this.#judge(entry, intervention);
     if (intervention && this.#isDue(intervention, entry)) {
@@ -154,13 +156,14 @@ export class Kernel {
   /**
    * Peeks at the first queue entry that produces an event. Entries before it that produce none, such as stale timers,
    * are processed and removed here, unless an intervention is due first.
+   * @param until an input after this time stays, because the caller may still add an intervention before it
    */
-  #nextEntry(): QueueEntry | undefined {
+  #nextEntry(until = Infinity): QueueEntry | undefined {
     const { eventQueue } = this.world;
     for (;;) {
       const entry = eventQueue.peek();
       if (entry === undefined || entry.time > TIME_MAX) return undefined;
-      if (!this.#isSilent(entry)) return entry;
+      if (!this.#isSilent(entry) || (entry.time > until && entry.work.kind !== 'timer')) return entry;
       const intervention = this.#nextIntervention();
       if (intervention && this.#isDue(intervention, entry)) return entry;
       eventQueue.pop();
@@ -203,7 +206,7 @@ export class Kernel {
     // Do not decrement the count of pending foreground work for a stale timer: that was done when the timer was cleared
     // or moved.
     if (work.kind === 'timer') return passAlarm(this.world, entry);
-    this.world.passedUntil = entry.time;
+    this.world.passedUntil = Math.max(this.world.passedUntil, entry.time);
     if (!entry.background) this.world.foreground--;
     if (work.kind === 'request') this.world.requests--;
     if (work.kind === 'carrier') this.#checkCarrier(entry, work.link, work.end);

@@ -374,8 +374,8 @@ export type World = {
   /** How many of the invariants' deadlines for quiescence have been missed since the last intervention or request. */
   overdue: number;
   /**
-   * The time of the latest input that has made no event since the last event, such as a check of a link; else −1. A look
-   * at the next event passes such inputs, so the state is of no use to a run that intervenes before them.
+   * How far the kernel has gone since the last event; else −1. A look for the next event passes inputs that make none,
+   * such as the check of a link, so the state is of no use to a run that intervenes before this time.
    */
   passedUntil: Nanoseconds;
   /** The size of the event queue at which stale entries are next removed. */

@@ -8,8 +8,13 @@ import { PAUSE_EVENTS, type Pausable, type Tape } from './tape.ts';
 /** A kernel just before the first event of an instant. It computes no charts, which only the page reads. */
 export function* kernelBefore(tape: Tape, time: Nanoseconds, changes: Partial<Setup> = {}): Pausable<Kernel> {
   const event = time === 0 ? -1 : yield* tape.locate(time - 1);
-  const { world } = (yield* tape.kernelAt(event + 1))!;
-  return new Kernel({ ...tape.setup, folds: 'metrics', isUnwatched: false, ...changes }, world);
+  let kernel = (yield* tape.kernelAt(event + 1))!;
+  // Other interventions need a state that has not gone beyond its last event.
+  if (changes.interventions && kernel.world.passedUntil >= time && event >= 0) {
+    kernel = (yield* tape.kernelAt(event))!;
+    kernel.step();
+  }
+  return new Kernel({ ...tape.setup, folds: 'metrics', isUnwatched: false, ...changes }, kernel.world);
 }
 
 /**

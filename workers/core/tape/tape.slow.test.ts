@@ -23,6 +23,7 @@ import { canonicalEvent } from './digest.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { KEYFRAME_GAP, KeyframeStore } from './keyframes.ts';
 import { recordChunk } from './event-chunk.ts';
+import { kernelBefore } from './replay.ts';
 import { interventionsAfterEdit, Tape } from './tape.ts';
 
 const chance = {
@@ -316,6 +317,24 @@ describe('branches', () => {
     const fromStart = eventsOf(new Kernel(setupOf(scenario, [courierEntry], repaired)));
     const fork = computed(parent.fork(repaired), 10);
     expect([fork.events, digest(fork, fork.events)]).toEqual([fromStart.length, digestOf(fromStart)]);
+  });
+
+  test('a run that is stopped before a cut is detected can still be repaired in time', () => {
+    const scenario = scenarioOf(lineOf(['a', 'b']), [couriers]);
+    const cut = [5 * MILLISECOND, { kind: 'cut', link: 'a-b' }] as const;
+    const setup = setupOf(scenario, [courierEntry], actions(cut, [9 * MILLISECOND, { kind: 'restore', link: 'a-b' }]));
+    const stopped = new Kernel({ ...setup, interventions: actions(cut) });
+    const events = [...eventsOf(stopped, 8 * MILLISECOND), ...eventsOf(new Kernel(setup, stopped.world))];
+    expect(digestOf(events)).toBe(digestOf(eventsOf(new Kernel(setup))));
+  });
+
+  test('a replay with a repair that the tape lacks begins before the cut is detected', () => {
+    const scenario = scenarioOf(lineOf(['a', 'b']), [couriers]);
+    const cut = [5 * MILLISECOND, { kind: 'cut', link: 'a-b' }] as const;
+    const interventions = actions(cut, [9 * MILLISECOND, { kind: 'restore', link: 'a-b' }]);
+    const tape = computed(Tape.start(setupOf(scenario, [courierEntry], actions(cut)), store()), 10);
+    const kernel = finish(kernelBefore(tape, 9 * MILLISECOND, { interventions }));
+    expect(eventsOf(kernel).map(({ input }) => input.kind)).toEqual(['intervention']);
   });
 
   test('what was known of a branch’s digest is shared with its forks', () => {

@@ -1,5 +1,5 @@
 /** What protocols and scenarios say about key steps. All of it is wording, and changes no run. */
-import type { NoteArgs } from '../event.ts';
+import type { NoteArgs, TapeEvent } from '../event.ts';
 import type { InEachLanguage } from './language.ts';
 import type { LessonText, SoughtMoment } from './lesson.ts';
 import type { Tracers } from './tracer.ts';
@@ -37,7 +37,7 @@ export type NamedSteps = {
 /** Where the picture shows the answer. Default: at the end of the run if the answer quotes a count. */
 export type AnswerMoment = 'last-step' | 'end';
 
-export type StepNote = { readonly key: string; readonly args: NoteArgs };
+export type StepNote = { readonly key: string; readonly args: NoteArgs; readonly event: TapeEvent };
 
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
