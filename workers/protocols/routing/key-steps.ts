@@ -57,8 +57,11 @@ function findOldLsas(notes: readonly StepNote[]): StepNote[] {
 
 /** Each change of the network starts Dijkstra's search again, and only the last search gives the result. */
 function findEarlierSearches(notes: readonly StepNote[]): StepNote[] {
-  const lastStart = notes.findLastIndex(({ key }) => key === 'dijkstra.map-changed');
-  return notes.filter(({ key }, at) => key.startsWith('dijkstra.') && at < lastStart);
+  const starts = notes.flatMap(({ key, event }) => (key === 'dijkstra.map-changed' ? event : []));
+  const lastStart = new Map(starts.map(({ node, event }) => [node, event]));
+  return notes.filter(
+    ({ key, event }) => key.startsWith('dijkstra.') && event.event < (lastStart.get(event.node) ?? 0),
+  );
 }
 
 export const keySteps: FamilySteps = {

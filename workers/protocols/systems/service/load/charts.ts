@@ -33,10 +33,11 @@ function curvesBefore(reports: Reports, second: number): readonly Curve[] {
 }
 
 function reported(parts: Table<Reports>, event: TapeEvent, worldView: WorldView): Table<Reports> {
-  const { part, percent } = notesOf(event, 'service.load')[0]!;
+  const { part, percent, seconds } = notesOf(event, 'service.load')[0]!;
   const [name, second] = [part, Math.max(1, Math.floor(event.time / SECOND))];
   const before = tableGet(parts, name);
-  const busy = percent / 100;
+  // The report after a pause is about all of the pause, in which no work was done.
+  const busy = seconds > 1 ? 0 : percent / 100;
   if (before?.second === second) {
     return tableSet(parts, name, { ...before, count: before.count + 1, busy: before.busy + busy });
   }
@@ -44,9 +45,7 @@ function reported(parts: Table<Reports>, event: TapeEvent, worldView: WorldView)
   const instances = workingInstances(worldView).filter((state) => state.part === part);
   const waiting = instances.reduce((sum, state) => sum + state.waiting.size, 0);
   const curves = before ? curvesBefore(before, second) : [];
-  // After a silence, the first report is not about the last second.
-  const isAfterSilence = before !== undefined && second > before.second + 1;
-  return tableSet(parts, name, { name, second, count: 1, busy: isAfterSilence ? 0 : busy, waiting, curves });
+  return tableSet(parts, name, { name, second, count: 1, busy, waiting, curves });
 }
 
 /** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */

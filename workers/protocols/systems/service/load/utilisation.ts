@@ -54,7 +54,9 @@ export function sample(self: Process, instance: Instance): void {
   };
   // Instances on standby do not report, because they would lower their part's mean.
   if (instance.phase === 'ready') {
-    self.note('service.load', { node: self.id, part, percent: Math.round(1000 * busy) / 10, waiting: waiting.size });
+    const percent = Math.round(1000 * busy) / 10;
+    const seconds = Math.round((load.at - load.since) / SECOND);
+    self.note('service.load', { node: self.id, part, percent, waiting: waiting.size, seconds });
   }
   self.setTimer('sample', SECOND, true);
 }
