@@ -135,11 +135,12 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   function* byRule(): Pausable<KeySteps> {
     // Without a run before its action, a run with other members has begun again.
     const beginsAgain = members && !request.before?.[0];
-    const { steps, rests } = yield* beginsAgain
+    const { steps, hasEnded } = yield* beginsAgain
       ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
       : findByRule(tapes, { from, to }, actions, wording, members);
     const isEdit = beginsAgain || actions?.[0]?.unedited;
-    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, rests || answerAt === 'end');
+    // The answer about a run that has ended is about its final state.
+    return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, hasEnded || answerAt === 'end');
   }
   const named = yield* listNamed(request, actedAt);
   if (!named) return yield* byRule();

@@ -26,14 +26,14 @@ export type Action = {
   readonly unedited?: Tape;
 };
 
-/** `until` is the time up to which the run was read. A run that `rests` has no further event. */
+/** `until` is the time up to which the run was read. A run that `hasEnded` has no further event. */
 export type HappeningsRead = {
   readonly happenings: readonly Worded[];
   readonly until: Nanoseconds;
-  readonly rests: boolean;
+  readonly hasEnded: boolean;
   /** The notes of this period are no effects of the action. */
   readonly calm?: Period | undefined;
-  /** The nodes and values in the result of a run that rests, if an action has changed it. */
+  /** The nodes and values in the result of a run that has ended, if an action has changed it. */
   readonly result?: NoteArgs | undefined;
 };
 
@@ -62,7 +62,7 @@ function* read(kernel: Kernel, sentences: Sentences, until: number, isOver?: () 
     }
     return event.event >= lastEvent || world.violations.length > violationsBefore || isOver?.();
   });
-  return { happenings, until: isCutShort ? world.time : until, rests: !isCutShort && kernel.nextTime === null };
+  return { happenings, until: isCutShort ? world.time : until, hasEnded: !isCutShort && kernel.nextTime === null };
 }
 
 /** Reads beyond the scenario's end while an outage lasts, as the answer does: timeouts may outlast a short scenario. */
@@ -112,7 +112,7 @@ export function* readWithAndWithout(
   const earlier = action?.without ?? setup.interventions.filter((each) => each.at.time < from);
   const unchanged = yield* start(action?.unedited ?? tape, earlier);
   const without = yield* read(unchanged, sentences, run.until);
-  const results = action && run.rests ? listResults(changed, unchanged, run.until) : [];
+  const results = action && run.hasEnded ? listResults(changed, unchanged, run.until) : [];
   const result = results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args;
   return { setup, action, run: { ...run, result }, without };
 }

@@ -30,7 +30,7 @@ function withoutOldNews(run: HappeningsRead, { findOldNews = [] }: FamilySteps):
   return keepOnly(run, (happening) => !old.has(happening));
 }
 
-/** The candidates that follow from the action. A finite job that rests keeps its routine too, but no old losses. */
+/** The candidates that follow from the action. A finite job that has ended keeps its routine too, but no old losses. */
 function keepEffects({ candidates, run }: RankedRun, { without, unedited }: Action, isFinite: boolean) {
   const isOwnAction = ({ source, event }: Candidate): boolean =>
     source === 'action' && !without.some(({ id }) => id === event.by);
@@ -40,7 +40,7 @@ function keepEffects({ candidates, run }: RankedRun, { without, unedited }: Acti
   const effects = unedited
     ? candidates.filter((each) => (each.source === 'action' ? isOwnAction(each) : !isLostToFault(each)))
     : candidates.filter(({ event }) => event.event >= start);
-  if (run.rests && isFinite) return effects.filter(({ source, isNews }) => isNews || source !== 'lost');
+  if (run.hasEnded && isFinite) return effects.filter(({ source, isNews }) => isNews || source !== 'lost');
   return withLastRepetition(withoutRoutine(effects, without.length === 0), run);
 }
 
@@ -105,7 +105,7 @@ export function* findByRule(
   actions: readonly Action[] | undefined,
   wording: FamilySteps,
   members?: ChangedMembers,
-): Pausable<{ readonly steps: KeyStep[]; readonly rests: boolean }> {
+): Pausable<{ readonly steps: KeyStep[]; readonly hasEnded: boolean }> {
   const hasAction = actions !== undefined;
   const compared: ComparedRun[] = [];
   for (const [at, tape] of tapes.entries()) {
@@ -130,6 +130,6 @@ export function* findByRule(
       return tellRun(chooseBest(kept, least, most), each, changesNoStep, wording);
     });
     const steps = joinRuns(lists, hasAction);
-    if (steps.length <= KEY_STEPS_MAX) return { steps, rests: runs.every(({ run }) => run.rests) };
+    if (steps.length <= KEY_STEPS_MAX) return { steps, hasEnded: runs.every(({ run }) => run.hasEnded) };
   }
 }

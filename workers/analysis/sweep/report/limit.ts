@@ -194,12 +194,14 @@ class CurveSearch {
     }
   }
 
+  /** Steps away from `first` until the verdict changes, then halves the gap. `limit` reads the recorded verdicts. */
   async #bisect(seed: number, first: number, step: number): Promise<void> {
     const { name } = this.#parameter;
     const holds = await this.#judge(first, [seed]);
     if (holds === null) return;
     const full = this.runs.get(first)?.find(({ capacity }) => capacity && capacity.load >= SATURATED);
     if (holds && full && this.#goesByLoad) {
+      // A part is nearly full already, so a higher value fails without a run.
       this.#objections.set(fitted(this.#parameter, first * MARGIN), [full]);
       return;
     }

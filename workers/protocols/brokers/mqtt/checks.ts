@@ -52,7 +52,9 @@ const inOrder: Invariant<Table<SeenNumbers>> = {
     const qos = input.message.kind === 'PUBLISH' ? input.message.qos : 0;
     let had = value;
     for (const { node, origin, group, number } of notesOf(event, 'broker.deliver')) {
+      // `group` is the subscriber itself, except in a shared subscription, which promises no order.
       if (node !== group) continue;
+      // One stream for each publisher, quality of service and subscriber.
       const name = { origin, topic: `${qos} ${group}`, number };
       if (hasSeen(had, name)) continue;
       const before = tableGet(had, streamKey(origin, name.topic));
