@@ -1,4 +1,4 @@
-/** A chart of autoscaling: how many servers are wanted, and how many of them are ready. */
+/** A chart of autoscaling: how many servers are wanted, and how many of them have started. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
 import { withPoint, lastValue, type Curve } from '../../../shared/charts/curves.ts';

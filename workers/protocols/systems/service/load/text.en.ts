@@ -16,7 +16,7 @@ export const texts = {
   'service.cause.part.slow': 'Cause: <b>{part}</b> took too long',
   'service.cause.link.unreachable': 'Cause: the link <b>{link}</b> is cut',
   'service.cause.link.slow': 'Cause: the link <b>{link}</b> delayed or lost packets',
-  'service.limit.part.waiting': 'Limit: a backlog at <b>{part}</b>',
+  'service.limit.part.waiting': 'Limit: work queued up at <b>{part}</b>',
   'service.limit.part.pool': 'Limit: <b>{part}</b> kept requests waiting for its pool',
   'service.limit.part.busy': 'Limit: <b>{part}</b> is at {percent}% of its capacity',
   'service.limit.closest': 'Limit: <b>{part}</b> is closest to its capacity',

@@ -15,7 +15,7 @@ export const texts = {
   'service.cause.part.slow': '原因：<b>{part}</b> 处理得太慢',
   'service.cause.link.unreachable': '原因：链路 <b>{link}</b> 已断开',
   'service.cause.link.slow': '原因：链路 <b>{link}</b> 时延太高或在丢包',
-  'service.limit.part.waiting': '瓶颈：<b>{part}</b> 出现积压',
+  'service.limit.part.waiting': '瓶颈：<b>{part}</b> 出现过排队',
   'service.limit.part.pool': '瓶颈：请求在等 <b>{part}</b> 的连接池',
   'service.limit.part.busy': '瓶颈：<b>{part}</b> 已用到容量的 {percent}%',
   'service.limit.closest': '瓶颈：<b>{part}</b> 最接近容量上限',
