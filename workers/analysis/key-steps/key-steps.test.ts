@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { endAtAnswer } from '../../core/contract/key-steps.ts';
-import { say, type NamedStep, type StepNote } from '../../core/model/presentation/key-steps.ts';
+import { say, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { MILLISECOND, SECOND } from '../../core/model/time.ts';
@@ -288,9 +288,10 @@ test('a step of a crash leaves out the router that reports an earlier fault mean
 
 test('an LSA is old news unless its origin has issued it after the action', async () => {
   const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
-  const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 } } as StepNote;
-  const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 } } as StepNote;
-  const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 } } as StepNote;
+  const event = { event: 0, node: 'A' };
+  const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 }, event };
+  const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 }, event };
+  const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 }, event };
   expect(findOldNews.flatMap((find) => find([issued, fresh, old]))).toEqual([old]);
 });
 

@@ -37,7 +37,11 @@ export type NamedSteps = {
 /** Where the picture shows the answer. Default: at the end of the run if the answer quotes a count. */
 export type AnswerMoment = 'last-step' | 'end';
 
-export type StepNote = { readonly key: string; readonly args: NoteArgs; readonly event: TapeEvent };
+export type StepNote = {
+  readonly key: string;
+  readonly args: NoteArgs;
+  readonly event: Pick<TapeEvent, 'event' | 'node'>;
+};
 
 /** What `key-steps.ts` in a family's folder exports. It loads after the first picture. */
 export type FamilySteps = {
