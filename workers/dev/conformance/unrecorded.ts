@@ -61,7 +61,7 @@ export const unrecorded: { readonly [suite: string]: Unrecorded } = {
   'kafka-experiments': { cases: 18, differing: 7, differences: [] },
   'kafka-newest': { cases: 17, differing: 10, differences: [] },
   'kafka-answers': {
-    cases: 9,
+    cases: 10,
     differing: 3,
     differences: [
       '1 case: in earlier revisions of `broker-consumer-protocol`, the answer depends on who joins first',
