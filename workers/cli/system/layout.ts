@@ -19,6 +19,11 @@ const plain = {
   code: (lines: readonly string[], _language: string, depth: number) =>
     lines.map((line) => indented(line, depth)).join(''),
   table: (heading: readonly string[], rows: readonly (readonly string[])[]) => table(heading, rows),
+  /** A table of sentences is too wide for a terminal. There, a row's first cell has the others below it. */
+  sentenceTable: (heading: readonly string[], rows: readonly (readonly string[])[]) =>
+    rows
+      .flatMap((row) => row.map((cell, at) => (at === 0 ? indented(cell, 0) : indented(`${heading[at]}: ${cell}`, 1))))
+      .join(''),
 };
 
 export type Layout = typeof plain;
@@ -31,6 +36,7 @@ const markdown: Layout = {
     return plain.code([fence + language, ...lines, fence], language, depth);
   },
   table: (heading, rows) => tableFormats.markdown.write([heading, ...rows]),
+  sentenceTable: (heading, rows) => markdown.table(heading, rows),
 };
 
 export function readLayout({ format, json }: FormatOptions): Layout {

@@ -8,10 +8,7 @@ const commandLineIntroduction = `# Command line
 
 The same simulator as the page, without a page. This page is written from the program: \`netsplit COMMAND --help\` says the same.
 
-| where | how a command begins |
-| --- | --- |
-| a global installation, or a script of a project that has the package | \`netsplit\` |
-| a checkout, in any of its folders | \`npm run -s netsplit --\` |
+In any folder of a checkout, type \`npm run -s netsplit --\` for \`netsplit\`. To install the command, run \`npm pack\`, and then \`npm install --global FILE\` with the file that it names. Where Node belongs to the system, that needs \`sudo\`.
 
 SCENARIO is the id of a [built-in scenario](scenarios.md) or a file. [File formats](file-formats.md) describes networks, histories and traces.
 
@@ -26,24 +23,39 @@ A reader that stops early, as \`| head -1\` does, changes no status: the command
 
 ## Strict checks
 
-With \`--strict\`, status 0 means that everything was checked, and holds. Each of these gives status 1, and a line on standard error:
+A check can pass because it has not looked at everything. \`--strict\` prevents that in CI: \`netsplit run design.yaml --until 2s --strict\` fails if the design plans a crash at 7 s. Each case below gives status 1, and a line on standard error.
 
-| command | fails also if |
+\`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\` and \`report\` fail if:
+
+- a system, or a scenario without invariants, has no \`expect\`;
+- the scenario has no requests or messages, so that delay or reliability would be judged on packets;
+- a part of a capture or trace is left out, unfinished or encrypted, or is not HTTP, gRPC or DNS;
+- a capture or trace is judged by \`onTime\`, \`late\`, \`overdue\`, \`state\` or \`outages\`. These need a deadline, which it can only take from its own delays.
+
+\`run\`, \`sweep\`, \`compare\` and \`hunt\` also fail if:
+
+- an invariant has no verdict;
+- a run ends early, or before its last planned event;
+- all the work of a [group](metrics.md#groups) still waits at the end;
+- an expectation holds only because stuck requests have not failed yet. A request is stuck if it has waited longer than the expected delay, or twice as long as any other;
+- \`waiting\` is expected of a part that is down or has a paused instance.
+
+Most commands change a scenario's events, load, length or seed. So they also run it once as it is written, and fail if that run misses an expectation: \`sweep\` without \`--vary\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\`, \`try\` and \`replay\`.
+
+| command | also fails if |
 | --- | --- |
-| \`run\`, \`sweep\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\` | a system or a scenario without invariants has no \`expect\`; delay or reliability is judged on packets; a part of a recording is left out, unfinished, encrypted or of another protocol than HTTP, gRPC and DNS; \`onTime\`, \`late\`, \`overdue\`, \`state\` or \`outages\` is expected of a recording, which sets its own deadline |
-| \`sweep\` without \`--vary\`, \`compare\`, \`hunt\`, \`weak-spots\`, \`report\`, \`try\`, \`replay\` | the scenario misses its expectations when it is run as written, with its own events, load, length and seed. This takes one more run |
-| \`run\`, \`sweep\`, \`compare\`, \`hunt\` | an invariant has no verdict; a run ends early, or before its last event; all the work of a group still waits; an expectation is missed if the pending work fails that has waited beyond the expected delay, or twice as long as any other; \`waiting\` is expected of a part that is down or has a paused instance |
 | \`sweep\`, \`hunt\`, \`weak-spots\` | a shard is missing. Give \`--strict\` to \`--merge\`, and not to the shards |
 | \`sweep\`, \`compare\` | an expectation holds only without the warm-up, or \`--limit\` finds no limit |
 | \`compare\` | the second scenario breaks an invariant or its own \`expect\` |
-| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is not accepted, and is either not tested or misses an expected \`state\`, \`instances\`, \`waiting\`, \`pending\` or \`overdue\` before the recovery (\`missedDuring\` in the JSON) |
+| \`weak-spots\`, \`report\`, \`compare --weak-spots\` | a failure is not tested, or misses an expected \`state\`, \`instances\`, \`waiting\`, \`pending\` or \`overdue\` before the recovery (\`missedDuring\` in the JSON). Failures under \`accept\` do not count |
 | \`explore\` | the search is not complete, has no invariant, or leaves an invariant or an expectation unjudged |
 | \`replay\` | the recording has a violation, an error, a second run, or no digest |
 | \`try\`, \`check\`, \`grade\` | there is nothing to judge, or lines or steps were left out |
 | \`maelstrom\` | a stricter check fails, thresholds are not judged, or a flag's value was changed |
 
-An option that has no effect is named on standard error. \`--strict\` refuses one that the other options rule out, such as \`--seeds\` beside \`--merge\`, with status 2.
-\`--merge --expect\` is missed unless the shards had that expectation.
+An option that has no effect is named on standard error. If other options rule it out, as \`--merge\` does \`--seeds\`, \`--strict\` refuses it with status 2.
+
+\`--merge\` cannot judge a new expectation: \`--expect\` passes there only if the shards were run with it.
 
 ## Files that a command writes
 
@@ -71,7 +83,9 @@ result is partial, and their JSON has \`"interrupted": true\`. A second Ctrl+C e
 
 const commandLineOutputs = `## What \`--json\` prints
 
-One JSON document and nothing else. Virtual times are whole nanoseconds. \`--merge\` warns on standard error if shards name different \`versions\` of Netsplit. A shard names its expectations in \`expect\`, and what \`--strict\` objects to in \`gaps\`.
+With \`--json\`, standard output is one JSON document and nothing else. Simulated times are whole nanoseconds.
+
+\`--shard\` runs one part of a search, and \`--merge\` joins the parts. For that, a part's JSON also has its expectations (\`expect\`), what \`--strict\` would fail for (\`gaps\`), and the \`versions\` of Netsplit. \`--merge\` warns if the versions differ.
 
 | command | fields |
 | --- | --- |

@@ -121,6 +121,11 @@ test.each([
   expect([JSON.parse(out).answer.split(': ')[1], status]).toEqual([`${counts}.`, expected]);
 });
 
+test('in a terminal, what a failure does to each design has a line of its own', async () => {
+  const { out } = await say(['compare', designs.plain(), designs.tripled(), ...HANGS]);
+  expect(out).toMatch(/^better: api.* hangs\n( {2}.*system\.yaml: \d+% of requests .*\n){2}/m);
+});
+
 test('names from files stay text in Markdown', async () => {
   const nodes = ['a', { id: 'b', name: '# <b>|*x*' }, 'c'];
   const run = { 'link-state': {}, probe: { from: 'a', to: 'c', interval: '50ms' } };
@@ -128,7 +133,7 @@ test('names from files stay text in Markdown', async () => {
   const rendered = async (...args: string[]) => marked((await say([...args, '--format', 'markdown'])).out);
   expect(await rendered('weak-spots', line, '--faults', 'crash')).toContain('<li># &lt;b&gt;|*x* crashes');
   expect(await rendered('compare', line, line, '--weak-spots', '--faults', 'crash')).toContain(
-    '<td># &lt;b&gt;|*x* crashes</td>',
+    '<td>unchanged: # &lt;b&gt;|*x* crashes</td>',
   );
   expect(await rendered('compare', line, line, '--seeds', '1..2')).toContain('_a_.yaml</th>');
 });
