@@ -7,6 +7,7 @@ import { createSimulator } from '../service/simulator.ts';
 import { decodeText } from './text/decode.ts';
 import { readLink } from './recordings/share.ts';
 import { openRecording, openScenario, fixture } from './testing/read.ts';
+import { ofTwelveFamilies } from './testing/released.ts';
 
 const textOf = (name: string): string => decodeText(fixture(name)).trim();
 const read = (link: string) => readLink(link, catalog);
@@ -30,21 +31,6 @@ async function replayed(link: string) {
   expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
   return opened.value;
 }
-
-const ofTwelveFamilies = [
-  'routing-policies-two-outcomes',
-  'balance-round-robin',
-  'raft-small',
-  'paxos-round',
-  'message-chunks',
-  'broker-zeromq-linger',
-  'commit-count',
-  'coordination-session',
-  'application-fast-clock',
-  'system-metastable',
-  'algorithm-lamport-clocks',
-  'maelstrom-lost-message',
-];
 
 /** Each release with the revision of its scenarios, and one scenario of each family that it had. */
 const releases = [

@@ -1,9 +1,10 @@
 // What was written against a release keeps working. workers/dev/README.md says how the next list is made.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { readList, writeList } from './lists.ts';
 import { listNames } from './names.ts';
+import { writeSavedRuns } from './saved-runs.ts';
 import { listShapes } from './shapes.ts';
 
 /** The lists of a folder, from the first release to the last. */
@@ -14,10 +15,16 @@ function readLists(folder: string): readonly string[] {
     .flatMap((version) => readList(readFileSync(path.join(folder, `${version}.txt`), 'utf8')));
 }
 
+const newVersion = process.env['NETSPLIT_RELEASE'];
+
 function writeIfReleasing(folder: string, added: readonly string[]): void {
-  const version = process.env['NETSPLIT_RELEASE'];
-  if (version) writeFileSync(path.join(folder, `${version}.txt`), writeList(added), { flag: 'wx' });
+  if (newVersion) writeFileSync(path.join(folder, `${newVersion}.txt`), writeList(added), { flag: 'wx' });
 }
+
+afterAll(async () => {
+  const minorVersion = newVersion?.replace(/\.\d+$/, '');
+  if (minorVersion) await writeSavedRuns(path.join(import.meta.dirname, `../../io/fixtures/release-${minorVersion}`));
+});
 
 const released = new Set(readLists(import.meta.dirname));
 
