@@ -9,6 +9,7 @@ import {
   timeUnitOf,
   timeUnits,
 } from '../../base/i18n/format.ts';
+import { formatShare } from '../../../workers/core/util/share.ts';
 
 // Numbers and units are written the same way in both languages.
 
@@ -47,9 +48,6 @@ export function formatNow(time: Nanoseconds, end: Nanoseconds): string {
   return unit === 's' ? formatInstant(time) : `${(time / size).toFixed(1)} ${unit}`;
 }
 
-/** The floating-point tolerance of a sum of shares. */
-const ROUNDING = 1e-9;
-
 /** A value of a chart in its unit: `40`, `1.27 s`, `35.2/s`, `25%`. */
 export function formatAmount(value: number, unit: ChartUnit): string {
   switch (unit) {
@@ -58,8 +56,7 @@ export function formatAmount(value: number, unit: ChartUnit): string {
     case 'rate':
       return `${formatNumber(value, 3)}/s`;
     case 'part':
-      // Never round up to 100%.
-      return `${value < 1 - ROUNDING && value >= 0.995 ? Math.floor(value * 1000) / 10 : Math.round(value * 100)}%`;
+      return formatShare(value);
     case 'count':
       return Number.isInteger(value) ? formatCount(value) : formatNumber(value, 3);
   }

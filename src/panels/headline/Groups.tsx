@@ -3,9 +3,10 @@ import { formatCount } from '../../base/i18n/format.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { NumberTable } from '../charts/NumberTable.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
-import { inMilliseconds, percentOf } from './figures.ts';
+import { inMilliseconds } from './figures.ts';
 import { hasOutage, wordFor } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
+import { formatReliability } from '../../../workers/core/util/share.ts';
 
 const COUNTS = ['done', 'late', 'failed', 'overdue', 'pending'] as const;
 
@@ -21,7 +22,7 @@ export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
     name: group.name,
     cells: [
       hasOutage(report, group.name) ? <span className="outage">{text('headline.ongoing')}</span> : null,
-      group.reliability === null ? '–' : `${percentOf(group.reliability)}%`,
+      group.reliability === null ? '–' : formatReliability(group.reliability),
       group.delayP99Ms === null ? '–' : inMilliseconds(group.delayP99Ms),
       ...COUNTS.map((count) => formatCount(group[count])),
     ],

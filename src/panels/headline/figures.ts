@@ -7,6 +7,7 @@ import { currentLanguage, translateOr, type Translate } from '../../base/i18n/te
 import { bandwidth, formatAmount, latency, writeAmount, type Amount } from '../charts/amounts.ts';
 import { periodName } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
+import { formatReliability } from '../../../workers/core/util/share.ts';
 
 export type Figure = {
   /** `delay`, `throughput`, `reliability`, `key`, or the name of a metric. */
@@ -91,11 +92,6 @@ function throughput({ unit }: HeadlineSubject, period: string, text: Translate):
   };
 }
 
-/** Rounded down to a tenth of a per cent, so that 100% means no loss at all. */
-export function percentOf(part: number): string {
-  return formatNumber(Math.floor(part * 1000 + 1e-9) / 10);
-}
-
 function reliability({ unit }: HeadlineSubject, period: string, text: Translate): Figure {
   return {
     id: 'reliability',
@@ -103,14 +99,14 @@ function reliability({ unit }: HeadlineSubject, period: string, text: Translate)
     period: text('headline.scope', { unit: nameUnit(unit)[currentLanguage()], period }),
     definition: text('headline.reliability.definition'),
     series: [{ name: '', value: ({ recent }) => recent.reliability }],
-    format: (value) => `${percentOf(value)}%`,
+    format: formatReliability,
     shown: ({ recent }) =>
-      recent.reliability === null ? null : { number: `${percentOf(recent.reliability)}%`, unit: '' },
+      recent.reliability === null ? null : { number: formatReliability(recent.reliability), unit: '' },
     isAlarming: ({ recent }) => unit !== 'packets' && (recent.reliability ?? 1) < 1,
     formula(reading) {
       if (reading.reliability === null) return '';
       const formula = text('headline.reliability.formula', {
-        percent: percentOf(reading.reliability),
+        percent: formatReliability(reading.reliability),
         done: formatCount(reading.done),
         failed: formatCount(reading.failed),
         overdue: text(`headline.fate.${overdueWord(reading)}`, { count: formatCount(reading.overdue) }),

@@ -23,7 +23,7 @@ export const texts = {
   'headline.packets-delivered': 'Packets delivered',
   'headline.reliability.definition':
     'The share that is done. The rest has failed, is overdue, or is backlogged in a growing queue.',
-  'headline.reliability.formula': 'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue}) = {percent}%',
+  'headline.reliability.formula': 'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue}) = {percent}',
   'headline.key.formula': '{metric} on the command line',
   'headline.busiest': 'Busiest part',
   'headline.while': 'While {failure}',
@@ -49,7 +49,6 @@ export const texts = {
   'headline.bad.late': '{count} of {all} done late',
   'headline.bad.overdue': '{count} of {all} newly overdue',
   'headline.bad.backlogged': '{count} of {all} newly backlogged',
-  'headline.new.failed': '{count} failed',
   'headline.new.late': '{count} late',
   'headline.new.overdue': '{count} newly overdue',
   'headline.new.backlogged': '{count} newly backlogged',

@@ -21,10 +21,11 @@ import {
   missingShare,
 } from '../runs/effect/effect.ts';
 import { noUnits } from '../runs/effect/units.ts';
-import { countHarmed, formatShare, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
+import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
 import { tellRecovery } from './recovery.ts';
 import type { RunWatch } from './run-watch.ts';
 import { readWork, type TwoRuns } from './two-runs.ts';
+import { formatShare } from '../../core/util/share.ts';
 
 export type Told = Pick<RunDifference, 'sentences' | 'figures' | 'group' | 'harm' | 'harmed'>;
 

@@ -17,12 +17,6 @@ export const formatDelay = (time: Nanoseconds): string => formatFigure('Ms', tim
 
 export const formatTime = (milliseconds: number): string => formatFigure('Ms', Number(milliseconds.toPrecision(2)));
 
-/** Shows 0% and 100% only for exactly none and all. */
-export function formatShare(share: number): string {
-  if (share > 0 && share < 0.01) return '<1%';
-  return `${Math.min(share < 1 ? 99 : 100, Math.round(100 * share))}%`;
-}
-
 export const nameUnit = (unit: WorkGroup['unit']) => inEachLanguage((text) => text(`effect.unit.${unit}`));
 
 /** `messages to billing`. @param findings those of all groups: a run's only group needs no name */

@@ -5,12 +5,13 @@ import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
 import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
-import { formatShare, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
+import { formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
 import { costOf, countFailed, listTold, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
+import { formatShare } from '../../../core/util/share.ts';
 
 export type Language = keyof InEachLanguage;
 

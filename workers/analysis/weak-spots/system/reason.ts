@@ -13,10 +13,11 @@ import { listSteps } from '../../../protocols/systems/service/endpoints.ts';
 import { partName, type RequestSite } from '../../../protocols/systems/service/load/locate.ts';
 import { hasWorkers, type Part } from '../../../protocols/systems/service/load/parts.ts';
 import { service } from '../../../protocols/systems/service/protocol.ts';
-import { formatShare, formatTime } from '../../runs/effect/words.ts';
+import { formatTime } from '../../runs/effect/words.ts';
 import { rateOfCalls, rateOfJobs, type Stretch } from './observation.ts';
 import type { Clause } from './words.ts';
 import { isLoss } from '../report/shares.ts';
+import { formatShare } from '../../../core/util/share.ts';
 
 /** One trial: `stretch` is the period that is explained, and `usual` the time before the failure. */
 export type Scene = {

@@ -20,6 +20,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.
 import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Setup } from '../../../core/kernel/world.ts';
+import { formatReliability } from '../../../core/util/share.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 
@@ -115,8 +116,7 @@ function resultLine({ headline }: WorkReport, { unit, resultMetrics }: HeadlineS
   return [...elected, ...measured, ...arrived].join(' ') || 'No work was offered.';
 }
 
-/** Rounded down: 100% means all. */
-const percentOf = (share: number): string => `${Math.floor(share * 10_000 + 1e-9) / 100}%`;
+const percentOf = (share: number): string => formatReliability(share, 2);
 
 function workLine(summary: WorkSummary, { headline }: WorkReport): string {
   const { offered, done, failed, overdue, pending, reliability, delayP50Ms, delayP99Ms, throughputPerS } = summary;

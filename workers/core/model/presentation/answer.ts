@@ -6,6 +6,7 @@ import type { Nanoseconds } from '../time.ts';
 import type { NodeId } from '../topology.ts';
 import type { InEachLanguage } from './language.ts';
 import type { LessonText } from './lesson.ts';
+import { formatReliability } from '../../util/share.ts';
 
 /** The number of figures shown beneath an answer. */
 export const FIGURES_SHOWN = 3;
@@ -136,7 +137,6 @@ export function formatFigure(name: string, value: number | string): string {
   if (/bytes$/i.test(name)) return formatBytes(value);
   if (/PerS(econd)?$/.test(name)) return `${formatDigits(value)}/s`;
   if (name.endsWith('Percent')) return `${formatDigits(value)}%`;
-  // Rounded down, so that 100% means no loss at all.
-  if (/(reliability|share)$/i.test(name)) return `${Math.floor(value * 1000 + 1e-9) / 10}%`;
+  if (/(reliability|share)$/i.test(name)) return formatReliability(value);
   return formatDigits(value);
 }

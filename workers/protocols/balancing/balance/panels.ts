@@ -12,6 +12,7 @@ import { requestsAtServer } from './server.ts';
 import type { BalancerState, ClientState, Known, Message, ServerState, State } from './state.ts';
 import { balanceAppearance } from './view.ts';
 import { tablePanel, column, numberColumn, nodeColumn, highlightIf } from '../../shared/tables.ts';
+import { formatShare } from '../../../core/util/share.ts';
 
 /** The maximum number of rows in a panel. */
 const ROWS_MAX = 40;
@@ -39,7 +40,7 @@ function serversPanel({ servers, open, eased }: BalancerState): Panel {
     numberColumn('balance.column.active', ({ active }) => active),
     numberColumn('balance.column.queue', ({ queue }) => queue),
     numberColumn('balance.column.latency', ({ latency }) => (latency === 0 ? null : millisecondsOf(latency))),
-    numberColumn('balance.column.share', ({ picked }) => (all === 0 ? null : `${Math.round((100 * picked) / all)}%`)),
+    numberColumn('balance.column.share', ({ picked }) => (all === 0 ? null : formatShare(picked / all))),
   ]);
 }
 
