@@ -144,6 +144,27 @@ test('a stall is not dated by the earlier outage of a consumer', () => {
   expect(readStrip(tape, 10 * SECOND)).toMatchObject({ state: 'Stalled', detail: 'outage ongoing' });
 });
 
+const withConsumer = (api: string, events: string) => `
+  parts:
+    users: { is: clients, rate: 50/s, calls: api }
+    api: { is: service, publishes: bus, ${api} }
+    bus: { is: rabbitmq }
+    billing: { is: service, consumes: bus }
+  events: ${events}`;
+
+test('a stall is not dated by the outage that another fault has begun just before', () => {
+  const text = withConsumer('', '[{ at: 2s, crash: billing }, { at: 2.8s, pause: api }]');
+  const tape = computeTape(readShort(text, registry).scenario, 7 * SECOND);
+  expect(readStrip(tape, 6 * SECOND)).toMatchObject({ state: 'Stalled', detail: 'outage ongoing' });
+});
+
+test('stray failures of the clients are not dated by the outage of a consumer', () => {
+  const text = withConsumer('errors: 1%', '[{ at: 1s, crash: billing }]');
+  const tape = computeTape(readShort(text, registry).scenario, 9 * SECOND);
+  const strips = [4, 5, 6, 7, 8].map((seconds) => readStrip(tape, seconds * SECOND));
+  expect(strips.find(({ state }) => state.endsWith('failed'))?.detail).toBe('billing is stalled');
+});
+
 test('a long backlog at one server of four does not become the median of the last second', () => {
   const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
   const { folds, world } = run(scenario, 20 * SECOND).kernel;
@@ -248,10 +269,10 @@ events: [{ at: 1s, crash: api }]`;
   expect(verdictAt(readShort(text, registry).scenario, 6, 8)).toMatch(/^Idle: \d+ failed earlier$/);
 });
 
-test('the first failure of an outage is no reliability of 0%', () => {
+test('the first failure of an outage has the reliability that its counts give', () => {
   const tape = computeTape(withActions('balance', [0.125, { kind: 'crash', node: 'S2' }]), 2 * SECOND);
   const { from } = tape.index(0, false).outages![0]!;
-  expect(readStrip(tape, from)).toMatchObject({ reliability: '–', state: 'Failing, 1 failed' });
+  expect(readStrip(tape, from)).toMatchObject({ reliability: '0%', state: 'Failing, 1 of 1 failed' });
 });
 
 test('a dead subscriber’s losses do not give way to "Healthy" because the publishing ends', () => {

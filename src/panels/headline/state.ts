@@ -65,9 +65,10 @@ function describeWork(
   if (isInOutage && work.throughputPerS === 0) return named('stalled');
   if (failed + late > 0) {
     // Failed and overdue work comes first: it lowers reliability, whereas late work counts as done.
-    const [worst, next] = (['failed', 'overdue', 'late'] as const).filter((fate) => work[fate] > 0);
-    const share = text(`headline.${work.reliability === null ? 'new' : 'bad'}.${wordFor(worst!, now)}`, {
-      count: formatCount(work[worst!]),
+    const [next] = (['overdue', 'late'] as const).filter((fate) => work[fate] > 0);
+    const worst = failed > 0 ? 'failed' : next!;
+    const share = text(`headline.bad.${wordFor(worst, now)}`, {
+      count: formatCount(work[worst]),
       all: formatCount(total),
     });
     const secondCount =
@@ -90,7 +91,7 @@ export function hasOutage(report: WorkReport, group: string): boolean {
 }
 
 /** Describes an outage that the main counts do not show: nodes disagree, a group suffers, or work is still waiting. */
-function describeOutage(report: WorkReport, text: Translate): StateWords {
+function describeOutage(report: WorkReport, text: Translate): StateWords & { word: string } {
   if (report.lacking) return { look: 'falling-behind', word: text(`headline.${report.lacking}.word`) };
   const affected = report.groups.filter(({ name }) => hasOutage(report, name));
   for (const { name: group, recent } of affected) {
@@ -116,10 +117,15 @@ function countOverdue(now: HeadlineReading, text: Translate): string {
   return text(`headline.all.${overdueWord(now)}`, { count: formatCount(now.overdue) });
 }
 
-/** An outage that another has joined a deadline later has two starts, and the state or the cause may be of either. */
+/**
+ * An outage that another has joined, after a further fault or a deadline later, has two starts. The state or the cause
+ * may be of either.
+ */
 function describeLasting({ from }: RunOutage, { headline, periods }: WorkReport, text: Translate): string {
   const starts = periods.filter((period) => covers(period, headline.time) && period.countsFrom === undefined);
-  const isJoined = starts.some((period) => period.from > from + (headline.overdueAfter ?? 0));
+  const isJoined = starts.some(
+    (period) => (period.cause?.time ?? 0) > from || period.from > from + (headline.overdueAfter ?? 0),
+  );
   return isJoined ? text('headline.lasting.undated') : text('headline.lasting', { time: shortInstant(from) });
 }
 
@@ -152,10 +158,12 @@ export function describeState(
 ): StateWords & { detail: string } {
   const isInOutage = report.outages.at(-1)?.to === null;
   const isCountedWorkInOutage = report.ownPeriods.some((period) => covers(period, report.headline.time));
-  const state: StateWords =
-    describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text) ??
-    (isInOutage ? describeOutage(report, text) : describeCalm(report.headline, text));
-  const fact = describeFact(report, text);
+  const counted = describeWork(report.headline.recent, isCountedWorkInOutage, report.headline, text);
+  const uncounted = isInOutage ? describeOutage(report, text) : null;
+  const state: StateWords = counted ?? uncounted ?? describeCalm(report.headline, text);
+  // The start of another group's outage would seem to date the counts above it.
+  const isOfOthers = counted && !isCountedWorkInOutage;
+  const fact = isOfOthers && uncounted ? uncounted.word : describeFact(report, text);
   const detail = fact === state.counts ? '' : fact;
   if (!hasErrors) return { ...state, detail };
   if (isWell(state.look)) return { look: 'failing', word: text('headline.state.wrong'), detail };

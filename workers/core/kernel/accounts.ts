@@ -298,7 +298,7 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
   const counted = [own!, ...below].flatMap(({ groups }) => groups);
   const details = own!.details.filter(({ detail }) => detail !== 'inner');
   const groups = [...counted, ...details];
-  const stalls = unavailable.map(({ from, to }): Period => ({ from, to, state: 'stalled' }));
+  const stalls = unavailable.map(({ from, to, cause }): Period => ({ from, to, cause, state: 'stalled' }));
   const hasAgreed = (own!.agreement?.value ?? null) !== null;
   return {
     stalls,

@@ -55,9 +55,7 @@ function withRate(headline: HeadlineReading, hasJustBegun: boolean): HeadlineRea
   const { recent, offered } = headline;
   const isUnknown = offered === 0 || (hasJustBegun && !hasEnoughForRate(recent));
   const rate = recent.done === 0 ? 0 : recent.throughputPerS;
-  // An outage begins with a failure, which alone would read as 0%.
-  const unmeasured = isUnknown && recent.done === 0 && { reliability: null, onTime: null, delayP99Ms: null };
-  return { ...headline, recent: { ...recent, ...unmeasured, throughputPerS: isUnknown ? null : rate } };
+  return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate } };
 }
 
 /**

@@ -111,7 +111,6 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
   };
   const whole = withOverdueSince(0);
   const recent = outcomesSince(before, { ...withOverdueSince(period.from), delays: { ...delays, max: period.max } });
-  const periods = outages.flatMap((outage) => periodsOf(outage, time));
   // A queue fills long before a unit goes bad, so an intervention is sought as far back as a slow unit's own deadline.
   const lookBack = deadlineOf({ ...history.terms, unloadedMean: history.terms.unloaded });
   const runOutages = outages.map((outage) => {
@@ -120,6 +119,9 @@ function readGroup(name: string, tally: Tally, units: readonly Units[], period: 
     const stop = hasStopped && (history.lastDoneAt ?? 0) <= (to ?? time) && { hasStopped };
     return { from, to, ...splitLateUnits(outage, open, time), cause, groups: [], ...stop };
   });
+  const periods = outages.flatMap((outage, at) =>
+    periodsOf(outage, time).map((each) => ({ ...each, cause: runOutages[at]!.cause })),
+  );
   const hasBacklog = whole.waits.some((wait) => wait <= deadlineOf(history.terms));
   return { name, whole, recent, hasBacklog, otherwise, periods, outages: runOutages, tally, open };
 }

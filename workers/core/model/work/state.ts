@@ -20,6 +20,8 @@ export type Period = {
   readonly from: Nanoseconds;
   readonly to: Nanoseconds | null;
   readonly state: WorkState;
+  /** The intervention just before it. */
+  readonly cause?: { readonly time: Nanoseconds } | null;
   /** It has ended only because the work has. */
   readonly hasStopped?: true;
   /** A silence is a stall only once it has lasted for half of its outage so far. */
