@@ -87,6 +87,18 @@ test('while there is no leader, the last time without one is the present one', (
   expect(figure('leader', 'leadership.last-gap')).toBe(figure('leader', 'leadership.without')! - first);
 });
 
+test('a paused leader is no working leader, as in the live metrics', () => {
+  const { node } = noted(told('raft-leader-crash', SECOND).events, 'raft.leader').at(-1)!;
+  const pause: AddressedIntervention = {
+    id: 'pause',
+    at: { time: SECOND, done: 0, order: 0 },
+    do: { kind: 'pause', node: node!, for: 0.1 * SECOND },
+  };
+  const [during, after] = [1.09, 1.5].map((seconds) => told('raft-leader-crash', seconds * SECOND, [pause]));
+  expect(during!.track('leader').finding.key).toBe('leadership.none');
+  expect(after!.track('leader').outages).toEqual([{ from: SECOND, until: 1.1 * SECOND }]);
+});
+
 test('a transfer has no silence: the election is under way when the leader steps down', () => {
   expect(told('raft-transfer', 3 * SECOND).track('leader').sums[0]!.args).toEqual({
     silence: 0,

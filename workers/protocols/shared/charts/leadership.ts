@@ -8,6 +8,7 @@ import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
+import type { AccountReading } from '../../../core/model/work/reading.ts';
 import { emptyHistogram, percentile, withSample, type Histogram } from '../../../core/model/histogram.ts';
 
 /** The keys of the notes by which a protocol reports its elections and its log. */
@@ -33,19 +34,18 @@ type Leader = {
   readonly until: Nanoseconds | null;
 };
 
+type Gap = { readonly from: Nanoseconds; readonly until: Nanoseconds };
+
 type Seen = {
   readonly leaders: Newest<Leader>;
   readonly leader: Leader | null;
   /** When the last leader was lost, and when the first candidacy since then began. */
   readonly lostAt: Nanoseconds | null;
   readonly stoodAt: Nanoseconds | null;
-  /**
-   * The period without a leader before the last election: the time until the first candidacy, and from then until the
-   * election was won. Null if the previous leader still acted as one.
-   */
-  readonly gap: { readonly silence: Nanoseconds; readonly election: Nanoseconds } | null;
+  /** How long the last election took. Null if the previous leader still acted as one. */
+  readonly election: Nanoseconds | null;
   readonly elected: number;
-  readonly without: Nanoseconds;
+  readonly firstElectedAt: Nanoseconds | null;
   /** Entries that are not applied yet, and when they were proposed. */
   readonly waiting: readonly { readonly entry: string; readonly at: Nanoseconds }[];
   /** The highest log index that any server has applied, and the number of applied entries. */
@@ -68,9 +68,9 @@ const nothing: Seen = {
   leader: null,
   lostAt: 0,
   stoodAt: null,
-  gap: null,
+  election: null,
   elected: 0,
-  without: 0,
+  firstElectedAt: null,
   waiting: [],
   applied: 0,
   entries: 0,
@@ -97,15 +97,14 @@ function lead(before: Seen, node: NodeId, term: number, time: Nanoseconds): Seen
   const lostAt = seen.lostAt ?? time;
   // If no candidacy came after the leader was lost, the winner's own candidacy has ended the last term.
   const stoodAt = seen.stoodAt ?? lostAt;
-  const gap = time === lostAt ? null : { silence: stoodAt - lostAt, election: time - stoodAt };
   return {
     ...seen,
     leader: { node, term, from: time, until: null },
     lostAt: null,
     stoodAt: null,
-    gap,
+    election: time === lostAt ? null : time - stoodAt,
     elected: seen.elected + 1,
-    without: seen.without + time - lostAt,
+    firstElectedAt: seen.firstElectedAt ?? time,
   };
 }
 
@@ -136,7 +135,8 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
   let seen = value;
   const entryOf = (args: NoteArgs): string => `${String(args[words.index])} ${String(args[words.tells])}`;
   for (const effect of effects) {
-    if (effect.kind === 'node' && !effect.up && effect.node === seen.leader?.node) seen = leave(seen, time);
+    const isGone = (effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node';
+    if (isGone && effect.node === seen.leader?.node) seen = leave(seen, time);
     if (!isNote(effect)) continue;
     const { key, args }: { key: NoteKey; args: NoteArgs } = effect;
     if (words.stands.includes(key)) seen = seen.stoodAt === null ? { ...seen, stoodAt: time } : seen;
@@ -149,21 +149,32 @@ function see(value: Seen, { node, time, effects }: TapeEvent, words: Election): 
   return seen;
 }
 
-/** The periods without a leader, after the first election. */
-function outagesOf(
-  leaders: readonly Leader[],
-  lostAt: Nanoseconds | null,
-  now: Nanoseconds,
-): NonNullable<Track['outages']> {
-  const past = leaders.flatMap(({ from }, at) => {
-    const lost = leaders[at - 1]?.until ?? null;
-    return lost !== null && lost < from ? [{ from: lost, until: from }] : [];
+/** The periods without a working leader after the first election, as the live metrics have them. */
+function outagesOf({ firstElectedAt }: Seen, { unavailable, time }: AccountReading): readonly Gap[] {
+  return unavailable.flatMap(({ from, to }) => {
+    const outage = { from: Math.max(from, firstElectedAt ?? Infinity), until: to ?? time };
+    return outage.from < (to ?? Infinity) ? [outage] : [];
   });
-  return lostAt !== null && leaders.length > 0 ? [...past, { from: lostAt, until: now }] : past;
 }
 
-function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
-  const { leader, lostAt, gap, elected, without } = seen;
+/** @param gap the last period without a working leader */
+function describeGap({ leader, election }: Seen, gap: Gap, isOver: boolean): Pick<Track, 'finding' | 'sums'> {
+  const length = gap.until - gap.from;
+  const args = { gap: millisecondsOf(length) };
+  if (!isOver || !leader) return { finding: { key: 'leadership.none', args }, sums: [] };
+  // The leader has got its majority back, without an election.
+  if (gap.until > leader.from) return { finding: { key: 'leadership.found', args }, sums: [] };
+  if (election === null) return { finding: { key: 'leadership.replaced', args }, sums: [] };
+  const parts = { silence: millisecondsOf(length - election), election: millisecondsOf(election) };
+  const whole = Math.round(10 * (parts.silence + parts.election)) / 10;
+  return {
+    finding: { key: 'leadership.found', args: { gap: whole } },
+    sums: [{ key: 'leadership.gap', args: { ...parts, gap: whole } }],
+  };
+}
+
+function leaderTrack(seen: Seen, work: AccountReading, { term }: Election): Track {
+  const { leader, elected, firstElectedAt } = seen;
   const known = [...newest(seen.leaders), ...(leader ? [leader] : [])];
   const spans = known.map((each) => ({
     from: each.from,
@@ -171,24 +182,19 @@ function leaderTrack(seen: Seen, now: Nanoseconds, { term }: Election): Track {
     look: 'solid' as const,
     text: { key: `leadership.${term}`, args: { node: each.node, term: each.term } },
   }));
-  const sofar = lostAt === null ? without : without + now - lostAt;
-  const last = lostAt !== null && elected > 0 ? now - lostAt : gap && gap.silence + gap.election;
-  const parts = gap && { silence: millisecondsOf(gap.silence), election: millisecondsOf(gap.election) };
-  const whole = parts ? Math.round(10 * (parts.silence + parts.election)) / 10 : 0;
+  const outages = outagesOf(seen, work);
+  const gaps = [{ from: 0, until: firstElectedAt ?? work.time }, ...outages];
+  const lengths = gaps.map(({ from, until }) => until - from);
   return {
     id: 'leader',
-    finding:
-      lostAt === null
-        ? { key: gap || elected < 2 ? 'leadership.found' : 'leadership.replaced', args: { gap: whole } }
-        : { key: 'leadership.none', args: { gap: millisecondsOf(now - lostAt) } },
-    sums: parts && leader ? [{ key: 'leadership.gap', args: { ...parts, gap: whole } }] : [],
+    ...describeGap(seen, gaps.at(-1)!, Boolean(work.agreement?.value)),
     lanes: [{ kind: 'spans', name: { key: 'leadership.lane.leader' }, spans }],
     figures: [
       { name: { key: 'leadership.elected' }, value: elected, unit: 'count' },
-      { name: { key: 'leadership.without' }, value: sofar, unit: 'time' },
-      ...(last === null ? [] : [{ name: { key: 'leadership.last-gap' }, value: last, unit: 'time' } as const]),
+      { name: { key: 'leadership.without' }, value: lengths.reduce((sum, length) => sum + length), unit: 'time' },
+      { name: { key: 'leadership.last-gap' }, value: lengths.at(-1)!, unit: 'time' },
     ],
-    outages: outagesOf(known, lostAt, now),
+    outages: outages.slice(-LEADERS),
   };
 }
 
@@ -252,8 +258,8 @@ export function leadershipCharts(words: Election): ChartFold<Seen> {
     on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
     initial: nothing,
     step: (value, event) => see(value, event, words),
-    read: (value, time) => ({
-      tracks: [leaderTrack(value, time, words), ...commitTracks(value, Math.max(1, time))],
+    read: (value, time, _worldView, work) => ({
+      tracks: [leaderTrack(value, work(), words), ...commitTracks(value, Math.max(1, time))],
     }),
   };
 }
