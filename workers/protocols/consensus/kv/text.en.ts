@@ -122,7 +122,7 @@ export const texts = {
   'invariant.clients-answered.violated': 'Clients get no answers',
   'invariant.clients-answered.broken': 'Everything is repaired, but no client gets its requests carried out.',
   'metric.operationsOk': 'Operations that succeeded',
-  'metric.operationsFailed': 'Failures and unmatched compare-and-sets',
+  'metric.operationsFailed': 'Operations not carried out',
   'metric.operationsUnknown': 'Operations of unknown outcome',
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
   'metric.operationGapMaxMs': 'Max. answer gap (ms)',

@@ -104,7 +104,7 @@ export const texts = {
   'invariant.clients-answered.violated': '客户端得不到答复',
   'invariant.clients-answered.broken': '故障都已修复，但没有一个客户端的请求得到执行。',
   'metric.operationsOk': '成功的操作',
-  'metric.operationsFailed': '失败的操作与比较不成立的 CAS',
+  'metric.operationsFailed': '未执行的操作',
   'metric.operationsUnknown': '结果不明的操作',
   'metric.operationLatencyMeanMs': '操作的平均时延（ms）',
   'metric.operationGapMaxMs': '最长答复间隔（ms）',
