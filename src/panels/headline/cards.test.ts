@@ -1,5 +1,6 @@
 // The figures of the cards, the arrows and the metrics, beside those of the strip.
 import { expect, test } from 'vitest';
+import type { Chart } from '../../../workers/core/model/presentation/chart.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
 import { measureLive } from '../../../workers/core/tape/live-report.ts';
 import type { Tape } from '../../../workers/core/tape/tape.ts';
@@ -13,8 +14,13 @@ const tapeOf = (text: string) => computeTape(readShort(`${text}\nuntil: 6s`, reg
 
 function measureAt(tape: Tape, ms: number) {
   const kernel = finish(tape.kernelAt(finish(tape.locate(ms * MILLISECOND)) + 1))!;
-  const { work, system, metrics, charts } = finish(measureLive(tape, kernel, ms * MILLISECOND));
-  return { recent: work.headline.recent, system: system!, metrics, charts };
+  const { work, system, metrics, charts, panels } = finish(measureLive(tape, kernel, ms * MILLISECOND));
+  return { recent: work.headline.recent, system: system!, metrics, charts, panels };
+}
+
+function pointsOf(charts: readonly Chart[], id: string, part: string) {
+  const lines = charts.flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []));
+  return lines.find(({ name }) => name === part)!.points.map(([time, value]) => [time / SECOND, value] as const);
 }
 
 const crashed = tapeOf(`parts:
@@ -78,16 +84,24 @@ events: [{ at: 2s, crash: bus-1 }]`;
   expect(measureAt(tapeOf(text), 5000).system.cause).toMatchObject({ reason: 'down', instance: 'bus-1' });
 });
 
-test('a restarted consumer with a backlog is fully busy, and no chart gives it an empty queue', () => {
-  const text = `parts:
+const consuming = (events: string) =>
+  tapeOf(`parts:
   users: { is: clients, rate: 20/s, calls: api }
   api: { is: service, publishes: bus }
   bus: { is: rabbitmq }
   worker: { is: service, consumes: bus, workers: 1, work: 100ms }
-events: [{ at: 1s, crash: worker, for: 2s }]`;
-  const { system, charts } = measureAt(tapeOf(text), 5500);
+events: ${events}`);
+
+test('a restarted consumer with a backlog is fully busy', () => {
+  const { system } = measureAt(consuming('[{ at: 1s, crash: worker, for: 2s }]'), 5500);
   expect(system.parts[0]).toMatchObject({ name: 'worker', utilisation: expect.closeTo(1, 1) });
-  expect(charts.find(({ id }) => id === 'queues')).toMatchObject({ lines: [{ name: 'api' }] });
+});
+
+test('the chart of queues has the backlog of a crashed consumer, as its card does', () => {
+  const { system, charts } = measureAt(consuming('[{ at: 1s, crash: worker }]'), 4500);
+  const points = pointsOf(charts, 'queues', 'worker');
+  expect(points.at(-1)).toEqual([4.5, system.parts[0]!.waiting]);
+  expect(points.at(-2)![1]).toBeGreaterThan(40);
 });
 
 test('the recent failures of a balancer are those of the strip, just after an outage has begun', () => {
@@ -145,9 +159,38 @@ test('the chart of queues has the queue of a paused instance, as its card does',
 events: [{ at: 0.9s, pause: web-2 }]`);
   const { system, charts } = measureAt(tape, 5500);
   const { waiting } = system.parts[0]!;
-  const chart = charts.find(({ id }) => id === 'queues');
   expect(waiting).toBeGreaterThan(0);
-  expect(chart?.kind === 'lines' && chart.lines[0]!.points.at(-1)).toEqual([5 * SECOND, waiting]);
+  expect(pointsOf(charts, 'queues', 'web').at(-1)![1]).toBe(waiting);
+});
+
+const overloaded = (event: string) =>
+  tapeOf(`parts:
+  users: { is: clients, rate: 50/s, calls: api }
+  api: { is: service, workers: 1, work: 100ms }
+events: [${event}]`);
+
+test('the charts give a crashed part no queue and no load from its crash on', () => {
+  const { charts } = measureAt(overloaded('{ at: 2.5s, crash: api }'), 2800);
+  expect(['queues', 'utilisation'].map((id) => pointsOf(charts, id, 'api').at(-1))).toEqual([
+    [2.5, 0],
+    [2.5, 0],
+  ]);
+});
+
+test('the chart of utilisation has a part busy up to its pause', () => {
+  const { charts } = measureAt(overloaded('{ at: 2.9s, pause: api, for: 2s }'), 5500);
+  expect(pointsOf(charts, 'utilisation', 'api').find(([, share]) => share === 0)).toEqual([2.9, 0]);
+});
+
+test('the card and the chart measure utilisation by the clock of the instance', () => {
+  const interventions = [at(SECOND, { kind: 'set-clock', node: 'api', drift: -500_000 })];
+  const { scenario } = tapeOf(`parts:
+  users: { is: clients, rate: 200/s, arrivals: constant, calls: api }
+  api: { is: service, workers: 4, work: 5ms }`).setup;
+  const { system, charts } = measureAt(computeTape({ ...scenario, interventions }, 0), 5500);
+  // The work takes 10 ms by a true clock.
+  expect(system.parts[0]!.utilisation).toBeCloseTo(0.5, 0.7);
+  expect(pointsOf(charts, 'utilisation', 'api').at(-1)![1]).toBeCloseTo(0.5, 0.7);
 });
 
 test('the charts show a paused part as stopped and idle until it resumes, and a crash at once', () => {
@@ -157,16 +200,36 @@ test('the charts show a paused part as stopped and idle until it resumes, and a 
   db: { is: database, work: 10ms }
 events: [{ at: 1.5s, pause: db, for: 3s }, { at: 5.2s, crash: api-2 }]`);
   const { charts } = measureAt(tape, 5300);
-  const pointsOf = (id: string, part: string) =>
-    charts
-      .flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []))
-      .find(({ name }) => name === part)!
-      .points.map(([time, value]) => [time / SECOND, value]);
-  expect(pointsOf('instances', 'db')).toEqual([
+  expect(pointsOf(charts, 'instances', 'db')).toEqual([
     [0, 1],
     [1.5, 0],
     [4.5, 1],
   ]);
-  expect(pointsOf('instances', 'api').at(-1)).toEqual([5.2, 1]);
-  expect(pointsOf('utilisation', 'db')).toContainEqual([3, 0]);
+  expect(pointsOf(charts, 'instances', 'api').at(-1)).toEqual([5.2, 1]);
+  expect(pointsOf(charts, 'utilisation', 'db')).toContainEqual([1.5, 0]);
+});
+
+test('a crashed client of a balancer waits for nothing, in the chart as in the strip', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
+  const client = scenario.topology.nodes[0]!.id;
+  const interventions = [at(2 * SECOND, { kind: 'crash', node: client })];
+  const { recent, charts } = measureAt(computeTape({ ...scenario, interventions }, 0), 2500);
+  expect(pointsOf(charts, 'in-flight', 'in-flight').at(-1)).toEqual([2.5, recent.pending]);
+});
+
+test('the chart of delays has no line while no request succeeds', () => {
+  const chart = measureAt(crashed, 5500).charts.find(({ id }) => id === 'delays');
+  expect(chart).toMatchObject({ lines: [{ gaps: [[expect.any(Number), 4 * SECOND]] }] });
+});
+
+test('a paused consumer reads no partition, and has no utilisation', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: kafka, brokers: 1, partitions: 2 }
+  billing: { is: service, count: 2, consumes: bus }
+events: [{ at: 5s, pause: billing-1 }]`);
+  const { charts, panels } = measureAt(tape, 5500);
+  expect(pointsOf(charts, 'assigned', 'billing-1').at(-1)).toEqual([5, 0]);
+  expect(panels!.map(({ node }) => node)).not.toContain('billing-1');
 });

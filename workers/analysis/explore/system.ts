@@ -170,6 +170,7 @@ export class System {
       traffic: [],
       isUp: (node) => members.some((member, process) => member.node === node && stateOf(process) !== undefined),
       isPaused: () => false,
+      ownTime: (_node, time) => time,
       isLinkUsable: () => true,
       event: 0,
       disk: () => undefined,

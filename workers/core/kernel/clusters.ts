@@ -35,7 +35,7 @@ class Cluster {
   /** A copy of the scenario that contains only this cluster of the protocol. */
   readonly scenario: Scenario;
   readonly #others: readonly ProcessSpec[];
-  readonly #steps = new Map<Metric['step'], Metric['step']>();
+  readonly #steps = new Map<ChartFold['step'], ChartFold['step']>();
   readonly #views = new WeakMap<WorldView, WorldView>();
 
   constructor(scenario: Scenario, name: string, interventions: Scenario['interventions']) {
@@ -90,6 +90,7 @@ class Cluster {
       },
       isUp: (node) => whole.isUp(node),
       isPaused: (node) => whole.isPaused(node),
+      ownTime: (node, time) => whole.ownTime(node, time),
       isLinkUsable: (link, from) => whole.isLinkUsable(link, from),
       state: (node, process) => (has(node, process) ? whole.state(node, process) : undefined),
       disk: (node, process) => (has(node, process) ? whole.disk(node, process) : undefined),
@@ -103,11 +104,10 @@ class Cluster {
    * Wraps a reducer's `step` so that it sees only this cluster. The wrapper is cached: `Folds` computes
    * identical reducers only once, and recognises them by their having the same `step` function.
    */
-  #stepOf(fold: Pick<Metric, 'step'>): Metric['step'] {
-    const step = Reflect.get(fold, 'step');
-    const wrapper: Metric['step'] = (value, event, worldView) =>
-      this.concerns(event) ? fold.step(value, event, this.view(worldView)) : value;
-    return getOrInsert(this.#steps, step, () => wrapper);
+  #stepOf<Step extends ChartFold['step']>(fold: { readonly step: Step }): Step {
+    const wrapper: ChartFold['step'] = (value, event, worldView, report) =>
+      this.concerns(event) ? fold.step(value, event, this.view(worldView), report) : value;
+    return getOrInsert(this.#steps, fold.step, () => wrapper) as Step;
   }
 
   metric(metric: Metric): Metric {
@@ -120,8 +120,8 @@ class Cluster {
   }
 
   chart(fold: ChartFold): ChartFold {
-    const read: ChartFold['read'] = (value, time, worldView, work) => {
-      const reading = fold.read(value, time, this.view(worldView), work);
+    const read: ChartFold['read'] = (value, time, worldView, ...rest) => {
+      const reading = fold.read(value, time, this.view(worldView), ...rest);
       const charts = (reading.charts ?? []).map((chart) => ({
         ...chart,
         id: `${this.name}.${chart.id}`,

@@ -68,6 +68,7 @@ export class Folds {
   /** For each invariant, the callback that records a violation at the current event. */
   readonly #broken: readonly Broken[];
   #now: { readonly world: World; readonly event: TapeEvent; readonly worldView: WorldView } | null = null;
+  readonly #reportNow = (): WorkReport => this.report(this.#now!.world)!;
 
   constructor(setup: Setup) {
     const { scenario, registry, folds: wanted = 'all', metrics: asked } = setup;
@@ -173,7 +174,7 @@ export class Folds {
       const record = this.#records[index - this.checks.invariants.length]!;
       const own = world.ownsFold[index] ? value : (record.copy?.(value) ?? value);
       world.ownsFold[index] = true;
-      world.folds[index] = record.step(own, event, worldView);
+      world.folds[index] = record.step(own, event, worldView, this.#reportNow);
     }
   }
 
@@ -341,7 +342,9 @@ export class Folds {
       if (hidden.has(chart.part ?? 'charts')) return {};
       const account = this.#accounts.findIndex(({ entry }) => entry?.charts?.includes(chart));
       const work = (): AccountReading => this.#readAccount(world, account, time, start);
-      return chart.read(this.#recorded(world, firstChart + index), time, worldView, work);
+      return chart.read(this.#recorded(world, firstChart + index), time, worldView, work, () =>
+        this.report(world, time)!,
+      );
     });
     return {
       charts: readings.flatMap(({ charts = [] }) => charts),

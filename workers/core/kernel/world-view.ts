@@ -1,3 +1,4 @@
+import { ownTime } from '../model/clock.ts';
 import type { WorldView } from '../model/invariant.ts';
 import type { CarriedMessage, ConnectionCounts } from '../model/packet.ts';
 import { isObject, type Json } from '../util/json.ts';
@@ -52,6 +53,10 @@ export class KernelWorldView implements WorldView {
 
   isPaused(node: NodeId): boolean {
     return this.#world.nodes[findNode(this.#world, node)]?.isPaused === true;
+  }
+
+  ownTime(node: NodeId, time: Nanoseconds): Nanoseconds {
+    return ownTime(this.#world.nodes[findNode(this.#world, node)]!.clock, time);
   }
 
   isLinkUsable(link: LinkId, from: NodeId): boolean {

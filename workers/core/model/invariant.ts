@@ -30,6 +30,8 @@ export interface WorldView {
   readonly nodes: readonly NodeId[];
   isUp(node: NodeId): boolean;
   isPaused(node: NodeId): boolean;
+  /** What a node's monotonic clock shows at a time that is not before the last event. */
+  ownTime(node: NodeId, time: Nanoseconds): Nanoseconds;
   /** The current links, with their current parameters. */
   readonly links: readonly LinkSpec[];
   /**

@@ -312,7 +312,7 @@ describe('every request is accounted for', () => {
   });
 });
 
-test('the utilisation of a crashed part is drawn up to its last report, and charts are read between events', () => {
+test('the utilisation of a crashed part falls to 0 at the crash, and charts are read between events', () => {
   const events = [[2.5, { kind: 'crash', node: 'api' }]] as const;
   const system = systemOf({ users: users({ calls: ['api'], requests: 80 }), api: fixed(10) }, { events });
   const { folds, world, worldView } = runOf(system, [], 'all').kernel;
@@ -321,7 +321,7 @@ test('the utilisation of a crashed part is drawn up to its last report, and char
     folds
       .chartReading(world, worldView, later)
       .charts.flatMap((chart) => (chart.id === id && chart.kind === 'lines' ? chart.lines : []))[0]!;
-  expect(lineOf('utilisation').until).toBe(2 * SECOND);
+  expect(lineOf('utilisation').points.at(-1)).toEqual([2.5 * SECOND, 0]);
   expect(lineOf('instances').points).toEqual([
     [0, 1],
     [2.5 * SECOND, 0],

@@ -1,4 +1,5 @@
 import type { TapeEvent } from '../event.ts';
+import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
 import type { Panel } from './panel.ts';
@@ -344,8 +345,11 @@ export type LargePart = (typeof LARGE_PARTS)[number];
  * bounded however long the run is. So a chart can be read at any event, and is the same after stepping back.
  */
 export interface ChartFold<Value extends Json = Json, Config = JsonObject> extends Omit<Fold<Value>, 'step'> {
-  /** @param worldView the state after the event, for data that the event itself does not carry */
-  step(value: Value, event: TapeEvent, worldView: WorldView): Value;
+  /**
+   * @param worldView the state after the event, for data that the event itself does not carry
+   * @param report returns the work of all protocols; too slow to call at every event
+   */
+  step(value: Value, event: TapeEvent, worldView: WorldView, report: () => WorkReport): Value;
   /**
    * The part of a reading that this reducer produces; by default `charts`. A large part is read only while it is shown.
    * `activity` includes its sums, and `overlay` is anything that stands on the stage or in the inspector.
@@ -369,5 +373,11 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
    * @param time the time of the event under the playhead
    * @param work returns the counts and delays of the protocol's requests or messages
    */
-  read(value: Value, time: Nanoseconds, worldView: WorldView, work: () => AccountReading): Partial<ChartReading>;
+  read(
+    value: Value,
+    time: Nanoseconds,
+    worldView: WorldView,
+    work: () => AccountReading,
+    report: () => WorkReport,
+  ): Partial<ChartReading>;
 }

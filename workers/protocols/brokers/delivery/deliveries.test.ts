@@ -23,7 +23,7 @@ const stored: Copy = {
 
 function saysOf(where: 'open' | 'done', copy: Copy) {
   const ledger = { ...noLedger, [where]: tableSet(emptyTable(), 'only', copy) };
-  return deliveries.read(ledger, 2, {} as WorldView, vi.fn()).activity?.[0]?.says;
+  return deliveries.read(ledger, 2, {} as WorldView, vi.fn(), vi.fn()).activity?.[0]?.says;
 }
 
 test.each([
@@ -52,7 +52,7 @@ test('a call whose acknowledgement is cut off waits again only from when the bro
   );
   const ledger = events.reduce((value, event) => record(value, event), noLedger);
   const row = deliveries
-    .read(ledger, 3.3e9, {} as WorldView, vi.fn())
+    .read(ledger, 3.3e9, {} as WorldView, vi.fn(), vi.fn())
     .activity!.find(({ name }) => name === 'caller 3')!;
   expect(row.spans.findLast(({ kind }) => kind === 'waits')!.from / 1e9).toBeCloseTo(3, 1);
   expect(row.marks.map(({ at }) => Math.round(at / 1e8))).toEqual([30]);
@@ -75,7 +75,9 @@ test('a message that was handled, and is requeued for want of its acknowledgemen
 test('a message that is requeued during its work is worked on to the end, and waits from then on', () => {
   const restart = builtinScenarios.find(({ id }) => id === 'broker-rabbitmq-rolling-restart')!;
   const ledger = run(restart, 2.3e9).events.reduce((value, event) => record(value, event), noLedger);
-  const row = deliveries.read(ledger, 2.3e9, {} as WorldView, vi.fn()).activity!.find(({ name }) => name === '9')!;
+  const row = deliveries
+    .read(ledger, 2.3e9, {} as WorldView, vi.fn(), vi.fn())
+    .activity!.find(({ name }) => name === '9')!;
   const [work, wait] = row.spans.slice(-2);
   expect([work!.kind, work!.until! - work!.from]).toEqual(['works', 200e6]);
   expect(wait).toMatchObject({ kind: 'waits', from: work!.until, until: null });

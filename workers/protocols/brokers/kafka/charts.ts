@@ -165,7 +165,7 @@ export const assignedPartitions: ChartFold<readonly Curve[]> = {
   initial: [],
   step: (before, { time }, worldView) =>
     worldView.nodes.reduce((curves, node) => {
-      const state = stateOf(kafka, worldView, node);
+      const state = worldView.isPaused(node) ? undefined : stateOf(kafka, worldView, node);
       const last = lastValue(curves, node);
       const count = state && 'consumes' in state ? state.consumes?.reading.length : last && 0;
       return count === last ? curves : withPoint(curves, node, [time, count ?? 0]);

@@ -10,9 +10,9 @@ import { mqtt } from './protocol.ts';
 /** Where MQTT carries another protocol, the warnings are left to the carried protocol. */
 export const deliveryWarnings: ChartFold = {
   ...mqttAccounting.warnings,
-  read(value, time, worldView, work) {
+  read(value, time, worldView, ...rest) {
     const carries = worldView.nodes.some((node) => configOf(mqtt, worldView, node)?.carries.length);
-    return carries ? {} : mqttAccounting.warnings.read(value, time, worldView, work);
+    return carries ? {} : mqttAccounting.warnings.read(value, time, worldView, ...rest);
   },
 };
 

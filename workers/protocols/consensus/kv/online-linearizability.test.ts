@@ -15,6 +15,7 @@ const nowhere: WorldView = {
   links: [],
   traffic: [],
   isPaused: () => false,
+  ownTime: (_node, time) => time,
   isUp: () => false,
   event: 0,
   disk: () => undefined,

@@ -59,6 +59,7 @@ function judge(name: string, happenings: readonly Happening[]): NoteArgs[] {
       links: [],
       traffic: [],
       isPaused: () => false,
+      ownTime: (_node, time) => time,
       isUp: () => true,
       event: 0,
       disk: () => undefined,

@@ -134,7 +134,7 @@ test('a cancellation counts as ignored at once, while its handler is still busy'
 test('the bar of a service ends when it crashes', () => {
   const { events, kernel } = run(deadline, 50 * MILLISECOND, [at(10 * MILLISECOND, { kind: 'crash', node: 'cart' })]);
   const chart = callsCharts[0]!;
-  const value = events.reduce((before, event) => chart.step(before, event, kernel.worldView), chart.initial);
-  const [, cart] = chart.read(value, 50 * MILLISECOND, kernel.worldView, vi.fn()).activity!;
+  const value = events.reduce((before, event) => chart.step(before, event, kernel.worldView, vi.fn()), chart.initial);
+  const [, cart] = chart.read(value, 50 * MILLISECOND, kernel.worldView, vi.fn(), vi.fn()).activity!;
   expect(cart!.spans).toMatchObject([{ kind: 'works', until: 10 * MILLISECOND }]);
 });

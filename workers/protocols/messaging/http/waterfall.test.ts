@@ -20,8 +20,11 @@ import { waterfall } from './waterfall.ts';
 
 function rowsOf(scenario: Scenario, set: JsonObject = {}): readonly ActivityRow[] {
   const { events, kernel } = run(applySettings(scenario, { set }, registry), scenario.horizon);
-  const value = events.reduce((before, event) => waterfall.step(before, event, kernel.worldView), waterfall.initial);
-  return waterfall.read(value, events.at(-1)!.time, kernel.worldView, vi.fn()).activity!;
+  const value = events.reduce(
+    (before, event) => waterfall.step(before, event, kernel.worldView, vi.fn()),
+    waterfall.initial,
+  );
+  return waterfall.read(value, events.at(-1)!.time, kernel.worldView, vi.fn(), vi.fn()).activity!;
 }
 
 /** What a file waited for, one after the other, and how long (ms). */

@@ -12,8 +12,8 @@ test('the last byte, which leaves with the FIN, is not said to be held back', ()
 test('each connection between two nodes has its own curve of the congestion window', () => {
   const { events, kernel } = run(pageLoad, pageLoad.horizon);
   const chart = tcpCharts[0]!;
-  const value = events.reduce((before, event) => chart.step(before, event, kernel.worldView), chart.initial);
-  expect(chart.read(value, pageLoad.horizon, kernel.worldView, vi.fn()).charts).toMatchObject([
+  const value = events.reduce((before, event) => chart.step(before, event, kernel.worldView, vi.fn()), chart.initial);
+  expect(chart.read(value, pageLoad.horizon, kernel.worldView, vi.fn(), vi.fn()).charts).toMatchObject([
     { lines: expect.arrayContaining([expect.objectContaining({ name: 'S → C (2)' })]) as unknown },
   ]);
 });

@@ -3,7 +3,6 @@ import { serviceBytes } from './bytes.ts';
 import { serviceBugs, serviceInvariants, serviceMetrics } from './measuring/checks.ts';
 import { hasNodeWithWorkers, serviceHeadline } from './measuring/headline.ts';
 import { loadCharts, loadPanels } from './load/charts.ts';
-import { instanceChart } from './load/instance-chart.ts';
 import { serviceView } from './panels.ts';
 import { systemLoad } from './load/system-load.ts';
 import { service } from './protocol.ts';
@@ -20,7 +19,7 @@ export const serviceDefinition = defineEntry({
   requests: serviceRequests,
   invariants: serviceInvariants,
   metrics: serviceMetrics,
-  charts: [loadCharts, instanceChart, rateCharts, loadPanels],
+  charts: [loadCharts, rateCharts, loadPanels],
   bytes: serviceBytes,
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',

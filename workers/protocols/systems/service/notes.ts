@@ -60,10 +60,10 @@ export const notes = {
   'connection.send': { weight: 62, slots: ['node', 'peer', 'messages'], forms: { waited: [], gap: [], timeout: [] } },
   'connection.arrive': { weight: 33, slots: ['node', 'peer'], forms: { early: [], duplicate: [], stale: [] } },
   'connection.reset': { weight: 77, slots: ['node', 'peer'] },
-  'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting', 'seconds'] },
+  'service.load': { weight: 5, slots: ['node', 'part', 'percent', 'waiting'] },
 } as const satisfies NoteKinds;
 
-type SlotTypes = Record<'attempt' | 'number' | 'percent' | 'seconds' | 'waiting', number> &
+type SlotTypes = Record<'attempt' | 'number' | 'percent' | 'waiting', number> &
   Record<'endpoint' | 'parent' | 'part' | 'span' | 'target' | 'to' | 'trace', string> & {
     'service.scale': object;
     waited: number;

@@ -192,7 +192,7 @@ export const texts = {
   'service.field.failed': 'Failed',
   'service.chart.utilisation': 'Utilisation of each part',
   'service.chart.instances': 'Running instances',
-  'service.chart.queues': 'Requests queued for a worker, sampled every second',
+  'service.chart.queues': 'Queue or backlog of each part, sampled every second',
   'service.chart.outcomes': 'Requests completed, per second',
   'service.chart.delays': 'Mean delay of successful requests',
   'service.chart.calls': 'Calls per second to each part',

@@ -179,7 +179,7 @@ export const texts = {
   'service.field.failed': '失败',
   'service.chart.utilisation': '各组件的利用率',
   'service.chart.instances': '运行中的实例数',
-  'service.chart.queues': '排队等线程的请求数（每秒采样）',
+  'service.chart.queues': '各组件的排队或积压数（每秒采样）',
   'service.chart.outcomes': '每秒结束的请求',
   'service.chart.delays': '成功请求的平均时延',
   'service.chart.calls': '各组件每秒收到的调用',

@@ -1,8 +1,10 @@
 /** Charts of the whole system: requests offered and answered a second, and requests in flight. */
 import type { Chart, ChartFold, Timed } from '../../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { countsOf, flowNotes } from '../checks/flow.ts';
+import { stateAt } from '../world-view.ts';
 import { slicesAt, slicesOf, type Slices } from './slices.ts';
 
 /** The request counts of one time slice; `inFlight` is the peak. */
@@ -28,9 +30,17 @@ function slicesTo({ inFlight, slices }: Flow, time: Nanoseconds): Slices<Slice> 
   return slicesAt(slices, time, SLICES, { fresh: () => empty(inFlight), merged });
 }
 
-function see(flow: Flow, event: TapeEvent): Flow {
-  const { arrived, done, failed, forgotten } = countsOf(event);
-  const dropped = failed + forgotten;
+function countPending(worldView: WorldView): number {
+  return worldView.nodes.reduce((sum, node) => {
+    const state = stateAt(worldView, node);
+    return sum + (state?.role === 'client' ? state.pending.size : 0);
+  }, 0);
+}
+
+function see(flow: Flow, event: TapeEvent, worldView: WorldView): Flow {
+  const { arrived, done, failed } = countsOf(event);
+  // A client's requests fail with its crash, of which it writes no note.
+  const dropped = event.process === null ? flow.inFlight - countPending(worldView) : failed;
   const inFlight = flow.inFlight + arrived - done - dropped;
   const { step, past, current } = slicesTo(flow, event.time);
   return { inFlight, slices: { step, past, current: merged(current, { arrived, done, dropped, inFlight }) } };
@@ -73,7 +83,7 @@ function inFlightOver({ slices, inFlight }: Flow, time: Nanoseconds): Chart {
 
 export const flowCharts: ChartFold<Flow> = {
   name: 'balance.flow',
-  on: flowNotes,
+  on: [...flowNotes, 'intervention'],
   initial: { inFlight: 0, slices: slicesOf(empty(0)) },
   step: see,
   read(flow, time) {

@@ -1,51 +1,83 @@
-/** Utilisation and queue of each part over time. */
+/** The figures of each part's card over time: utilisation, queue and running instances. */
 import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { WorkReport } from '../../../../core/model/headline.ts';
 import { stateless, type WorldView } from '../../../../core/model/invariant.ts';
-import type { Chart, ChartFold, NodePanel } from '../../../../core/model/presentation/chart.ts';
-import { SECOND } from '../../../../core/model/time.ts';
-import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
-import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
-import { notesOf } from '../../../shared/folds/notes.ts';
-import { instanceLoads, listParts, workingInstances, type InstanceLoad } from './parts.ts';
+import type { ChartFold, ChartLine, ChartUnit, NodePanel } from '../../../../core/model/presentation/chart.ts';
 import { fieldsPanel } from '../../../../core/model/presentation/panel.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import { emptyTable, tableGet, tableKeys, tableSet, type Table } from '../../../../core/util/table.ts';
+import { lastValue, withPoint, type Curve } from '../../../shared/charts/curves.ts';
+import { notesOf } from '../../../shared/folds/notes.ts';
+import { measureBusy } from './counters.ts';
+import {
+  countWaiting,
+  instanceLoads,
+  listParts,
+  shareOfPeriod,
+  workingInstances,
+  type BusySnapshot,
+  type InstanceLoad,
+} from './parts.ts';
 
-/** The reports of a part's instances in one second, and its curves before that second. */
-type Reports = {
-  readonly name: string;
-  readonly second: number;
-  readonly count: number;
-  readonly busy: number;
-  readonly waiting: number;
-  readonly curves: readonly Curve[];
-};
+/** A part's curves, by the ids of their charts. Its utilisation is known up to `first`; since then, `running` have run. */
+type History = { readonly curves: readonly Curve[]; readonly first: BusySnapshot; readonly running: readonly NodeId[] };
 
-function curvesOf({ second, count, busy, waiting, curves }: Reports): readonly Curve[] {
-  // A line holds its value until the next point, and utilisation is that of the second before.
-  const withBusy = withPoint(curves, 'busy', [(second - 1) * SECOND, busy / Math.max(1, count)]);
-  return withPoint(withBusy, 'waiting', [second * SECOND, waiting]);
+/** `second` is that of the latest sample. */
+type Histories = { readonly second: number; readonly parts: Table<History> };
+
+const noHistory: History = { curves: [], first: { time: 0, busy: emptyTable() }, running: [] };
+
+const secondOf = (time: Nanoseconds): number => Math.floor(time / SECOND);
+
+function withValue(curves: readonly Curve[], id: string, time: Nanoseconds, value: number): readonly Curve[] {
+  return value === lastValue(curves, id) ? curves : withPoint(curves, id, [time, value]);
 }
 
-/** The curves up to `second`. A part that was down since its last report counts as idle, with an empty queue. */
-function curvesBefore(reports: Reports, second: number): readonly Curve[] {
-  const curves = curvesOf(reports);
-  const next = reports.second + 1;
-  return second > next ? curvesOf({ ...reports, second: next, count: 0, busy: 0, waiting: 0, curves }) : curves;
+/** Adds the utilisation since `first`, once its second is over or other instances run. */
+function withUtilisation(before: History, running: readonly NodeId[], worldView: WorldView, time: Nanoseconds) {
+  const { first } = before;
+  if (secondOf(time) === secondOf(first.time) && running.join() === before.running.join()) return before;
+  const last = { time, busy: measureBusy(worldView, [...before.running, ...running], time) };
+  // A crash takes an instance's counters with it.
+  const known = before.running.filter((node) => time > first.time && tableGet(last.busy, node));
+  const sum = known.reduce((total, node) => total + shareOfPeriod({ first, last }, node, 'workers'), 0);
+  let { curves } = before;
+  if (known.length > 0) curves = withValue(curves, 'utilisation', first.time, sum / known.length);
+  if (running.length === 0) curves = withValue(curves, 'utilisation', time, 0);
+  return { curves, first: last, running };
 }
 
-function reported(parts: Table<Reports>, event: TapeEvent, worldView: WorldView): Table<Reports> {
-  const { part, percent, seconds } = notesOf(event, 'service.load')[0]!;
-  const [name, second] = [part, Math.max(1, Math.floor(event.time / SECOND))];
-  const before = tableGet(parts, name);
-  // The report after a pause is about all of the pause, in which no work was done.
-  const busy = seconds > 1 ? 0 : percent / 100;
-  if (before?.second === second) {
-    return tableSet(parts, name, { ...before, count: before.count + 1, busy: before.busy + busy });
-  }
-  // A paused instance has a queue, but does not report.
-  const instances = workingInstances(worldView).filter((state) => state.part === part);
-  const waiting = instances.reduce((sum, state) => sum + state.waiting.size, 0);
-  const curves = before ? curvesBefore(before, second) : [];
-  return tableSet(parts, name, { name, second, count: 1, busy, waiting, curves });
+function sample(before: Table<History>, time: Nanoseconds, worldView: WorldView, report: () => WorkReport) {
+  const isRunning = (node: NodeId) => !worldView.isPaused(node) && workingInstances(worldView, [node]).length > 0;
+  return listParts(worldView).reduce((parts, part) => {
+    const running = part.nodes.filter(isRunning);
+    const known = tableGet(parts, part.name);
+    if (!known && running.length === 0) return parts;
+    const history = withUtilisation(known ?? noHistory, running, worldView, time);
+    const withQueue = withValue(history.curves, 'queues', time, countWaiting(part, worldView, report));
+    return tableSet(parts, part.name, { ...history, curves: withValue(withQueue, 'instances', time, running.length) });
+  }, before);
+}
+
+/** Each of these prompts the sample of its second. Clients go on while no instance is left to report. */
+const TICKS = ['service.load', 'service.request'] as const;
+
+function follow(before: Histories, event: TapeEvent, worldView: WorldView, report: () => WorkReport): Histories {
+  const second = secondOf(event.time);
+  if (second === before.second && notesOf(event, TICKS).length > 0) return before;
+  return { second, parts: sample(before.parts, event.time, worldView, report) };
+}
+
+function lineOf(name: string, { curves, first, running }: History, id: string): ChartLine {
+  const points = curves.find((curve) => curve.name === id)?.points ?? [];
+  return {
+    name,
+    title: { key: 'service.line.part', args: { part: name } },
+    // Instances that start or crash together make one step.
+    points: points.filter(([time], index) => time !== points[index + 1]?.[0]),
+    ...(id === 'utilisation' && running.length > 0 && { until: first.time }),
+  };
 }
 
 /** Utilisation changes between an instance's events, so it is measured and is not among the instance's own panels. */
@@ -54,31 +86,19 @@ function loadPanel({ node, utilisation }: InstanceLoad): NodePanel {
   return { node, panel: fieldsPanel('load', 'service.panel.load', fields) };
 }
 
-export const lineOf = (name: string) => ({ name, title: { key: 'service.line.part', args: { part: name } } });
-
-export const loadCharts: ChartFold<Table<Reports>> = {
+export const loadCharts: ChartFold<Histories> = {
   name: 'service.loads',
-  on: ['service.load'],
-  initial: emptyTable(),
-  step: reported,
-  read(reports, _time, worldView) {
-    if (workingInstances(worldView).length === 0 && reports.size === 0) return {};
-    const all = tableValues(reports).map((part) => ({ ...part, curves: curvesOf(part) }));
-    const linesOf = (index: number, heldSeconds: number) =>
-      all.map(({ name, second, curves }) => ({
-        ...lineOf(name),
-        points: curves[index]!.points,
-        until: (second + heldSeconds) * SECOND,
-      }));
-    const busy = linesOf(0, 0);
-    // A consumer's messages wait at the broker, so its own empty queue would deny its backlog.
-    const consumers = listParts(worldView).flatMap(({ name, config }) => (config.consumes ? name : []));
-    const queues = linesOf(1, 1).filter(({ name, points }) => !consumers.includes(name) || points.some(([, n]) => n));
-    const charts: readonly Chart[] = [
-      { kind: 'lines', id: 'utilisation', title: { key: 'service.chart.utilisation' }, unit: 'part', lines: busy },
-      { kind: 'lines', id: 'queues', title: { key: 'service.chart.queues' }, unit: 'count', lines: queues },
-    ];
-    return { charts };
+  on: [...TICKS, 'start', 'intervention'],
+  initial: { second: 0, parts: emptyTable() },
+  step: follow,
+  read(histories, time, worldView, _work, report) {
+    const parts = sample(histories.parts, time, worldView, report);
+    if (parts.size === 0) return {};
+    const chartOf = (id: string, unit: ChartUnit) => {
+      const lines = tableKeys(parts).map((name) => lineOf(name, tableGet(parts, name)!, id));
+      return { kind: 'lines', id, title: { key: `service.chart.${id}` }, unit, lines } as const;
+    };
+    return { charts: [chartOf('utilisation', 'part'), chartOf('queues', 'count'), chartOf('instances', 'count')] };
   },
 };
 
@@ -86,5 +106,9 @@ export const loadPanels: ChartFold = {
   name: 'service.load-panels',
   part: 'overlay',
   ...stateless,
-  read: (_value, time, worldView) => ({ panels: instanceLoads(worldView, time).map(loadPanel) }),
+  read(_value, time, worldView) {
+    // A paused instance holds its workers, but they do no work.
+    const running = instanceLoads(worldView, time).filter(({ node }) => !worldView.isPaused(node));
+    return { panels: running.map(loadPanel) };
+  },
 };

@@ -5,6 +5,7 @@ import type { NoteArgs, TapeEvent } from '../../../../core/model/event.ts';
 import type { Traffic, WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
 import type { Mutable } from '../../../../core/util/json.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableMap, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
@@ -111,6 +112,14 @@ function countNotes(counters: Counters, { node, effects }: TapeEvent): void {
   }
 }
 
+export function measureBusy(worldView: WorldView, nodes: readonly NodeId[], time: Nanoseconds): Snapshot['busy'] {
+  return nodes.reduce((table, node) => {
+    const state = stateOf(service, worldView, node);
+    if (!state || state.role === 'balancer') return table;
+    return tableSet(table, node, busyTimes(state, configOf(service, worldView, node)!, worldView.ownTime(node, time)));
+  }, emptyTable<BusyTimes>());
+}
+
 export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nanoseconds): Snapshot {
   const counted = copyCounters(counters).nodes;
   const nodes = tableMap(counted, ({ own }) => own);
@@ -118,11 +127,7 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
     .flatMap((ofNode) => tableValues(ofNode.calls))
     .reduce((table, call) => tableSet(table, joinNames([call.from, call.to]), call), firstSnapshot.calls);
   const { links, traffic } = worldView;
-  const busy = worldView.nodes.reduce((table, node) => {
-    const state = stateOf(service, worldView, node);
-    if (!state || state.role === 'balancer') return table;
-    return tableSet(table, node, busyTimes(state, configOf(service, worldView, node)!, time));
-  }, emptyTable<BusyTimes>());
+  const busy = measureBusy(worldView, worldView.nodes, time);
   const byLink = links.reduce((table, { id }, at) => tableSet(table, id, traffic[at]!), firstSnapshot.traffic);
   return { time, nodes, calls, busy, traffic: byLink, charges: counters.charges.byPlace };
 }

@@ -1,5 +1,6 @@
 /** How busy each part is over a period, from the counters and the states of its instances. */
 import { tableGet, tableKeys, tableValues } from '../../../../core/util/table.ts';
+import type { WorkReport } from '../../../../core/model/headline.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -11,7 +12,7 @@ import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
 import { noNodeCounts, type CallCounts, type NodeCounts, type Snapshot } from './counters.ts';
 import { partName } from './locate.ts';
-import { accrued, utilisationOf, type BusyTimes } from './utilisation.ts';
+import { accrued, utilisationOf } from './utilisation.ts';
 import { grouped } from '../../../../core/util/list.ts';
 
 /** The time between two snapshots. */
@@ -40,7 +41,10 @@ export type InstanceLoad = { readonly node: NodeId; readonly utilisation: number
 export function instanceLoads(worldView: WorldView, time: Nanoseconds): readonly InstanceLoad[] {
   return worldView.nodes
     .flatMap((node) =>
-      workingInstances(worldView, [node]).map((state) => ({ node, utilisation: utilisationOf(accrued(state, time)) })),
+      workingInstances(worldView, [node]).map((state) => ({
+        node,
+        utilisation: utilisationOf(accrued(state, worldView.ownTime(node, time))),
+      })),
     )
     .sort((a, b) => b.utilisation - a.utilisation);
 }
@@ -86,8 +90,10 @@ export function measureFlows({ first, last, query: { worldView } }: Period): rea
   });
 }
 
+type GroupQuery = Pick<SystemQuery, 'report' | 'worldView'>;
+
 /** The statistics of a part's consumer group; undefined unless the part consumes. */
-export function findConsumerGroup({ name, nodes, config }: Part, { report, worldView }: SystemQuery) {
+export function findConsumerGroup({ name, nodes, config }: Part, { report, worldView }: GroupQuery) {
   const { 'group.id': kafkaGroup } = (worldView.config(nodes[0]!, config.broker) ?? {}) as {
     readonly 'group.id'?: string;
   };
@@ -95,17 +101,33 @@ export function findConsumerGroup({ name, nodes, config }: Part, { report, world
 }
 
 /** The number of messages that a consumer group has not started on, at the broker or in its own queues. */
-function backlogOf(part: Part, instances: readonly InstanceState[], query: SystemQuery): number {
+function backlogOf(part: Part, instances: readonly InstanceState[], query: GroupQuery): number {
   const [group, { config }] = [findConsumerGroup(part, query), part];
   const begun = instances.reduce((sum, { busy, calling }) => sum + busy.size + (config.blocking ? 0 : calling.size), 0);
   return group ? Math.max(0, group.overdue + group.pending - begun) : 0;
 }
 
-export function shareOfPeriod({ first, last }: Span, node: NodeId, of: keyof BusyTimes): number {
-  const before = tableGet(first.busy, node)?.[of] ?? 0;
-  const now = tableGet(last.busy, node)?.[of] ?? 0;
+/** A part's queue, or a consumer's backlog. */
+export function countWaiting(part: Part, worldView: WorldView, report: () => WorkReport): number {
+  const instances = workingInstances(worldView, part.nodes);
+  const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
+  if (!part.config.consumes) return queued;
+  return Math.max(queued, backlogOf(part, instances, { worldView, report: report() }));
+}
+
+export type BusySnapshot = Pick<Snapshot, 'time' | 'busy'>;
+
+export function shareOfPeriod(
+  { first, last }: Record<'first' | 'last', BusySnapshot>,
+  node: NodeId,
+  of: 'workers' | 'scarcest',
+): number {
+  const before = tableGet(first.busy, node) ?? { workers: 0, scarcest: 0, time: first.time };
+  const now = tableGet(last.busy, node);
+  if (!now) return 0;
   // An instance that has restarted counts from 0 again.
-  return Math.min(1, (now >= before ? now - before : now) / Math.max(1, last.time - first.time));
+  const busy = now[of] >= before[of] ? now[of] - before[of] : now[of];
+  return Math.min(1, busy / Math.max(1, now.time - before.time));
 }
 
 export function measurePart(part: Part, period: Period): PartLoad {
@@ -122,7 +144,6 @@ export function measurePart(part: Part, period: Period): PartLoad {
   const averaged = ofRunning.length > 0 ? ofRunning : busy;
   // The work of an instance that has left still counts.
   const counted = tableKeys(period.last.nodes).filter((node) => partName(worldView, node) === name);
-  const queued = instances.reduce((sum, { waiting }) => sum + waiting.size, 0);
   return {
     name,
     instances: instances.length,
@@ -130,7 +151,7 @@ export function measurePart(part: Part, period: Period): PartLoad {
     utilisation: averaged.reduce((sum, share) => sum + share, 0) / Math.max(1, averaged.length),
     utilisationMax: Math.max(0, ...busy),
     utilisationPeak: Math.max(0, ...busy, ...nodes.map((node) => tableGet(period.last.nodes, node)?.peak ?? 0)),
-    waiting: Math.max(queued, backlogOf(part, instances, period.query)),
+    waiting: countWaiting(part, worldView, () => period.query.report),
     done: countInPeriod(period, counted, 'done'),
     failed: countInPeriod(period, counted, 'failed'),
   };

@@ -25,9 +25,10 @@ export function accrued({ load, busy, calling, workers, cores }: InstanceState, 
   };
 }
 
-/** For how long an instance's workers, and the scarcest of its workers and pools, have been in full use. */
-export type BusyTimes = { readonly workers: Nanoseconds; readonly scarcest: Nanoseconds };
+/** For how long an instance's workers, and the scarcest of its workers and pools, have been in full use by `time`. */
+export type BusyTimes = Readonly<Record<'workers' | 'scarcest' | 'time', Nanoseconds>>;
 
+/** @param time by the instance's own clock, as are all times in its state */
 export function busyTimes(state: InstanceState, { calls, consumes, blocking }: Config, time: Nanoseconds): BusyTimes {
   const { total, calling } = accrued(state, time);
   const pools = calls.flatMap(({ nodes, pool: size }) =>
@@ -37,7 +38,7 @@ export function busyTimes(state: InstanceState, { calls, consumes, blocking }: C
   );
   // The broker hands a consumer its next message only after the calls for the last one, blocking or not.
   const held = consumes && !blocking ? calling / state.workers : 0;
-  return { workers: total, scarcest: Math.max(total + held, ...pools) };
+  return { workers: total, scarcest: Math.max(total + held, ...pools), time };
 }
 
 /** Closes a second, and reports it as a metrics endpoint would. */
@@ -55,8 +56,7 @@ export function sample(self: Process, instance: Instance): void {
   // Instances on standby do not report, because they would lower their part's mean.
   if (instance.phase === 'ready') {
     const percent = Math.round(1000 * busy) / 10;
-    const seconds = Math.round((load.at - load.since) / SECOND);
-    self.note('service.load', { node: self.id, part, percent, waiting: waiting.size, seconds });
+    self.note('service.load', { node: self.id, part, percent, waiting: waiting.size });
   }
   self.setTimer('sample', SECOND, true);
 }

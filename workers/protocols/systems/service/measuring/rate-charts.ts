@@ -17,7 +17,10 @@ type Series = {
   readonly count: number;
   readonly sum: Nanoseconds;
   readonly curves: readonly Curve[];
+  readonly gaps: NonNullable<ChartLine['gaps']>;
 };
+
+const GAPS_MAX = 64;
 
 /** The curve up to a later second. A rate is 0 in seconds without samples; a delay has no value there. */
 function curvesUntil({ measure, second, count, sum, curves }: Series, later: number): readonly Curve[] {
@@ -27,12 +30,19 @@ function curvesUntil({ measure, second, count, sum, curves }: Series, later: num
   return later > second + 1 ? withPoint(counted, '', [(second + 1) * SECOND, 0]) : counted;
 }
 
+/** The latest periods in which a delay has no value, up to a later second. */
+function gapsUntil({ measure, second, gaps }: Series, later: number): Series['gaps'] {
+  if (measure !== 'delay' || later <= second + 1) return gaps;
+  return [...gaps, [(second + 1) * SECOND, later * SECOND] as const].slice(-GAPS_MAX);
+}
+
 function sampled(all: Table<Series>, measure: Measure, part: string, time: Nanoseconds, value = 0): Table<Series> {
   const [key, second] = [`${measure} ${part}`, Math.floor(time / SECOND)];
   const before = tableGet(all, key);
   const { count, sum } = before?.second === second ? before : { count: 0, sum: 0 };
   const curves = before ? curvesUntil(before, second) : [];
-  return tableSet(all, key, { measure, part, second, count: count + 1, sum: sum + value, curves });
+  const gaps = before ? gapsUntil(before, second) : [];
+  return tableSet(all, key, { measure, part, second, count: count + 1, sum: sum + value, curves, gaps });
 }
 
 function followed(before: Table<Series>, { effects, time }: TapeEvent): Table<Series> {
@@ -69,6 +79,7 @@ export const rateCharts: ChartFold<Table<Series>> = {
           name: series.part || series.measure,
           title: { key: titles[series.measure], args: { part: series.part } },
           points: curvesUntil(series, second)[0]?.points ?? [],
+          gaps: series.gaps,
           until: Math.min(second, series.measure === 'delay' ? series.second + 1 : second) * SECOND,
         }));
     const charts: readonly Chart[] = [
