@@ -382,3 +382,16 @@ until: 5s`,
   await goTo(page, '4s');
   await expect(page.locator('[data-part="billing"]')).toContainText(/1 crashed\s*backlog \d+/);
 });
+
+test('a card on a phone counts crashed and paused instances together', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await openDesign(
+    page,
+    `parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, count: 3 }
+events: [{ at: 1ms, crash: api-1 }, { at: 1ms, pause: api-2 }]
+opening: { time: 1s }`,
+  );
+  await expect(part(page, 'api').getByText('2 not running')).toBeInViewport({ ratio: 1, ...WORK });
+});

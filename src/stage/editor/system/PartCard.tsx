@@ -107,10 +107,11 @@ export function PartCard(
 /** How many instances are down or paused. Shown in place of the load, which would mislead. */
 function Stopped({ crashed, paused, ...props }: Props & Record<'crashed' | 'paused', number>): ReactNode {
   const text = useText();
+  // A small card has room for one count only.
+  const key = paused === 0 ? 'system.down' : crashed === 0 ? 'system.paused' : 'system.not-running';
   return (
     <>
-      {crashed > 0 ? <span className="handtext">{text('system.down', { count: crashed })} </span> : null}
-      {paused > 0 ? <span className="handtext">{text('system.paused', { count: paused })} </span> : null}
+      <span className="handtext">{text(key, { count: crashed + paused })} </span>
       <Waiting {...props} />
     </>
   );
@@ -213,7 +214,11 @@ export function PartDetails(props: Props): ReactNode {
   const designed = kind ? (summarise(kind, given, text) ?? kindName(kind.name)) : '';
   const isChanged = isReconfigured(editing.session, listInstances(form, card), frame);
   const summary = isChanged ? text('system.reconfigured') : designed;
-  const percent = load && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
+  // A paused instance holds its workers, but they do no work.
+  const isRunning = listNodes(editing.session, form, frame, card).some(
+    ({ up, paused, spec }) => up && !paused && !isMonitor(form, spec.id),
+  );
+  const percent = load && isRunning && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (

@@ -61,6 +61,7 @@ export const texts = {
   'system.retries': '{count} {count:retry|retries}',
   'system.reconfigured': 'changed by an event',
   'system.paused': '{count} paused',
+  'system.not-running': '{count} not running',
   'system.down': '{count} crashed',
   'system.region': 'Region {name}',
   'system.round-trip': '{time} round trip to {region}',

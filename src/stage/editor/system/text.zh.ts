@@ -60,6 +60,7 @@ export const texts = {
   'system.retries': '重试 {count}',
   'system.reconfigured': '设置已被事件修改',
   'system.paused': '{count} 个已暂停',
+  'system.not-running': '{count} 个未运行',
   'system.down': '{count} 个已崩溃',
   'system.region': '地域 {name}',
   'system.round-trip': '到 {region} 往返 {time}',
