@@ -10,7 +10,7 @@ function writePercent(share: number, decimals: number, round: (value: number) =>
 }
 
 /** `25%`, `0.3%`, `99.9%`. */
-export const formatShare = (share: number): string => writePercent(share, 0, Math.round);
+export const formatShare = (share: number): string => writePercent(Math.min(1, share), 0, Math.round);
 
 /** Rounded down, so that a target that is missed never seems to be met. */
 export const formatReliability = (share: number, decimals = 1): string => writePercent(share, decimals, Math.floor);
