@@ -1,7 +1,7 @@
 /** Places the parts of a system in layers along its calls, for the editor, the stage and the report. */
 import { Graph, layout, type GraphLabel } from '@dagrejs/dagre';
 import type { PartPositions } from '../../core/model/part-positions.ts';
-import { lookUp } from '../../core/util/names.ts';
+import { lookUp, nameInRegion } from '../../core/util/names.ts';
 import { enclose, GRID, isNear, snap, type Box, type Point } from './boxes.ts';
 
 /** Requests or messages travel `from` one part `to` another. */
@@ -24,8 +24,6 @@ export type Card = Box & { readonly id: string; readonly part: string; readonly 
 const CLEARANCE = 2 * GRID;
 const ARROW_KINDS = ['calls', 'publishes', 'consumes', 'connects'] as const;
 const NAME_LENGTH_MAX = 15;
-
-export const cardId = (part: string, region: string | null): string => (region === null ? part : `${part}/${region}`);
 
 /** @param endsOf the ends of a part's arrows of one kind, each with its topic or endpoint: `bus/orders` */
 export function listCalls(part: string, endsOf: (kind: (typeof ARROW_KINDS)[number]) => readonly string[]): Call[] {
@@ -51,7 +49,7 @@ function measure(name: string): number {
 
 function makeCard(part: string, region: string | null, count: number): Card {
   const text = Math.max(...wrapName(part || region!).map(measure)) + (count > 1 ? 12 + 8 * `${count}`.length : 0);
-  return { id: cardId(part, region), part, region, x: 0, y: 0, width: Math.max(90, snap(40 + text)), height: 40 };
+  return { id: nameInRegion(part, region), part, region, x: 0, y: 0, width: Math.max(90, snap(40 + text)), height: 40 };
 }
 
 /** The arrows of the calls. Between two parts that are both in several regions, one arrow is drawn in each region. */

@@ -277,7 +277,8 @@ export class Folds {
           .map(({ node }) => world.nodes[node]!.spec.id)
           .filter((id) => entry?.nodes?.has(id) ?? true),
       );
-    const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless };
+    const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
+    const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless, regions };
     const { value } = this.systemFold(world)!;
     if (period === 'whole') return this.#system.read(value, { ...query, period });
     const before = { value: this.systemFold(period.world)!.value, worldView: new KernelWorldView(period.world) };

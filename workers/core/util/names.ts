@@ -44,3 +44,7 @@ export function compareNames(a: string, b: string): number {
   const [first, second] = padded(a) === padded(b) ? [a, b] : [padded(a), padded(b)];
   return first < second ? -1 : first > second ? 1 : 0;
 }
+
+/** The instances that a part has in one region: `api/eu`. */
+export const nameInRegion = (part: string, region: string | null): string =>
+  region === null ? part : `${part}/${region}`;

@@ -27,16 +27,16 @@ type Props = {
 };
 
 function useArrows({ editing, form, frame, routes, system }: Props) {
-  const { flows = [], hasRates = false } = system ?? {};
+  const { flows = [] } = system?.byRegion ?? system ?? {};
+  const hasRates = system?.hasRates === true;
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
   const highest = Math.max(1, ...flows.map(({ rate }) => rate));
   return routes.map((route) => {
     const { from, to, kind } = route;
     const key = arrowKey(route);
-    const isOwn = (call: Pick<Route, 'from' | 'to'>): boolean => call.from === from && call.to === to;
     const links = listLinks(editing.session, form, frame, route);
-    const flow = flows.find(isOwn);
+    const flow = flows.find((each) => each.from === route.start.id && each.to === route.end.id);
     const states = {
       lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
       selected: key === selectedArrow,

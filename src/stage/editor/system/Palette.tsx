@@ -1,6 +1,6 @@
 import type { DragEvent, ReactNode } from 'react';
 import type { Point } from '../../../../workers/analysis/diagram/boxes.ts';
-import { cardId } from '../../../../workers/analysis/diagram/layout.ts';
+import { nameInRegion } from '../../../../workers/core/util/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import {
   arrowBetween,
@@ -40,7 +40,8 @@ export function add(
     const added = withValue(document, ['parts', name], { is: kind });
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
     const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1)) : added;
-    if (dropped?.point) editing.pinCards({ [cardId(name, at ?? null)]: [dropped.point.x - 50, dropped.point.y - 20] });
+    if (dropped?.point)
+      editing.pinCards({ [nameInRegion(name, at ?? null)]: [dropped.point.x - 50, dropped.point.y - 20] });
     if (!dropped) return connectAsMeant(placed, name, at, kinds);
     if (at === undefined) return placed;
     // No arrow can end at clients, so clients that are dropped on a part call that part.

@@ -31,6 +31,12 @@ type Props = {
 
 const loadOf = ({ measures, card }: Props) => measures?.system?.parts.find(({ name }) => name === card.part);
 
+/** The load on the card's own instances, which are those in its region. */
+function ownLoadOf({ measures, card }: Props) {
+  const { parts = [] } = measures?.system?.byRegion ?? measures?.system ?? {};
+  return parts.find(({ name }) => name === card.id);
+}
+
 function summarise({ name, settings }: KindOfPart, given: JsonObject, text: Translate): string | null {
   const present = { ...defaultsOf(settings, given), ...given };
   const values = Object.entries(settings).map(([key, shape]) => [
@@ -193,8 +199,9 @@ function PendingCalls({ card, measures, callee }: Props & { readonly callee: str
 /** A part's queue, or a consumer's backlog, which grows also while the consumer is down. */
 function Waiting(props: Props): ReactNode {
   const text = useText();
-  const count = loadOf(props)?.waiting;
   const isConsumer = partsOf(props.form.document).get(props.card.part)?.['consumes'];
+  // The consumers of all regions share one backlog.
+  const count = (isConsumer ? loadOf(props) : ownLoadOf(props))?.waiting;
   return count ? <span>{text(isConsumer ? 'system.backlog' : 'system.waiting', { count })}</span> : null;
 }
 
@@ -218,7 +225,8 @@ export function PartDetails(props: Props): ReactNode {
   const isRunning = listNodes(editing.session, form, frame, card).some(
     ({ up, paused, spec }) => up && !paused && !isMonitor(form, spec.id),
   );
-  const percent = load && isRunning && measures?.system?.hasRates ? Math.round(100 * load.utilisation) : null;
+  const own = ownLoadOf(props);
+  const percent = own && isRunning && measures?.system?.hasRates ? Math.round(100 * own.utilisation) : null;
   return (
     <>
       {load && (load.instances > 0 || load.waiting > 0) ? (

@@ -1,6 +1,7 @@
 /** The parts of a system as items to select, copy, rename and remove. */
 import { GRID, type Point } from '../../../../workers/analysis/diagram/boxes.ts';
-import { cardId, type Card } from '../../../../workers/analysis/diagram/layout.ts';
+import type { Card } from '../../../../workers/analysis/diagram/layout.ts';
+import { nameInRegion } from '../../../../workers/core/util/names.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { translate } from '../../../base/i18n/text.ts';
@@ -57,7 +58,7 @@ function copy(editing: Editing, { document: source, text }: ShortForm, names: re
   return (at) =>
     editing.change((before, { kinds }, selection) => {
       const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
-      const idOf = ({ part, region }: Card) => cardId(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
+      const idOf = ({ part, region }: Card) => nameInRegion(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
       // A cut part keeps its name, and with it its position: a new one is a move, which Undo takes back.
       const wasCut = [...copies].every(([name, copied]) => name === copied);
       const others = wasCut && !at ? [] : editing.store.getState().cards;

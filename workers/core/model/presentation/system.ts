@@ -71,9 +71,10 @@ export type PartFlow = {
   readonly rate: number;
   readonly retries: number;
   readonly failed: number;
-  /** The number of calls that wait for their answer now, if the caller has workers. */
-  readonly pending: number;
 };
+
+/** The number of calls that wait for their answer now, if the caller has workers. */
+export type PendingCalls = { readonly pending: number };
 
 /** `utilisation` is the share of a capacity that is in use. `load` includes the queue, and rests on so many `requests`. */
 export type Saturation = Pick<Bottleneck, 'name' | 'kind'> & Record<'utilisation' | 'load' | 'requests', number>;
@@ -96,7 +97,12 @@ export type SystemLoad = {
   readonly saturations: readonly Saturation[];
   /** False while the period is too short for rates, utilisations and a limit. */
   readonly hasRates: boolean;
-  readonly flows: readonly PartFlow[];
+  readonly flows: readonly (PartFlow & PendingCalls)[];
+  /** In a system with regions: the same for each part in each of its regions, under names such as `api/eu`. */
+  readonly byRegion: {
+    readonly parts: readonly Pick<PartLoad, 'name' | 'utilisation' | 'waiting'>[];
+    readonly flows: readonly PartFlow[];
+  } | null;
   /** The sentence on the bottleneck. `text` is for use outside the page. */
   readonly warning: (TextRef & { readonly text: InEachLanguage }) | null;
 };
@@ -115,6 +121,8 @@ export type SystemQuery = SystemTimes & {
   readonly report: WorkReport;
   /** The nodes of the clusters that have had no leader for too long. */
   readonly leaderless: readonly string[];
+  /** The region of each node that has one. */
+  readonly regions: ReadonlyMap<string, string>;
 };
 
 /** A reducer over a run's events that measures a system's load. It also gets read access to the simulation state. */

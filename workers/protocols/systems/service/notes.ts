@@ -17,7 +17,7 @@ export const notes = {
   },
   'service.return': {
     weight: 36,
-    slots: [...ended, 'part', 'span'],
+    slots: [...ended, 'part', 'span', 'to'],
     forms: { ...failures, miss: [], cancelled: [] },
   },
   'service.connect': { weight: 63, slots: ['node', 'to', 'trace'], forms: { unanswered: [], refused: [] } },

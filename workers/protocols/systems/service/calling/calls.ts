@@ -266,7 +266,7 @@ function close(self: Process, instance: Instance, call: Call, form: Outcome | 'c
     span: spanOf(self.id, id),
     took: (self.monotonic - at) / MILLISECOND,
   };
-  self.note('service.return', form === 'ok' ? args : extended(args, { form }));
+  self.note('service.return', form === 'ok' ? args : extended(args, { form, to: node ?? part }));
   const isHeld = hold && form === 'ok' && numberMapGet(instance.calling, job) !== undefined;
   if (pool > 0) returnConnection(instance, node!, isHeld ? job : 0);
 }

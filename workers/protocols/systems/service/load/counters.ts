@@ -80,7 +80,7 @@ const aboutOthers: readonly NoteKey[] = ['service.call', 'balance.pick', 'balanc
 export const countedNotes = [...new Set<NoteKey>([...keysOfReaders(changes), ...aboutOthers, ...failureNotes])];
 
 function countsOfCall(ofNode: OfNode, from: string, args: NoteArgs): Mutable<CallCounts> {
-  // A service's failure note names the part that it called; a balancer's names the instance.
+  // A call that fails at a breaker or in a pool's queue names only the part.
   const to = String(args.to ?? args.target ?? args.part);
   let counts = tableGet(ofNode.calls, to);
   if (!counts) ofNode.calls = tableSet(ofNode.calls, to, (counts = { from, to, calls: 0, retries: 0, failed: 0 }));

@@ -2,11 +2,11 @@
 import { tableGet, tableKeys, tableValues } from '../../../../core/util/table.ts';
 import type { WorkReport } from '../../../../core/model/headline.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
-import type { PartFlow, PartLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
+import type { PartFlow, PartLoad, SystemLoad, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { numberMapValues } from '../../../../core/util/number-map.ts';
-import { joinNames } from '../../../../core/util/names.ts';
+import { joinNames, nameInRegion } from '../../../../core/util/names.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import type { Config, InstanceState, State } from '../state.ts';
@@ -75,19 +75,23 @@ function countPending(worldView: WorldView): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The calls of a period, by the names of the parts at both ends. */
-export function measureFlows({ first, last, query: { worldView } }: Period): readonly PartFlow[] {
+/** The calls of a period, by the names that `endsOf` gives to caller and callee. */
+function countCalls({ first, last }: Span, endsOf: (call: CallCounts) => readonly [string, string]): PartFlow[] {
   const seconds = Math.max(1, last.time - first.time) / SECOND;
-  const pending = countPending(worldView);
-  const partsOf = ({ from, to }: CallCounts) => [partName(worldView, from), partName(worldView, to)] as const;
   const before = ({ from, to }: CallCounts) => tableGet(first.calls, joinNames([from, to]));
-  return [...grouped(tableValues(last.calls), (call) => joinNames(partsOf(call)))].map(([pair, calls]) => {
-    const [from, to] = partsOf(calls[0]!);
+  return [...grouped(tableValues(last.calls), (call) => joinNames(endsOf(call))).values()].map((calls) => {
+    const [from, to] = endsOf(calls[0]!);
     const sum = (count: 'calls' | 'retries' | 'failed'): number =>
       calls.reduce((total, call) => total + call[count] - (before(call)?.[count] ?? 0), 0);
-    const counts = { retries: sum('retries'), failed: sum('failed'), pending: pending.get(pair) ?? 0 };
-    return { from, to, rate: sum('calls') / seconds, ...counts };
+    return { from, to, rate: sum('calls') / seconds, retries: sum('retries'), failed: sum('failed') };
   });
+}
+
+export function measureFlows(period: Period): SystemLoad['flows'] {
+  const { worldView } = period.query;
+  const pending = countPending(worldView);
+  const flows = countCalls(period, ({ from, to }) => [partName(worldView, from), partName(worldView, to)]);
+  return flows.map((flow) => ({ ...flow, pending: pending.get(joinNames([flow.from, flow.to])) ?? 0 }));
 }
 
 type GroupQuery = Pick<SystemQuery, 'report' | 'worldView'>;
@@ -155,4 +159,22 @@ export function measurePart(part: Part, period: Period): PartLoad {
     done: countInPeriod(period, counted, 'done'),
     failed: countInPeriod(period, counted, 'failed'),
   };
+}
+
+export function measureRegions(parts: readonly Part[], period: Period): SystemLoad['byRegion'] {
+  const { worldView, regions } = period.query;
+  if (regions.size === 0) return null;
+  const nameOf = (node: NodeId): string => nameInRegion(partName(worldView, node), regions.get(node) ?? null);
+  const loads = parts.filter(hasWorkers).flatMap((part) =>
+    [...grouped(part.nodes, nameOf)].map(([name, nodes]) => {
+      const { utilisation, waiting } = measurePart({ ...part, nodes }, period);
+      return { name, utilisation, waiting };
+    }),
+  );
+  /** A call that names only a part counts for the nearest of the part's instances. */
+  const calleeOf = ({ from, to }: CallCounts): NodeId => {
+    const nodes = parts.find(({ name }) => name === to)?.nodes ?? [to];
+    return nodes.find((node) => regions.get(node) === regions.get(from)) ?? nodes[0]!;
+  };
+  return { parts: loads, flows: countCalls(period, (call) => [nameOf(call.from), nameOf(calleeOf(call))]) };
 }

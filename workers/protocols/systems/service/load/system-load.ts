@@ -15,7 +15,7 @@ import {
 } from './counters.ts';
 import { findLimit, saturationOfPart, saturationsOfLink } from './limit.ts';
 import { Locator } from './locate.ts';
-import { hasWorkers, listParts, measureFlows, measurePart } from './parts.ts';
+import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 
@@ -70,6 +70,7 @@ export const systemLoad: SystemFold<Counters> = {
       saturations,
       hasRates,
       flows: measureFlows(snapshots),
+      byRegion: measureRegions(parts, snapshots),
       warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query),
     };
   },
