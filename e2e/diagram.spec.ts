@@ -395,3 +395,12 @@ opening: { time: 1s }`,
   );
   await expect(part(page, 'api').getByText('2 not running')).toBeInViewport({ ratio: 1, ...WORK });
 });
+
+test('only the region of a crashed instance is marked as the cause, and only its arrow fails', async ({ page }) => {
+  const regions = 'regions: { eu: [api-1], us: [users, api-2, db, ads] }';
+  await open(page, `${design}${regions}\nevents: [{ at: 1s, crash: api-1 }]`);
+  await goTo(page, '4 s');
+  await expect(button(page, /^api\b.*\bcause\b/)).toHaveText(/1 crashed/, WORK);
+  await expect(page.locator('.arrow[data-to=api]')).toHaveCount(2);
+  await expect(page.locator('.arrow[data-to=api]', { hasText: 'failed' })).toHaveCount(1);
+});

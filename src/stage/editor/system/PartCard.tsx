@@ -75,13 +75,15 @@ export function PartCard(
   const { severity, figure, note } = marks?.ofPart(part, instances) ?? {};
   const { path = [], failed = [] } = marks ?? {};
   const crashed = nodes.filter(({ up, spec }) => !up && !isMonitor(form, spec.id)).length;
-  const bottleneck = measures?.system?.bottleneck;
+  const { kind, name, instance } = measures?.system?.bottleneck ?? {};
+  const isBottleneck =
+    kind === 'part' && name === part && (!instance || nodes.some(({ spec }) => spec.id === instance));
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));
   const states = {
     several: length > 1,
-    bottleneck: !marks && bottleneck?.kind === 'part' && bottleneck.name === part,
+    bottleneck: !marks && isBottleneck,
     crashed: !marks && crashed > 0,
     lit: isLit,
     onpath: path.includes(part) || failed.includes(part),
