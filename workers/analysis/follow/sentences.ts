@@ -27,8 +27,8 @@ export const wayWords: Tracer['sentences'] = {
   'lost.removed': lost,
   'lost.checksum': lost,
   'lost.connection': {
-    en: 'The connection from {from} to {to+} is down, so {message} is lost.',
-    zh: '{from} 到 {to+} 的连接不通，{message} 丢失。',
+    en: 'The connection from {from} to {to+} is down, so {message} does not get through.',
+    zh: '{from} 到 {to+} 的连接不通，{message} 发不过去。',
   },
   'lost.hand': lost,
 };

@@ -17,10 +17,9 @@ export const texts = {
   'effect.example.remaining': 'One of the {unit} that go wrong even so, begun at {time}:',
   'effect.example.spared': 'Without the change, this would happen to one of the {unit}:',
   'effect.failed': 'fail',
-  'effect.failed-or-late': 'fail or {wait}',
   'effect.dropped': 'are dropped',
-  'effect.dropped-or-late': 'are dropped or {wait}',
-  'effect.late': '{wait}',
+  'effect.lost': 'are lost',
+  'effect.either': '{fail} or {wait}',
   'effect.wait': 'wait over {time}',
   'effect.wait.backlog': 'wait too long',
 } as const;

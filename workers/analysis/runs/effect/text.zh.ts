@@ -16,10 +16,9 @@ export const texts = {
   'effect.example.remaining': '即便如此，也有{unit}出问题，例如 {time} 产生的那个：',
   'effect.example.spared': '若不改动，{unit}会遇到这样的情况：',
   'effect.failed': '失败',
-  'effect.failed-or-late': '失败或{wait}',
   'effect.dropped': '被丢弃',
-  'effect.dropped-or-late': '被丢弃或{wait}',
-  'effect.late': '{wait}',
+  'effect.lost': '丢失',
+  'effect.either': '{fail}或{wait}',
   'effect.wait': '等待 {time} 以上',
   'effect.wait.backlog': '等待过久',
 } as const;

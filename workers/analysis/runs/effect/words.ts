@@ -42,14 +42,14 @@ export function introduceExample(
 
 /** `fail or wait over 1 s`: what becomes of the units that `countHarmed` counts. */
 export function nameHarm({ kind, group, lateAfterMs, hasBacklog, without, with: now }: Finding): InEachLanguage {
-  // Not “lost”: the metrics count messages that are skipped or refused apart from lost ones.
-  const failed = losesFailed(group) || group.unit === 'probes' ? 'dropped' : 'failed';
+  // Messages are not “lost”: the metrics count those that are skipped or refused apart from lost ones.
+  const failed = losesFailed(group) ? 'dropped' : 'failed';
   const hasLate = kind !== 'lost' && without.late + now.late > 0;
-  const late = without.failed + now.failed > 0 ? (`${failed}-or-late` as const) : 'late';
-  const time = formatTime(lateAfterMs);
   return inEachLanguage((text) => {
-    const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time });
-    return text(`effect.${hasLate ? late : failed}`, { wait });
+    const fail = text(`effect.${group.unit === 'probes' ? 'lost' : failed}`);
+    const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time: formatTime(lateAfterMs) });
+    if (!hasLate) return fail;
+    return without.failed + now.failed > 0 ? text('effect.either', { fail, wait }) : wait;
   });
 }
 
