@@ -72,10 +72,7 @@ export const keySteps: FamilySteps = {
       'A call of {node} to {part} fails: a connection on the way is refused or reset.',
       '调用链上有连接被拒绝或重置，{node} 调用 {part} 失败。',
     ),
-    'service.register': say(
-      '{node} adds {instance+} to the instances that get calls.',
-      '{node} 把 {instance+} 加入可调用的实例列表。',
-    ),
+    'service.register': say('{node} marks {instance+} as ready.', '{node} 把 {instance+} 标记为就绪。'),
     lost_service: say(
       'A caller waits until it gets an answer, a refusal or its timeout.',
       '调用方会一直等，直到得到应答、被拒绝或超时。',
