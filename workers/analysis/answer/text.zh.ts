@@ -61,6 +61,7 @@ export const texts = {
   'answer.partition.in-sync': '各分区同步副本的总数从 {before} 个变为 <b>{now}</b> 个。',
   'answer.reader.waiting':
     '<n>{node}</n> 已不在运行，但要等 {seconds} s 的<b>会话超时</b>结束，才会让出 {partitions}。',
+  'answer.rebalance.waiting': '<b>再均衡</b>还在等 <n>{nodes}</n> 重新加入消费者组。',
   'answer.reader.new': '<n>{node}</n> 最终负责读取 {partitions}。',
   'answer.balancer.none': '<b>没有负载均衡器</b>在运行。',
   'answer.balancer.unaware': '<n>{node}</n> 没有摘除无法应答的 <n>{nodes}</n>。',
@@ -106,7 +107,7 @@ export const texts = {
   'answer.sender.fixed': '无论谁是领导者，场景预设的写入都发给 <n>{node}</n>。',
   'answer.route.same': '在运行的路由器之间，最终的路由不变。',
   'answer.route.frozen': '<n>{node}</n> 暂停的只是程序，它仍按最后的转发表转发数据包。',
-  'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的路由不变。',
+  'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终不变。',
   'answer.route.none': '从 <n>{from}</n> 到 <n>{to}</n> <b>没有可用的路由</b>。',
   'answer.route.back': '<n>{from}</n> 可以到达 <n>{to}</n> 了。',
   'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终改为经过 <n>{via}</n>。',

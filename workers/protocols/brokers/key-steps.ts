@@ -6,12 +6,15 @@ import { rabbitmqSteps } from './key-steps/rabbitmq.ts';
 import { zeromqSteps } from './key-steps/zeromq.ts';
 import { tracers } from './tracers.ts';
 
+const sessionTimeout = { en: 'a consumer’s session timeout', zh: '消费者会话超时' };
+
 export const keySteps: FamilySteps = {
   tracers,
   timers: {
     'kafka.fence': { en: 'the broker’s session timeout', zh: ' broker 会话超时' },
-    'kafka.rebalance_silent': { en: 'a consumer’s session timeout', zh: '消费者会话超时' },
-    'kafka.group-epoch_silent': { en: 'a consumer’s session timeout', zh: '消费者会话超时' },
+    'kafka.rebalance_silent': sessionTimeout,
+    'kafka.group-epoch_silent': sessionTimeout,
+    'kafka.timer.session': sessionTimeout,
     'kafka.slow': { en: 'a replica to leave the ISR', zh: '副本被移出 ISR' },
     'kafka.timeout': { en: 'a client’s request timeout', zh: '客户端请求超时' },
     'mqtt.lost_silent': { en: 'a client’s keep-alive', zh: '客户端保活超时' },
@@ -72,6 +75,16 @@ export const keySteps: FamilySteps = {
     'kafka.rebalance_silent': say(
       'A silent member of {group} times out, and a rebalance begins.',
       '{group} 的一个成员会话超时，再均衡开始。',
+    ),
+    'kafka.rebalance_new': say(
+      'A new member joins {group}, and a rebalance begins.',
+      '新成员加入 {group}，再均衡开始。',
+      'It waits for every member. One that is down, frozen or cut off holds it up until its session times out.',
+      '再均衡要等齐所有成员。只要有成员宕机、暂停或断网，就得等到它的会话超时。',
+    ),
+    'kafka.generation': say(
+      'The rebalance of {group} goes on: every member has rejoined or timed out.',
+      '{group} 的成员都已重新加入或超时，再均衡得以继续。',
     ),
     'kafka.fence': say(
       'The controller gives up waiting for the heartbeats of {node+}.',

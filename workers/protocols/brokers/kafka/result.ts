@@ -41,8 +41,12 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
   const now = listReaders(changed);
   const before = listReaders(without);
   const read = now.flatMap(({ partitions }) => partitions);
-  const absent = changed.running
-    .flatMap(({ state }) => (state.role === 'broker' ? tableValues(state.groups) : []))
+  const groups = changed.running.flatMap(({ state }) => (state.role === 'broker' ? tableValues(state.groups) : []));
+  const awaited = groups
+    .flatMap(({ phase, members }) => (phase === 'PreparingRebalance' ? members : []))
+    .flatMap(({ node, joining }) => (joining === null ? node : []));
+  if (awaited.length > 0) return { key: 'answer.rebalance.waiting', args: { nodes: awaited } };
+  const absent = groups
     // In a rebalance, the members' assignments are out of date.
     .flatMap(({ phase, members }) => (phase === 'Stable' ? members : []))
     .filter(({ node }) => !now.some((each) => each.node === node))
