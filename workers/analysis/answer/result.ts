@@ -104,15 +104,15 @@ export function tellSender({ without, with: changed, until }: TwoRuns): AnswerSe
   return node ? { key: down ? 'answer.sender.down' : 'answer.sender.back', args: { node } } : null;
 }
 
-/** Says so if writes fail or hang while the scenario sends them all to one server that does not lead. */
+/** Says so if writes fail or hang while the scenario sends them all to servers that do not lead. */
 export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSentence | null {
   const { agreement, overdue } = changed.report(until).headline;
   if (overdue + changed.workSince(until).failed <= 0) return null;
   const { setup, folds } = changed.kernel;
-  const [node, other] = new Set(setup.scenario.workload.map((request) => request.node));
+  const servers = new Set(setup.scenario.workload.map((request) => request.node));
   const leader = agreement?.value ?? null;
-  const hasOtherLeader = folds.subject.unit === 'entries' && leader !== null && leader !== node;
-  return node && !other && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node } } : null;
+  const hasOtherLeader = folds.subject.unit === 'entries' && leader !== null && !servers.has(leader);
+  return servers.size > 0 && hasOtherLeader ? { key: 'answer.sender.fixed', args: { node: [...servers] } } : null;
 }
 
 /** Counts the losses of the leader, if there are several: the steps tell one election, and the result only the last. */

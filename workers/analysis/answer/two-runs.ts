@@ -11,6 +11,7 @@ import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
+import { listStreams } from '../paths.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
@@ -129,10 +130,13 @@ export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   );
 }
 
+/** Whether a run has no ongoing work, so that only a timer keeps it from coming to rest. Probes are no such work. */
+export const isIdle = (kernel: Kernel): boolean => kernel.world.foreground === 0 || listStreams(kernel).length > 0;
+
 /** Extends the runs while a silent fault waits for a timer: the changed run is not at rest, and the other is idle. */
 export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {
   const { kernel } = runs.with;
-  const patience = runs.without.kernel.world.foreground === 0 ? DETECTION_SETTLINGS * kernel.settling : 0;
+  const patience = isIdle(runs.without.kernel) ? DETECTION_SETTLINGS * kernel.settling : 0;
   return extend(runs, (_report, elapsed) => !kernel.settled && elapsed < patience);
 }
 

@@ -101,7 +101,10 @@ function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
 /** The units of a group without the change and with it. */
 type UnitsOf = (group: Finding['group']) => readonly [before: UnitsRecord, now: UnitsRecord];
 
-/** The group whose count of bad units has changed most, then that of stuck ones, or else the largest group of clients. */
+/**
+ * The group whose count of bad units has changed most, then that of stuck ones. If none has changed, a group that is
+ * not served at all, or else the largest group of clients.
+ */
 function chooseUnclear(findings: readonly Finding[], unitsOf: UnitsOf): Finding | undefined {
   const stuck = ({ group }: Finding): number => {
     const [before, now] = unitsOf(group);
@@ -111,7 +114,8 @@ function chooseUnclear(findings: readonly Finding[], unitsOf: UnitsOf): Finding 
   const size = (finding: Finding): number => finding.with.judged + finding.without.judged;
   // Messages without a reader wait in both runs, and are never judged.
   const active = findings.filter((each) => size(each) > 0 || each.with.offered !== each.without.offered);
-  const rank = ({ group }: Finding): number => groupKinds.indexOf(group.kind);
+  const rank = ({ group, with: now }: Finding): number =>
+    countBad(now) > 0 && countInTime(now) === 0 ? -1 : groupKinds.indexOf(group.kind);
   const [most] = active.sort(
     (a, b) => change(b) - change(a) || stuck(b) - stuck(a) || rank(a) - rank(b) || size(b) - size(a),
   );
@@ -215,7 +219,9 @@ function findHarm({ kind, size, without, with: changed }: Finding, { key }: Answ
 }
 
 /** A finding of missing work, without the work that was under way at the change: that was not offered anew. */
-function withNewOffers(finding: Finding, { underWay }: RunWatch): Finding {
+function withNewOffers(finding: Finding, { from, with: { underWay } }: TwoRuns): Finding {
+  // No action changes the writes that a scenario sends. Fewer are counted only because followers refuse them.
+  if (finding.group.unit === 'entries' && from > 0) return { ...finding, kind: 'none', size: 0 };
   const earlier = findGroup(underWay, finding.group)?.units.offered ?? 0;
   const newOf = (counts: GroupCounts): GroupCounts => ({ ...counts, offered: Math.max(0, counts.offered - earlier) });
   const counts = { without: newOf(finding.without), with: newOf(finding.with) };
@@ -234,7 +240,7 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
     findGroup(usual, group)?.units ?? noUnits,
     findGroup(changed, group)?.units ?? noUnits,
   ];
-  const findings = found.map((each) => (each.kind === 'missing' ? withNewOffers(each, runs.with) : each));
+  const findings = found.map((each) => (each.kind === 'missing' ? withNewOffers(each, runs) : each));
   const clear = findings.find(isClear);
   const told = clear ? chooseClear(clear, findings) : chooseUnclear(findings, unitsOf);
   const recovery = tellRecovery(runs, findings);

@@ -71,7 +71,9 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   const before = listOfGroup(usual, answer);
   const now = listOfGroup(changed, answer);
   if (harm === 'fails' || harm === 'waits') {
-    const alike = now.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
+    // A unit that is on time when the run ends is only under way, and has no fate to tell.
+    const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
+    const alike = judged.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
     // Beside units that miss their deadline, one that is only slower may be so by chance.
     const late = alike.filter(({ isLate }) => isLate);
     const units = findHarmed(before, harm === 'waits' ? late : alike, from);

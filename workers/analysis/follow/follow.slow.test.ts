@@ -724,3 +724,22 @@ test('a frozen consumer that has given up its partition is not said to keep it',
   await act(4000, { kind: 'pause', node: 'c2' });
   expect((await answer()).sentences.map(({ key }) => key)).not.toContain('answer.reader.waiting');
 });
+
+test('a rebalance is said to wait for its frozen member', async () => {
+  const { act, answer } = await open('broker-rebalance', { 'session.timeout.ms': 120_000, publishRate: 1 });
+  await act(4950, { kind: 'pause', node: 'c1' });
+  expect((await answer()).sentences[0]).toEqual({ key: 'answer.rebalance.waiting', args: { nodes: ['c1'] } });
+});
+
+test('a message in a rebalance is said to have waited for the session of a frozen member', async () => {
+  const { act, send } = await open('broker-rebalance', { publishRate: 1, handling: [10 * MILLISECOND] });
+  await act(4950, { kind: 'pause', node: 'c1' });
+  expect(answerOf(await send(9000, 'shop'))).toContain('waits for a consumer’s session timeout');
+});
+
+test('a probe that is under way when the run ends is no example of harm', async () => {
+  const { act, cause } = await open('routing-abilene');
+  await act(40_000, { kind: 'pause', node: 'KSCY' });
+  await act(50_000, { kind: 'set-link', link: 'DNVR-KSCY', set: { cost: 9000 } });
+  expect(await cause()).toContain('Propagation');
+});

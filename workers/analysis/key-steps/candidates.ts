@@ -96,11 +96,11 @@ function rankInKind(happening: Worded, action: Worded | undefined, news: number,
 const needsNews = ({ source }: Worded, note: NoteRank | undefined): boolean =>
   note ? note.isTransport : source === 'stuck';
 
-/** Tests whether a happening names a node that the action hits. Elsewhere, a retransmission may be news by chance. */
+/** Tests whether a happening names what the action hits. Elsewhere, a retransmission may be news by chance. */
 function nearTo(action: Worded | undefined, { scenario }: Setup): (happening: Worded) => boolean {
   const targets: unknown[] = [action?.args['node'] ?? action?.args['link'] ?? []].flat();
-  const nodes = targets.flatMap((id) => scenario.topology.links.find((link) => link.id === id)?.ends ?? id);
-  return ({ args }) => nodes.length === 0 || Object.values(args).some((value) => nodes.includes(value));
+  const hit = targets.flatMap((id) => [id, ...(scenario.topology.links.find((link) => link.id === id)?.ends ?? [])]);
+  return ({ args }) => hit.length === 0 || Object.values(args).some((value) => hit.includes(value));
 }
 
 const isInCalm = ({ calm }: HappeningsRead, { source, event }: Worded): boolean =>
@@ -133,7 +133,8 @@ export function listCandidates(
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     if (rank <= (best.get(group)?.rank ?? -1)) continue;
-    const score = weight + news * NEWS_BONUS;
+    // Only one loss is told, and one elsewhere may be an earlier fault's.
+    const score = weight + news * NEWS_BONUS + Number(source === 'lost' && isNearAction(happening));
     best.set(group, { ...happening, rank, score, usualTime, isNews: news + inResult > 0, isBelow: !!note?.isBelow });
   }
   return [...best.values()];

@@ -112,6 +112,18 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
   return found;
 }
 
+/** @returns a function that is given each event, and tells whether it only cuts links that are cut already */
+export function watchCuts(world: World): (event: TapeEvent) => boolean {
+  const countCuts = (): number => world.links.flatMap(({ cut }) => cut.filter((place) => place !== null)).length;
+  let count = countCuts();
+  return ({ input }) => {
+    if (input.kind !== 'intervention') return false;
+    const before = count;
+    count = countCuts();
+    return count === before && ['cut', 'partition'].includes(input.intervention.do.kind);
+  };
+}
+
 /**
  * Work that waits writes no note, so the accounts of work are asked for it. Only a kernel with metrics has accounts.
  * @returns a function that is given each event, and tells once of each account that it has overdue work

@@ -8,10 +8,10 @@ import { CALM, findRecovery } from '../../core/model/work/recovery.ts';
 import { kernelBefore, replayUntil } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { listResults } from '../answer/result.ts';
-import { DETECTION_SETTLINGS } from '../answer/two-runs.ts';
+import { DETECTION_SETTLINGS, isIdle } from '../answer/two-runs.ts';
 import type { Period } from '../runs/recorder.ts';
 import { BEGINNING, deadlineAfter, runTo } from '../runs/run.ts';
-import { happeningsOf, watchStuckWork } from './happenings.ts';
+import { happeningsOf, watchCuts, watchStuckWork } from './happenings.ts';
 import { withWording, type Sentences, type Worded } from './wording.ts';
 
 /** For each run that is read. */
@@ -55,8 +55,10 @@ function* read(kernel: Kernel, sentences: Sentences, until: number, isOver?: () 
   const lastEvent = world.event + EVENTS_MAX;
   const violationsBefore = world.violations.length;
   const findStuck = watchStuckWork(kernel);
+  const movesCrack = watchCuts(world);
   const happenings: Worded[] = [];
   const isCutShort = yield* replayUntil(kernel, until, (event) => {
+    if (movesCrack(event)) return false;
     for (const each of [...happeningsOf(event, kernel), ...findStuck(event)]) {
       happenings.push(withWording(each, sentences));
     }
@@ -70,7 +72,7 @@ function* readToRecovery(kernel: Kernel, sentences: Sentences, { from, to }: Per
   const { world, folds, setup, settling } = kernel;
   let nextCheck = deadlineAfter(from, setup.scenario);
   const latest = Math.max(nextCheck, from + DETECTION_SETTLINGS * settling);
-  const wasIdle = world.foreground === 0;
+  const wasIdle = isIdle(kernel);
   const run = yield* read(kernel, sentences, Math.min(to, latest), () => {
     // A frozen node does no harm until its peers give it up.
     if (world.time < nextCheck || (wasIdle && world.pausedNodes > 0 && !kernel.settled)) return false;

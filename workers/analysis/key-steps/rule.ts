@@ -51,11 +51,17 @@ function isSameWithoutAction({ candidates, run, without, setup }: RankedRun): bo
   return listCandidates(without, [run], setup).every(({ source, isNews }) => !isNews || source === 'action');
 }
 
+const hitBy = ({ node, link }: Worded['args']): string => String(node ?? link);
+
 /**
  * The words that a step gets only after a user's action: when it would have happened otherwise, whose action it is if
  * not this one, or else that this one has changed nothing.
  */
-function explain(step: Candidate, { setup, action }: ComparedRun, changesNoStep: boolean): Partial<StepWording> {
+function explain(
+  step: Candidate,
+  { setup, action, run, without }: ComparedRun,
+  changesNoStep: boolean,
+): Partial<StepWording> {
   const { input } = step.event;
   if (!action) return {};
   if (step.usualTime !== undefined) return { why: usuallyAt(step.usualTime) };
@@ -63,6 +69,9 @@ function explain(step: Candidate, { setup, action }: ComparedRun, changesNoStep:
   const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
   if (setup.scenario.interventions.some(isThis)) return { says: asScripted(step.wording.says) };
   if (action.without.some(isThis)) return { says: asEarlierAction(step.wording.says) };
+  // An action that the scenario would take itself only comes sooner, which explains why so little differs.
+  const usual = without?.happenings.find(({ key, args }) => key === step.key && hitBy(args) === hitBy(step.args));
+  if (usual && !occursIn(run)(usual)) return { why: usuallyAt(usual.event.time) };
   return changesNoStep ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 

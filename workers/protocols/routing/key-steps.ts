@@ -64,8 +64,16 @@ function findEarlierSearches(notes: readonly StepNote[]): StepNote[] {
   );
 }
 
+/** A probe that overtakes others on a new route leaves a gap, although none is lost. */
+function findFilledGaps(notes: readonly StepNote[]): StepNote[] {
+  const nameOf = ({ args }: StepNote, back = 0): string =>
+    [args['node'], args['from'], Number(args['number']) - back].join();
+  const late = new Set(notes.flatMap((note) => (note.key === 'probe.late' ? nameOf(note) : [])));
+  return notes.filter((note) => note.key === 'probe.gap' && late.has(nameOf(note, Number(note.args['skipped']))));
+}
+
 export const keySteps: FamilySteps = {
-  findOldNews: [findOldLsas, findEarlierSearches],
+  findOldNews: [findOldLsas, findEarlierSearches, findFilledGaps],
   tracers: { probe: probeTracer },
   timers: {
     'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },

@@ -97,11 +97,12 @@ test('`try --with` refuses a misspelt target', async () => {
   expect(await tryCrashOf('apii')).toMatchObject({ status: 2, error: expect.stringContaining('[0].target') });
 });
 
-/** @param actions each with its time, its kind, and its node or link */
+/** @param actions each with its time, its kind, its node or link, and optionally the position of a cut */
 async function tryActions(scenario: string, actions: readonly string[], ...options: string[]) {
   const listed = actions.map((action) => {
-    const [at, kind, id] = action.split(' ');
-    return { at, do: kind === 'cut' || kind === 'restore' ? { kind, link: id } : { kind, node: id } };
+    const [at, kind, id, position] = action.split(' ');
+    if (kind === 'cut') return { at, do: { kind, link: id, position: Number(position ?? 0.5) } };
+    return { at, do: kind === 'restore' ? { kind, link: id } : { kind, node: id } };
   });
   const file = temporaryFile('actions.json', JSON.stringify(listed));
   return JSON.parse((await say(['try', scenario, '--with', file, '--json', ...options])).out);
@@ -139,7 +140,7 @@ test('the example of a cut is a lost request, not the one response that was unde
 
 test('a cut beside the route of the traffic says that this route stays', async () => {
   expect(await answerTo('routing-abilene', ['10.3s cut HSTN-LOSA'])).toMatch(
-    /^The route from Seattle to New York stays the same\. The route from .* ends up going through/,
+    /^The route from Seattle to New York ends up the same\. The route from .* ends up going through/,
   );
 });
 
@@ -346,4 +347,58 @@ test('a restarted server that gets no requests is said to have lost ones counted
 
 test('`try` names the period of its figures', async () => {
   expect((await tryCrashOf('api')).out).toMatch(/The runs are compared from 1\ss to \d\ss\./);
+});
+
+test('a cut that the scenario repeats is one step, which says when it would have come', async () => {
+  const { keySteps } = await tryActions('routing-two-ways', ['12s cut A-C 0.3', '11.99s cut A-C']);
+  expect(keySteps.filter(({ text }: { text: string }) => text.includes('is cut'))).toEqual([
+    { time: 11_990_000_000, text: 'The link A–C is cut.', reason: expect.stringMatching(/happens at 12\ss/) },
+  ]);
+});
+
+test('a cut is followed until a router that was frozen before is given up', async () => {
+  const { answer, keySteps } = await tryActions('routing-two-ways', ['12s pause C', '13s cut A-D']);
+  expect(answer).toMatch(/^There is no working route from A to B\. \d+ of \d+ probes are lost/);
+  expect(keySteps.at(-1).text).toContain('A has no route to B');
+});
+
+test('a probe that overtakes another is not told as the end of an outage', async () => {
+  const steps = await stepsOf('routing-abilene', ['11s pause KSCY']);
+  expect(steps.at(-1)).toContain('recompute routes');
+});
+
+test('the writes that a deposed leader refuses are not said to be unsent', async () => {
+  const cuts = ['S2', 'S3', 'S4', 'S5'].map((node) => `2.4s cut S1-${node}`);
+  const answer = await answerTo('raft-wrong-side', [...cuts, '5s restore S1-S4']);
+  expect(answer).toContain('A smaller share of writes fail');
+});
+
+test('writes that fail because none is sent to the new leader are explained', async () => {
+  expect(await answerTo('raft-wrong-side', ['3s crash S1'])).toContain('sends all its writes to S1, S3, S4, S5');
+});
+
+test('a message that is still queued is not called lost', async () => {
+  const answer = await answerTo('broker-shared-subscription', ['2.6s cut broker-w1']);
+  expect(answer).toMatch(/PUBLISH \d+ does not get through\. It is still in the queue/);
+});
+
+test('a repair that does not help tells of the group that is still not served', async () => {
+  const answer = await answerTo('system-chain-or-queue', ['2.6s crash mail-b', '4s pause queue', '6s restart mail-b']);
+  expect(answer).toMatch(/messages to mail-b.*queue is frozen/);
+});
+
+test('the steps of a rebalance say that it has waited for a frozen member', async () => {
+  const steps = await stepsOf('broker-rebalance', ['4950ms pause c1'], '--set', 'publishRate=1');
+  expect(steps.join()).toContain('every member has rejoined or timed out');
+});
+
+test('a crashed consumer is not said to have callers', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '2/s', calls: 'api' },
+    api: { is: 'service', publishes: 'jobs' },
+    jobs: { is: 'rabbitmq' },
+    worker: { is: 'service', count: 2, consumes: 'jobs', deregisterAfter: '1s' },
+  };
+  const design = temporaryFile('jobs.yaml', JSON.stringify({ parts, until: '4s' }));
+  expect((await stepsOf(design, ['1s crash worker-1'])).join()).toContain('marks worker-1 as out of service');
 });
