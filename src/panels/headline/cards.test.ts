@@ -252,3 +252,18 @@ events: [{ at: 1s, crash: api-1 }]`);
     'api/us': 0,
   });
 });
+
+test('failed calls to a Raft store count on the arrow to the store', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 2s }
+  api: { is: service, calls: store, timeout: 500ms }
+  store: { is: raft }
+events: [{ at: 2s, crash: store }]`);
+  const { flows } = measureAt(tape, 5000).system;
+  expect(flows.filter(({ failed }) => failed > 0).map(({ to }) => to)).toEqual(['store', 'api']);
+});
+
+test('the chart has no running instance of a part whose last one was removed', () => {
+  const removed = { ...crashed.setup.scenario, interventions: [at(2 * SECOND, { kind: 'remove-node', node: 'api' })] };
+  expect(pointsOf(measureAt(computeTape(removed, 0), 4000).charts, 'instances', 'api').at(-1)).toEqual([2, 0]);
+});

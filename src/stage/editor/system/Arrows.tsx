@@ -10,6 +10,7 @@ import { Icon } from '../../../base/ui/icons.tsx';
 import type { Frame } from '../../../run/state/types.ts';
 import { classes } from '../../scene/classes.ts';
 import { arrowsOf, disconnected, partOfEnd, topicOfEnd } from './document.ts';
+import { sumByArrow } from './arrow-flows.ts';
 import type { Editing } from './editing.ts';
 import { cutOrRestore, isCut, listLinks } from './faults.ts';
 import { arrowKey, onKeys } from './gestures.tsx';
@@ -27,16 +28,16 @@ type Props = {
 };
 
 function useArrows({ editing, form, frame, routes, system }: Props) {
-  const { flows = [] } = system?.byRegion ?? system ?? {};
+  const flows = sumByArrow((system?.byRegion ?? system)?.flows ?? [], routes);
   const hasRates = system?.hasRates === true;
   const { pointed, selected, selectedArrow, marks } = useStore(editing.store);
   const declared = arrowsOf(form.document, form.kinds).filter(({ kind }) => kind !== 'calls');
-  const highest = Math.max(1, ...flows.map(({ rate }) => rate));
+  const highest = Math.max(1, ...[...flows.values()].map(({ rate }) => rate));
   return routes.map((route) => {
     const { from, to, kind } = route;
     const key = arrowKey(route);
     const links = listLinks(editing.session, form, frame, route);
-    const flow = flows.find((each) => each.from === route.start.id && each.to === route.end.id);
+    const flow = flows.get(route);
     const states = {
       lit: (pointed ? [pointed] : selected).some((part) => part === from || part === to),
       selected: key === selectedArrow,

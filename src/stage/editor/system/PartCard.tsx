@@ -76,8 +76,8 @@ export function PartCard(
   const { path = [], failed = [] } = marks ?? {};
   const crashed = nodes.filter(({ up, spec }) => !up && !isMonitor(form, spec.id)).length;
   const { kind, name, instance } = measures?.system?.bottleneck ?? {};
-  const isBottleneck =
-    kind === 'part' && name === part && (!instance || nodes.some(({ spec }) => spec.id === instance));
+  const region = frame?.nodes.find(({ spec }) => spec.id === instance)?.spec.region ?? card.region;
+  const isBottleneck = kind === 'part' && name === part && region === card.region;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));

@@ -98,7 +98,10 @@ export type SystemLoad = {
   /** False while the period is too short for rates, utilisations and a limit. */
   readonly hasRates: boolean;
   readonly flows: readonly (PartFlow & PendingCalls)[];
-  /** In a system with regions: the same for each part in each of its regions, under names such as `api/eu`. */
+  /**
+   * In a system with regions: the same for each part in each of its regions, under names such as `api/eu`.
+   * A call that has no instance, as at a breaker, goes to the part's plain name.
+   */
   readonly byRegion: {
     readonly parts: readonly Pick<PartLoad, 'name' | 'utilisation' | 'waiting'>[];
     readonly flows: readonly PartFlow[];

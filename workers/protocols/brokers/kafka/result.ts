@@ -37,16 +37,22 @@ function listReaders({ running }: RunEnd<State>) {
   );
 }
 
+const listGroups = ({ running }: RunEnd<State>) =>
+  running.flatMap(({ state }) => (state.role === 'broker' ? tableValues(state.groups) : []));
+
+/** The members that a rebalance waits for. */
+const listAwaited = (run: RunEnd<State>) =>
+  listGroups(run)
+    .flatMap(({ phase, members }) => (phase === 'PreparingRebalance' ? members : []))
+    .flatMap(({ node, joining }) => (joining === null ? node : []));
+
 const tellReaders: ResultTeller<State> = (changed, without) => {
   const now = listReaders(changed);
   const before = listReaders(without);
   const read = now.flatMap(({ partitions }) => partitions);
-  const groups = changed.running.flatMap(({ state }) => (state.role === 'broker' ? tableValues(state.groups) : []));
-  const awaited = groups
-    .flatMap(({ phase, members }) => (phase === 'PreparingRebalance' ? members : []))
-    .flatMap(({ node, joining }) => (joining === null ? node : []));
+  const awaited = listAwaited(changed).filter((node) => !listAwaited(without).includes(node));
   if (awaited.length > 0) return { key: 'answer.rebalance.waiting', args: { nodes: awaited } };
-  const absent = groups
+  const absent = listGroups(changed)
     // In a rebalance, the members' assignments are out of date.
     .flatMap(({ phase, members }) => (phase === 'Stable' ? members : []))
     .filter(({ node }) => !now.some((each) => each.node === node))

@@ -254,7 +254,7 @@ function take(instance: Instance, id: number): Call | undefined {
 /** Frees an attempt's resources, and records its end. */
 function close(self: Process, instance: Instance, call: Call, form: Outcome | 'cancelled'): void {
   const { id, job, scope, node, at } = call;
-  const { part, pool = 0, hold, hedge = self.config.hedge } = self.config.calls[call.target]!;
+  const { part, route, pool = 0, hold, hedge = self.config.hedge } = self.config.calls[call.target]!;
   if (at === null) return endPoolWait(self, instance, call, form === 'timeout');
   self.clearTimer(`wait:${id}`);
   if (form !== 'ok') self.clearTimer(`connect:${id}`);
@@ -266,7 +266,7 @@ function close(self: Process, instance: Instance, call: Call, form: Outcome | 'c
     span: spanOf(self.id, id),
     took: (self.monotonic - at) / MILLISECOND,
   };
-  self.note('service.return', form === 'ok' ? args : extended(args, { form, to: node ?? part }));
+  self.note('service.return', form === 'ok' ? args : extended(args, { form, to: route === 'kv' ? part : node! }));
   const isHeld = hold && form === 'ok' && numberMapGet(instance.calling, job) !== undefined;
   if (pool > 0) returnConnection(instance, node!, isHeld ? job : 0);
 }

@@ -50,13 +50,19 @@ function withUtilisation(before: History, running: readonly NodeId[], worldView:
 
 function sample(before: Table<History>, time: Nanoseconds, worldView: WorldView, report: () => WorkReport) {
   const isRunning = (node: NodeId) => !worldView.isPaused(node) && workingInstances(worldView, [node]).length > 0;
-  return listParts(worldView).reduce((parts, part) => {
-    const running = part.nodes.filter(isRunning);
-    const known = tableGet(parts, part.name);
-    if (!known && running.length === 0) return parts;
+  const parts = listParts(worldView);
+  let work: WorkReport | undefined;
+  const reportOnce = () => (work ??= report());
+  // A part whose last instance was removed still has its curves.
+  const names = new Set([...tableKeys(before), ...parts.map(({ name }) => name)]);
+  return [...names].reduce((histories, name) => {
+    const part = parts.find((each) => each.name === name);
+    const running = part?.nodes.filter(isRunning) ?? [];
+    const known = tableGet(histories, name);
+    if (!known && running.length === 0) return histories;
     const history = withUtilisation(known ?? noHistory, running, worldView, time);
-    const withQueue = withValue(history.curves, 'queues', time, countWaiting(part, worldView, report));
-    return tableSet(parts, part.name, { ...history, curves: withValue(withQueue, 'instances', time, running.length) });
+    const withQueue = withValue(history.curves, 'queues', time, part ? countWaiting(part, worldView, reportOnce) : 0);
+    return tableSet(histories, name, { ...history, curves: withValue(withQueue, 'instances', time, running.length) });
   }, before);
 }
 

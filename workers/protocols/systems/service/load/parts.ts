@@ -75,8 +75,9 @@ function countPending(worldView: WorldView): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The calls of a period, by the names that `endsOf` gives to caller and callee. */
-function countCalls({ first, last }: Span, endsOf: (call: CallCounts) => readonly [string, string]): PartFlow[] {
+/** The calls of a period, by the names that `nameOf` gives to caller and callee. */
+function countCalls({ first, last }: Span, nameOf: (node: NodeId) => string): readonly PartFlow[] {
+  const endsOf = ({ from, to }: CallCounts) => [nameOf(from), nameOf(to)] as const;
   const seconds = Math.max(1, last.time - first.time) / SECOND;
   const before = ({ from, to }: CallCounts) => tableGet(first.calls, joinNames([from, to]));
   return [...grouped(tableValues(last.calls), (call) => joinNames(endsOf(call))).values()].map((calls) => {
@@ -90,7 +91,7 @@ function countCalls({ first, last }: Span, endsOf: (call: CallCounts) => readonl
 export function measureFlows(period: Period): SystemLoad['flows'] {
   const { worldView } = period.query;
   const pending = countPending(worldView);
-  const flows = countCalls(period, ({ from, to }) => [partName(worldView, from), partName(worldView, to)]);
+  const flows = countCalls(period, (node) => partName(worldView, node));
   return flows.map((flow) => ({ ...flow, pending: pending.get(joinNames([flow.from, flow.to])) ?? 0 }));
 }
 
@@ -126,9 +127,9 @@ export function shareOfPeriod(
   node: NodeId,
   of: 'workers' | 'scarcest',
 ): number {
-  const before = tableGet(first.busy, node) ?? { workers: 0, scarcest: 0, time: first.time };
   const now = tableGet(last.busy, node);
   if (!now) return 0;
+  const before = tableGet(first.busy, node) ?? { workers: 0, scarcest: 0, time: now.time - (last.time - first.time) };
   // An instance that has restarted counts from 0 again.
   const busy = now[of] >= before[of] ? now[of] - before[of] : now[of];
   return Math.min(1, busy / Math.max(1, now.time - before.time));
@@ -165,16 +166,11 @@ export function measureRegions(parts: readonly Part[], period: Period): SystemLo
   const { worldView, regions } = period.query;
   if (regions.size === 0) return null;
   const nameOf = (node: NodeId): string => nameInRegion(partName(worldView, node), regions.get(node) ?? null);
-  const loads = parts.filter(hasWorkers).flatMap((part) =>
+  const loads = parts.flatMap((part) =>
     [...grouped(part.nodes, nameOf)].map(([name, nodes]) => {
       const { utilisation, waiting } = measurePart({ ...part, nodes }, period);
       return { name, utilisation, waiting };
     }),
   );
-  /** A call that names only a part counts for the nearest of the part's instances. */
-  const calleeOf = ({ from, to }: CallCounts): NodeId => {
-    const nodes = parts.find(({ name }) => name === to)?.nodes ?? [to];
-    return nodes.find((node) => regions.get(node) === regions.get(from)) ?? nodes[0]!;
-  };
-  return { parts: loads, flows: countCalls(period, (call) => [nameOf(call.from), nameOf(calleeOf(call))]) };
+  return { parts: loads, flows: countCalls(period, nameOf) };
 }

@@ -70,7 +70,7 @@ export const systemLoad: SystemFold<Counters> = {
       saturations,
       hasRates,
       flows: measureFlows(snapshots),
-      byRegion: measureRegions(parts, snapshots),
+      byRegion: measureRegions(parts.filter(hasWorkers), snapshots),
       warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query),
     };
   },
