@@ -36,6 +36,7 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
   const current = useStore(session.store, ({ keyStep = -1 }) => keyStep);
   const stepped = useStore(session.store, ({ hasKeyStepped = false }) => hasKeyStepped);
   const driving = useStore(session.store, (now) => now.showsKeyStep === true || now.isPassing === true);
+  const isShown = useStore(session.store, ({ showsKeyStep = false }) => showsKeyStep);
   const list = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => keepInView(list.current!, current), [current, driving, stepped, steps.length]);
   // On a phone, the picture of a step may have been scrolled away.
@@ -88,7 +89,7 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
       </div>
       <p className="unseen" aria-live="polite">
         {steps[current] ? <Sentence key={current} session={session} step={steps[current]} /> : null}
-        {isAtAnswer ? text('key-steps.at-answer') : null}
+        {isAtAnswer && isShown ? text('key-steps.at-answer') : null}
       </p>
     </section>
   );

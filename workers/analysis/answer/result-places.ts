@@ -29,7 +29,10 @@ export function readResult({ without, with: changed, until }: TwoRuns) {
 export function listResultPlaces(runs: TwoRuns, earlier: readonly ResultReading[]): EventPlace[] {
   const end = readResult(runs);
   if (end.hasTraffic || runs.with.kernel.nextTime === null) return [end.place];
-  const { at } = findRecovery(runs.with.report(runs.until), runs.from);
+  const report = runs.with.report(runs.until);
+  const { at } = findRecovery(report, runs.from);
+  // A leader that is deposed and elected again is the result only from its last election on.
+  const heldFrom = Math.max(at === Infinity ? 0 : at, report.headline.agreement?.since ?? 0);
   const alike = earlier.filter(({ hasTraffic, shows }) => hasTraffic && isSameJson(shows, end.shows));
-  return [...alike.map(({ place }) => place).filter(({ time }) => at === Infinity || time > at), end.place];
+  return [...alike.map(({ place }) => place).filter(({ time }) => time > heldFrom), end.place];
 }

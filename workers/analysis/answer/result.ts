@@ -12,6 +12,7 @@ import { tableKeys } from '../../core/util/table.ts';
 import { isAboutRouting, listStreams } from '../paths.ts';
 import { isNotable } from '../runs/effect/effect.ts';
 import { tellRoutes } from './routes.ts';
+import { readAgreement } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 const RESULTS_SHOWN = 2;
@@ -116,9 +117,9 @@ export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSenten
 }
 
 /** Counts the losses of the leader, if there are several: the steps tell one election, and the result only the last. */
-export function tellLostLeaders({ with: { kernel }, from }: TwoRuns): AnswerSentence | null {
-  const { agreement, unavailable = [] } = kernel.folds.accounts(kernel.world)[0]?.kept.account ?? {};
-  const count = unavailable.filter((period) => period.from > 0 && period.from >= from).length;
+export function tellLostLeaders({ with: changed }: TwoRuns): AnswerSentence | null {
+  const agreement = readAgreement(changed.kernel);
+  const count = (agreement?.losses ?? 0) - (changed.agreementBefore?.losses ?? 0);
   return agreement?.on === 'leader' && count > 1 ? { key: 'answer.leader.lost', args: { count } } : null;
 }
 

@@ -12,6 +12,7 @@ import {
 } from '../../core/model/presentation/answer.ts';
 import type { Fact } from '../../core/model/presentation/lesson.ts';
 import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
+import type { Agreement } from '../../core/model/work/account.ts';
 import { measureWork, outcomesSince, type Outcomes } from '../../core/model/work/measure.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { isObject } from '../../core/util/json.ts';
@@ -64,6 +65,10 @@ function matchesOf(event: TapeEvent, { count, first, last, slots = {}, sent, nod
   });
 }
 
+export function readAgreement({ folds, world }: Kernel): Agreement | null {
+  return folds.accounts(world)[0]?.kept.account.agreement ?? null;
+}
+
 export class RunWatch {
   readonly kernel: Kernel;
   readonly facts: FactWatch;
@@ -74,6 +79,7 @@ export class RunWatch {
   readonly handled = new Map<string | null, number>();
   readonly #from: Nanoseconds;
   readonly workBefore: Outcomes;
+  readonly agreementBefore: Agreement | null;
   readonly #figures: readonly AnswerFigure[];
   readonly #sightings = new Map<AnswerFigure, Sightings>();
   readonly #followed = new Map<AnswerFigure, Followed>();
@@ -86,6 +92,7 @@ export class RunWatch {
     this.underWay = this.work.read(from);
     this.#from = from;
     this.workBefore = kernel.folds.outcomes(kernel.world);
+    this.agreementBefore = readAgreement(kernel);
     this.#figures = figures;
     for (const figure of figures) {
       if (figure.count ?? figure.first ?? figure.last ?? figure.sent) this.#sightings.set(figure, { count: 0 });

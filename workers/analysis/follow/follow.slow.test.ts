@@ -571,6 +571,14 @@ test('a lower mean delay is no gain where more requests are stuck', async () => 
   expect((await answer()).harm).not.toBe('improves');
 });
 
+test('two Paxos leaders that take turns are told, and the result is shown only after the last turn', async () => {
+  const { act, answer } = await open('paxos-multi');
+  await act(1000, { kind: 'cut', link: 'S1-S2' });
+  const { sentences, shownAt, until } = await answer();
+  expect(sentences.map(({ key }) => key)).toContain('answer.leader.lost');
+  expect(shownAt!.map(({ time }) => time)).toEqual([until]);
+});
+
 test('leaders that keep deposing each other are told, and writes of the past are not', async () => {
   const { act, answer } = await open('raft-leader-crash');
   await act(2019, isolate('raft-leader-crash', 'S3'));

@@ -31,7 +31,7 @@ describe('the rule', () => {
     expect(en).toEqual([
       'The link Denver–Kansas City is cut.',
       'A packet (Probe 930) from Seattle to New York is lost at the cut.',
-      'Denver and Kansas City write a new announcement, without the dead link.',
+      'Denver and Kansas City write a new announcement, without the lost neighbour.',
       'News of a dead link at Denver and Kansas City is flooded to other routers.',
       'All 11 nodes recompute routes with Dijkstra.',
       'Probes reach New York again, with 6 still missing.',

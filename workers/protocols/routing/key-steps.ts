@@ -121,8 +121,8 @@ export const keySteps: FamilySteps = {
       '整个失效间隔内都没有收到 Hello。',
     ),
     'link-state.originate-lost': say(
-      '{node+} {node+:writes|write} a new announcement, without the dead link.',
-      '{node+} 生成新的通告，其中不再有失效的链路。',
+      '{node+} {node+:writes|write} a new announcement, without the lost neighbour.',
+      '{node+} 生成新的通告，其中不再有失联的邻居。',
       'The announcement, an LSA, lists the links that a router still has.',
       '这条通告叫 LSA，列出路由器现有的链路。',
     ),

@@ -64,6 +64,8 @@ export type Agreement = {
   readonly on: 'leader' | 'decision' | 'lock';
   readonly value: string | null;
   readonly since: Nanoseconds;
+  /** How often a value was lost or replaced so far. */
+  readonly losses: number;
 };
 
 /**
@@ -317,8 +319,10 @@ export class AccountDraft {
 
   /** @param grace how long there may be no `value` before that is an outage; null: for ever */
   agree(on: Agreement['on'], value: string | null, grace: Nanoseconds | null = null): void {
-    if (this.#account.agreement?.value === value) return;
-    this.#account.agreement = { on, value, since: this.#now };
+    const before = this.#account.agreement;
+    if (before?.value === value) return;
+    const losses = before ? before.losses + Number(before.value !== null) : 0;
+    this.#account.agreement = { on, value, since: this.#now, losses };
     if (grace !== null || value !== null) this.setAvailable(value !== null, grace ?? 0);
   }
 
