@@ -76,7 +76,7 @@ export const texts = {
   'headline.lock.none': 'no running lock holder',
   'headline.story': 'What happened',
   'headline.story.none': 'No outage so far.',
-  'headline.story.began': 'Outage began ({who})',
+  'headline.story.began': 'Outage began. Of the work offered in it: {who}',
   'headline.story.uncounted': 'Outage began',
   'headline.story.ended': 'The outage ends after {span}',
   'headline.met': '{condition}: met, so far {value}',

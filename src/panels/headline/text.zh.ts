@@ -74,7 +74,7 @@ export const texts = {
   'headline.lock.none': '没有运行中的持锁者',
   'headline.story': '事件经过',
   'headline.story.none': '至今没有服务中断。',
-  'headline.story.began': '服务中断开始（{who}）',
+  'headline.story.began': '服务中断开始。其间到达的负载：{who}',
   'headline.story.uncounted': '服务中断开始',
   'headline.story.ended': '中断结束，历时 {span}',
   'headline.met': '{condition}：满足，目前为 {value}',
