@@ -267,3 +267,11 @@ test('the chart has no running instance of a part whose last one was removed', (
   const removed = { ...crashed.setup.scenario, interventions: [at(2 * SECOND, { kind: 'remove-node', node: 'api' })] };
   expect(pointsOf(measureAt(computeTape(removed, 0), 4000).charts, 'instances', 'api').at(-1)).toEqual([2, 0]);
 });
+
+test.each([0, 1000])('a restart as a follower saves no write, after %i events of its instant', (done) => {
+  const backbone = builtinScenarios.find(({ id }) => id === 'raft-backbone')!;
+  const restart = at(15 * SECOND, { kind: 'restart', node: 'CHIN' });
+  const interventions = [at(12 * SECOND, { kind: 'crash', node: 'CHIN' }), { ...restart, at: { ...restart.at, done } }];
+  const tape = computeTape({ ...backbone, interventions }, 20 * SECOND);
+  expect(tape.reportAtEnd(20 * SECOND)!.headline.failed).toBe(20);
+});

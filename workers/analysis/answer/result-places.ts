@@ -4,6 +4,7 @@ import type { EventPlace } from '../../core/model/presentation/answer.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findRecovery } from '../../core/model/work/recovery.ts';
+import { viewsOf } from '../runs/facts.ts';
 import { listResults } from './result.ts';
 import type { TwoRuns } from './two-runs.ts';
 
@@ -15,12 +16,21 @@ export function findEnd(kernel: Kernel, until: Nanoseconds, beside = kernel): Ev
   return { event: kernel.world.event - 1, time: Math.max(...times) };
 }
 
+/** The roles of the nodes, and what they say of themselves, such as that they hear from no majority. */
+function listRoles({ world }: Kernel) {
+  return world.nodes.flatMap((node) => viewsOf(world, node).map(({ role, says }) => [role ?? null, says?.key ?? null]));
+}
+
 /** A place in the changed run, and what its picture `shows` of the answer. */
 export function readResult({ without, with: changed, until }: TwoRuns) {
-  const { recent, overdue } = changed.report(until).headline;
+  const { recent, overdue, agreement } = changed.report(until).headline;
   return {
     place: findEnd(changed.kernel, until),
-    shows: { results: listResults(changed.kernel, without.kernel, until), hasOverdue: overdue > 0 },
+    shows: {
+      results: listResults(changed.kernel, without.kernel, until),
+      roles: agreement && listRoles(changed.kernel),
+      hasOverdue: overdue > 0,
+    },
     hasTraffic: recent.offered > 0,
   };
 }

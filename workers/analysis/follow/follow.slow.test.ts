@@ -571,6 +571,13 @@ test('a lower mean delay is no gain where more requests are stuck', async () => 
   expect((await answer()).harm).not.toBe('improves');
 });
 
+test('the picture of a new leader is none in which it hears from no majority', async () => {
+  const { act, answer } = await open('raft-backbone');
+  await act(12_000, { kind: 'crash', node: 'CHIN' });
+  // The scenario cuts a fibre at 14 s.
+  expect((await answer()).shownAt!.map(({ time }) => time)).not.toContain(14_250_000_000);
+});
+
 test('two Paxos leaders that take turns are told, and the result is shown only after the last turn', async () => {
   const { act, answer } = await open('paxos-multi');
   await act(1000, { kind: 'cut', link: 'S1-S2' });

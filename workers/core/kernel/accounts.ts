@@ -180,6 +180,8 @@ export class AccountFold implements Fold<Kept> {
     for (const effect of event.effects) {
       const { kind } = effect;
       if ((kind === 'node' && !effect.up) || kind === 'removed-node') work.failAllOf(effect.node);
+      // A restarted node starts its processes only after the requests of that instant.
+      if (kind === 'node' && effect.up) this.#countUnheard(kept, event.time, listener);
       if ((kind === 'node' || kind === 'paused') && this.headline.unheard) {
         const others = kept.unheard.filter(({ node }) => node !== effect.node);
         const isFrozen = worldView.isPaused(effect.node);

@@ -211,7 +211,7 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       if (!isProposal) return memory;
       const proposer = memory.proposer ?? node;
       if (!isFrozen) failIfInVain(work, node, proposer);
-      return isFrozen && node === proposer ? { ...memory, ...addUnread(work, node, memory) } : memory;
+      return isFrozen && node === proposer ? { ...memory, ...addUnread(work, node, memory) } : { ...memory, proposer };
     },
   };
 }
