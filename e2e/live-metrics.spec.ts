@@ -52,7 +52,7 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
   await settle(page);
   expect((await now(page)).time / 1e9).toBeCloseTo(35.2, 1);
   await goTo(page, '40 s');
-  await metrics.getByRole('button', { name: /Outage began.*: 484 failed/ }).click();
+  await metrics.getByRole('button', { name: /Outage began/ }).click();
   await settle(page);
   expect((await now(page)).time / 1e9).toBeCloseTo(11, 1);
 });

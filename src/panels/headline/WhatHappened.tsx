@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { HeadlineReading, RunOutage } from '../../../workers/core/model/headline.ts';
+import type { RunOutage } from '../../../workers/core/model/headline.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { Mark } from '../../../workers/service/contract.ts';
 import { formatNumber, shortInstant } from '../../base/i18n/format.ts';
@@ -10,7 +10,6 @@ import { actionText, changeText } from '../../run/interventions/sentences.ts';
 import { sessionNames } from '../../run/state/session-names.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
-import { outageCounts } from './state.ts';
 import type { RunHeadline } from './useHeadlines.ts';
 
 type Line = {
@@ -23,11 +22,8 @@ type Line = {
 /** Older lines are left out: the rail has the faults and the outages. */
 const LINES_MAX = 12;
 
-function outageLines(outage: RunOutage, now: HeadlineReading, text: Translate): readonly Line[] {
-  const { from, to, groups } = outage;
-  const counts = outageCounts(outage, now, text);
-  const who = groups.length > 0 ? text('headline.in-groups', { groups, counts }) : counts;
-  const what = counts === '' ? text('headline.story.uncounted') : text('headline.story.began', { who });
+function outageLines({ from, to, groups }: RunOutage, text: Translate): readonly Line[] {
+  const what = groups.length > 0 ? text('headline.story.began-for', { groups }) : text('headline.story.began');
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
@@ -51,7 +47,7 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
   });
   // Omit the name of a single group: it adds nothing, and may appear nowhere else on the page.
   const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));
-  const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, report!.headline, text))];
+  const lines = [...actions, ...outages.flatMap((outage) => outageLines(outage, text))];
   const { player } = session;
   return (
     <section className="happened">

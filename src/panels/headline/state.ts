@@ -39,14 +39,6 @@ export function wordFor<Fate extends string>(fate: Fate, now: HeadlineReading) {
   return fate === 'overdue' ? overdueWord(now) : fate;
 }
 
-/** The counts of an outage's units of work, by their fate. */
-export function outageCounts(outage: RunOutage, now: HeadlineReading, text: Translate): string {
-  return (['failed', 'late', 'overdue'] as const)
-    .filter((fate) => outage[fate] > 0)
-    .map((fate) => text(`headline.fate.${wordFor(fate, now)}`, { count: formatCount(outage[fate]) }))
-    .join(text('stage.separator'));
-}
-
 /** `look` chooses the icon and the colour. `counts` stand beside the word, or in its place. */
 type StateWords = { readonly look: WorkState; readonly word?: string; readonly counts?: string };
 
