@@ -261,12 +261,13 @@ function close(self: Process, instance: Instance, call: Call, form: Outcome | 'c
   if (hedge > 0) self.clearTimer(`hedge:${id}`);
   const args = {
     node: self.id,
+    to: route === 'kv' ? part : node!,
     part,
     trace: scope.trace,
     span: spanOf(self.id, id),
     took: (self.monotonic - at) / MILLISECOND,
   };
-  self.note('service.return', form === 'ok' ? args : extended(args, { form, to: route === 'kv' ? part : node! }));
+  self.note('service.return', form === 'ok' ? args : extended(args, { form }));
   const isHeld = hold && form === 'ok' && numberMapGet(instance.calling, job) !== undefined;
   if (pool > 0) returnConnection(instance, node!, isHeld ? job : 0);
 }
