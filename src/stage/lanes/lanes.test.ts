@@ -321,10 +321,19 @@ test('a worker with more messages than places still shows the one that it works 
   ]);
 });
 
-test('the queue of a paused server includes what has reached it unread', () => {
-  const line = { waiting: [1], length: 1, serving: [], workers: 1, rate: 50 };
+test('the queue of a paused server includes its unread requests, and no health checks', () => {
+  const line = { kind: 'Request', waiting: [1], length: 1, serving: [], workers: 1, rate: 50 };
   const server = { spec: { id: 'S1' }, up: true, paused: true, processes: [{ view: { line } }] } as never;
-  const held = (to: string, at: number) => ({ to, flight: { to, arrive: 5, held: { at, for: null } } });
-  const flights: Frame['flights'] = [held('S1', 5), held('S1', 3), held('S2', 5)] as never;
+  const held = (to: string, at: number, kind = 'Request') => ({
+    to,
+    message: { kind },
+    flight: { to, arrive: 5, held: { at, for: null } },
+  });
+  const flights: Frame['flights'] = [
+    held('S1', 5),
+    held('S1', 3),
+    held('S2', 5),
+    held('S1', 5, 'HealthCheck'),
+  ] as never;
   expect(lineOf(server, flights)).toMatchObject({ waiting: [1, 5], length: 2 });
 });

@@ -3,6 +3,7 @@ import { ownTime } from '../../../workers/core/model/clock.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { RequestQueue } from '../../../workers/core/model/presentation/view.ts';
+import { isObject } from '../../../workers/core/util/json.ts';
 import { getOrInsert } from '../../../workers/core/util/map.ts';
 import type { Frame, NodeAt } from '../../run/state/types.ts';
 import { currentLanguage, translate } from '../../base/i18n/text.ts';
@@ -213,7 +214,8 @@ export function lineOf(
 ): RequestQueue | null {
   const line = processes.findLast(({ view }) => view.line !== undefined)?.view.line ?? null;
   if (!line || !paused) return line;
-  const unread = flights.filter(({ flight: { to, held, arrive } }) => to === spec.id && held && held.at >= arrive);
+  const requests = flights.filter(({ message }) => !line.kind || (isObject(message) && message['kind'] === line.kind));
+  const unread = requests.filter(({ flight: { to, held, arrive } }) => to === spec.id && held && held.at >= arrive);
   const length = line.length + unread.length;
   const known = pausedLines.get(line);
   if (known?.length === length) return known;

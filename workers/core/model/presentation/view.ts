@@ -127,6 +127,8 @@ export type Strip = {
  * page shades each waiting request by its age at the playhead.
  */
 export type RequestQueue = {
+  /** The `kind` of the messages that queue, if the node also gets others, such as health checks. */
+  readonly kind?: string;
   /** The arrival times of the waiting requests, the next to be served first; at most 64. */
   readonly waiting: readonly Nanoseconds[];
   /** The number of waiting requests, including those that are not listed. */

@@ -31,3 +31,16 @@ test('the chart of waiting requests has those that a paused server has not read'
   // A third of 100 requests a second, for 3 s.
   expect(line?.points.at(-1)?.[1]).toBe(100);
 });
+
+test('the health checks that a paused server has not read are no waiting requests', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-slow-start')!;
+  const interventions = [at(5 * SECOND, { kind: 'pause', node: 'S1' })];
+  const waitingAt = (seconds: number) => {
+    const { folds, world, worldView } = run({ ...scenario, interventions }, seconds * SECOND).kernel;
+    const chart = folds.chartReading(world, worldView).charts.find(({ id }) => id === 'waiting');
+    return chart?.kind === 'lines' && chart.lines.find(({ name }) => name === 'S1')!.points.at(-1)![1];
+  };
+  // The balancer has taken S1 out by 6 s.
+  expect(waitingAt(6)).toBeGreaterThan(0);
+  expect(waitingAt(8)).toBe(waitingAt(6));
+});

@@ -93,6 +93,7 @@ const SERVING_MAX = 16;
 
 function lineOf({ waiting, discipline, serving, workers, rate }: ServerState): RequestQueue {
   return {
+    kind: 'Request',
     waiting: queuedJobs(waiting, discipline, WAITING_MAX).map(({ arrivedAt }) => arrivedAt),
     length: waiting.size,
     serving: serving.slice(0, SERVING_MAX).map(({ startedAt, until }) => ({ from: startedAt, until })),
