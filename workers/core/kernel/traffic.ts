@@ -1,12 +1,13 @@
 /**
  * The network charts that every run has, whatever its protocols: packet delay and its parts, throughput, and losses.
  */
-import type { ChartFold, Delays, Timed, Track, TrackFigure } from '../model/presentation/chart.ts';
+import type { ChartFold, Delays, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { WorldView } from '../model/invariant.ts';
-import { newest, none, withNewest, type Newest } from '../util/newest.ts';
+import { newest, newestPairs, none, withNewest, type Newest } from '../util/newest.ts';
 import type { DropReason } from '../model/packet.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
+import { noSums, withAmount, type TimeSums } from '../util/time-sums.ts';
 import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
 import type { Delay } from './world.ts';
 
@@ -17,7 +18,8 @@ import type { Delay } from './world.ts';
 type Seen = Delay & {
   readonly arrived: number;
   readonly bytes: number;
-  /** Three numbers for each packet: time of arrival, delay, and bytes. */
+  readonly bits: TimeSums;
+  /** Two numbers for each packet: time of arrival, and delay. */
   readonly arrivals: Newest<number>;
   readonly lost: readonly (readonly [reason: DropReason, count: number])[];
   readonly losses: Newest<Nanoseconds>;
@@ -41,7 +43,8 @@ function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
       queueing: seen.queueing + queueing,
       transmission: seen.transmission + transmission,
       propagation: seen.propagation + propagation,
-      arrivals: withNewest(seen.arrivals, [time, queueing + transmission + propagation, bytes], 3 * MARKS),
+      bits: withAmount(seen.bits, time, 8 * bytes),
+      arrivals: withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS),
       lost: seen.lost,
       losses: seen.losses,
       lostOn: seen.lostOn,
@@ -63,16 +66,6 @@ function lose(seen: Seen, reason: DropReason, time: Nanoseconds, link: string | 
     : [...seen.lost, [reason, 1] as const];
   const lostOn = link === undefined ? seen.lostOn : tableSet(seen.lostOn, link, (tableGet(seen.lostOn, link) ?? 0) + 1);
   return { ...seen, lost, lostOn, losses: withNewest(seen.losses, [time], MARKS) };
-}
-
-function marksOf(
-  arrivals: Seen['arrivals'],
-  mark: (arrival: readonly [time: Nanoseconds, delay: Nanoseconds, bytes: number]) => Timed,
-): readonly Timed[] {
-  const numbers = newest(arrivals);
-  return Array.from({ length: numbers.length / 3 }, (_mark, at) =>
-    mark([numbers[3 * at]!, numbers[3 * at + 1]!, numbers[3 * at + 2]!]),
-  );
 }
 
 function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, worldView: WorldView): Delays {
@@ -142,7 +135,7 @@ function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
         kind: 'values',
         name: { key: 'network.lane.delay' },
         unit: 'time',
-        marks: marksOf(arrivals, ([time, delay]) => [time, delay]),
+        marks: newestPairs(arrivals),
       },
       { kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: newest(losses) },
     ],
@@ -166,7 +159,7 @@ function bandwidthText(rate: number): string {
   return `${Math.round((100 * rate) / size) / 100} ${unit}`;
 }
 
-function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
+function throughputTrack({ bytes, bits }: Seen, time: Nanoseconds): Track {
   const rate = (bytes * 8 * SECOND) / time;
   return {
     id: 'throughput',
@@ -177,14 +170,7 @@ function throughputTrack({ bytes, arrivals }: Seen, time: Nanoseconds): Track {
         args: { bytes: grouped(bytes), seconds: Math.round(time / 1000) / 1_000_000, rate: bandwidthText(rate) },
       },
     ],
-    lanes: [
-      {
-        kind: 'rate',
-        name: { key: 'network.lane.throughput' },
-        unit: 'bits',
-        marks: marksOf(arrivals, ([at, , size]) => [at, 8 * size]),
-      },
-    ],
+    lanes: [{ kind: 'rate', name: { key: 'network.lane.throughput' }, unit: 'bits', sums: bits }],
     figures: [
       { name: { key: 'network.bytes' }, value: bytes, unit: 'bytes' },
       { name: { key: 'network.time' }, value: time, unit: 'time' },
@@ -201,6 +187,7 @@ const packetSums: Omit<ChartFold, 'name' | 'read'> = {
     queueing: 0,
     transmission: 0,
     propagation: 0,
+    bits: noSums,
     arrivals: none,
     lost: [],
     losses: none,

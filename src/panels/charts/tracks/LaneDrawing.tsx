@@ -1,5 +1,6 @@
 import { use, type ReactNode } from 'react';
 import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
+import { listSums } from '../../../../workers/core/util/time-sums.ts';
 import { formatAmount, formatFigure, formatTick } from '../amounts.ts';
 import { labelWidth } from '../dimensions.ts';
 import { roundUp, valueScale, type Scale } from '../scales.ts';
@@ -92,12 +93,14 @@ function Values({ lane: { marks, unit, levels = [] }, x, y }: Scaled<'values'>):
 const BARS = 24;
 
 /** The rate per second in each non-empty interval. */
-function barsOf({ marks }: Of<'rate'>, x: Scale) {
+function barsOf(lane: Of<'rate'>, x: Scale) {
   const [from, until] = x.domain() as [number, number];
-  const step = roundUp((until - from) / BARS, [1, 2, 2.5, 5, 10]);
+  // Each of the lane's periods has to lie within one bar.
+  const step = roundUp(Math.max(lane.sums.period, (until - from) / BARS), [1, 2, 5, 10]);
   const sums = new Map<number, number>();
-  for (const [time, value] of marks) {
-    if (isIn(x, time)) sums.set(Math.floor(time / step), (sums.get(Math.floor(time / step)) ?? 0) + value);
+  for (const [time, value] of listSums(lane.sums)) {
+    const bar = Math.floor(time / step);
+    if ((bar + 1) * step > from && bar * step < until) sums.set(bar, (sums.get(bar) ?? 0) + value);
   }
   return [...sums].map(([bar, sum]) => ({ from: bar * step, until: (bar + 1) * step, rate: (sum * 1e9) / step }));
 }

@@ -2,6 +2,7 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
+import type { TimeSums } from '../../util/time-sums.ts';
 import type { Panel } from './panel.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { AccountReading } from '../work/reading.ts';
@@ -201,8 +202,8 @@ export type Lane = { readonly name: TextRef } & (
         readonly value: number;
       }[];
     }
-  /** Samples that are plotted as a rate: bits per second, or items per second. */
-  | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly marks: readonly Timed[] }
+  /** Sums that are plotted as a rate: bits per second, or items per second. */
+  | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly sums: TimeSums }
   | { readonly kind: 'marks'; readonly look: 'lost' | 'sent' | 'done'; readonly marks: readonly Nanoseconds[] }
   | {
       readonly kind: 'spans';

@@ -3,9 +3,10 @@
  * of entries.
  */
 import { isNote, type NoteKey } from '../../../core/model/note.ts';
-import type { ChartFold, Lane, Track, Timed, TrackFigure } from '../../../core/model/presentation/chart.ts';
+import type { ChartFold, Lane, Track, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
 import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { noSums, withAmount, type TimeSums } from '../../../core/util/time-sums.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountReading } from '../../../core/model/work/reading.ts';
@@ -59,7 +60,7 @@ type Seen = {
   readonly latencies: Histogram;
   readonly slowest: Nanoseconds;
   /** When each entry was first applied. `took` holds pairs: that time, and the latency of the entry. */
-  readonly decisions: Newest<Nanoseconds>;
+  readonly decisions: TimeSums;
   readonly took: Newest<number>;
 };
 
@@ -77,7 +78,7 @@ const nothing: Seen = {
   commits: null,
   latencies: emptyHistogram,
   slowest: 0,
-  decisions: none,
+  decisions: noSums,
   took: none,
 };
 
@@ -115,7 +116,7 @@ function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): See
     ...seen,
     applied: index,
     entries: seen.entries + 1,
-    decisions: withNewest(seen.decisions, [time], MARKS),
+    decisions: withAmount(seen.decisions, time, 1),
   };
   if (!proposed) return after;
   const took = time - proposed.at;
@@ -204,7 +205,6 @@ function commitTracks(seen: Seen, now: Nanoseconds): readonly Track[] {
   const rate = (entries * SECOND) / now;
   const rounded = Math.round(100 * rate) / 100;
   const seconds = Math.round(now / MILLISECOND) / 1000;
-  const marks = newest(decisions).map((time): Timed => [time, 1]);
   const times: readonly TrackFigure[] = commits
     ? [
         { name: { key: 'leadership.first' }, value: commits.first, unit: 'time' },
@@ -215,7 +215,7 @@ function commitTracks(seen: Seen, now: Nanoseconds): readonly Track[] {
     id: 'commits',
     finding: { key: 'leadership.rate', args: { rate: rounded } },
     sums: [{ key: 'leadership.rate.sum', args: { entries, seconds, rate: rounded } }],
-    lanes: [{ kind: 'rate', name: { key: 'leadership.lane.commits' }, unit: 'rate', marks }],
+    lanes: [{ kind: 'rate', name: { key: 'leadership.lane.commits' }, unit: 'rate', sums: decisions }],
     figures: [
       ...times,
       { name: { key: 'leadership.entries' }, value: entries, unit: 'count' },
