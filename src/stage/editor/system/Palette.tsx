@@ -40,8 +40,8 @@ export function add(
     const added = withValue(document, ['parts', name], { is: kind });
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
     const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1)) : added;
-    if (dropped?.point)
-      editing.pinCards({ [nameInRegion(name, at ?? null)]: [dropped.point.x - 50, dropped.point.y - 20] });
+    const card = nameInRegion(name, at ?? null);
+    if (dropped?.point) editing.pinCards({ [card]: [dropped.point.x - 50, dropped.point.y - 20] });
     if (!dropped) return connectAsMeant(placed, name, at, kinds);
     if (at === undefined) return placed;
     // No arrow can end at clients, so clients that are dropped on a part call that part.

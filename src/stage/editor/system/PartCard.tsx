@@ -63,11 +63,18 @@ function countInstances({ editing, form, frame, card }: Props, showsWeakSpots: b
   return ids.filter((id) => !isMonitor(form, id)).length;
 }
 
+/** Whether the cause or limit is this card's part and, if it is one instance, lies in this card's region. */
+function hasBottleneck({ card, frame, measures }: Props): boolean {
+  const { kind, name, instance } = measures?.system?.bottleneck ?? {};
+  const region = frame?.nodes.find(({ spec }) => spec.id === instance)?.spec.region ?? card.region;
+  return kind === 'part' && name === card.part && region === card.region;
+}
+
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
   props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
 ): ReactNode {
-  const { editing, card, form, frame, measures, isLit, handlers } = props;
+  const { editing, card, form, frame, isLit, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
   const instances = listInstances(form, card);
@@ -75,15 +82,12 @@ export function PartCard(
   const { severity, figure, note } = marks?.ofPart(part, instances) ?? {};
   const { path = [], failed = [] } = marks ?? {};
   const crashed = nodes.filter(({ up, spec }) => !up && !isMonitor(form, spec.id)).length;
-  const { kind, name, instance } = measures?.system?.bottleneck ?? {};
-  const region = frame?.nodes.find(({ spec }) => spec.id === instance)?.spec.region ?? card.region;
-  const isBottleneck = kind === 'part' && name === part && region === card.region;
   // A name of two lines leaves no room for a figure.
   const isFull = wrapName(part).length > 1 && path.length + failed.length === 0;
   const length = countInstances(props, Boolean(marks));
   const states = {
     several: length > 1,
-    bottleneck: !marks && isBottleneck,
+    bottleneck: !marks && hasBottleneck(props),
     crashed: !marks && crashed > 0,
     lit: isLit,
     onpath: path.includes(part) || failed.includes(part),
