@@ -229,8 +229,8 @@ export default defineConfig({
             },
             // Small modules that load together compress better as one.
             ...Object.entries({
-              figures:
-                /workers.*(util[\\/]share|presentation[\\/](answer|language|panel)|shared[\\/]results|model[\\/]placement)\.ts/,
+              figures: /workers.*(util[\\/]share|presentation[\\/](answer|language|panel))\.ts/,
+              roles: /workers.*(shared[\\/]results|model[\\/]placement)\.ts/,
               grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|raft-service|protobuf|http2-windows)\.ts/,
               brokers:
                 /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|(kafka|rabbitmq)[\\/](settings|field-table))\.ts/,
