@@ -55,10 +55,10 @@ function* read(kernel: Kernel, sentences: Sentences, until: number, isOver?: () 
   const lastEvent = world.event + EVENTS_MAX;
   const violationsBefore = world.violations.length;
   const findStuck = watchStuckWork(kernel);
-  const movesCrack = watchCuts(world);
+  const repeatsCut = watchCuts(world);
   const happenings: Worded[] = [];
   const isCutShort = yield* replayUntil(kernel, until, (event) => {
-    if (movesCrack(event)) return false;
+    if (repeatsCut(event)) return false;
     for (const each of [...happeningsOf(event, kernel), ...findStuck(event)]) {
       happenings.push(withWording(each, sentences));
     }
