@@ -19,10 +19,13 @@ const plain = {
   code: (lines: readonly string[], _language: string, depth: number) =>
     lines.map((line) => indented(line, depth)).join(''),
   table: (heading: readonly string[], rows: readonly (readonly string[])[]) => table(heading, rows),
-  /** A table of sentences is too wide for a terminal. There, a row's first cell has the others below it. */
+  /** A table of sentences is too wide for a terminal. There, a row's first two cells have the others below. */
   sentenceTable: (heading: readonly string[], rows: readonly (readonly string[])[]) =>
     rows
-      .flatMap((row) => row.map((cell, at) => (at === 0 ? indented(cell, 0) : indented(`${heading[at]}: ${cell}`, 1))))
+      .flatMap(([kind, subject, ...sentences]) => [
+        indented(`${kind}: ${subject}`, 0),
+        ...sentences.map((sentence, at) => indented(`${heading[at + 2]}: ${sentence}`, 1)),
+      ])
       .join(''),
 };
 

@@ -66,13 +66,14 @@ export async function compareWeakSpots(
   const cell = ({ sentences }: Side, spot: Spot | null) =>
     spot ? sentences.effect({ ...spot, missed: [] }) : 'not tried';
   const rows = changes.map((each) => [
-    `${each.change}: ${b.sentences.failure((each.b ?? each.a)!)}`,
+    each.change,
+    b.sentences.failure((each.b ?? each.a)!),
     cell(a, each.a),
     cell(b, each.b),
   ]);
   const text = [
     [answer, describeSide(a), describeSide(b)].map(layout.line).join(''),
-    rows.length > 0 && layout.sentenceTable(['failure', a.name, b.name], rows),
+    rows.length > 0 && layout.sentenceTable(['change', 'failure', a.name, b.name], rows),
     b.sentences.notes(b.result.spots).map(layout.line).join(''),
   ];
   const document = { answer, changes, a: a.result, b: b.result };

@@ -133,7 +133,7 @@ test('names from files stay text in Markdown', async () => {
   const rendered = async (...args: string[]) => marked((await say([...args, '--format', 'markdown'])).out);
   expect(await rendered('weak-spots', line, '--faults', 'crash')).toContain('<li># &lt;b&gt;|*x* crashes');
   expect(await rendered('compare', line, line, '--weak-spots', '--faults', 'crash')).toContain(
-    '<td>unchanged: # &lt;b&gt;|*x* crashes</td>',
+    '<td># &lt;b&gt;|*x* crashes</td>',
   );
   expect(await rendered('compare', line, line, '--seeds', '1..2')).toContain('_a_.yaml</th>');
 });
