@@ -192,7 +192,10 @@ export function tableDifferences<Value>(
 ): void {
   if (before === after) return;
   const [oldChunks, newChunks] = unsharedChunks(before.chunks, after.chunks);
-  let [oldChunk, oldAt, newChunk, newAt] = [0, 0, 0, 0];
+  let oldChunk = 0;
+  let oldAt = 0;
+  let newChunk = 0;
+  let newAt = 0;
   for (;;) {
     const old = oldChunks[oldChunk];
     const now = newChunks[newChunk];
@@ -204,8 +207,14 @@ export function tableDifferences<Value>(
     const was = isOld ? old!.values[oldAt++] : undefined;
     const is = isNew ? now!.values[newAt++] : undefined;
     if (was !== is) visit((isOld ? oldKey : newKey)!, was, is);
-    if (oldAt === old?.keys.length) [oldChunk, oldAt] = [oldChunk + 1, 0];
-    if (newAt === now?.keys.length) [newChunk, newAt] = [newChunk + 1, 0];
+    if (oldAt === old?.keys.length) {
+      oldChunk++;
+      oldAt = 0;
+    }
+    if (newAt === now?.keys.length) {
+      newChunk++;
+      newAt = 0;
+    }
   }
 }
 

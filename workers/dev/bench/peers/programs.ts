@@ -1,14 +1,18 @@
 /** Whole programs, timed from start to exit as a person waits for them. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { race, time } from '../support/measure.ts';
 import { goal } from '../support/table.ts';
 
 export type Command = readonly [program: string, ...args: string[]];
 
 export type Timed = { readonly seconds: number; readonly ratio: number; readonly output: string };
+
+/** `seconds` is CPU time, and `megabytes` the peak resident size. */
+export type Cost = { readonly seconds: number; readonly megabytes: number };
 
 /** The benchmarks run from a bundle in `build/`, beside the command line. */
 const BUILD = import.meta.dirname;
@@ -18,10 +22,20 @@ const OUTPUT_MAX = 1_000_000_000;
 /** Reading extra certificates takes Node longer than starting, which would flatter every ratio to an empty Node. */
 const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 
-/** Prints the peak resident size (kB) as the last line. Under Linux, `maxRSS` is at least that of the parent process. */
-const PRINT_MEMORY = `import { readFileSync } from 'node:fs';
+/** Prints the program's `Cost` as the last line. Under Linux, `maxRSS` is at least that of the parent process. */
+const PRINT_COST = `import { readFileSync } from 'node:fs';
 const readOwn = () => parseInt(readFileSync('/proc/self/status', 'utf8').split('VmHWM:')[1]);
-process.on('exit', () => console.log(process.platform === 'linux' ? readOwn() : process.resourceUsage().maxRSS));`;
+process.on('exit', () => {
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
+  const kilobytes = process.platform === 'linux' ? readOwn() : maxRSS;
+  console.log(JSON.stringify({ seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: kilobytes / 1000 }));
+});`;
+
+const withCost = ([node, ...args]: Command): Command => [node, '--import', './cost.js', ...args];
+const costIn = (output: string): Cost => JSON.parse(output.trim().split('\n').at(-1) ?? '') as Cost;
+
+const onOneCore = (command: Command): Command =>
+  process.platform === 'linux' ? ['taskset', '--cpu-list', '0', ...command] : command;
 
 export function succeeds([program, ...args]: Command): boolean {
   return spawnSync(program, args, { stdio: 'ignore' }).status === 0;
@@ -51,6 +65,7 @@ export class Folder {
       mkdirSync(path.dirname(path.join(this.#path, file)), { recursive: true });
       copyFileSync(path.join(BUILD, '..', file), path.join(this.#path, file));
     }
+    this.write('cost.js', PRINT_COST);
   }
 
   pathOf(name: string): string {
@@ -73,10 +88,20 @@ export class Folder {
   }
 
   /** Runs a command of Node. */
-  peakMegabytes([node, ...args]: Command): number {
-    this.write('memory.js', PRINT_MEMORY);
-    const output = this.output([node, '--import', './memory.js', ...args]);
-    return Number(output.trim().split('\n').at(-1)) / 1000;
+  peakMegabytes(command: Command): number {
+    return costIn(this.output(withCost(command))).megabytes;
+  }
+
+  /** Runs commands of Node at once on one core, so that whatever slows the host slows them alike. */
+  costsTogether(commands: readonly Command[]): Promise<Cost[]> {
+    const options = { cwd: this.#path, env, maxBuffer: OUTPUT_MAX };
+    return Promise.all(
+      commands.map(async (command) => {
+        const [program, ...args] = onOneCore(withCost(command));
+        const { stdout } = await promisify(execFile)(program, args, options);
+        return costIn(stdout);
+      }),
+    );
   }
 
   /** Runs the commands in turn. A ratio is that of the seconds to those of the first. */

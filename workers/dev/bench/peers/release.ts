@@ -4,12 +4,12 @@
  */
 import path from 'node:path';
 import { pairs } from '../support/many.ts';
-import { median, time } from '../support/measure.ts';
+import { median } from '../support/measure.ts';
 import { table, type Cell } from '../support/table.ts';
 import eight from './eight-parts.yaml?raw';
 import five from './five-parts.yaml?raw';
 import { lossyStream } from './ns-3.ts';
-import { atMost, cpuTime, inFolder, netsplit, type Folder } from './programs.ts';
+import { atMost, Folder, netsplit, type Command, type Cost } from './programs.ts';
 import { balancedRequests, system } from './simpy.ts';
 import { EXPLORE_COMMIT } from './spin.ts';
 import { WRITE_CAPTURE } from './tshark.ts';
@@ -35,7 +35,6 @@ type Work = {
   readonly name: string;
   readonly args: (root: string) => readonly string[];
   readonly most: number;
-  readonly measure?: typeof time;
 };
 
 function command(name: string, line: string, most = 1): Work {
@@ -43,8 +42,8 @@ function command(name: string, line: string, most = 1): Work {
 }
 
 function firstRow(file: string): Work {
-  const work = command(`weak-spots ${file}: the first row, by the clock`, `weak-spots ${file}`);
-  return { ...work, args: (root) => ['--import', './first-row.js', ...work.args(root)], measure: time };
+  const work = command(`weak-spots ${file}: the first row`, `weak-spots ${file}`);
+  return { ...work, args: (root) => ['--import', './first-row.js', ...work.args(root)] };
 }
 
 function prepareWork(folder: Folder): Work[] {
@@ -75,27 +74,28 @@ function prepareWork(folder: Folder): Work[] {
   ];
 }
 
-function compare(folder: Folder, roots: readonly string[], { name, args, most, measure = cpuTime }: Work): Cell[] {
-  const builds = roots.map((root) => ({ line: args(root), seconds: [] as number[], megabytes: [] as number[] }));
-  for (let round = 0; round < ROUNDS; round++) {
-    // Each build goes first in turn, so that a machine which slows down burdens both alike.
-    for (const { line, seconds, megabytes } of round % 2 === 0 ? builds : builds.toReversed()) {
-      seconds.push(measure(() => void megabytes.push(folder.peakMegabytes([process.execPath, ...line]))) / 1e9);
-    }
-  }
-  // Other work on the host only ever adds time, so the fastest round is the steadiest.
-  const [old = 0, now = 0] = builds.map(({ seconds }) => Math.min(...seconds));
-  return [name, old, now, now / old, ...builds.map(({ megabytes }) => median(megabytes)), atMost(most, now / old)];
+async function compare(folder: Folder, roots: readonly string[], work: Work): Promise<Cell[]> {
+  const lines = roots.map((root): Command => [process.execPath, ...work.args(root)]);
+  const rounds: Cost[][] = [];
+  while (rounds.length < ROUNDS) rounds.push(await folder.costsTogether(lines));
+  const medians = (figure: keyof Cost) => roots.map((_, at) => median(rounds.map((costs) => costs[at]![figure])));
+  const ratio = median(rounds.map(([old, now]) => now!.seconds / old!.seconds));
+  return [work.name, ...medians('seconds'), ratio, ...medians('megabytes'), atMost(work.most, ratio)];
 }
 
-export function benchRelease(): string {
+export async function benchRelease(): Promise<string> {
   const earlier = process.env['NETSPLIT_EARLIER'];
   if (!earlier) return 'NETSPLIT_EARLIER names no `build/netsplit.js` of an earlier release.';
   const roots = [path.resolve(earlier, '../..'), path.resolve()];
-  return inFolder((folder) =>
-    table(
+  const folder = new Folder();
+  try {
+    const rows = [];
+    for (const work of prepareWork(folder)) rows.push(await compare(folder, roots, work));
+    return table(
       ['work', 'earlier, seconds', 'now, seconds', 'times as long', 'earlier, peak MB', 'now, peak MB', 'goal'],
-      prepareWork(folder).map((work) => compare(folder, roots, work)),
-    ),
-  );
+      rows,
+    );
+  } finally {
+    folder.remove();
+  }
 }

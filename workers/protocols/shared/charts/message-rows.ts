@@ -33,7 +33,9 @@ export class MessageRows {
   }
 
   get(name: RowName, number: number): MessageCell | undefined {
-    return this.rows[this.#find(name)]?.ranges.findLast(({ from, to }) => from <= number && number <= to)?.cell;
+    const ranges = this.rows[this.#find(name)]?.ranges ?? [];
+    const range = ranges[indexOfRange(ranges, number)];
+    return range && range.from <= number ? range.cell : undefined;
   }
 
   /** Whether the row has a higher number with such a cell. */
@@ -70,8 +72,15 @@ export class MessageRows {
   }
 }
 
+/** The index of the range that holds the number, or would hold it. Most events are about the newest messages. */
+function indexOfRange(ranges: readonly MessageRange[], number: number): number {
+  let at = ranges.length;
+  while (at > 0 && ranges[at - 1]!.to >= number) at--;
+  return at;
+}
+
 function withChange(ranges: readonly MessageRange[], number: number, change: Change, presumed: MessageCell) {
-  const at = ranges.findLastIndex(({ to }) => to < number) + 1;
+  const at = indexOfRange(ranges, number);
   const old = ranges[at];
   const isKnown = old !== undefined && old.from <= number;
   const cell = isKnown && old.cell.state !== 'folded' ? old.cell : presumed;
@@ -104,15 +113,20 @@ function isSameCell(a: MessageCell, b: MessageCell): boolean {
 
 /** Like `toSpliced`, but drops empty ranges and joins equal neighbours. */
 function replaced(ranges: readonly MessageRange[], at: number, count: number, added: readonly MessageRange[]) {
-  const first = Math.max(0, at - 1);
-  const joined: MessageRange[] = [];
-  for (const range of [at > 0 ? ranges[at - 1] : undefined, ...added, ranges[at + count]]) {
-    if (!range || range.from > range.to) continue;
-    const last = joined.at(-1);
-    const continues = last?.to === range.from - 1 && isSameCell(last.cell, range.cell);
-    joined.push(continues ? { from: joined.pop()!.from, to: range.to, cell: last.cell } : range);
-  }
-  return ranges.toSpliced(first, at + count + 1 - first, ...joined);
+  const joined = ranges.slice(0, at);
+  for (const range of added) join(joined, range);
+  const next = ranges[at + count];
+  if (!next) return joined;
+  join(joined, next);
+  return joined.concat(ranges.slice(at + count + 1));
+}
+
+function join(ranges: MessageRange[], range: MessageRange): void {
+  if (range.from > range.to) return;
+  const last = ranges.at(-1);
+  const continues = last?.to === range.from - 1 && isSameCell(last.cell, range.cell);
+  if (continues) ranges[ranges.length - 1] = { from: last.from, to: range.to, cell: last.cell };
+  else ranges.push(range);
 }
 
 function bounded(ranges: readonly MessageRange[]): readonly MessageRange[] {
