@@ -41,19 +41,20 @@ export function listMissed(kernel: Kernel, now: Nanoseconds, replaced?: Figures)
 export const readMetric = ({ folds, world }: Kernel, name: string): number =>
   lookUp(folds.metricValues(world, world.time), name) ?? 0;
 
-function readParts(kernel: Kernel, time: Nanoseconds): readonly PartLoad[] {
+export function readParts(kernel: Kernel, time: Nanoseconds): readonly PartLoad[] {
   return kernel.folds.system(kernel.world, 'whole', runUntil(kernel, time))?.parts ?? [];
 }
 
 /** Runs up to the repair. @returns the part whose queue grows, unless queue or work stand still in the second half */
 function findGrowingQueue(kernel: Kernel, { from, to }: Period): string | null {
-  const [start, middle, end] = [from, (from + to) / 2, to].map((time) => readParts(kernel, time - 1));
+  const start = readParts(kernel, from - 1);
+  const middle = readParts(kernel, (from + to) / 2 - 1);
   const stillGrows = (last: PartLoad): boolean => {
-    const [first = last, half = last] = [start!, middle!].map((parts) => parts.find(({ name }) => name === last.name));
+    const [first = last, half = last] = [start, middle].map((parts) => parts.find(({ name }) => name === last.name));
     const growth = last.waiting - first.waiting;
     return last.waiting > half.waiting && last.done > half.done && isGrowing(growth, last.done - first.done + growth);
   };
-  return end!.find(stillGrows)?.name ?? null;
+  return readParts(kernel, to - 1).find(stillGrows)?.name ?? null;
 }
 
 /**

@@ -20,8 +20,8 @@ import { outagesSince } from '../../core/model/work/recovery.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { listFailures } from './failures.ts';
-import { TrialLengths } from './lengths.ts';
-import { DURATION_MAX, listMissed, runPeriod, runUntil, startKernel } from './period.ts';
+import { chooseLengths } from './lengths.ts';
+import { DURATION_MAX, listMissed, readParts, runPeriod, runUntil, startKernel } from './period.ts';
 import { withOwners } from './system/owners.ts';
 import { keepSettled } from './trial.ts';
 
@@ -50,7 +50,8 @@ function isServing({ headline, groups }: WorkReport): boolean {
 
 /** @returns the whole second at which the failures begin, the report just before it, and the run a second earlier */
 function settle(kernel: Kernel, horizon: Nanoseconds) {
-  let [earliest, servedSince] = [Math.min(WARM_UP_MAX, horizon / 4), Infinity];
+  let earliest = Math.min(WARM_UP_MAX, horizon / 4);
+  let servedSince = Infinity;
   const watchRoutes: Visit = ({ time, effects }) => {
     if (effects.some(({ kind }) => kind === 'routes')) earliest = Math.max(earliest, time + ROUTES_STABLE);
   };
@@ -84,7 +85,7 @@ function listWarmStart(subject: Runnable, atStart: FailureTrial['interventions']
   const guessed = listActions(null);
   if (guessed.length === 0) return guessed;
   const kernel = startKernel(subject, withActions(atStart, 0, guessed));
-  const parts = kernel.folds.system(kernel.world, 'whole', runUntil(kernel, WARM_UP_MAX))?.parts ?? [];
+  const parts = readParts(kernel, WARM_UP_MAX);
   return listActions({ parts, length: WARM_UP_MAX, worldView: kernel.worldView });
 }
 
@@ -118,7 +119,7 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
 function listTrials(
   settled: Kernel,
   faults: WeakSpotMethod['faults'],
-  chosen: ReturnType<TrialLengths['choose']>,
+  chosen: ReturnType<typeof chooseLengths>,
   from: Nanoseconds,
 ) {
   const durations = [...new Set(chosen.map(({ duration }) => duration))];
@@ -157,7 +158,6 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);
-  const lengths = new TrialLengths(subject, kernel, from, failures);
   const { deadline, work, writesRepeated, ...found } = measureBaseline(kernel, { from, to: from + duration }, report);
   const eventsUsually = kernel.world.event - settled.world.event;
   const timeUsually = kernel.world.time - from;
@@ -170,7 +170,10 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
     isWarmed: atStart.length > endless.length,
     eventsLeftOut: interventions.length - kept.length,
   };
-  const trials = listTrials(settled, faults, found.outage ? [] : lengths.choose(method, duration, deadline), from);
+  const chosen = found.outage
+    ? []
+    : chooseLengths(settled, kernel, failures, method, { from, usual: duration, deadline });
+  const trials = listTrials(settled, faults, chosen, from);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
   return { terms: { baseline, work, deadline, writesRepeated }, trials, eventsPerTrial };

@@ -9,6 +9,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts'
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { writeEventsLine } from '../../io/scenarios/short/events-line.ts';
 import type { Writes } from '../../protocols/systems/service/measuring/repeated-writes.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import { lookUp } from '../../core/util/names.ts';
 import { readFigures, type Figures } from '../figures.ts';
 import {
@@ -79,16 +80,14 @@ export function measureUsual(subject: Runnable, terms: TrialTerms, trial: Failur
   if (trial.duration === forMs * MILLISECOND) return { ...terms, delayP99Ms, outage: 0 };
   const period = { from: fromMs * MILLISECOND, to: fromMs * MILLISECOND + trial.duration };
   const settled = settle(subject, trial, period.from);
-  const known = settled.longer.get(trial.duration);
-  if (known) return known;
-  const atStart = trial.interventions.filter(({ at }) => at.time === 0);
-  const kernel = fork(settled, atStart);
-  const { recorder, ...found } = runPeriod(kernel, period, terms.deadline);
-  const end = period.to + terms.deadline;
-  const outage = sumOutages(runUntil(kernel, end).outages, period.from, end);
-  const usual = { ...found, work: recorder.read(end), outage };
-  settled.longer.set(trial.duration, usual);
-  return usual;
+  return getOrInsert(settled.longer, trial.duration, () => {
+    const atStart = trial.interventions.filter(({ at }) => at.time === 0);
+    const kernel = fork(settled, atStart);
+    const { recorder, ...found } = runPeriod(kernel, period, terms.deadline);
+    const end = period.to + terms.deadline;
+    const outage = sumOutages(runUntil(kernel, end).outages, period.from, end);
+    return { ...found, work: recorder.read(end), outage };
+  });
 }
 
 const roundUp = (time: Nanoseconds, step: Nanoseconds): Nanoseconds => Math.ceil(time / step) * step;
@@ -106,7 +105,8 @@ function awaitRecovery(
   const eventsMax = kernel.world.event + FEW_EVENTS;
   // Kafka, for one, waits 45 s for a consumer's session to end.
   const patience = isBrief ? PATIENCE : Math.min(PATIENCE_MAX, PATIENCE + kernel.settling);
-  let [backlogMax, disturbedUntil] = [0, repair];
+  let backlogMax = 0;
+  let disturbedUntil = repair;
   for (let waited = roundUp(deadline, DURATION_STEP); ; waited = roundUp(waited + 1, SECOND)) {
     const until = repair + waited;
     const report = runUntil(kernel, until);

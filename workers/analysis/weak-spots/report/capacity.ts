@@ -1,14 +1,11 @@
 /** "How much can it take?" in one sentence: the search for a system's highest load, without any failure. */
 import type { Capacity } from '../../../core/contract/weak-spots.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
-import { translator } from '../../../core/model/presentation/language.ts';
 import { withoutSuggestion, type Parameter, type Scenario } from '../../../core/model/scenario.ts';
 import { LimitSearch, roundRate, usualExpectations, type MeasureSeeds } from '../../sweep/report/limit.ts';
 import { pointsOf } from '../../sweep/report/points.ts';
 import { explainLimit, describeKnownLimit } from '../../sweep/report/prediction-text.ts';
-import type { Language } from './sentences.ts';
-import { texts as en } from './text.en.ts';
-import { texts as zh } from './text.zh.ts';
+import { wordsIn, type Language } from './sentences.ts';
 
 export const CAPACITY_METHOD = { until: null, warmUp: { share: 0.1 }, metrics: [] } as const;
 
@@ -45,7 +42,7 @@ export async function searchCapacity(scenario: Scenario, scale: Parameter, measu
 export const formatRate = (perSecond: number): string => formatFigure('', Number(perSecond.toPrecision(3)));
 
 function describeRate({ limit, expect }: Capacity, language: Language): string {
-  const text = translator<keyof typeof en>({ en, zh }, language);
+  const text = wordsIn(language);
   const { value, throughputPerS, beyond } = limit;
   if (value === null || throughputPerS === null) {
     return text('spots.capacity.none', { missed: (beyond?.missed ?? expect).join(', ') });

@@ -1,9 +1,6 @@
 /** The order of the trials, and how long they take. Neither changes a result. */
 import type { FailureTrial } from '../../../core/contract/weak-spots.ts';
-import { translator } from '../../../core/model/presentation/language.ts';
-import type { Language } from './sentences.ts';
-import { texts as en } from './text.en.ts';
-import { texts as zh } from './text.zh.ts';
+import { wordsIn, type Language } from './sentences.ts';
 
 /** Each thread compiles the simulator anew, which takes as long as this many events. */
 export const SHORT_JOB_EVENTS = 250_000;
@@ -28,7 +25,7 @@ export function estimateRemainingMs(durationsMs: readonly number[], total: numbe
 }
 
 export function describeRemaining(ms: number, language: Language): string {
-  const text = translator<keyof typeof en>({ en, zh }, language);
+  const text = wordsIn(language);
   const seconds = Math.ceil(ms / 1000);
   return seconds < 100
     ? text('spots.left.seconds', { seconds })
@@ -36,5 +33,5 @@ export function describeRemaining(ms: number, language: Language): string {
 }
 
 export function describeLongJob(runs: number, language: Language): string {
-  return translator<keyof typeof en>({ en, zh }, language)('spots.long', { runs });
+  return wordsIn(language)('spots.long', { runs });
 }

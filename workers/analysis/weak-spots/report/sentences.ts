@@ -15,6 +15,8 @@ import { formatShare } from '../../../core/util/share.ts';
 
 export type Language = keyof InEachLanguage;
 
+export const wordsIn = (language: Language) => translator<keyof typeof en>({ en, zh }, language);
+
 /** A quicker recovery is not worth a mention. */
 const AT_ONCE_MS = 500;
 
@@ -24,7 +26,7 @@ export class Sentences {
   readonly #baseline: Baseline;
 
   constructor(baseline: Baseline, language: Language) {
-    this.#text = translator<keyof typeof en>({ en, zh }, language);
+    this.#text = wordsIn(language);
     this.#language = language;
     this.#baseline = baseline;
   }

@@ -12,11 +12,12 @@ import type {
 import { objectIn } from '../../../core/model/recorded.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { MILLISECOND, type Nanoseconds } from '../../../core/model/time.ts';
+import { getOrInsert } from '../../../core/util/map.ts';
 import { applySettings } from '../../../io/scenarios/settings.ts';
 import { readSetting } from '../../../io/scenarios/read-setting.ts';
 import { declaring, expansionOf } from '../../../io/scenarios/short/source.ts';
 import { normalised, writeShort } from '../../../io/scenarios/short/yaml.ts';
-import { InputError } from '../../../io/text/input-error.ts';
+import { unlessInvalid } from '../../../io/text/input-error.ts';
 import { findEffect } from '../../runs/effect/effect.ts';
 import type { Runnable } from '../../runs/run.ts';
 import { planWeakSpots } from '../plan.ts';
@@ -66,15 +67,14 @@ class Search {
   }
 
   /**
-   * Runs a trial and caches its spot. To save time, a change that is not yet checked borrows the original design's long
+   * Runs a trial. To save time, a change that is not yet checked borrows the original design's long
    * healthy runs, and an outage that lasted there is watched less long.
    */
   #run(trial: FailureTrial, { recoversAfterMs }: Partial<Spot>): Spot {
     const isLong = trial.duration > this.plan.terms.baseline.forMs * MILLISECOND;
     const owner = isLong && !this.#usual.has(trial.duration) ? this.#original : this;
     const isBrief = owner !== this && recoversAfterMs === null;
-    const spot = tryFailure(this.subject, this.plan.terms, { ...trial, isBrief }, owner.measureUsual(trial.duration));
-    return this.#spots.set(trial, spot).get(trial)!;
+    return tryFailure(this.subject, this.plan.terms, { ...trial, isBrief }, owner.measureUsual(trial.duration));
   }
 
   /** This design's own run without a failure, by which its trials of that length are judged from now on. */
@@ -92,7 +92,7 @@ class Search {
     const similar = this.plan.trials.filter((trial) => isSameFailure(trial.failure, failure));
     const same = similar.filter(({ failure: { target, alike } }) => [target, ...alike].includes(failure.target));
     const trials = same.length === 0 || isAnywhere ? similar : same;
-    const spots = trials.map((trial) => this.#spots.get(trial) ?? this.#run(trial, failure));
+    const spots = trials.map((trial) => getOrInsert(this.#spots, trial, () => this.#run(trial, failure)));
     return spots.sort((a, b) => harmOf(b) - harmOf(a) || Number(b.tested) - Number(a.tested))[0];
   }
 
@@ -238,18 +238,14 @@ export class FixFinder {
   /** @returns null where the changed design is refused, as when the file's events name an instance that is renamed */
   search(remedies: readonly Remedy[], seed: number): Search | null {
     const key = JSON.stringify([listSettings(remedies), seed]);
-    if (this.#searches.has(key)) return this.#searches.get(key)!;
-    try {
+    const plan = (): Search => {
       const scenario = withRemedies(this.#subject, remedies, seed);
       const search = new Search({ ...this.#subject, scenario }, this.#method, remedies[0] && this.search([], seed));
       // The design as it is comes first, and chooses the failures' lengths for all.
       if (this.#searches.size === 0) this.#method = methodOf(this.#method, [search.plan]);
-      this.#searches.set(key, search);
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      this.#searches.set(key, null);
-    }
-    return this.#searches.get(key)!;
+      return search;
+    };
+    return getOrInsert(this.#searches, key, () => unlessInvalid(plan));
   }
 
   /** Whether no similar target harms the original more. If so, a changed design is tried at its own worst target. */
@@ -263,7 +259,8 @@ export class FixFinder {
     if (repeats) return joinClauses([[{ key: 'objection.repeats' }]]);
     if (staysOverloaded(remedies, spot, after.try(spot))) return joinClauses([[{ key: 'objection.overload' }]]);
     if (harmsHealthyRun(before, after, spot.forMs)) return joinClauses([[{ key: 'objection.healthy' }]]);
-    const [nextSeedBefore, nextSeedAfter] = [this.search([], spot.seed + 1), this.search(remedies, spot.seed + 1)];
+    const nextSeedBefore = this.search([], spot.seed + 1);
+    const nextSeedAfter = this.search(remedies, spot.seed + 1);
     const [was, is] = [nextSeedBefore, nextSeedAfter].map((search) => search?.try(spot, this.#isWorst(spot)));
     const holds = nextSeedBefore && nextSeedAfter && was && is && helps(was, is) && !makesWorse(was, is);
     if (!holds || harmsHealthyRun(nextSeedBefore, nextSeedAfter)) return joinClauses([[{ key: 'objection.seed' }]]);
