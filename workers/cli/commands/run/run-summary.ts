@@ -19,17 +19,10 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
-import type { Setup } from '../../../core/kernel/world.ts';
+import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { formatReliability } from '../../../core/util/share.ts';
 
 type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
-
-/** The data that the text needs besides the fields of `--json`. */
-export type RunStory = Pick<Setup, 'interventions' | 'registry'> & {
-  readonly report: WorkReport;
-  readonly subject: HeadlineSubject;
-  readonly system: SystemLoad | null;
-};
 
 /** More outages are only counted. */
 const OUTAGES_MAX = 10;
@@ -133,13 +126,13 @@ function actionText(action: Intervention): string {
   return typeof target === 'string' ? `${action.kind} ${target}` : action.kind;
 }
 
-function outageLine(outage: RunOutage, { interventions, report }: RunStory): string {
+function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): string {
   const { from, to, failed, late, overdue, cause, groups } = outage;
   const span =
     to === null
       ? `from ${seconds(from)} to the end`
       : `from ${seconds(from)} to ${seconds(to)} (${seconds(onClock(to) - onClock(from))})`;
-  const action = interventions.find(({ id }) => id === cause?.id)?.do;
+  const action = setup.interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
   const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
   const harm = `${failed} failed, ${late} late${unanswered}`;
@@ -161,15 +154,16 @@ function expectationLine({ text, value, met }: JudgedExpectation, report: WorkRe
   return `${met ? 'Met' : 'Missed'}: ${text} (${value === null ? missing : rounded(value)}).`;
 }
 
-function answerLines(summary: Summary, story: RunStory): readonly string[] {
+function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): readonly string[] {
   const { violations, losses, unknown, expectations, halted, time } = summary;
-  const { report, subject, system } = story;
+  const { subject } = kernel.folds;
+  const system = kernel.folds.system(kernel.world, 'whole', report);
   const { unit, resultMetrics } = subject;
   const { headline, groups } = report;
   const outages = resultMetrics ? [] : report.outages;
   return [
     ...(violations.length > 0 ? [`Violated: ${violationsText(violations)}.`] : []),
-    ...explanations(violations, story.registry),
+    ...explanations(violations, kernel.setup.registry),
     ...(losses.length > 0 ? [`Broken, but not promised with these settings: ${violationsText(losses)}.`] : []),
     ...(unknown.length > 0 ? [`Not judged: ${unknown.map(({ invariant }) => invariant).join(', ')}.`] : []),
     halted
@@ -183,7 +177,7 @@ function answerLines(summary: Summary, story: RunStory): readonly string[] {
     ...(groups.length > 1 && !resultMetrics
       ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group, report)}`)
       : []),
-    ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, story)),
+    ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
     ...(system ? bottleneckLines(system) : []),
     ...expectations.map((judged) => expectationLine(judged, report)),
@@ -202,7 +196,8 @@ function partText(part: PartLoad): string {
   return `${busy}, peak ${percent(utilisationPeak)}, ${waiting} waiting, ${done} done, ${failed} failed`;
 }
 
-export function summaryText(summary: Summary, story: RunStory): string {
+export function summaryText(summary: Summary, kernel: Kernel, readAt: Nanoseconds): string {
+  const answer = answerLines(summary, kernel, kernel.folds.report(kernel.world, readAt)!);
   const rows: readonly (readonly [string, string])[] = [
     ['seed', String(summary.seed)],
     ['events', String(summary.events)],
@@ -219,5 +214,5 @@ export function summaryText(summary: Summary, story: RunStory): string {
     ...(summary.parts ?? []).map((part) => [`part ${part.name}`, partText(part)] as const),
     ...Object.entries(summary.metrics).map(([name, value]) => [name, rounded(value)] as const),
   ];
-  return `${linesText(answerLines(summary, story))}\n${table(['scenario', summary.scenario], rows)}`;
+  return `${linesText(answer)}\n${table(['scenario', summary.scenario], rows)}`;
 }

@@ -18,7 +18,7 @@ import { checkFormat, stepsWarnings, writeSteps, type StepsOptions } from '../sh
 import { listRunGaps, packetWarnings, undecidedWarnings, unsentWarnings } from '../../../analysis/verdicts.ts';
 import { captureOptionsOf, warnOfUnusedMask, type CaptureFlags } from '../shared/capture-options.ts';
 import { checkHeap, warn } from '../shared/warnings.ts';
-import { summaryText, type RunStory } from './run-summary.ts';
+import { summaryText } from './run-summary.ts';
 import { Timeseries } from './timeseries.ts';
 import { outputsOf, RunFiles, type FileOptions } from './run-files.ts';
 import type { Catalog } from '../../../protocols/catalog.ts';
@@ -109,13 +109,6 @@ function endOf(options: RunOptions, scenario: Scenario, recording: Recording | u
   return { ...usualEnd(scenario), eventsMin: (recording?.playhead ?? -1) + 1 };
 }
 
-function storyOf(kernel: Kernel, end: End): RunStory {
-  const { folds, world, setup } = kernel;
-  const report = folds.report(world, measuredAt(kernel, end))!;
-  const system = folds.system(world, 'whole', report);
-  return { report, subject: folds.subject, system, interventions: setup.interventions, registry: setup.registry };
-}
-
 function checkOptions(options: RunOptions): void {
   if (options.states && options.tape === undefined) {
     throw new CommandError('--states says what a tape holds: name its file with --tape FILE');
@@ -202,11 +195,12 @@ export async function run(
   const steps = reader?.read(kernel);
   warnings.push(...warnAtEnd(kernel, end, steps, terminal));
   const partial = { ...(interrupted && { interrupted }), ...(kernel.halt && { halted: true }) };
-  const followed = interrupted ? undefined : following?.followUpTo(measuredAt(kernel, end));
+  const time = measuredAt(kernel, end);
+  const followed = interrupted ? undefined : following?.followUpTo(time);
   const summary = { ...summaryOf(scenario, kernel, digest, end), warnings, ...partial, followed };
   if (steps) await writeSteps(steps, summary, summary.violations, options, terminal);
   else if (options.json) await terminal.write(jsonText(summary));
-  else await terminal.write(summaryText(summary, storyOf(kernel, end)) + (following?.followedText(followed) ?? ''));
+  else await terminal.write(summaryText(summary, kernel, time) + (following?.followedText(followed) ?? ''));
   if (stopped) throw stopped;
   if (interrupted) terminal.fail(interruptedText(summary.events, options));
   const missed = interrupted ? [] : summary.expectations.filter(({ met }) => !met);
