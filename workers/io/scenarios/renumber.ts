@@ -13,10 +13,7 @@ const LINK_KEYS = ['cut', 'restore', 'heal', 'set-link', 'add-link', 'remove-lin
 /** The N of the id `PART-N`. NaN for a single instance, a monitor and a control plane. */
 export const numberOf = ({ id, part }: Instance): number => Number(/-(\d+)$/.exec(id.slice(part.length))?.[1]);
 
-/**
- * An instance's id after its part has lost the numbers `gone`. Empty if the instance itself goes.
- * @param gone the numbers that its part loses
- */
+/** An instance's id after its part has lost the numbers `gone`. Empty if the instance itself goes. */
 function newIdOf(instance: Instance, gone: readonly number[], { document, kinds }: ShortForm): string {
   const part = (document['parts'] as JsonObject)[instance.part] as JsonObject;
   const count = part[kinds.find(({ name }) => name === part['is'])?.countedBy ?? 'count'];
@@ -29,10 +26,7 @@ function newIdOf(instance: Instance, gone: readonly number[], { document, kinds 
   return instance.id.replace(/-\d+$/, isSingle && number === 1 ? '' : `-${number}`);
 }
 
-/**
- * Maps each id that changes to its new one, or to "" if it goes. `form` has the old instances but the new counts.
- * @param form the old instances, and the document with the new counts
- */
+/** Maps each id that changes to its new one, or to "" if it goes. `form` has the old instances but the new counts. */
 export function renumber(form: ShortForm, removed: readonly Instance[], links: readonly LinkSpec[]): Renumbered {
   const ids = new Map<string, string>();
   for (const instance of form.instances) {

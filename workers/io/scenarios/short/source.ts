@@ -7,7 +7,7 @@ import type { Topology } from '../../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts';
 import { isSameJson } from '../../../core/util/canonical.ts';
 import { ShortError } from '../../text/short-error.ts';
-import { InputError, shown } from '../../text/input-error.ts';
+import { InputError, shown, unlessInvalid } from '../../text/input-error.ts';
 import { nearest } from '../../text/nearest.ts';
 import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
@@ -233,18 +233,16 @@ function targetsOf(scenario: Scenario, document: JsonObject, registry: Registry)
  * longer those of the source: after an edit of the full form, or where another version of Netsplit has expanded it.
  */
 export function expansionOf(scenario: Scenario, registry: Registry): Expanded | null {
-  if (!scenario.source) return null;
-  try {
+  const { source } = scenario;
+  if (!source) return null;
+  return unlessInvalid(() => {
     for (const isLegacy of [false, true]) {
-      const expanded = expandShort(scenario.source.document, registry, scenario.source.text, isLegacy);
+      const expanded = expandShort(source.document, registry, source.text, isLegacy);
       const { topology, processes } = differences(scenario, expanded.scenario);
       if (!topology && !processes) return expanded;
     }
     return null;
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
+  });
 }
 
 /** Whether the source has errors, so that the scenario is empty: see `withSource`. */
