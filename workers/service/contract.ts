@@ -138,8 +138,6 @@ export interface Simulator {
   /** @param all the side-by-side runs, which begin again together */
   planInstances(place: RunBranch, all: readonly RunBranch[], action: Intervention, meansDesign: boolean): Promise<Plan>;
   index(run: RunId, branch: BranchId): Promise<TapeIndex>;
-  /** Makes the worker simulate a branch in the background up to `time`. Resolves at once. */
-  computeTo(run: RunId, branch: BranchId, time: Nanoseconds): Promise<void>;
   inspect(run: RunId, branch: BranchId, event: number, node: NodeId, process: string): Promise<Inspection | null>;
   /**
    * The metrics and charts up to an event.
@@ -172,7 +170,7 @@ export interface Simulator {
    * @param beside run B of a pair, whose run A is `run`
    * @returns null if a run is closed, or a newer request for the same run cancelled this one
    */
-  keySteps(run: RunId, branch: BranchId, beside?: { run: RunId; branch: BranchId }): Promise<KeySteps | null>;
+  keySteps(run: RunId, branch: BranchId, beside?: RunBranch): Promise<KeySteps | null>;
   /** The main request of each node, with its value filled in. */
   requests(run: RunId, branch: BranchId): Promise<RequestOffers>;
   /** @returns null if the branch has no such unit, its run is closed, or a newer query has cancelled this one */

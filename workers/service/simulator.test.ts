@@ -155,7 +155,6 @@ describe('reading', () => {
     await simulator.digest(run, 0);
     const known = await simulator.index(run, 0);
     expect(known.time).toBeLessThanOrEqual(scenario.horizon);
-    await simulator.computeTo(run, 0, SECOND);
     const far = await simulator.locate(run, 0, SECOND);
     expect((await simulator.index(run, 0)).events).toBe(far + 1);
   });

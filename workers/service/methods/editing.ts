@@ -12,7 +12,6 @@ import { resultOf, type Service } from './service.ts';
 import { changesInstances, isSystem } from '../../core/model/members.ts';
 
 const loadDrawn = () => import('../../io/scenarios/drawn.ts');
-const loadFiles = () => import('../files.ts');
 const loadActions = () => import('../actions.ts');
 const loadRerun = () => import('../../io/scenarios/rerun.ts');
 
@@ -120,7 +119,7 @@ export function editingMethods(service: Service) {
 
     async simulate(run, manifests) {
       const { scenario } = runs.find(run, 0).run;
-      const { fitModel } = await loadFiles();
+      const { fitModel } = await import('../files.ts');
       return resultOf(async () => fitModel(scenario, manifests, service.catalog));
     },
 

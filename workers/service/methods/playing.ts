@@ -53,12 +53,6 @@ export function playingMethods(service: Service) {
       return found.tape.index(branch, runs.isAhead(found));
     },
 
-    async computeTo(run, branch, time) {
-      const found = runs.find(run, branch);
-      found.branch.wanted = Math.max(found.branch.wanted, time);
-      runs.computeAhead(found.run, branch);
-    },
-
     async inspect(run, branch, event, node, process) {
       const tape = runs.tape(run, branch);
       if (!tape) return null;
