@@ -356,11 +356,9 @@ export class Pair {
     if (this.sharing) return;
     const other = this.other(run);
     this.sharing = true;
-    if (now.speed !== before.speed) other.store.setState({ speed: now.speed });
-    if (now.isAuto !== before.isAuto) other.store.setState({ isAuto: now.isAuto ?? false });
-    if (now.drawer !== before.drawer) other.store.setState({ drawer: now.drawer });
-    if (now.tool !== before.tool) other.store.setState({ tool: now.tool });
-    if (now.reading !== before.reading) other.store.setState({ reading: now.reading ?? false });
+    for (const key of ['speed', 'isAuto', 'drawer', 'tool', 'reading'] as const) {
+      if (now[key] !== before[key]) other.store.setState({ [key]: now[key] });
+    }
     if (now.selection !== before.selection) other.select(counterpartSelection(now.selection, run, other));
     this.sharing = false;
     // The inspector describes the focused run, which has to be the one in which something was selected.

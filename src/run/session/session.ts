@@ -266,13 +266,10 @@ export class OpenSession implements Session {
   }
 
   async restartWorker(): Promise<void> {
-    for (const run of this.runs) await run.startAgain();
-  }
-
-  /** Reopens this run in the current worker. */
-  async startAgain(): Promise<void> {
-    const reopening = importWithRetry(() => import('./restart.ts')).then(({ reopenRun }) => reopenRun(this));
-    await this.survive(this.player.playback.during(reopening.then(() => this.index.poll())));
+    for (const run of this.runs) {
+      const reopening = importWithRetry(() => import('./restart.ts')).then(({ reopenRun }) => reopenRun(run));
+      await run.survive(run.player.playback.during(reopening.then(() => run.index.poll())));
+    }
   }
 
   close(): void {
