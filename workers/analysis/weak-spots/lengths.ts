@@ -15,6 +15,7 @@ import {
   listTimeouts,
 } from '../../protocols/systems/parts/reactions.ts';
 import { FEW_UNITS } from '../runs/effect/effect.ts';
+import type { Runnable } from '../runs/run.ts';
 import { countPacketsAt, SLOW_FACTOR } from './failures.ts';
 import { DURATION_MAX, runUntil } from './period.ts';
 import { isSameFailure } from './report/rows.ts';
@@ -52,71 +53,81 @@ function estimateGrowth({ busy, time, calls, nodes: counts }: Observation, failu
 
 const listAllTimeouts = (part: Part): Nanoseconds[] => [Number(part.settings['timeout'] ?? 0), ...listTimeouts(part)];
 
-/**
- * For each failure: its `duration`, the design's slowest `reaction`, and whether enough traffic reaches it.
- * @param settled the run without a failure, just before the failures begin
- * @param kernel the same run, after the usual length
- */
-export function chooseLengths(
-  settled: Kernel,
-  kernel: Kernel,
-  failures: readonly Failure[],
-  { duration: stated, lengths = [] }: WeakSpotMethod,
-  { from, usual, deadline }: { from: Nanoseconds; usual: Nanoseconds; deadline: Nanoseconds },
-) {
-  const { world, setup } = kernel;
-  const packetRate = (failure: Failure): number =>
-    (countPacketsAt(kernel, failure) - countPacketsAt(settled, failure)) / (world.time - from);
+export class TrialLengths {
+  readonly #subject: Runnable;
+  readonly #kernel: Kernel;
+  readonly #from: Nanoseconds;
+  readonly #eventsBefore: number;
+  readonly #packetsBefore: ReadonlyMap<Failure, number>;
+
+  /** @param kernel the run without a failure, just before `from`. It has to run on before `choose` */
+  constructor(subject: Runnable, kernel: Kernel, from: Nanoseconds, failures: readonly Failure[]) {
+    this.#subject = subject;
+    this.#kernel = kernel;
+    this.#from = from;
+    this.#eventsBefore = kernel.world.event;
+    this.#packetsBefore = new Map(failures.map((failure) => [failure, countPacketsAt(kernel, failure)]));
+  }
+
+  #packetRate(failure: Failure): number {
+    const packets = countPacketsAt(this.#kernel, failure) - this.#packetsBefore.get(failure)!;
+    return packets / (this.#kernel.world.time - this.#from);
+  }
+
   /** The shortest of `LENGTHS` that reaches `wanted`, or else the longest that takes at most so many `events`. */
-  const fit = (wanted: Nanoseconds, events: number): Nanoseconds => {
-    const allowed = LENGTHS.filter(
-      (length) => length * (world.event - settled.world.event) <= events * (world.time - from),
-    );
+  #fit(wanted: Nanoseconds, events: number): Nanoseconds {
+    const { event, time } = this.#kernel.world;
+    const allowed = LENGTHS.filter((length) => length * (event - this.#eventsBefore) <= events * (time - this.#from));
     return allowed.find((length) => length >= wanted) ?? allowed.at(-1) ?? 0;
-  };
-  const parts = expansionOf(setup.scenario, setup.registry)?.parts ?? [];
-  const choosesLengths = stated === undefined && parts.length > 0;
-  const hasOwnLengths = choosesLengths || lengths.length > 0;
-  // The instances of a part share a length, so that two designs compare.
-  const rateOfPart = (failure: Failure): number =>
-    Math.max(...failures.filter((other) => isSameFailure(other, failure)).map(packetRate));
-  const lengthsOf = (failure: Failure) =>
-    lengths.filter((other) => isSameFailure(other.failure, failure)).map(({ duration }) => duration);
-  const rarelyReached = hasOwnLengths ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
-  const longest = fit(
-    choosesLengths ? DURATION_MAX : Math.max(0, ...rarelyReached.flatMap(lengthsOf)),
-    EVENTS_MAX.traffic,
-  );
-  if (rarelyReached.length > 0) runUntil(kernel, Math.max(world.time, from + longest));
-  const healthy = observe(kernel, world.time);
-  const longestWait = Math.max(deadline, ...parts.flatMap(listTimeouts));
-  const timeout = Math.max(0, ...parts.flatMap(listAllTimeouts));
-  return failures.map((failure) => {
-    const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
-    const reactions = hasOwnLengths ? listReactions(parts, failed, failure.fault) : [];
-    // A longer timer is waited for only where harm builds up meanwhile.
-    const buildsUp = ['deploy', 'slow', 'burst'].includes(failure.fault);
-    const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || buildsUp));
-    const growth = healthy ? estimateGrowth(healthy, failure, countRetriesAbove(parts, failed)) : 0;
-    const backlogged = failure.fault === 'burst' && growth > 0 ? parts : failed;
-    const slots = [isSilent(failure.fault) ? countSlots(parts, failed) : 0, countBacklogMax(parts, backlogged)];
-    // A queue gets time to grow only if the design reacts late, as by a timeout that the wait reaches late.
-    const waitsForQueue = growth > 0 && Math.max(reaction, timeout / growth) >= usual;
-    const queueing = waitsForQueue ? Math.min(longestWait / growth, QUEUEING_MAX * usual) : 0;
-    const fillTimes = [...slots.map((count) => (2 * count) / rateOfPart(failure)), queueing];
-    const timeToFill = FILLINGS * Math.max(0, ...fillTimes.filter((time) => FILLINGS * time < DURATION_MAX));
-    const rate = rarelyReached.includes(failure) ? rateOfPart(failure) : 0;
-    const neededLengths = [
-      reaction >= usual ? fit(MARGIN * reaction, EVENTS_MAX.reaction) : 0,
-      timeToFill > usual ? fit(timeToFill, EVENTS_MAX.traffic) : 0,
-      rate * longest >= FEW_UNITS ? fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
-    ];
-    const duration = Math.max(usual, ...(choosesLengths ? neededLengths : lengthsOf(failure)));
-    return {
-      failure,
-      duration,
-      reaction: Math.max(0, ...reactions),
-      hasTraffic: packetRate(failure) * duration >= FEW_UNITS,
-    };
-  });
+  }
+
+  /** For each failure: its `duration`, the design's slowest `reaction`, and whether enough traffic reaches it. */
+  choose({ duration: stated, lengths = [] }: WeakSpotMethod, usual: Nanoseconds, deadline: Nanoseconds) {
+    const parts = expansionOf(this.#subject.scenario, this.#subject.registry)?.parts ?? [];
+    const choosesLengths = stated === undefined && parts.length > 0;
+    const hasOwnLengths = choosesLengths || lengths.length > 0;
+    const failures = [...this.#packetsBefore.keys()];
+    // The instances of a part share a length, so that two designs compare.
+    const rateOfPart = (failure: Failure): number =>
+      Math.max(...failures.filter((other) => isSameFailure(other, failure)).map((other) => this.#packetRate(other)));
+    const lengthsOf = (failure: Failure) =>
+      lengths.filter((other) => isSameFailure(other.failure, failure)).map(({ duration }) => duration);
+    const rarelyReached = hasOwnLengths ? failures.filter((failure) => rateOfPart(failure) * usual < FEW_UNITS) : [];
+    const longest = this.#fit(
+      choosesLengths ? DURATION_MAX : Math.max(0, ...rarelyReached.flatMap(lengthsOf)),
+      EVENTS_MAX.traffic,
+    );
+    if (rarelyReached.length > 0) runUntil(this.#kernel, Math.max(this.#kernel.world.time, this.#from + longest));
+    const healthy = observe(this.#kernel, this.#kernel.world.time);
+    const longestWait = Math.max(deadline, ...parts.flatMap(listTimeouts));
+    const timeout = Math.max(0, ...parts.flatMap(listAllTimeouts));
+    return failures.map((failure) => {
+      const failed = parts.filter(({ name }) => failure.kind === 'region' || failure.parts.includes(name));
+      const reactions = hasOwnLengths ? listReactions(parts, failed, failure.fault) : [];
+      // A longer timer is waited for only where harm builds up meanwhile.
+      const buildsUp = ['deploy', 'slow', 'burst'].includes(failure.fault);
+      const reaction = Math.max(0, ...reactions.filter((time) => time < DURATION_MAX || buildsUp));
+      const growth = healthy ? estimateGrowth(healthy, failure, countRetriesAbove(parts, failed)) : 0;
+      const backlogged = failure.fault === 'burst' && growth > 0 ? parts : failed;
+      const slots = [isSilent(failure.fault) ? countSlots(parts, failed) : 0, countBacklogMax(parts, backlogged)];
+      // A queue gets time to grow only if the design reacts late, as by a timeout that the wait reaches late.
+      const waitsForQueue = growth > 0 && Math.max(reaction, timeout / growth) >= usual;
+      const queueing = waitsForQueue ? Math.min(longestWait / growth, QUEUEING_MAX * usual) : 0;
+      const fillTimes = [...slots.map((count) => (2 * count) / rateOfPart(failure)), queueing];
+      const timeToFill = FILLINGS * Math.max(0, ...fillTimes.filter((time) => FILLINGS * time < DURATION_MAX));
+      const rate = rarelyReached.includes(failure) ? rateOfPart(failure) : 0;
+      const neededLengths = [
+        reaction >= usual ? this.#fit(MARGIN * reaction, EVENTS_MAX.reaction) : 0,
+        timeToFill > usual ? this.#fit(timeToFill, EVENTS_MAX.traffic) : 0,
+        rate * longest >= FEW_UNITS ? this.#fit(PACKETS_WANTED / rate, EVENTS_MAX.traffic) : 0,
+      ];
+      const duration = Math.max(usual, ...(choosesLengths ? neededLengths : lengthsOf(failure)));
+      return {
+        failure,
+        duration,
+        reaction: Math.max(0, ...reactions),
+        hasTraffic: this.#packetRate(failure) * duration >= FEW_UNITS,
+      };
+    });
+  }
 }

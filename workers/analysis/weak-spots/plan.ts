@@ -20,7 +20,7 @@ import { outagesSince } from '../../core/model/work/recovery.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { withActions } from '../runs/with-actions.ts';
 import { listFailures } from './failures.ts';
-import { chooseLengths } from './lengths.ts';
+import { TrialLengths } from './lengths.ts';
 import { DURATION_MAX, listMissed, readParts, runPeriod, runUntil, startKernel } from './period.ts';
 import { withOwners } from './system/owners.ts';
 import { keepSettled } from './trial.ts';
@@ -119,7 +119,7 @@ function measureBaseline(kernel: Kernel, period: Period, { headline }: WorkRepor
 function listTrials(
   settled: Kernel,
   faults: WeakSpotMethod['faults'],
-  chosen: ReturnType<typeof chooseLengths>,
+  chosen: ReturnType<TrialLengths['choose']>,
   from: Nanoseconds,
 ) {
   const durations = [...new Set(chosen.map(({ duration }) => duration))];
@@ -158,6 +158,7 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
   const { faults, duration = chooseDuration(subject, report) } = method;
   const failures = listFailures(kernel, faults, duration).map(({ failure }) => withOwners(subject.scenario, failure));
   const settled = forkKernel(kernel);
+  const lengths = new TrialLengths(subject, kernel, from, failures);
   const { deadline, work, writesRepeated, ...found } = measureBaseline(kernel, { from, to: from + duration }, report);
   const eventsUsually = kernel.world.event - settled.world.event;
   const timeUsually = kernel.world.time - from;
@@ -170,10 +171,7 @@ export function planWeakSpots(subject: Runnable, method: WeakSpotMethod): WeakSp
     isWarmed: atStart.length > endless.length,
     eventsLeftOut: interventions.length - kept.length,
   };
-  const chosen = found.outage
-    ? []
-    : chooseLengths(settled, kernel, failures, method, { from, usual: duration, deadline });
-  const trials = listTrials(settled, faults, chosen, from);
+  const trials = listTrials(settled, faults, found.outage ? [] : lengths.choose(method, duration, deadline), from);
   const meanExtraDuration = trials.reduce((sum, trial) => sum + (trial.duration - duration) / trials.length, 0);
   const eventsPerTrial = Math.round(eventsUsually * (1 + meanExtraDuration / timeUsually));
   return { terms: { baseline, work, deadline, writesRepeated }, trials, eventsPerTrial };
