@@ -27,7 +27,7 @@ export const texts = {
   'leadership.rate.name': 'commits a second',
   'leadership.entries': 'entries committed',
   'leadership.latency': 'Median commit latency: {median} ms',
-  'leadership.latency.sum': '<v>from proposal to commit</v>: p50 <b>{median}</b>, p99 <b>{p99} ms</b>; n = {entries}',
+  'leadership.latency.sum': '<v>from proposal to commit</v>: p50 <b>{median}</b>, p99 <b>{p99} ms</b>',
   'leadership.percentile': 'commit latency, p{percent}',
   'leadership.first': 'first command committed at',
   'leadership.pause': 'longest gap up to the last command',

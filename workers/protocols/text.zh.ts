@@ -27,7 +27,7 @@ export const texts = {
   'leadership.rate.name': '每秒提交',
   'leadership.entries': '已提交的条目',
   'leadership.latency': '提交时延的中位数为 {median} ms',
-  'leadership.latency.sum': '<v>从提议到提交</v>，共 {entries} 条：p50 <b>{median}</b>，p99 <b>{p99} ms</b>',
+  'leadership.latency.sum': '<v>从提议到提交</v>：p50 <b>{median}</b>，p99 <b>{p99} ms</b>',
   'leadership.percentile': '提交时延 p{percent}',
   'leadership.first': '第一条命令提交于',
   'leadership.pause': '截至上一条命令的最长间隔',

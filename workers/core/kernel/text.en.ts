@@ -2,17 +2,14 @@ import type { LabelsIn } from '../model/presentation/texts.ts';
 
 /** English translations for the metrics and link settings that all protocols share. */
 export const texts = {
-  'network.delay_propagation': '{part}% of the delay is propagation',
-  'network.delay_transmission': '{part}% of the delay is transmission',
-  'network.delay_queueing': '{part}% of the delay is queueing',
-  'network.delay.sum':
-    '<v>delay</v> queueing {queueing} + transmission {transmission} + propagation {propagation} = <b>{delay} ms</b>',
+  'network.delay_propagation': '{part}% of the delay on links so far is propagation',
+  'network.delay_transmission': '{part}% of the delay on links so far is transmission',
+  'network.delay_queueing': '{part}% of the delay on links so far is queueing',
   'network.delivery_all': 'No packet has been lost',
-  'network.delivery_some': '{lost} of {ended} packets were lost',
+  'network.delivery_some': '{lost} of {ended} packets have been lost so far',
   'network.delivery.sum': '<v>all packets</v> {arrived} delivered ÷ ({arrived} + {lost} lost) = <b>{part}%</b>',
-  'network.throughput': '{rate} on average',
+  'network.throughput': '{rate} on average so far',
   'network.throughput.sum': '<v>traffic</v> {bytes} B × 8 ÷ {seconds} s = <b>{rate}</b>',
-  'network.lane.delay': 'delay',
   'network.lane.lost': 'lost',
   'network.lane.throughput': 'arriving',
   'network.arrived': 'packets delivered',

@@ -1,8 +1,10 @@
 // What every run has: computed here a second time, from the tape.
 import { describe, expect, test } from 'vitest';
 import { builtinScenarios, registry } from '../../protocols/registry.ts';
-import type { Delays, Track } from '../model/presentation/chart.ts';
+import type { DelayParts, Delays, Track } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
+import { at } from '../../dev/testing/run.ts';
+import { SECOND } from '../model/time.ts';
 import { Kernel } from './kernel.ts';
 
 const EVENTS = 6000;
@@ -42,16 +44,16 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
     );
     const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
 
-    test('delay is queueing + transmission + propagation of the packets that arrived', () => {
-      expect(arrived.length).toBeGreaterThan(100);
-      for (const part of ['queueing', 'transmission', 'propagation'] as const) {
-        expect(delays.whole[part]).toBe(sum(arrived.map((each) => each[part])) / arrived.length);
-      }
-      const { queueing, transmission, propagation, delay } = delays.sum.args as { readonly [name: string]: number };
-      expect(queueing! + transmission! + propagation!).toBeCloseTo(delay!, 9);
+    test('the finding on delays is that of the links below it', () => {
+      const { form, part } = delays.finding.args as { form: keyof DelayParts; part: number };
+      const whole = sum(
+        delays.links.map((link) => link.packets * (link.queueing + link.transmission + link.propagation)),
+      );
+      expect(part).toBe(Math.round((100 * sum(delays.links.map((link) => link.packets * link[form]))) / whole));
     });
 
     test('throughput is the bytes that arrived, share delivered the packets that ended where they should', () => {
+      expect(arrived.length).toBeGreaterThan(100);
       const lost = events.filter(
         ({ input, effects }) =>
           (input.kind === 'drop' && input.reason !== 'connection') || effects.some(({ kind }) => kind === 'lost'),
@@ -84,15 +86,13 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
       );
       expect(propagation).toBe(sum(flights.map(({ transmitEnd, arrive }) => arrive - transmitEnd)) / packets);
     });
-
-    test('a mark is a packet at its time, and only the newest are kept', () => {
-      const marks = delivery.lanes.flatMap((lane) => (lane.kind === 'values' ? lane.marks : []));
-      expect(marks.length).toBeLessThanOrEqual(768 + 32);
-      expect(marks).toEqual(
-        arrived
-          .slice(-marks.length)
-          .map(({ time, queueing, transmission, propagation }) => [time, queueing + transmission + propagation]),
-      );
-    });
   },
 );
+
+test('a wait at a paused node is no queueing on a link', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'balance-round-robin')!;
+  const interventions = [at(SECOND / 10, { kind: 'pause', node: 'LB', for: SECOND })];
+  const kernel = new Kernel({ scenario, seed: scenario.seed, registry, interventions });
+  while (kernel.step(1.2 * SECOND));
+  expect(tellsOf(kernel).delays.finding.args).toMatchObject({ form: 'propagation' });
+});

@@ -1,34 +1,27 @@
 /**
  * The network charts that every run has, whatever its protocols: packet delay and its parts, throughput, and losses.
  */
-import type { ChartFold, Delays, Track, TrackFigure } from '../model/presentation/chart.ts';
+import type { ChartFold, DelayParts, Delays, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { WorldView } from '../model/invariant.ts';
-import { newest, newestPairs, none, withNewest, type Newest } from '../util/newest.ts';
+import { listTimes, noMarks, withMark, type Marks } from '../model/presentation/marks.ts';
 import type { DropReason } from '../model/packet.ts';
+import { maxBy } from '../util/list.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
-import { noSums, withAmount, type TimeSums } from '../util/time-sums.ts';
-import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
-import type { Delay } from './world.ts';
+import { noSums, withAmount, type Slices } from '../model/presentation/slices.ts';
+import { SECOND, type Nanoseconds } from '../model/time.ts';
 
-/**
- * The state behind the network charts: sums over all arrived packets (ns, bytes), losses by reason, and the most recent
- * arrivals and losses.
- */
-type Seen = Delay & {
+/** The state behind the network charts: sums over all arrived packets, and the losses by reason. */
+type Seen = {
   readonly arrived: number;
   readonly bytes: number;
-  readonly bits: TimeSums;
-  /** Two numbers for each packet: time of arrival, and delay. */
-  readonly arrivals: Newest<number>;
+  readonly bits: Slices<number>;
   readonly lost: readonly (readonly [reason: DropReason, count: number])[];
-  readonly losses: Newest<Nanoseconds>;
+  readonly losses: Marks;
   /** The number of packets lost on each link, by link id. */
   readonly lostOn: Table<number>;
 };
 
-/** How many recent arrivals and losses are kept for plotting. More points could not be told apart on a time axis. */
-const MARKS = 768;
 /** The maximum number of rows, one per link direction, in the table of delays. */
 const LINKS = 256;
 
@@ -36,15 +29,11 @@ function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
   if (input.kind === 'receive') {
     // Local messages and messages carried by another protocol are not packets of the network.
     if (input.link === null) return seen;
-    const { queueing, transmission, propagation, bytes } = input;
+    const { bytes } = input;
     return {
       arrived: seen.arrived + 1,
       bytes: seen.bytes + bytes,
-      queueing: seen.queueing + queueing,
-      transmission: seen.transmission + transmission,
-      propagation: seen.propagation + propagation,
       bits: withAmount(seen.bits, time, 8 * bytes),
-      arrivals: withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS),
       lost: seen.lost,
       losses: seen.losses,
       lostOn: seen.lostOn,
@@ -65,34 +54,24 @@ function lose(seen: Seen, reason: DropReason, time: Nanoseconds, link: string | 
     ? seen.lost.map(([other, count]) => [other, other === reason ? count + 1 : count] as const)
     : [...seen.lost, [reason, 1] as const];
   const lostOn = link === undefined ? seen.lostOn : tableSet(seen.lostOn, link, (tableGet(seen.lostOn, link) ?? 0) + 1);
-  return { ...seen, lost, lostOn, losses: withNewest(seen.losses, [time], MARKS) };
+  return { ...seen, lost, lostOn, losses: withMark(seen.losses, time) };
 }
 
-function delaysOf({ arrived, queueing, transmission, propagation, lostOn }: Seen, worldView: WorldView): Delays {
-  const whole = {
-    queueing: queueing / arrived,
-    transmission: transmission / arrived,
-    propagation: propagation / arrived,
-  };
-  const form = (['propagation', 'transmission', 'queueing'] as const).reduce((most, part) =>
-    whole[part] > whole[most] ? part : most,
-  );
-  const mean = whole.queueing + whole.transmission + whole.propagation;
-  const parts = {
-    queueing: millisecondsOf(whole.queueing, 1000),
-    transmission: millisecondsOf(whole.transmission, 1000),
-    propagation: millisecondsOf(whole.propagation, 1000),
-  };
-  const delay = Math.round((parts.queueing + parts.transmission + parts.propagation) * 1000) / 1000;
-  return {
-    finding: { key: 'network.delay', args: { form, part: mean === 0 ? 0 : Math.round((100 * whole[form]) / mean) } },
-    sum: { key: 'network.delay.sum', args: { ...parts, delay } },
-    whole,
-    links: linkDelays(worldView, lostOn),
-  };
+const DELAY_PARTS = ['propagation', 'transmission', 'queueing'] as const;
+
+const sumParts = ({ queueing, transmission, propagation }: DelayParts) => queueing + transmission + propagation;
+
+/** The finding sums up the rows below it, so it leaves out the waits in nodes as they do. */
+function delaysOf({ lostOn }: Seen, worldView: WorldView): Delays {
+  const links = linkDelays(worldView, lostOn);
+  const totalOf = (part: keyof DelayParts) => links.reduce((sum, link) => sum + link.packets * link[part], 0);
+  const form = maxBy(DELAY_PARTS, totalOf)!;
+  const whole = DELAY_PARTS.reduce((sum, part) => sum + totalOf(part), 0);
+  const part = whole === 0 ? 0 : Math.round((100 * totalOf(form)) / whole);
+  return { finding: { key: 'network.delay', args: { form, part } }, links };
 }
 
-/** The mean delay on each link direction that has carried packets, in descending order of bytes. */
+/** The mean delay on each link direction that has carried packets. */
 function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Delays['links'] {
   return links
     .flatMap(({ id, ends: [a, b] }, at) => {
@@ -103,7 +82,7 @@ function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Dela
       ];
     })
     .filter(({ sent }) => sent.packets > 0)
-    .sort((one, other) => other.sent.bytes - one.sent.bytes)
+    .sort((one, other) => sumParts(other.sent) - sumParts(one.sent))
     .slice(0, LINKS)
     .map(({ link, from, to, sent: { packets, bytes, queueing, transmission, propagation } }) => ({
       link,
@@ -118,7 +97,7 @@ function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Dela
     }));
 }
 
-function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
+function deliveryTrack({ arrived, lost, losses }: Seen): Track {
   const gone = lost.reduce((sum, [, count]) => sum + count, 0);
   const ended = arrived + gone;
   return {
@@ -130,15 +109,7 @@ function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
         args: { arrived, lost: gone, part: Math.round((10_000 * arrived) / ended) / 100 },
       },
     ],
-    lanes: [
-      {
-        kind: 'values',
-        name: { key: 'network.lane.delay' },
-        unit: 'time',
-        marks: newestPairs(arrivals),
-      },
-      { kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: newest(losses) },
-    ],
+    lanes: [{ kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: listTimes(losses) }],
     figures: [
       { name: { key: 'network.arrived' }, value: arrived, unit: 'count' },
       ...lost.map(([reason, value]): TrackFigure => ({ name: { key: `drop.${reason}` }, value, unit: 'count' })),
@@ -184,13 +155,9 @@ const packetSums: Omit<ChartFold, 'name' | 'read'> = {
   initial: {
     arrived: 0,
     bytes: 0,
-    queueing: 0,
-    transmission: 0,
-    propagation: 0,
     bits: noSums,
-    arrivals: none,
     lost: [],
-    losses: none,
+    losses: noMarks,
     lostOn: emptyTable<number>(),
   },
   step: (value, event) => see(value as Seen, event),

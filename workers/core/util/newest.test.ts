@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newest, none, newestPairs, withNewest, type Newest } from './newest.ts';
+import { newest, none, withNewest, type Newest } from './newest.ts';
 
 test('at least the newest hundred items are kept in their order, fewer than two hundred are, and earlier versions stay as they were', () => {
   const versions: Newest<number>[] = [none];
@@ -10,11 +10,4 @@ test('at least the newest hundred items are kept in their order, fewer than two 
     expect(kept.length).toBeLessThan(200);
     expect(kept).toEqual(kept.map((_item, at) => count - kept.length + at));
   }
-});
-
-test('numbers that were added together are dropped together', () => {
-  let list: Newest<number> = none;
-  for (let item = 1; item <= 300; item++) list = withNewest(list, [item, -item], 100);
-  expect(newestPairs(list).at(-1)).toEqual([300, -300]);
-  expect(newestPairs(list).filter(([one, other]) => one + other !== 0)).toEqual([]);
 });

@@ -29,9 +29,6 @@ export const none: Newest<never> = { full: [], count: 0, last: null };
 /**
  * Appends items, and discards the oldest items in whole chunks. At least the newest `most` items remain, with an excess
  * of less than one chunk.
- *
- * Tuples such as (time, value) can be stored flat in a list of numbers, which takes a third of the memory; all tuples
- * must then have the same length, two or three.
  */
 export function withNewest<Item extends Json>(
   { full, count, last }: Newest<Item>,
@@ -58,10 +55,4 @@ function chunkOf<Item extends Json>(last: Added<Item> | null): Item[] {
 /** All kept items, oldest first. */
 export function newest<Item extends Json>({ full, last }: Newest<Item>): readonly Item[] {
   return [...full.flat(), ...chunkOf(last)];
-}
-
-/** Reads a flat list of numbers as pairs. */
-export function newestPairs(list: Newest<number>): readonly (readonly [number, number])[] {
-  const numbers = newest(list);
-  return Array.from({ length: numbers.length / 2 }, (_pair, at) => [numbers[2 * at]!, numbers[2 * at + 1]!]);
 }

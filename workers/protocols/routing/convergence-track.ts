@@ -1,34 +1,32 @@
 /** The cost of converging after a change of the network: the time by phase, the messages and the bytes. */
 import type { ChartFold, Track, TrackFigure } from '../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../core/model/event.ts';
-import { newest, none, withNewest, type Newest } from '../../core/util/newest.ts';
+import { listTimes, noMarks, withMark, type Marks } from '../../core/model/presentation/marks.ts';
 import type { Nanoseconds } from '../../core/model/time.ts';
 
-/** The traffic since the network changed, and the recent times of sends and of route changes. */
+/** The traffic since the network changed, and the times of sends and of route changes. */
 export type Spent = {
   /** When an intervention last changed the network, or 0. */
   readonly since: Nanoseconds;
   readonly messages: number;
   readonly bytes: number;
-  readonly sent: Newest<Nanoseconds>;
-  readonly changes: Newest<Nanoseconds>;
+  readonly sent: Marks;
+  readonly changes: Marks;
 };
 
-export const nothingSpent: Spent = { since: 0, messages: 0, bytes: 0, sent: none, changes: none };
-
-const MARKS = 768;
+export const nothingSpent: Spent = { since: 0, messages: 0, bytes: 0, sent: noMarks, changes: noMarks };
 
 export function withMessage<Seen extends Spent>(seen: Seen, bytes: number, time: Nanoseconds): Seen {
   return {
     ...seen,
     messages: seen.messages + 1,
     bytes: seen.bytes + bytes,
-    sent: withNewest(seen.sent, [time], MARKS),
+    sent: withMark(seen.sent, time),
   };
 }
 
 export function withChange<Seen extends Spent>(seen: Seen, time: Nanoseconds): Seen {
-  return { ...seen, changes: withNewest(seen.changes, [time], MARKS) };
+  return { ...seen, changes: withMark(seen.changes, time) };
 }
 
 /**
@@ -53,8 +51,8 @@ export function convergenceTrack(texts: string, parts: Parts, { since, messages,
     finding: parts.length > 0 ? { key: 'routing.converged', args: { time } } : { key: 'routing.unchanged' },
     sums: [...(parts.length > 0 ? [sum] : []), { key: 'routing.converged.spent', args: { messages, bytes } }],
     lanes: [
-      { kind: 'marks', name: { key: 'routing.lane.messages' }, look: 'sent', marks: newest(sent) },
-      { kind: 'marks', name: { key: 'routing.lane.routes' }, look: 'done', marks: newest(changes) },
+      { kind: 'marks', name: { key: 'routing.lane.messages' }, look: 'sent', marks: listTimes(sent) },
+      { kind: 'marks', name: { key: 'routing.lane.routes' }, look: 'done', marks: listTimes(changes) },
     ],
     figures: [
       ...(parts.length > 0 ? [whole] : []),

@@ -1,9 +1,8 @@
 import { use, type ReactNode } from 'react';
 import type { Lane, Timed } from '../../../../workers/core/model/presentation/chart.ts';
-import { listSums } from '../../../../workers/core/util/time-sums.ts';
 import { formatAmount, formatFigure, formatTick } from '../amounts.ts';
 import { labelWidth } from '../dimensions.ts';
-import { roundUp, valueScale, type Scale } from '../scales.ts';
+import { valueScale, type Scale } from '../scales.ts';
 import { NamesContext } from '../../../base/i18n/names.ts';
 import { useText } from '../../../base/i18n/text.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
@@ -89,18 +88,18 @@ function Values({ lane: { marks, unit, levels = [] }, x, y }: Scaled<'values'>):
   );
 }
 
-/** The target number of bars in the window. Each covers a round length of time. */
+/** The greatest number of bars in the window. Each covers whole slices. */
 const BARS = 24;
 
 /** The rate per second in each non-empty interval. */
-function barsOf(lane: Of<'rate'>, x: Scale) {
+function barsOf({ sums: { step: slice, past, current } }: Of<'rate'>, x: Scale) {
   const [from, until] = x.domain() as [number, number];
-  // Each of the lane's periods has to lie within one bar.
-  const step = roundUp(Math.max(lane.sums.period, (until - from) / BARS), [1, 2, 5, 10]);
+  let step = slice;
+  while (BARS * step < until - from) step *= 2;
   const sums = new Map<number, number>();
-  for (const [time, value] of listSums(lane.sums)) {
-    const bar = Math.floor(time / step);
-    if ((bar + 1) * step > from && bar * step < until) sums.set(bar, (sums.get(bar) ?? 0) + value);
+  for (const [at, sum] of [...past, current].entries()) {
+    const bar = Math.floor((at * slice) / step);
+    if (sum > 0 && (bar + 1) * step > from && bar * step < until) sums.set(bar, (sums.get(bar) ?? 0) + sum);
   }
   return [...sums].map(([bar, sum]) => ({ from: bar * step, until: (bar + 1) * step, rate: (sum * 1e9) / step }));
 }

@@ -2,7 +2,7 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Json, JsonObject } from '../../util/json.ts';
-import type { TimeSums } from '../../util/time-sums.ts';
+import type { Slices } from './slices.ts';
 import type { Panel } from './panel.ts';
 import type { Nanoseconds } from '../time.ts';
 import type { AccountReading } from '../work/reading.ts';
@@ -188,8 +188,7 @@ export type ActivityRow = {
 export type Timed = readonly [time: Nanoseconds, value: number];
 
 /**
- * One horizontal strip of a timeline chart (`Track`). Each item in `marks` is one packet, message or decision; only the
- * newest are kept.
+ * One horizontal strip of a timeline chart (`Track`). Each item in `marks` is one packet, message or decision.
  */
 export type Lane = { readonly name: TextRef } & (
   | {
@@ -203,7 +202,7 @@ export type Lane = { readonly name: TextRef } & (
       }[];
     }
   /** Sums that are plotted as a rate: bits per second, or items per second. */
-  | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly sums: TimeSums }
+  | { readonly kind: 'rate'; readonly unit: 'bits' | 'rate'; readonly sums: Slices<number> }
   | { readonly kind: 'marks'; readonly look: 'lost' | 'sent' | 'done'; readonly marks: readonly Nanoseconds[] }
   | {
       readonly kind: 'spans';
@@ -242,13 +241,10 @@ export type Track = {
 /** Parts of a mean delay (ns). */
 export type DelayParts = { readonly queueing: number; readonly transmission: number; readonly propagation: number };
 
-/** The breakdown of the mean packet delay into queueing, transmission and propagation. */
+/** The breakdown of the delay on links into queueing, transmission and propagation. */
 export type Delays = {
   readonly finding: TextRef;
-  readonly sum: TextRef;
-  /** The end-to-end queueing, transmission and propagation delays, averaged over all packets that arrived. */
-  readonly whole: DelayParts;
-  /** The delay breakdown for each link direction, the direction with the most bytes first. */
+  /** The mean delay in each link direction, the direction with the most delay in all first. */
   readonly links: readonly (DelayParts & {
     readonly link: LinkId;
     readonly from: NodeId;

@@ -3,7 +3,8 @@ import { notesOf } from '../../shared/folds/notes.ts';
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { joinNames } from '../../../core/util/names.ts';
-import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { listMarks, listTimes, noMarks, withMark, type Marks } from '../../../core/model/presentation/marks.ts';
+import { newest, none, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { senderOfPacket } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -29,12 +30,12 @@ type Seen = {
   readonly action: Moment | null;
   readonly failing: Moment | null;
   readonly outages: Newest<Outage>;
-  /** Two numbers for each probe: when it arrived, and how long it took. */
-  readonly arrivals: Newest<number>;
-  readonly losses: Newest<Nanoseconds>;
+  /** When each probe arrived, and how long it took. */
+  readonly arrivals: Marks;
+  readonly losses: Marks;
 };
 
-const [MARKS, OUTAGES] = [768, 96];
+const OUTAGES = 96;
 /** The maximum number of streams that are tracked separately. */
 const STREAMS = 12;
 
@@ -48,8 +49,8 @@ function newStream(from: NodeId, to: NodeId): Seen {
     action: null,
     failing: null,
     outages: none,
-    arrivals: none,
-    losses: none,
+    arrivals: noMarks,
+    losses: noMarks,
   };
 }
 
@@ -73,7 +74,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
     return {
       ...seen,
       lost: seen.lost + 1,
-      losses: withNewest(seen.losses, [time], MARKS),
+      losses: withMark(seen.losses, time),
       failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent },
     };
   }
@@ -82,7 +83,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
     const { from, message, queueing, transmission, propagation } = event.input;
     if (node !== seen.to || from !== seen.from) return seen;
     const number = seen.earlier + message.number;
-    const arrivals = withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS);
+    const arrivals = withMark(seen.arrivals, time, queueing + transmission + propagation);
     const { failing, action } = seen;
     const isBack = failing !== null && number > failing.number;
     return {
@@ -114,8 +115,8 @@ function trackOf(
       : { key: 'probe.way.found', args: name },
     sums: [{ key: 'probe.way.sum', args: { lost, sent, part: Math.round((1000 * lost) / sent) / 10 } }],
     lanes: [
-      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: newestPairs(arrivals) },
-      { kind: 'marks', name: { key: 'probe.lane.lost' }, look: 'lost', marks: newest(losses) },
+      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: listMarks(arrivals) },
+      { kind: 'marks', name: { key: 'probe.lane.lost' }, look: 'lost', marks: listTimes(losses) },
     ],
     figures: [
       { name: { key: 'metric.probesSent' }, value: sent, unit: 'count' },

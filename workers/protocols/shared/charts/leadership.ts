@@ -5,8 +5,9 @@
 import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { ChartFold, Lane, Track, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
-import { noSums, withAmount, type TimeSums } from '../../../core/util/time-sums.ts';
+import { newest, none, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { listMarks, noMarks, withMark, type Marks } from '../../../core/model/presentation/marks.ts';
+import { noSums, withAmount, type Slices } from '../../../core/model/presentation/slices.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountReading } from '../../../core/model/work/reading.ts';
@@ -59,9 +60,9 @@ type Seen = {
   readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
   readonly latencies: Histogram;
   readonly slowest: Nanoseconds;
-  /** When each entry was first applied. `took` holds pairs: that time, and the latency of the entry. */
-  readonly decisions: TimeSums;
-  readonly took: Newest<number>;
+  /** When each entry was first applied, and its latency. */
+  readonly decisions: Slices<number>;
+  readonly took: Marks;
 };
 
 const nothing: Seen = {
@@ -79,11 +80,11 @@ const nothing: Seen = {
   latencies: emptyHistogram,
   slowest: 0,
   decisions: noSums,
-  took: none,
+  took: noMarks,
 };
 
-/** How many terms and marks are drawn, and how many pending entries are remembered. */
-const [LEADERS, MARKS, WAITING] = [96, 768, 256];
+/** How many terms are drawn, and how many pending entries are remembered. */
+const [LEADERS, WAITING] = [96, 256];
 
 function leave(seen: Seen, time: Nanoseconds): Seen {
   const { leader } = seen;
@@ -128,7 +129,7 @@ function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): See
     waiting: seen.waiting.filter((each) => each !== proposed),
     latencies: withSample(seen.latencies, took),
     slowest: Math.max(seen.slowest, took),
-    took: withNewest(seen.took, [time, took], 2 * MARKS),
+    took: withMark(seen.took, time, took),
   };
 }
 
@@ -234,13 +235,13 @@ function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
     kind: 'values',
     name: { key: 'leadership.lane.latency' },
     unit: 'time',
-    marks: newestPairs(took),
+    marks: listMarks(took),
     levels: [
       { name: 'p50', value: median },
       { name: 'p99', value: p99 },
     ],
   };
-  const args = { median: millisecondsOf(median), p99: millisecondsOf(p99), entries: latencies.count };
+  const args = { median: millisecondsOf(median), p99: millisecondsOf(p99) };
   const figures = [50, 90, 99, 99.9].map((percent): TrackFigure => ({
     name: { key: 'leadership.percentile', args: { percent } },
     value: latencyAt(percent),

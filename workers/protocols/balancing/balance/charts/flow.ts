@@ -5,7 +5,7 @@ import type { WorldView } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { countsOf, flowNotes } from '../checks/flow.ts';
 import { stateAt } from '../world-view.ts';
-import { slicesAt, slicesOf, type Slices } from './slices.ts';
+import { slicesAt, slicesOf, type Slices } from '../../../../core/model/presentation/slices.ts';
 
 /** The request counts of one time slice; `inFlight` is the peak. */
 type Slice = { readonly arrived: number; readonly done: number; readonly dropped: number; readonly inFlight: number };

@@ -9,7 +9,7 @@ import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { isGrowing } from '../../../../core/model/work/queue.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
-import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
+import { latestSlices, slicesAt, slicesOf, type Slices } from '../../../../core/model/presentation/slices.ts';
 import type { Message, ServerState } from '../state.ts';
 
 /** One time slice, by server index: the peak queue length, and the requests sent there. */

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
-import { latestSlices, slicesAt, slicesOf, type Slices } from './slices.ts';
+import { MILLISECOND, SECOND } from '../time.ts';
+import { latestSlices, noSums, slicesAt, slicesOf, withAmount, type Slices } from './slices.ts';
 
 const slicing = {
   fresh: (): readonly number[] => [],
@@ -50,4 +50,11 @@ test('the latest slices hold the whole span, and begin at most one slice before 
   expect(some.flat()[0]).toBe(896 * MILLISECOND);
   expect(latestSlices(slices, 999 * MILLISECOND, SECOND).from).toBe(0);
   expect(latestSlices(slices, 3 * SECOND, SECOND).slices).toEqual([]);
+});
+
+test('no amount is dropped from the sums of a long run, and whole seconds fall on their edges', () => {
+  const times = Array.from({ length: 1200 }, (_time, at) => (at * SECOND) / 2);
+  const { step, past, current } = times.reduce((sums, time) => withAmount(sums, time, 3), noSums);
+  expect(step).toBe(SECOND);
+  expect([...past, current]).toEqual(Array.from({ length: 600 }, () => 6));
 });

@@ -2,7 +2,7 @@
  * A time series in a bounded number of equal time slices. When the limit is reached, adjacent slices are merged in
  * pairs, which doubles their length.
  */
-import { MILLISECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import { MILLISECOND, SECOND, type Nanoseconds } from '../time.ts';
 
 /** A chart's data for each interval of `step`: the finished intervals from time 0 on, and the current one. */
 export type Slices<Slice> = { readonly step: Nanoseconds; readonly past: readonly Slice[]; readonly current: Slice };
@@ -51,4 +51,15 @@ export function latestSlices<Slice>(
 ): { readonly from: Nanoseconds; readonly slices: readonly Slice[] } {
   const first = Math.max(0, Math.floor((time - span) / step));
   return { from: first * step, slices: [...past, current].slice(first) };
+}
+
+const SUMS_MAX = 1024;
+const summing: Slicing<number> = { fresh: () => 0, merged: (first, second) => first + second };
+
+/** The step is a second divided by a power of two, so that whole seconds fall on the edges of slices. */
+export const noSums: Slices<number> = { step: SECOND / (1 << 20), past: [], current: 0 };
+
+export function withAmount(sums: Slices<number>, time: Nanoseconds, amount: number): Slices<number> {
+  const { step, past, current } = slicesAt(sums, time, SUMS_MAX, summing);
+  return { step, past, current: current + amount };
 }

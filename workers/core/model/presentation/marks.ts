@@ -1,0 +1,37 @@
+/**
+ * The marks of a lane over a whole run, in bounded space. A lane's window contains the newest mark, so older marks may
+ * lie further apart without leaving a visible gap.
+ */
+import { appended } from '../../util/list.ts';
+import type { Nanoseconds } from '../time.ts';
+import type { Timed } from './chart.ts';
+
+/** New marks gather in a short list, which is cheap to copy. */
+export type Marks = { readonly older: readonly Timed[]; readonly recent: readonly Timed[] };
+
+const RECENT_MAX = 48;
+/** Up to this number of marks, all are kept. */
+const EXACT_MAX = 768;
+/** The number of marks that can be told apart across a window. */
+const RESOLUTION = 256;
+
+export const noMarks: Marks = { older: [], recent: [] };
+
+export const listMarks = ({ older, recent }: Marks): readonly Timed[] => older.concat(recent);
+export const listTimes = (marks: Marks): readonly Nanoseconds[] => listMarks(marks).map(([time]) => time);
+
+function thinned(marks: readonly Timed[], now: Nanoseconds): readonly Timed[] {
+  let keptAt = -Infinity;
+  return marks.filter(([time]) => {
+    const isApart = time - keptAt > (now - time) / RESOLUTION;
+    if (isApart) keptAt = time;
+    return isApart;
+  });
+}
+
+export function withMark(marks: Marks, time: Nanoseconds, value = 0): Marks {
+  const { older, recent } = marks;
+  if (recent.length < RECENT_MAX) return { older, recent: appended(recent, [time, value]) };
+  const all = listMarks(marks);
+  return { older: all.length > EXACT_MAX ? thinned(all, time) : all, recent: [[time, value]] };
+}
