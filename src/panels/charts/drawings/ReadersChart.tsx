@@ -14,6 +14,8 @@ const LINE = 14;
 const HEAD = 16;
 /** Columns give way where they would leave the logs less width than this (px). */
 const LOG_MIN = 64;
+/** The logs' names are bold, and so much wider than a label. */
+const BOLD = 1.15;
 
 type Row = RunChart<'readers'> & { readonly log: ChartOf<'readers'>['logs'][number] };
 type Word = readonly [text: string, className?: string];
@@ -41,7 +43,7 @@ function layOutColumns(rows: readonly ReturnType<typeof cellsOfRow>[], width: nu
     const heading = text(`charts.column.${id}`);
     const texts = [heading, ...rows.map((row) => row[id].map(([word]) => word).join(' '))];
     const x = left;
-    const right = x + Math.max(...texts.map(labelWidth)) + width / 48;
+    const right = x + Math.max(...texts.map(labelWidth)) * (id === 'log' ? BOLD : 1) + width / 48;
     if (id !== 'log' && right > width - LOG_MIN) return [];
     left = right;
     return { id, heading, x };
