@@ -140,7 +140,7 @@ test('while the clients are served, the cause is that of the stalled consumer', 
   const chains = builtinScenarios.find(({ id }) => id === 'system-chain-or-queue')!;
   const interventions = [at(2 * SECOND, { kind: 'crash', node: 'mail-b' }), ...chains.interventions];
   const { recent, system } = measureAt(computeTape({ ...chains, interventions }, 12 * SECOND), 4000);
-  expect([recent.reliability, system.cause?.name]).toEqual([1, 'mail-b']);
+  expect([recent.onTime, system.cause?.name]).toEqual([1, 'mail-b']);
 });
 
 test('a queue that moves is not the cause of a stall at a dead part behind it', () => {

@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import { isClearUntil } from '../model/work/judge.ts';
 import { hasEnoughForRate, windowBefore } from '../model/work/measure.ts';
 import { joinOutages } from '../model/work/outages.ts';
-import { covers, stateAt, type Period } from '../model/work/state.ts';
+import { covers, type Period } from '../model/work/state.ts';
 import { tableValues } from '../util/table.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from './tape.ts';
 
@@ -27,9 +27,9 @@ function* findStart(tape: Tape, from: Nanoseconds) {
   return start;
 }
 
-/** The last start or end of an unhealthy period up to a time, or 0. An end only for lack of work does not count. */
-function lastStateChange(periods: readonly Period[], time: Nanoseconds): Nanoseconds {
-  const changes = periods.flatMap(({ from, to, hasStopped }) => (hasStopped ? [from] : [from, to ?? Infinity]));
+/** The last start or end of an outage up to a time, or 0. An end only for lack of work does not count. */
+function findLastEdge(outages: readonly RunOutage[], time: Nanoseconds): Nanoseconds {
+  const changes = outages.flatMap(({ from, to, hasStopped }) => (hasStopped ? [from] : [from, to ?? Infinity]));
   return changes.reduce((last, change) => (change <= time ? Math.max(last, change) : last), 0);
 }
 
@@ -50,12 +50,16 @@ function outageSoFar(
   return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: [] }, ...known]), ...begun };
 }
 
-/** Sets the recent throughput; to null before any work, or if a period that has just begun has too few units. */
-function withRate(headline: HeadlineReading, hasJustBegun: boolean): HeadlineReading {
+/**
+ * Omits the recent figures that are not known yet: the throughput before any work, or in a period that has just begun
+ * and has too few units; and the reliability of an outage whose bad units all still wait.
+ */
+function withoutUnknown(headline: HeadlineReading, hasJustBegun: boolean, isInOutage: boolean): HeadlineReading {
   const { recent, offered } = headline;
   const isUnknown = offered === 0 || (hasJustBegun && !hasEnoughForRate(recent));
   const rate = recent.done === 0 ? 0 : recent.throughputPerS;
-  return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate } };
+  const reliability = isInOutage && recent.onTime === 1 ? null : recent.reliability;
+  return { ...headline, recent: { ...recent, throughputPerS: isUnknown ? null : rate, reliability } };
 }
 
 /**
@@ -69,20 +73,20 @@ export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseco
   const { outages, periods, ownPeriods } = tape.reportAtEnd(time)!;
   const begun = outages.filter(({ from }) => from <= time);
   const hindsight = { periods, ownPeriods, outages: begun.map((outage) => outageSoFar(outage, atPlayhead, periods)) };
-  // Without a leader, the stall begins after the answers that were still under way.
-  const isStalledWithoutAgreement =
-    atPlayhead.lacking !== null && stateAt(ownPeriods, atPlayhead.headline).state === 'stalled';
-  const silentFrom = isStalledWithoutAgreement ? (atPlayhead.headline.lastDoneAt ?? -1) + 1 : 0;
-  const stateSince = Math.min(time, Math.max(lastStateChange(periods, time), silentFrom));
+  const present = ownPeriods.filter((period) => covers(period, time));
+  const stalls = present.filter(({ state }) => state === 'stalled');
+  // A stall shows from the last answer on, unless other work is still being answered.
+  const lastDoneAt = atPlayhead.headline.lastDoneAt ?? -1;
+  const silentFrom = stalls.some(({ from }) => lastDoneAt <= (from + time) / 2) ? lastDoneAt + 1 : 0;
+  const stateSince = Math.min(time, Math.max(findLastEdge(hindsight.outages, time), silentFrom));
   const recentFrom = Math.max(stateSince, windowBefore(time, folds.subject.window));
   // The packets of a large network are not worth a replay.
   const report = hasOngoingWork(folds.subject)
     ? folds.report(world, time, yield* findStart(tape, recentFrom))!
     : atPlayhead;
-  const isStalled = ownPeriods.some((period) => period.state === 'stalled' && covers(period, time));
   const { recent } = report.headline;
-  const hasJustBegun = stateSince > 0 && stateSince === recent.period.from && !(isStalled && recent.done === 0);
-  return { ...report, ...hindsight, headline: withRate(report.headline, hasJustBegun) };
+  const hasJustBegun = stateSince > 0 && stateSince === recent.period.from && !(stalls.length > 0 && recent.done === 0);
+  return { ...report, ...hindsight, headline: withoutUnknown(report.headline, hasJustBegun, present.length > 0) };
 }
 
 /** Whether all work that was offered by a time is scored, and can be part of no outage that is still unknown. */
