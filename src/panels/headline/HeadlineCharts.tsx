@@ -26,7 +26,7 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
       {subject && subject.unit !== 'packets' && !subject.resultMetrics
         ? runs.map((run) => (
             <div key={run.letter ?? ''} className="workstory" data-asked={asked?.id === 'state'}>
-              <WorkChart run={run} window={subject.window} end={end} />
+              <WorkChart run={run} subject={subject} end={end} />
               <WhatHappened run={run} />
               <Groups run={run} />
             </div>

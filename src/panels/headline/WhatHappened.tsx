@@ -54,7 +54,7 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
       <h2>
         <RunLabel session={session} /> {text('headline.story')}
       </h2>
-      {report && outages.length === 0 ? <p className="muted">{text('headline.story.none')}</p> : null}
+      {report && lines.length === 0 ? <p className="muted">{text('headline.story.none')}</p> : null}
       <ol className="moments">
         {lines
           .toSorted((a, b) => a.time - b.time)

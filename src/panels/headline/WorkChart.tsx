@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react';
-import type { WorkCounts } from '../../../workers/core/model/headline.ts';
+import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
+import type { HeadlineSubject, WorkCounts } from '../../../workers/core/model/headline.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { formatCount, formatDuration } from '../../base/i18n/format.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { currentLanguage, useText } from '../../base/i18n/text.ts';
 import { formatTick } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { wordFor } from './state.ts';
@@ -11,14 +12,15 @@ import type { RunHeadline } from './useHeadlines.ts';
 /** The stacking order of a bar, from bottom to top. */
 const FATES = ['done', 'failed', 'overdue', 'pending'] as const;
 
-type Props = { readonly run: RunHeadline; readonly window: Nanoseconds; readonly end: Nanoseconds };
+type Props = { readonly run: RunHeadline; readonly subject: HeadlineSubject; readonly end: Nanoseconds };
 
 /** Counts each unit of work once, in the window in which it was offered, so a bar's height is the offered load. */
-export function WorkChart({ run, window, end }: Props): ReactNode {
+export function WorkChart({ run, subject: { unit, window }, end }: Props): ReactNode {
   const text = useText();
   const { now, windows, session } = run;
   const top = windows.reduce((most, { offered }) => Math.max(most, offered), 0);
   if (!now || top === 0) return null;
+  const title = text('headline.fates', { unit: nameUnit(unit)[currentLanguage()], window: formatDuration(window) });
   const width = Math.max(windows.length, end / window);
   const pathOf = (fate: (typeof FATES)[number]): string =>
     windows
@@ -30,7 +32,7 @@ export function WorkChart({ run, window, end }: Props): ReactNode {
   return (
     <section className="workchart">
       <h2>
-        <RunLabel session={session} /> {text('headline.fates', { window: formatDuration(window) })}
+        <RunLabel session={session} /> {title}
       </h2>
       <p className="fates">
         {FATES.map((fate) => (

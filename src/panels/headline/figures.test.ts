@@ -23,3 +23,35 @@ test('a period that is too short for a throughput has no p99 either', () => {
   const { to } = tape.reportAtEnd(3 * SECOND)!.outages[0]!;
   expect(readStrip(tape, to! + SECOND / 20)).toMatchObject({ throughput: '–', delay: '–', reliability: '100%' });
 });
+
+const tapeOf = (system: string) => computeTape(readShort(system, registry).scenario, 5 * SECOND);
+
+test('reliability is not 100% while the requests of a stalled group still wait', () => {
+  const halfStalled = tapeOf(`parts:
+  web: { is: clients, rate: 20/s, calls: shop }
+  app: { is: clients, rate: 20/s, calls: api }
+  shop: service
+  api: service
+events: [{ at: 1s, pause: api }]
+until: 5s`);
+  expect(readStrip(halfStalled, 1.8 * SECOND)).toMatchObject({ state: 'app is stalled', reliability: '–' });
+});
+
+test('the period of a stall does not begin anew at an election within it', () => {
+  const store = tapeOf(`parts:
+  users: { is: clients, rate: 30/s, calls: api, timeout: 2s }
+  api: { is: service, count: 2, work: 5ms, calls: kv }
+  kv: { is: raft, count: 3 }
+events: [{ at: 2s, crash: kv-1 }]
+until: 5s`);
+  expect(readStrip(store, 2.6 * SECOND)).toMatchObject({
+    state: 'Stalled',
+    detail: 'outage since 2 s',
+    period: expect.stringMatching(/^last (59\d|600) ms$/),
+  });
+});
+
+test('the strip leaves the load of a system to its cards', () => {
+  const { folds, world } = tape.head;
+  expect(figuresOf(folds.subject, [folds.headline(world)!], translate).map(({ id }) => id)).not.toContain('key');
+});

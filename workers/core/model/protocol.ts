@@ -230,6 +230,8 @@ export interface ProtocolEntry {
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */
   readonly idleMetrics?: readonly string[];
+  /** The metrics that the page omits, because its live metrics measure the same thing by another rule or period. */
+  readonly unlistedMetrics?: readonly string[];
   /**
    * For a scenario in which the protocol does one finite job, such as an election: the names of the metrics of its
    * result, which are shown instead of delay, throughput and reliability. Null for ongoing traffic.

@@ -236,7 +236,7 @@ export const texts = {
   'metric.droppedRateLimit': 'Dropped: rate limit',
   'metric.requestRetries': 'Retries',
   'metric.throughputPerS': 'Throughput (requests per second)',
-  'metric.requestsInSystemMean': 'Requests in the system, on average over time',
+  'metric.requestsInSystemMean': 'Requests that clients wait for, on average over time',
   'metric.latencyMeanMs': 'Mean latency (ms)',
   'metric.latencyP50Ms': 'Median latency (ms)',
   'metric.latencyP90Ms': '90th percentile of latency (ms)',

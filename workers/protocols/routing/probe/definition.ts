@@ -13,6 +13,7 @@ export const probeDefinition = defineEntry({
   settings: probeSettings,
   requests: probeRequests,
   metrics: probeMetrics,
+  unlistedMetrics: ['probeThroughputKbps'],
   charts: probeCharts,
   bytes: discardBytes,
   headline: probeHeadline,

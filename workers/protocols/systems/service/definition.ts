@@ -24,6 +24,7 @@ export const serviceDefinition = defineEntry({
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
   hasKeyMetric: hasNodeWithWorkers,
+  unlistedMetrics: ['bottleneckPercent'],
   system: systemLoad,
   warnings: serviceWarnings,
   trials: serviceTrials,
