@@ -4,7 +4,6 @@ import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { joinNames } from '../../../core/util/names.ts';
 import { listMarks, listTimes, noMarks, withMark, type Marks } from '../../../core/model/presentation/marks.ts';
-import { newest, none, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { senderOfPacket } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -29,7 +28,7 @@ type Seen = {
   /** The last intervention, until a probe sent after it has arrived. */
   readonly action: Moment | null;
   readonly failing: Moment | null;
-  readonly outages: Newest<Outage>;
+  readonly outages: readonly Outage[];
   /** When each probe arrived, and how long it took. */
   readonly arrivals: Marks;
   readonly losses: Marks;
@@ -48,7 +47,7 @@ function newStream(from: NodeId, to: NodeId): Seen {
     lost: 0,
     action: null,
     failing: null,
-    outages: none,
+    outages: [],
     arrivals: noMarks,
     losses: noMarks,
   };
@@ -91,7 +90,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
       arrivals,
       action: action && number > action.number ? null : action,
       failing: isBack ? null : failing,
-      outages: isBack ? withNewest(seen.outages, [{ from: failing.at, until: time }], OUTAGES) : seen.outages,
+      outages: isBack ? [...seen.outages, { from: failing.at, until: time }].slice(-OUTAGES) : seen.outages,
     };
   }
   const sent = node === seen.from && notesOf(event, 'probe.sent').find(({ to }) => to === seen.to);
@@ -105,7 +104,7 @@ function trackOf(
   now: Nanoseconds,
   isOne: boolean,
 ): Track {
-  const known = [...newest(outages), ...(failing ? [{ from: failing.at, until: now }] : [])];
+  const known = [...outages, ...(failing ? [{ from: failing.at, until: now }] : [])];
   const last = known.at(-1);
   const name = isOne ? {} : { form: 'named', from, to };
   return {

@@ -5,7 +5,6 @@
 import { isNote, type NoteKey } from '../../../core/model/note.ts';
 import type { ChartFold, Lane, Track, TrackFigure } from '../../../core/model/presentation/chart.ts';
 import type { NoteArgs, TapeEvent } from '../../../core/model/event.ts';
-import { newest, none, withNewest, type Newest } from '../../../core/util/newest.ts';
 import { listMarks, noMarks, withMark, type Marks } from '../../../core/model/presentation/marks.ts';
 import { noSums, withAmount, type Slices } from '../../../core/model/presentation/slices.ts';
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
@@ -39,7 +38,7 @@ type Leader = {
 type Gap = { readonly from: Nanoseconds; readonly until: Nanoseconds };
 
 type Seen = {
-  readonly leaders: Newest<Leader>;
+  readonly leaders: readonly Leader[];
   readonly leader: Leader | null;
   /** When the last leader was lost, and when the first candidacy since then began. */
   readonly lostAt: Nanoseconds | null;
@@ -66,7 +65,7 @@ type Seen = {
 };
 
 const nothing: Seen = {
-  leaders: none,
+  leaders: [],
   leader: null,
   lostAt: 0,
   stoodAt: null,
@@ -89,7 +88,7 @@ const [LEADERS, WAITING] = [96, 256];
 function leave(seen: Seen, time: Nanoseconds): Seen {
   const { leader } = seen;
   if (leader === null) return seen;
-  const leaders = withNewest(seen.leaders, [{ ...leader, until: time }], LEADERS);
+  const leaders = [...seen.leaders, { ...leader, until: time }].slice(-LEADERS);
   return { ...seen, leader: null, leaders, lostAt: time, stoodAt: null };
 }
 
@@ -177,7 +176,7 @@ function describeGap({ leader, election }: Seen, gap: Gap, isOver: boolean): Pic
 
 function leaderTrack(seen: Seen, work: AccountReading, { term }: Election): Track {
   const { leader, elected, firstElectedAt } = seen;
-  const known = [...newest(seen.leaders), ...(leader ? [leader] : [])];
+  const known = [...seen.leaders, ...(leader ? [leader] : [])];
   const spans = known.map((each) => ({
     from: each.from,
     until: each.until,
