@@ -76,6 +76,7 @@ test('numbers are those up to the playhead, of both runs', async ({ page }) => {
     .filter({ has: page.getByRole('rowheader', { name: 'Requests arrived', exact: true }) })
     .getByRole('cell');
   await expect(arrived).toHaveCount(2);
+  await expect(metrics.getByRole('rowheader', { name: 'Requests in the system' })).toHaveCount(0);
   // The same arrivals: what one run has received, the other has.
   expect(new Set(await arrived.allInnerTexts()).size).toBe(1);
   const [a] = await arrived.allInnerTexts();

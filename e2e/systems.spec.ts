@@ -1,10 +1,9 @@
 import { drawer, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-test('a system shows how busy its parts are, and follows one request through all parts', async ({ page }) => {
+test('a system charts its busiest part, and follows one request through all parts', async ({ page }) => {
   await openScenario(page, 'system-checkout', '10 s');
-  await drawer(page, 'Charts');
-  await expect(page.locator('[data-part=db]')).toContainText(/\d+% busy/);
+  await expect(await drawer(page, 'Charts')).toContainText(/highest peak is db: \d+%/);
   await page.getByRole('button', { name: /^Delay p99/ }).click();
   await page.getByRole('button', { name: 'Follow the slowest' }).click();
   await settle(page);
