@@ -3,7 +3,7 @@ import { notesOf } from '../../shared/folds/notes.ts';
 import type { ChartFold, Track } from '../../../core/model/presentation/chart.ts';
 import type { TapeEvent } from '../../../core/model/event.ts';
 import { joinNames } from '../../../core/util/names.ts';
-import { newest, none, newestPairs, withNewest, type Newest } from '../../../core/util/newest.ts';
+import { listMarks, listTimes, noMarks, withMark, type Marks } from '../../../core/model/presentation/marks.ts';
 import { senderOfPacket } from '../../../core/model/packet.ts';
 import { millisecondsOf, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
@@ -28,13 +28,13 @@ type Seen = {
   /** The last intervention, until a probe sent after it has arrived. */
   readonly action: Moment | null;
   readonly failing: Moment | null;
-  readonly outages: Newest<Outage>;
-  /** Two numbers for each probe: when it arrived, and how long it took. */
-  readonly arrivals: Newest<number>;
-  readonly losses: Newest<Nanoseconds>;
+  readonly outages: readonly Outage[];
+  /** When each probe arrived, and how long it took. */
+  readonly arrivals: Marks;
+  readonly losses: Marks;
 };
 
-const [MARKS, OUTAGES] = [768, 96];
+const OUTAGES = 96;
 /** The maximum number of streams that are tracked separately. */
 const STREAMS = 12;
 
@@ -47,9 +47,9 @@ function newStream(from: NodeId, to: NodeId): Seen {
     lost: 0,
     action: null,
     failing: null,
-    outages: none,
-    arrivals: none,
-    losses: none,
+    outages: [],
+    arrivals: noMarks,
+    losses: noMarks,
   };
 }
 
@@ -73,7 +73,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
     return {
       ...seen,
       lost: seen.lost + 1,
-      losses: withNewest(seen.losses, [time], MARKS),
+      losses: withMark(seen.losses, time),
       failing: seen.failing ?? seen.action ?? { at: time, number: seen.sent },
     };
   }
@@ -82,7 +82,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
     const { from, message, queueing, transmission, propagation } = event.input;
     if (node !== seen.to || from !== seen.from) return seen;
     const number = seen.earlier + message.number;
-    const arrivals = withNewest(seen.arrivals, [time, queueing + transmission + propagation], 2 * MARKS);
+    const arrivals = withMark(seen.arrivals, time, queueing + transmission + propagation);
     const { failing, action } = seen;
     const isBack = failing !== null && number > failing.number;
     return {
@@ -90,7 +90,7 @@ function see(seen: Seen, event: TapeEvent, isNode: (id: NodeId) => boolean): See
       arrivals,
       action: action && number > action.number ? null : action,
       failing: isBack ? null : failing,
-      outages: isBack ? withNewest(seen.outages, [{ from: failing.at, until: time }], OUTAGES) : seen.outages,
+      outages: isBack ? [...seen.outages, { from: failing.at, until: time }].slice(-OUTAGES) : seen.outages,
     };
   }
   const sent = node === seen.from && notesOf(event, 'probe.sent').find(({ to }) => to === seen.to);
@@ -104,7 +104,7 @@ function trackOf(
   now: Nanoseconds,
   isOne: boolean,
 ): Track {
-  const known = [...newest(outages), ...(failing ? [{ from: failing.at, until: now }] : [])];
+  const known = [...outages, ...(failing ? [{ from: failing.at, until: now }] : [])];
   const last = known.at(-1);
   const name = isOne ? {} : { form: 'named', from, to };
   return {
@@ -114,8 +114,8 @@ function trackOf(
       : { key: 'probe.way.found', args: name },
     sums: [{ key: 'probe.way.sum', args: { lost, sent, part: Math.round((1000 * lost) / sent) / 10 } }],
     lanes: [
-      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: newestPairs(arrivals) },
-      { kind: 'marks', name: { key: 'probe.lane.lost' }, look: 'lost', marks: newest(losses) },
+      { kind: 'values', name: { key: 'probe.lane.delay' }, unit: 'time', marks: listMarks(arrivals) },
+      { kind: 'marks', name: { key: 'probe.lane.lost' }, look: 'lost', marks: listTimes(losses) },
     ],
     figures: [
       { name: { key: 'metric.probesSent' }, value: sent, unit: 'count' },
