@@ -24,6 +24,26 @@ test('a ping is sent from a node’s menu, and is lost at a link that is cut ahe
   await expect(answerCard(page)).toContainText(/ends up going through/, WORK);
 });
 
+test('a followed request stays the current action, and a click on a later one shows its own answer', async ({
+  page,
+}) => {
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await button(page, 'Ping').click(WORK);
+  await expect(answerCard(page)).toContainText(/Done after/, WORK);
+  await keySteps(page)
+    .getByRole('button', { name: /C forwards it to B/ })
+    .click();
+  await settle(page);
+  await link(page, 'C–B').press('x');
+  await expect(answerCard(page)).toContainText(/Failed after/, WORK);
+  await expect(answerCard(page).locator('.change')).toContainText('ping');
+  await page.getByRole('group', { name: 'Later actions' }).getByRole('button').click();
+  await expect(answerCard(page)).toContainText(/ends up going through/, WORK);
+  await expect(answerCard(page).locator('.change')).toContainText('C–B');
+  await page.getByRole('group', { name: 'Earlier actions' }).getByRole('button').click();
+  await expect(answerCard(page)).toContainText(/Done after/, WORK);
+});
+
 test('the delay leads to its slowest request, and to the queue in which that has waited', async ({ page }) => {
   await openScenario(page, 'system-connection-pool', '8 s');
   await button(page, /^Delay p99/).click();

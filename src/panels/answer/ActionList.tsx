@@ -5,7 +5,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import type { Pair } from '../../run/session/pair.ts';
 import { branchWithAncestors, continuesAction, findBranch } from '../../run/state/branches.ts';
-import type { Session } from '../../run/state/types.ts';
+import type { Session, SessionState } from '../../run/state/types.ts';
 import { describeChange } from './Change.tsx';
 
 /** The actions that lead to `last`, oldest first, each as its final branch. Initial edits of the design are omitted. */
@@ -40,11 +40,19 @@ function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] 
   return all.filter((each, at) => each.number > 0 && isFirstOfAction(each, at)).sort((a, b) => a.number - b.number);
 }
 
-/** `hidesEarlier`: the answer covers all earlier actions too. */
-type Props = { readonly session: Session; readonly hidesEarlier: boolean; readonly children: ReactNode };
+/** In its branch, an action is not told by the story of an earlier request. */
+const followOwnRequest = ({ branch }: SessionState) => ({ following: { unit: null, since: branch, only: branch } });
 
-/** The other actions around the one that is answered. A click shows the run as it was after that action. */
-export function ActionList({ session, hidesEarlier, children }: Props): ReactNode {
+/** `hidesEarlier`: the answer covers all earlier actions too. `sentAt`: it is about the request of that time. */
+type Props = {
+  readonly session: Session;
+  readonly hidesEarlier: boolean;
+  readonly sentAt: number | undefined;
+  readonly children: ReactNode;
+};
+
+/** The other actions around the one that is answered. A click shows that action's own steps and answer. */
+export function ActionList({ session, hidesEarlier, sentAt, children }: Props): ReactNode {
   const text = useText();
   const { pair } = use(CompareContext);
   // The list is read from the stores, and has to be read again in another branch.
@@ -57,6 +65,7 @@ export function ActionList({ session, hidesEarlier, children }: Props): ReactNod
     const other = pair?.runs.find((each) => each !== run);
     if (pair && other) other.switchBranch(pair.branchAfter(other, findLatest(other), number));
     run.switchBranch(info.branch);
+    for (const { store } of runs) store.setState(followOwnRequest);
     run.player.seekEvent(info.forkEvent, info.forkTime);
   };
   const list = (label: string, listed: readonly Listed[]): ReactNode =>
@@ -76,11 +85,22 @@ export function ActionList({ session, hidesEarlier, children }: Props): ReactNod
         ))}
       </fieldset>
     );
-  const at = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
+  const last = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
+  // A request stays followed through the later actions that change its story.
+  const isSending = ({ info: { edit } }: Listed) =>
+    edit?.kind === 'add' && edit.do.kind === 'request' && edit.at.time === sentAt;
+  const sent = actions.slice(0, last + 1).findLast(isSending);
+  const at = sent ? actions.indexOf(sent) : last;
   return (
     <>
       {hidesEarlier || at < 0 ? null : list(text('answer.earlier'), actions.slice(0, at))}
-      {children}
+      {sent && at < last ? (
+        <div className="change">
+          <span className="chip">{describeChange(sent.session, sent.info.branch)}</span>
+        </div>
+      ) : (
+        children
+      )}
       {list(text('answer.later'), actions.slice(at + 1))}
     </>
   );

@@ -54,7 +54,7 @@ export function AnswerCard({ session: focused, compareSettings }: Props): ReactN
       ) : (
         <Heading asked={asked} question={question} />
       )}
-      {hasNoChange(asked) ? null : <Actions runs={runs} asked={asked} />}
+      {hasNoChange(asked) ? null : <Actions runs={runs} asked={asked} followed={followed} />}
       {runs.length === 1 ? <DroppedFaults session={asked.session} /> : null}
       {suggestion && isUnchanged ? <SuggestionButton runs={runs} suggestion={suggestion} /> : null}
       {followed === null && asked.actedIn.length > 0 ? (
@@ -81,23 +81,23 @@ function Heading({ asked, question }: { readonly asked: Asked; readonly question
 }
 
 type AskedProps = { readonly runs: readonly RunOnPage[]; readonly asked: Asked };
+type StoryProps = AskedProps & { readonly followed: Followed | null | undefined };
 
 /** The change that is answered, in the list of the user's earlier and later actions. */
-function Actions({ runs, asked }: AskedProps): ReactNode {
+function Actions({ runs, asked, followed }: StoryProps): ReactNode {
   const { session, isOfPair, actedIn } = asked;
   const answer = valueOf(asked.answer);
   const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
+  const hidesEarlier = change.isOfPair || answer?.isSuggested === true;
   return (
-    <ActionList session={change.session} hidesEarlier={change.isOfPair || answer?.isSuggested === true}>
+    <ActionList session={change.session} hidesEarlier={hidesEarlier} sentAt={followed?.sentBy?.at.time}>
       <Change runs={runs} {...change} />
     </ActionList>
   );
 }
 
-type StoryProps = AskedProps & Props & { readonly followed: Followed | null | undefined };
-
 /** The steps and outcome of the followed request or message, or else the steps and answer of the last action. */
-function Story({ session: focused, followed, runs, asked, compareSettings }: StoryProps): ReactNode {
+function Story({ session: focused, followed, runs, asked, compareSettings }: StoryProps & Props): ReactNode {
   if (followed !== null) {
     const beside = runs.find(({ session }) => session !== focused);
     return (

@@ -28,8 +28,9 @@ function exampleOf({ store }: Session) {
 
 export function FollowHeading({ session, followed: { sentBy } }: Props): ReactNode {
   const text = useText();
+  const sent = sentBy?.do;
   const request =
-    sentBy?.kind === 'request' && appearanceOf(sentBy.process)?.requestText?.(sentBy.request, longNames(session).node);
+    sent?.kind === 'request' && appearanceOf(sent.process)?.requestText?.(sent.request, longNames(session).node);
   const { example, from = 0, to = 0 } = exampleOf(session) ?? {};
   // An example such as the slowest, and a bare verb such as `publish`, may have a question of their own.
   const exampleKey = `follow.question.${example}`;

@@ -1,6 +1,6 @@
 import { use, useCallback, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { Followed, FollowQuery } from '../../../workers/service/contract.ts';
+import type { BranchId, Followed, FollowQuery } from '../../../workers/service/contract.ts';
 import { inRun } from '../../run/key-steps/stops.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { branchWithAncestors } from '../../run/state/branches.ts';
@@ -10,11 +10,8 @@ import { useAsync } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 /** What to follow: the requests sent since the user's last choice or edit, or else that choice; null for nothing. */
-function queryOf({
-  branches,
-  branch,
-  following,
-}: Pick<SessionState, 'branches' | 'branch' | 'following'>): FollowQuery | null {
+function queryOf({ branches, following: choice }: SessionState, branch: BranchId): FollowQuery | null {
+  const following = (choice?.only ?? branch) === branch ? choice : undefined;
   const ancestry = branchWithAncestors(branches, branch);
   const baseline = ancestry.find((info) => info.branch < (following?.since ?? 1) || info.edit?.kind === 'draw');
   const sent = (ancestry[0]?.interventions ?? [])
@@ -35,7 +32,7 @@ export function useFollowed(session: Session): Followed | null | undefined {
   const { pair } = use(CompareContext);
   const isUnchangedInPair = pair?.actedIn().every((each) => each !== session) ?? false;
   const query = useMemo(() => {
-    const found = queryOf({ branches: store.getState().branches, branch, following });
+    const found = queryOf({ ...store.getState(), following }, branch);
     // A request from before a comparison is not what the two runs differ in.
     return isUnchangedInPair && found && 'sent' in found ? null : found;
   }, [store, branch, following, isUnchangedInPair]);

@@ -200,9 +200,14 @@ type QuestionState = {
   /** The branch to which the scenario's button has led, once it is pressed. */
   readonly suggestedBranch?: BranchId;
   readonly requestOffers?: RequestOffers;
-  /** The user's last choice of a unit to follow. A request that is sent from the branch `since` on replaces it. */
+  /** The user's last choice of a unit to follow, maybe `only` for one branch. A request from `since` on replaces it. */
   readonly following?:
-    | { readonly unit: UnitName | null; readonly since: BranchId; readonly chosenBy?: FollowQuery }
+    | {
+        readonly unit: UnitName | null;
+        readonly since: BranchId;
+        readonly only?: BranchId;
+        readonly chosenBy?: FollowQuery;
+      }
     | undefined;
   /** What the stage shows of the followed unit. */
   readonly followedUnit?: Pick<Followed, 'view' | 'spans' | 'answerAt' | 'sentBy'> | undefined;

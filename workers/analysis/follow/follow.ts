@@ -176,8 +176,8 @@ function* explainFate(
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
   const timers = reasonsFromState || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
-  const reasons = reasonsFromState ?? [...reasonsFromTrail, ...(yield* explainByLeader(run, fate))];
-  return { verdict, reasons: [reasons, timers ?? []].flat() };
+  const leaderless = yield* explainByLeader(run, fate);
+  return { verdict, reasons: [reasonsFromState ?? reasonsFromTrail, leaderless, timers ?? []].flat() };
 }
 
 function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {
@@ -205,7 +205,7 @@ function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedInterv
   const event = (how === 'waiting' ? null : fate.event) ?? (isTimed ? yield* run.tape.locate(fate.time) : -1);
   return {
     unit: { account, key, since },
-    ...(sent && { sentBy: sent.do }),
+    ...(sent && { sentBy: sent }),
     outcome: how,
     delay: delayOf(fate),
     verdict: fillIn(verdict, [{ args: { ...fate.receivers, delay: formatDelay(delayOf(fate)) } }], topology),

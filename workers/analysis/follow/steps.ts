@@ -4,6 +4,7 @@ import type { Setup } from '../../core/kernel/world.ts';
 import type { FamilySteps, StepWording } from '../../core/model/presentation/key-steps.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import type { Happening } from '../key-steps/happenings.ts';
+import { asScripted } from '../key-steps/sentences.ts';
 import { makeSteps } from '../key-steps/step.ts';
 import { nameOf, slotsOf, valuesIn, wordingOf } from '../key-steps/wording.ts';
 import { queueLabel, wayWords } from './sentences.ts';
@@ -30,7 +31,11 @@ function findWording(happening: Happening, { tracers = {}, sentences = {} }: Fam
 }
 
 export function makeStep(members: Group, setup: Setup, wording: FamilySteps): KeyStep {
-  const chosen = { run: null, members, wording: findWording(members[0], wording) ?? {}, isLike: () => false };
+  const [{ key, event }] = members;
+  const words = findWording(members[0], wording) ?? {};
+  const isScripted = key.startsWith('action.') && setup.scenario.interventions.some(({ id }) => id === event.by);
+  const says = isScripted && words.says && { says: asScripted(words.says) };
+  const chosen = { run: null, members, wording: { ...words, ...says }, isLike: () => false };
   return makeSteps([chosen], [], setup, wording.labels ?? {})[0]!;
 }
 
@@ -41,8 +46,10 @@ function listHappenings({ visits, actions }: Trail, path: readonly UnitVisit[]):
   const end = visits.at(-1)?.event.event ?? -1;
   const isOnItsWay = ({ args, event }: Happening): boolean =>
     event.event <= end && [args['node'] ?? args['link'] ?? []].flat().some((id) => places.has(id));
+  // Among several copies and their answers, a hop would not say which of them it forwards.
+  const isOnePacket = path.every(({ departures }) => departures.length <= 1);
   const hops = path.flatMap(({ event, node, departures, isPaused }): Happening[] => {
-    const to = event.input.kind === 'hop' && departures[0]?.flight?.to;
+    const to = isOnePacket && event.input.kind === 'hop' && departures[0]?.flight?.to;
     return to ? [{ source: 'note', key: isPaused ? 'hop.paused' : 'hop', args: { node, to }, event }] : [];
   });
   // Of a routing loop, only the first round is told.

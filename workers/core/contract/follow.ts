@@ -1,5 +1,5 @@
 /** One request, message or entry, followed through a run. */
-import type { Intervention } from '../model/intervention.ts';
+import type { AddressedIntervention, Intervention } from '../model/intervention.ts';
 import type { PacketId } from '../model/packet.ts';
 import type { InEachLanguage } from '../model/presentation/language.ts';
 import type { StageView } from '../model/presentation/stage-view.ts';
@@ -42,7 +42,7 @@ export type DelaySpan = {
 export type Followed = KeySteps & {
   readonly unit: UnitName;
   /** The intervention that has sent it. */
-  readonly sentBy?: Intervention;
+  readonly sentBy?: AddressedIntervention;
   readonly outcome: UnitsFate['how'];
   readonly delay: Nanoseconds;
   readonly verdict: InEachLanguage;
@@ -57,7 +57,7 @@ export type Followed = KeySteps & {
 export type HarmCause = {
   /** Why a change does harm. These sentences come before its answer's own. */
   readonly cause?: readonly StepText[];
-  /** Why work is bad all the same, or would be without the change. These come last. */
+  /** Why work is bad all the same. These come last. */
   readonly afterword?: readonly StepText[];
   readonly example?: UnitName | undefined;
 };
