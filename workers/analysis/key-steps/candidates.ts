@@ -3,15 +3,14 @@ import type { Setup } from '../../core/kernel/world.ts';
 import { STORY_WEIGHT } from '../../core/model/presentation/appearance.ts';
 import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
-import type { Nanoseconds } from '../../core/model/time.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { covers } from '../../core/model/work/state.ts';
-import { isNewsAgainst, usualTimeIn } from './news.ts';
+import { counterpartIn, isNewsAgainst } from './news.ts';
 import type { HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
 /** On the scale of the notes' weights. */
-const WEIGHTS = { action: 130, check: 130, lost: 110, stuck: 90 } as const;
+const WEIGHTS = { action: 130, check: 130, lost: 110 } as const;
 /** A protocol gives short sentences to the notes that carry its ideas. */
 const IDEA_BONUS = 25;
 /** Lighter notes stay routine, however rare they are. */
@@ -26,8 +25,8 @@ type NoteRank = Pick<Candidate, 'isBelow'> & { readonly weight: number; readonly
 export type Candidate = Worded & {
   readonly score: number;
   readonly isNews: boolean;
-  /** When the other run has this, if that is much sooner or later. */
-  readonly usualTime: Nanoseconds | undefined;
+  /** Its like in the other run, if that comes much sooner or later. */
+  readonly counterpart: Worded | undefined;
   /** A note of a layer below the subject, such as TCP under a broker. */
   readonly isBelow: boolean;
 };
@@ -92,10 +91,6 @@ function rankInKind(happening: Worded, action: Worded | undefined, news: number,
   return 6 * inResult + 3 * news + Number(isAfter) + Number(namesTarget);
 }
 
-/** Whether a happening is told only if it is news. A healthy run also has waiting work and handshakes. */
-const needsNews = ({ source }: Worded, note: NoteRank | undefined): boolean =>
-  note ? note.isTransport : source === 'stuck';
-
 /** Tests whether a happening names what the action hits. Elsewhere, a retransmission may be news by chance. */
 function nearTo(action: Worded | undefined, { scenario }: Setup): (happening: Worded) => boolean {
   const targets: unknown[] = [action?.args['node'] ?? action?.args['link'] ?? []].flat();
@@ -114,7 +109,7 @@ export function listCandidates(
   followed?: readonly NodeId[],
 ): Candidate[] {
   const newsTests = others.map((other) => isNewsAgainst(run, other));
-  const usualTimeOf = usualTimeIn(others[0], run);
+  const counterpartOf = counterpartIn(others[0], run);
   const notes = listNotes(setup, followed);
   const action = run.happenings.find(({ source }) => source === 'action');
   const isNearAction = nearTo(action, setup);
@@ -124,18 +119,18 @@ export function listCandidates(
     const note = notes.get(key);
     const weight = weigh(happening, note);
     if (weight <= 0 || isInCalm(run, happening) || (note?.isTransport && !isNearAction(happening))) continue;
-    const usualTime = weight >= STORY_WEIGHT ? usualTimeOf(happening) : undefined;
-    const isAlwaysNews = source === 'action' || usualTime !== undefined;
+    const counterpart = weight >= STORY_WEIGHT ? counterpartOf(happening) : undefined;
+    const isAlwaysNews = source === 'action' || counterpart !== undefined;
     const news = isAlwaysNews ? 1 : newsTests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
-    if (news === 0 && needsNews(happening, note)) continue;
+    // A healthy run has handshakes too.
+    if (news === 0 && note?.isTransport) continue;
     const inResult = countInResult(run, happening);
     const rank = rankInKind(happening, action, news, inResult);
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
     if (rank <= (best.get(group)?.rank ?? -1)) continue;
-    // Only one loss is told, and one elsewhere may be an earlier fault's.
-    const score = weight + news * NEWS_BONUS + Number(source === 'lost' && isNearAction(happening));
-    best.set(group, { ...happening, rank, score, usualTime, isNews: news + inResult > 0, isBelow: !!note?.isBelow });
+    const score = weight + news * NEWS_BONUS;
+    best.set(group, { ...happening, rank, score, counterpart, isNews: news + inResult > 0, isBelow: !!note?.isBelow });
   }
   return [...best.values()];
 }
@@ -164,7 +159,7 @@ export function withLastRepetition(candidates: readonly Candidate[], run: Happen
   if (!last || repetitions.length > KEY_STEPS_MAX) return candidates;
   const lists = last.slots.same.filter((slot) => Array.isArray(last.args[slot]));
   const isElsewhere = last.topic !== top.topic || valuesIn(last, lists) !== valuesIn(top, lists);
-  return isElsewhere ? [...candidates, { ...top, ...last, usualTime: undefined }] : candidates;
+  return isElsewhere ? [...candidates, { ...top, ...last, counterpart: undefined }] : candidates;
 }
 
 const byEvent = (a: Candidate, b: Candidate): number => a.event.event - b.event.event;
@@ -179,7 +174,7 @@ export function chooseBest(candidates: readonly Candidate[], least: number, most
     (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
   const hasNews = candidates.some(({ isNews }) => isNews);
-  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, stuck: 1, below: 2, note: most };
+  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, note: most };
   const sourceOf = ({ isBelow, source }: Candidate): keyof typeof limits => (isBelow ? 'below' : source);
   const chosen: Candidate[] = [];
   for (const candidate of ranked) {

@@ -1,20 +1,19 @@
-/** Reads from a run what a key step can be about: notes, actions, lost messages, stuck work and failed checks. */
+/** Reads from a run what a key step can be about: notes, actions, lost messages and failed checks. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
 import type { Intervention } from '../../core/model/intervention.ts';
-import { MILLISECOND, SECOND } from '../../core/model/time.ts';
+import { MILLISECOND } from '../../core/model/time.ts';
 import type { LinkDirection, LinkId, NodeId } from '../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { writeSettings } from '../runs/changed-settings.ts';
 
 const NAME_MAX = 40;
-const STUCK_WORK_INTERVAL = SECOND / 4;
 
-/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON`, `stuck.UNIT` or `check.NAME`. */
+/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON` or `check.NAME`. */
 export type Happening = {
-  readonly source: 'note' | 'action' | 'lost' | 'stuck' | 'check';
+  readonly source: 'note' | 'action' | 'lost' | 'check';
   readonly key: string;
   readonly args: NoteArgs;
   readonly event: TapeEvent;
@@ -121,26 +120,5 @@ export function watchCuts(world: World): (event: TapeEvent) => boolean {
     const before = count;
     count = countCuts();
     return count === before && ['cut', 'partition'].includes(input.intervention.do.kind);
-  };
-}
-
-/**
- * Work that waits writes no note, so the accounts of work are asked for it. Only a kernel with metrics has accounts.
- * @returns a function that is given each event, and tells once of each account that it has overdue work
- */
-export function watchStuckWork({ folds, world }: Kernel): (event: TapeEvent) => Happening[] {
-  const told = new Set<number>();
-  let next = 0;
-  return (event) => {
-    if (event.time < next) return [];
-    next = event.time + STUCK_WORK_INTERVAL;
-    return folds.judgedAccounts(world).flatMap(({ account, kept }, at): Happening[] => {
-      if (told.has(at)) return [];
-      const { groups, details } = account.read(kept, event.time);
-      if (![...groups, ...details].some(({ whole }) => whole.overdue > 0)) return [];
-      told.add(at);
-      const args = { form: account.entry?.protocol.name ?? null };
-      return [{ source: 'stuck', key: `stuck.${account.headline.unit}`, args, event }];
-    });
   };
 }

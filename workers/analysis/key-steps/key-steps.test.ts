@@ -32,11 +32,11 @@ describe('the rule', () => {
       'The link Denver–Kansas City is cut.',
       'A packet (Probe 930) from Seattle to New York is lost at the cut.',
       'Denver and Kansas City write a new announcement, without the lost neighbour.',
-      'News of a dead link at Denver and Kansas City is flooded to other routers.',
+      'News that Denver and Kansas City have lost a neighbour is flooded to other routers.',
       'All 11 nodes recompute routes with Dijkstra.',
-      'Probes reach New York again, with 6 still missing.',
+      'Probes reach New York again.',
     ]);
-    expect(zh[3]).toBe('Denver 和 Kansas City 有链路失效的消息泛洪到其他路由器。');
+    expect(zh[3]).toBe('Denver 和 Kansas City 有邻居失联的消息泛洪到其他路由器。');
     expect(zh[4]).toBe('全部 11 个节点用 Dijkstra 算法重算路由。');
     expect(steps[3]!.nodes).toHaveLength(11);
   });
@@ -101,12 +101,12 @@ describe('the rule', () => {
     expect(en[1]).toMatch(/^Scenario event: /);
   });
 
-  test('tells the work that waits for a frozen node, and the end of the pause', async () => {
+  test('tells the packet that waits for a frozen node, and the end of the pause', async () => {
     const { en } = await tell('balance-black-hole', {
       at: 4 * SECOND,
       do: [{ kind: 'pause', node: 'S1', for: 3 * SECOND }],
     });
-    expect(en.slice(-2)).toEqual(['A request is not answered in time.', 'S1 runs again.']);
+    expect([en[1], en.at(-1)]).toEqual(['A packet waits unread at the frozen S1.', 'S1 runs again.']);
   });
 
   test('does not join what happens seconds apart', async () => {
@@ -264,7 +264,7 @@ test('the families word only scenarios, notes and slots that exist, alike in bot
   const wrong = [...Object.entries(sentences), ...written].filter(([name, { says }]) => {
     const [key = '', form = ''] = name.split('_');
     const kind = kinds.get(key);
-    if (key === 'lost' || key === 'stuck') return !registry.some(({ protocol }) => protocol.name === form);
+    if (key === 'lost') return !registry.some(({ protocol }) => protocol.name === form);
     const known = kind ? ['node', ...kind.slots, ...(kind.forms?.[form] ?? [])] : [];
     const usedIn = (language: 'en' | 'zh') =>
       [...new Set(Object.values(slotsOf({ says: textInLanguage(language, says) })).flat())].sort();

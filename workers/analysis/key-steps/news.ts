@@ -27,10 +27,15 @@ export function happensAnyway(run: HappeningsRead, other: HappeningsRead): (happ
 const queueOf = ({ args: { waiting }, slots }: Worded): number =>
   typeof waiting === 'number' && slots.same.includes('waiting') ? waiting : 0;
 
-function countByTopic({ happenings }: HappeningsRead, until: Nanoseconds): ReadonlyMap<string, number> {
+/** Notes that share a sentence may still tell different news, such as a longer and a shorter route. */
+const newsOf = ({ key, topic }: Worded): string => `${key} ${topic}`;
+
+/** @returns for any happening, how many with its note and its topic a run has */
+function countAlike({ happenings }: HappeningsRead, until: Nanoseconds): (happening: Worded) => number {
   const counts = new Map<string, number>();
-  for (const { topic, event } of happenings) if (event.time <= until) counts.set(topic, (counts.get(topic) ?? 0) + 1);
-  return counts;
+  const countOf = (happening: Worded): number => counts.get(newsOf(happening)) ?? 0;
+  for (const each of happenings) if (each.event.time <= until) counts.set(newsOf(each), countOf(each) + 1);
+  return countOf;
 }
 
 /**
@@ -39,36 +44,34 @@ function countByTopic({ happenings }: HappeningsRead, until: Nanoseconds): Reado
  */
 export function isNewsAgainst(run: HappeningsRead, other: HappeningsRead): (happening: Worded) => boolean {
   const until = Math.min(run.until, other.until);
-  const counts = countByTopic(run, until);
-  const usualCounts = countByTopic(other, until);
+  const countOf = countAlike(run, until);
+  const usualCountOf = countAlike(other, until);
   const usualQueues = new Map<string, number>();
   for (const each of other.happenings) {
     if (queueOf(each) > (usualQueues.get(each.topic) ?? 0)) usualQueues.set(each.topic, queueOf(each));
   }
   const isInOther = occursIn(other);
   return (happening) => {
-    const { topic } = happening;
-    if (queueOf(happening)) return queueOf(happening) > 2 * (usualQueues.get(topic) ?? 1);
-    return (counts.get(topic) ?? 0) >= 2 * (usualCounts.get(topic) ?? 0) && !isInOther(happening);
+    if (queueOf(happening)) return queueOf(happening) > 2 * (usualQueues.get(happening.topic) ?? 1);
+    return countOf(happening) >= 2 * usualCountOf(happening) && !isInOther(happening);
   };
 }
 
-/** By topic, the time of its only note; undefined for a topic with several. */
-function timeSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Nanoseconds | undefined> {
-  const times = new Map<string, Nanoseconds | undefined>();
-  for (const { source, topic, event } of happenings) {
-    if (source === 'note') times.set(topic, times.has(topic) ? undefined : event.time);
+/** By topic, its only note; undefined for a topic with several. */
+function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Worded | undefined> {
+  const notes = new Map<string, Worded | undefined>();
+  for (const each of happenings) {
+    if (each.source === 'note') notes.set(each.topic, notes.has(each.topic) ? undefined : each);
   }
-  return times;
+  return notes;
 }
 
-/** For what happens once in each run, and over a second apart: its time in the other run. */
-export function usualTimeIn(other: HappeningsRead | undefined, run: HappeningsRead) {
-  const times = timeSingleNotes(run.happenings);
-  const usualTimes = timeSingleNotes(other?.happenings ?? []);
-  return ({ topic }: Worded): Nanoseconds | undefined => {
-    const time = times.get(topic);
-    const usual = usualTimes.get(topic);
-    return time !== undefined && usual !== undefined && Math.abs(time - usual) > SECOND ? usual : undefined;
+/** For what happens once in each run, and over a second apart: its counterpart in the other run. */
+export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
+  const notes = listSingleNotes(run.happenings);
+  const usualNotes = listSingleNotes(other?.happenings ?? []);
+  return ({ topic, event }: Worded): Worded | undefined => {
+    const usual = notes.get(topic) && usualNotes.get(topic);
+    return usual && Math.abs(event.time - usual.event.time) > SECOND ? usual : undefined;
   };
 }

@@ -11,7 +11,7 @@ import { listResults } from '../answer/result.ts';
 import { DETECTION_SETTLINGS, isIdle } from '../answer/two-runs.ts';
 import type { Period } from '../runs/recorder.ts';
 import { BEGINNING, deadlineAfter, runTo } from '../runs/run.ts';
-import { happeningsOf, watchCuts, watchStuckWork } from './happenings.ts';
+import { happeningsOf, watchCuts } from './happenings.ts';
 import { withWording, type Sentences, type Worded } from './wording.ts';
 
 /** For each run that is read. */
@@ -54,14 +54,11 @@ function* read(kernel: Kernel, sentences: Sentences, until: number, isOver?: () 
   const { world } = kernel;
   const lastEvent = world.event + EVENTS_MAX;
   const violationsBefore = world.violations.length;
-  const findStuck = watchStuckWork(kernel);
   const repeatsCut = watchCuts(world);
   const happenings: Worded[] = [];
   const isCutShort = yield* replayUntil(kernel, until, (event) => {
     if (repeatsCut(event)) return false;
-    for (const each of [...happeningsOf(event, kernel), ...findStuck(event)]) {
-      happenings.push(withWording(each, sentences));
-    }
+    for (const each of happeningsOf(event, kernel)) happenings.push(withWording(each, sentences));
     return event.event >= lastEvent || world.violations.length > violationsBefore || isOver?.();
   });
   return { happenings, until: isCutShort ? world.time : until, hasEnded: !isCutShort && kernel.nextTime === null };
@@ -99,7 +96,7 @@ export function* readWithAndWithout(
   sentences: Sentences,
 ): Pausable<ComparedRun> {
   const at = action?.at ?? { ...BEGINNING, time: from };
-  // Stuck work is sought only after a user's action: it needs the metrics.
+  // A recovery is awaited only after a user's action: it needs the metrics.
   const folds = action ? 'metrics' : 'invariants';
   const { setup } = tape;
   function* start(origin: Tape, interventions: Action['without']): Pausable<Kernel> {

@@ -12,10 +12,10 @@ import { chooseBest, listCandidates, withoutRoutine, withLastRepetition, type Ca
 import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
 import { happensAnyway, occursIn } from './news.ts';
-import { keepOnly, readWithAndWithout, type Action, type ComparedRun, type HappeningsRead } from './reading.ts';
+import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
 import { asEarlierAction, asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { makeSteps, type Chosen } from './step.ts';
-import type { Worded } from './wording.ts';
+import { valuesIn, type Worded } from './wording.ts';
 
 /** A list with fewer steps is filled with ordinary events. */
 const STEPS_FEW = 5;
@@ -24,24 +24,30 @@ const STEP_LENGTH_MAX = SECOND;
 
 type RankedRun = ComparedRun & { readonly candidates: readonly Candidate[] };
 
-/** Drops the notes that would read as effects of the action, but do not lead from it to its result. */
-function withoutOldNews(run: HappeningsRead, { findOldNews = [] }: FamilySteps): HappeningsRead {
+const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
+  source === 'action' && !without.some(({ id }) => id === event.by);
+
+/** Drops what would read as an effect of the action: old news, and the losses at the faults of other actions. */
+function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [] }: FamilySteps): ComparedRun {
+  const { run, without } = compared;
   const old = new Set(findOldNews.flatMap((find) => find(run.happenings)));
-  return keepOnly(run, (happening) => !old.has(happening));
+  const own = run.happenings.filter((each) => isOwnAction(each, action));
+  const hit = new Set<unknown>(own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []));
+  const isKept = (each: Worded): boolean =>
+    !old.has(each) && (!isLostToFault(each) || hit.has(each.args[each.key === 'lost.cut' ? 'link' : 'node']));
+  return { ...compared, run: keepOnly(run, isKept), without: without && keepOnly(without, isKept) };
 }
 
 /** The candidates that follow from the action. A finite job that has ended keeps its routine too, but no old losses. */
-function keepEffects({ candidates, run }: RankedRun, { without, unedited }: Action, isFinite: boolean) {
-  const isOwnAction = ({ source, event }: Candidate): boolean =>
-    source === 'action' && !without.some(({ id }) => id === event.by);
+function keepEffects({ candidates, run }: RankedRun, action: Action, isFinite: boolean) {
   // The scenario may have an event at the action's own address.
-  const start = candidates.find(isOwnAction)?.event.event ?? 0;
-  // After an edit, the run repeats the earlier faults, and their losses.
-  const effects = unedited
-    ? candidates.filter((each) => (each.source === 'action' ? isOwnAction(each) : !isLostToFault(each)))
+  const start = candidates.find((each) => isOwnAction(each, action))?.event.event ?? 0;
+  // After an edit, the run repeats the earlier faults.
+  const effects = action.unedited
+    ? candidates.filter((each) => each.source !== 'action' || isOwnAction(each, action))
     : candidates.filter(({ event }) => event.event >= start);
   if (run.hasEnded && isFinite) return effects.filter(({ source, isNews }) => isNews || source !== 'lost');
-  return withLastRepetition(withoutRoutine(effects, without.length === 0), run);
+  return withLastRepetition(withoutRoutine(effects, action.without.length === 0), run);
 }
 
 /** Whether the run without the action has all that would be told, and no news of its own. */
@@ -64,7 +70,9 @@ function explain(
 ): Partial<StepWording> {
   const { input } = step.event;
   if (!action) return {};
-  if (step.usualTime !== undefined) return { why: usuallyAt(step.usualTime) };
+  const shown = step.wording ? step.slots.same : Object.keys(step.args);
+  const like = step.counterpart;
+  if (like && valuesIn(like, shown) === valuesIn(step, shown)) return { why: usuallyAt(like.event.time) };
   if (input.kind !== 'intervention' || step.source === 'note' || !step.wording) return {};
   const isThis = ({ id }: AddressedIntervention): boolean => id === input.intervention.id;
   if (setup.scenario.interventions.some(isThis)) return { says: asScripted(step.wording.says) };
@@ -119,7 +127,7 @@ export function* findByRule(
   const compared: ComparedRun[] = [];
   for (const [at, tape] of tapes.entries()) {
     const read = yield* readWithAndWithout(tape, period, actions?.[at], wording.sentences ?? {});
-    const whole = hasAction ? { ...read, run: withoutOldNews(read.run, wording) } : read;
+    const whole = read.action ? withoutOldNews(read, read.action, wording) : read;
     compared.push(members ? narrowToMembers(whole, members) : whole);
   }
   const runs = compared.map((each, at): RankedRun => {

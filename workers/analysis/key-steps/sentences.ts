@@ -7,8 +7,6 @@ import { MILLISECOND, type Nanoseconds } from '../../core/model/time.ts';
 
 const cut = say('The {link+:link|links} {link+} {link+:is|are} cut.', '{link+} 的链路断开。');
 const repaired = say('The {link+:link|links} {link+} {link+:is|are} repaired.', '{link+} 的链路恢复。');
-const stuckWrite = say('A write is not done in time.', '有写入没能按时完成。');
-const stuckMessage = say('A message is not handled in time.', '有消息没能按时处理。');
 
 /** The reasons of a user's action after which the protocols do the same. */
 export const changesNothing = {
@@ -98,11 +96,6 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
     'A frozen node refuses nothing, so others notice it only by a timeout.',
     '暂停的节点不会拒绝任何请求，别人只能靠超时发现它。',
   ),
-  'stuck.requests': say('A request is not answered in time.', '有请求没能按时得到应答。'),
-  'stuck.writes': stuckWrite,
-  'stuck.entries': stuckWrite,
-  'stuck.messages': stuckMessage,
-  'stuck.deliveries': stuckMessage,
   'lost.loss': say(
     'The link {link} loses a packet ({message}) for {to}.',
     '链路 {link} 丢了一个发往 {to} 的数据包（{message}）。',

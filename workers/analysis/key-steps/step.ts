@@ -56,12 +56,11 @@ function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefi
   return firsts.some(({ from }) => receivers.has(from)) ? firsts : undefined;
 }
 
-/** What the stage highlights for a step. Stuck work has no place: its event is only the one at which it was noticed. */
+/** What the stage highlights for a step. */
 function litBy(members: readonly Happening[], { nodes, links }: Topology) {
-  const own = members.filter(({ source }) => source !== 'stuck');
-  const parts = findFlood(own) ?? own.flatMap(({ event }) => [event.input, ...event.effects]);
+  const parts = findFlood(members) ?? members.flatMap(({ event }) => [event.input, ...event.effects]);
   const named = new Set<unknown>([
-    ...own.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
+    ...members.flatMap(({ args, event }) => [event.node, ...Object.values(args).flat()]),
     ...parts.map((part) => 'link' in part && part.link),
   ]);
   return {
@@ -106,12 +105,12 @@ export function makeSteps<Each extends Happening>(
   const topology = wholeTopology(setup.scenario, setup.interventions);
   const steps: KeyStep[] = [];
   let before = Infinity;
-  // Backwards, because a step has to end before the one that it leads to. A lost packet or a wait follows from none.
+  // Backwards, because a step has to end before the one that it leads to. A lost packet follows from none.
   for (const each of chosen.toReversed()) {
     const members = joinLike(each, all, before);
     const [first] = each.members;
     const last = members.at(-1) ?? first;
-    if (!['lost', 'stuck'].includes(first.source)) before = last.event.event;
+    if (first.source !== 'lost') before = last.event.event;
     const { says, why, label } = each.wording;
     steps.unshift({
       run: each.run,

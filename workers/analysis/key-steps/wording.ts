@@ -20,7 +20,7 @@ const LISTED_MAX = 5;
 export const nameOf = ({ key, args: { form } }: Pick<Happening, 'key' | 'args'>): string =>
   typeof form === 'string' ? `${key}_${form}` : key;
 
-/** Undefined for a note that is told by its caption. A protocol may give the reason for a loss or for stuck work. */
+/** Undefined for a note that is told by its caption. A protocol may give the reason for a loss. */
 export function wordingOf(happening: Happening, sentences: Sentences): StepWording | undefined {
   const { source, key, args } = happening;
   const name = nameOf(happening);

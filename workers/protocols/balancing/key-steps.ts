@@ -77,10 +77,6 @@ export const keySteps: FamilySteps = {
       '{node} panics: too few servers are healthy, so it uses all.',
       '健康的服务器太少，{node} 进入恐慌模式，所有服务器照用。',
     ),
-    stuck_balance: say(
-      'A request waits until its server answers, or until its timeout, if it has one.',
-      '请求要一直等到服务器应答；设了超时的，最多等到超时。',
-    ),
   },
   named: completeSteps({
     'balance-turns': {

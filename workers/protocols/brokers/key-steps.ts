@@ -96,14 +96,6 @@ export const keySteps: FamilySteps = {
       'The new assignment gives {node} {partitions}.',
       '按新的分配，{node} 负责读取 {partitions}。',
     ),
-    stuck_kafka: say(
-      'A partition has one leader, and one reader in a group. It waits for a slow one, and a silent one is replaced only after a timeout.',
-      '每个分区只有一个领导者，在一个组里也只有一个消费者。它们慢了只能等，失联了也要超时后才换人。',
-    ),
-    stuck_rabbitmq: say(
-      'A message needs a working queue and a free consumer. A quorum queue works only with a majority of its brokers.',
-      '消息要有可用的队列和空闲的消费者；仲裁队列还需要过半的节点在线。',
-    ),
   },
   named: completeSteps({
     ...rabbitmqSteps,

@@ -127,7 +127,6 @@ export const keySteps: FamilySteps = {
       'Raft needs only a majority. But a follower that misses the leader’s heartbeats asks for votes.',
       'Raft 有多数派就能工作，但收不到领导者心跳的跟随者会发起选举。',
     ),
-    stuck_raft: say('An entry is committed only when a majority has it.', '条目要复制到多数派才能提交。'),
   },
   named: completeSteps({
     'raft-wrong-side': {

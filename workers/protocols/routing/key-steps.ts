@@ -47,12 +47,20 @@ const viaNeighbour = [
   '经 {from} 到 {to}：{told} + {cost} = {metric}',
 ] as const;
 
-/** The notes about another router's LSA whose origin has no note about it. A repair may let such an old LSA spread on. */
+/**
+ * A repair lets old news spread on: in an LSA whose origin has no note about it, or in a new LSA that still lacks a
+ * neighbour. Routes that are computed before any new LSA follow from old news too.
+ */
 function findOldLsas(notes: readonly StepNote[]): StepNote[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
   const numbered = notes.filter(({ key, args }) => key.startsWith('link-state.') && 'sequence' in args);
-  const issued = new Set(numbered.filter(({ args }) => !('origin' in args)).map(lsaOf));
-  return numbered.filter((note) => !issued.has(lsaOf(note)));
+  const own = numbered.filter(({ args }) => !('origin' in args));
+  const issued = new Set(own.map(lsaOf));
+  const losers = own.flatMap(({ key, args }) => (key === 'link-state.originate-lost' ? [args['node']] : []));
+  const isOldLoss = ({ key, args }: StepNote) => key === 'link-state.learn-lost' && !losers.includes(args['origin']);
+  const firstIssue = own[0]?.event.event ?? 0;
+  const early = notes.filter(({ key, event }) => key.startsWith('link-state.spf') && event.event < firstIssue);
+  return [...early, ...numbered.filter((note) => !issued.has(lsaOf(note)) || isOldLoss(note))];
 }
 
 /** Each change of the network starts Dijkstra's search again, and only the last search gives the result. */
@@ -72,8 +80,12 @@ function findFilledGaps(notes: readonly StepNote[]): StepNote[] {
   return notes.filter((note) => note.key === 'probe.gap' && late.has(nameOf(note, Number(note.args['skipped']))));
 }
 
+/** A timer that was set for an LSA which has been acknowledged since. */
+const findIdleTimers = (notes: readonly StepNote[]): StepNote[] =>
+  notes.filter(({ key, args }) => key === 'link-state.resend' && args['form'] === 'early');
+
 export const keySteps: FamilySteps = {
-  findOldNews: [findOldLsas, findEarlierSearches, findFilledGaps],
+  findOldNews: [findOldLsas, findEarlierSearches, findFilledGaps, findIdleTimers],
   tracers: { probe: probeTracer },
   timers: {
     'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },
@@ -127,8 +139,8 @@ export const keySteps: FamilySteps = {
       '这条通告叫 LSA，列出路由器现有的链路。',
     ),
     'link-state.learn-lost': say(
-      'News of a dead link at {origin+} is flooded to {node+:another router|other routers}.',
-      '{origin+} 有链路失效的消息泛洪到{node+:另一台|其他}路由器。',
+      'News that {origin+} {origin+:has|have} lost a neighbour is flooded to {node+:another router|other routers}.',
+      '{origin+} 有邻居失联的消息泛洪到{node+:另一台|其他}路由器。',
       'Each router takes the link off its map, and passes the news on.',
       '每台路由器从自己的拓扑图中删去这条链路，再把消息传下去。',
     ),
@@ -150,10 +162,7 @@ export const keySteps: FamilySteps = {
     'link-state.spf-rerouted': recomputed,
     'link-state.spf-lost': recomputed,
     'link-state.spf-gained': recomputed,
-    'probe.gap': say(
-      'Probes reach {node} again, with {skipped} still missing.',
-      '探测包又能到达 {node} 了，前面还有 {skipped} 个没到。',
-    ),
+    'probe.gap': say('Probes reach {node} again.', '探测包又能到达 {node} 了。'),
     'dijkstra.find': say(
       '{to} is reached via {via}, at distance {distance}.',
       '经 {via} 可以到达 {to}，距离为 {distance}。',

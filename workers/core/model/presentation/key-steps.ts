@@ -50,12 +50,12 @@ export type FamilySteps = {
   readonly timers?: { readonly [name: string]: InEachLanguage };
   /**
    * Short sentences by a note's key or by `KEY_FORM`. Notes that share an entry count as one kind. `lost_PROTOCOL` says
-   * what a lost message means to that protocol, and `stuck_PROTOCOL` what its work waits for, whatever its settings.
+   * what a lost message means to that protocol, whatever its settings.
    */
   readonly sentences?: { readonly [note: string]: StepWording };
   /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
   readonly labels?: StepLabels;
-  /** Each finds, among the notes after an action, those that are from before it or out of date. They are no step. */
+  /** Each finds, among the notes after an action, those that are old news or none. They are no step. */
   readonly findOldNews?: readonly ((notes: readonly StepNote[]) => readonly StepNote[])[];
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };

@@ -206,8 +206,7 @@ export const texts = {
   'link-state.spf-scheduled.why': '<v>delay</v>= <b>{delay}</b> ms (back-off: {backoff})',
   'link-state.spf-same.sentence': '<n>{node}</n> ran Dijkstra. No route changed.',
   'link-state.spf-same.why': '<v>routes</v>= <b>{reached}</b>, changed <b>0</b>',
-  'link-state.spf-first.sentence':
-    '<n>{node}</n> ran Dijkstra and filled its forwarding table. No router that it reached is farther than <n>{to}</n>.',
+  'link-state.spf-first.sentence': '<n>{node}</n> ran Dijkstra and filled its forwarding table.',
   'link-state.spf-first.why':
     '<v>d({to})</v>= d({via}) + cost = <b>{distanceVia}</b> + <b>{cost}</b> = <b>{distance}</b>',
   'link-state.spf-gained.sentence':

@@ -173,8 +173,7 @@ export const texts = {
   'link-state.spf-scheduled.why': '<v>延迟</v>= <b>{delay}</b> ms（退避：{backoff}）',
   'link-state.spf-same.sentence': '<n>{node}</n> 运行了 Dijkstra 算法，路由没有变化。',
   'link-state.spf-same.why': '<v>路由</v>= <b>{reached}</b> 条，变化 <b>0</b> 条',
-  'link-state.spf-first.sentence':
-    '<n>{node}</n> 运行 Dijkstra 算法，生成了转发表，这次算到的路由器都不比 <n>{to}</n> 更远。',
+  'link-state.spf-first.sentence': '<n>{node}</n> 运行 Dijkstra 算法，生成了转发表。',
   'link-state.spf-first.why':
     '<v>d({to})</v>= d({via}) + 代价 = <b>{distanceVia}</b> + <b>{cost}</b> = <b>{distance}</b>',
   'link-state.spf-gained.sentence': '<n>{node}</n> 重新计算路径：<n>{to}</n> 变为可达，共 {changed} 条路由变化。',
