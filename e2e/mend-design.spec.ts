@@ -36,7 +36,7 @@ test('a weak spot stays through a useless edit and a useful one, and both design
   await button(page, /^api\b.*Service/i).click();
   await set(page, 'Workers per instance', '5');
   await expect(label(page)).toHaveText('api: Workers per instance 4 → 5', WORK);
-  await expect(sentences(page)).toHaveText(/fail, with or without the change/, WORK);
+  await expect(sentences(page)).toHaveText(/fail, and as many without the change/, WORK);
 
   await set(page, 'Instances', '3');
   await expect(label(page)).toHaveText('api: Instances 1 → 3', WORK);

@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findRecovery } from '../../core/model/work/recovery.ts';
 import { viewsOf } from '../runs/facts.ts';
-import { listResults } from './result.ts';
+import { listResults, tellNewMember } from './result.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 export type ResultReading = ReturnType<typeof readResult>;
@@ -22,12 +22,14 @@ function listRoles({ world }: Kernel) {
 }
 
 /** A place in the changed run, and what its picture `shows` of the answer. */
-export function readResult({ without, with: changed, until }: TwoRuns) {
+export function readResult(runs: TwoRuns) {
+  const { without, with: changed, until } = runs;
   const { recent, overdue, agreement } = changed.report(until).headline;
   return {
     place: findEnd(changed.kernel, until),
     shows: {
       results: listResults(changed.kernel, without.kernel, until),
+      member: tellNewMember(runs),
       roles: agreement && listRoles(changed.kernel),
       hasOverdue: overdue > 0,
     },

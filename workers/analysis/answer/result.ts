@@ -12,7 +12,7 @@ import { tableKeys } from '../../core/util/table.ts';
 import { isAboutRouting, listStreams } from '../paths.ts';
 import { isNotable } from '../runs/effect/effect.ts';
 import { tellRoutes } from './routes.ts';
-import { readAgreement } from './run-watch.ts';
+import { readAgreement, type RunWatch } from './run-watch.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 const RESULTS_SHOWN = 2;
@@ -53,7 +53,7 @@ function findNewMember({ without, with: { kernel } }: TwoRuns): string | undefin
 }
 
 /** What has become of a consumer or a router that only the changed run has. */
-function tellNewMember(runs: TwoRuns): AnswerSentence | null {
+export function tellNewMember(runs: TwoRuns): AnswerSentence | null {
   const { kernel, handled } = runs.with;
   const { world, worldView } = kernel;
   const node = findNewMember(runs);
@@ -117,10 +117,11 @@ export function tellFixedServer({ with: changed, until }: TwoRuns): AnswerSenten
 }
 
 /** Counts the losses of the leader, if there are several: the steps tell one election, and the result only the last. */
-export function tellLostLeaders({ with: changed }: TwoRuns): AnswerSentence | null {
-  const agreement = readAgreement(changed.kernel);
-  const count = (agreement?.losses ?? 0) - (changed.agreementBefore?.losses ?? 0);
-  return agreement?.on === 'leader' && count > 1 ? { key: 'answer.leader.lost', args: { count } } : null;
+export function tellLostLeaders({ without, with: changed }: TwoRuns): AnswerSentence | null {
+  const lossesOf = (run: RunWatch) => (readAgreement(run.kernel)?.losses ?? 0) - (run.agreementBefore?.losses ?? 0);
+  const args = { count: lossesOf(changed), before: lossesOf(without) };
+  const isUnsteady = readAgreement(changed.kernel)?.on === 'leader' && Math.max(args.count, args.before) > 1;
+  return isUnsteady && args.count > 0 ? { key: 'answer.leader.lost', args } : null;
 }
 
 /** Each protocol's sentence on how the changed run ends, and whether it would be the same without the change. */

@@ -16,7 +16,8 @@ export const texts = {
   'answer.majority.voters': '<n>{node}</n> leads, and the voters end as <n>{nodes}</n> instead of <n>{before}</n>.',
   'answer.majority.two': 'There are two leaders: <n>{node}</n> has a majority and can commit, <n>{before}</n> cannot.',
   'answer.leader.none': '<b>No running node</b> leads.',
-  'answer.leader.lost': 'On the way, the cluster loses its leader {count} times.',
+  'answer.leader.lost':
+    'On the way, the cluster loses its leader {count} {count:time|times}, against {before} without the change.',
   'answer.leader.same': '<n>{node}</n> leads, with or without the change.',
   'answer.leader.new': '<n>{node}</n> leads at the end.',
   'answer.leader.several': '<n>{nodes}</n> each take themselves for the leader.',
@@ -77,7 +78,7 @@ export const texts = {
   'answer.balancer.servers': '<n>{node}</n> ends with {count} of {all} servers in rotation.',
   'answer.balancer.shift':
     'The load shifts: <n>{to}</n> gets {more} more {more:request|requests}, and <n>{from}</n> {fewer} fewer.',
-  'answer.instances': '{part} runs on <b>{count}</b> instead of {before} {before:instance|instances}.',
+  'answer.instances': '{part} ends with <b>{count}</b> instead of {before} {before:instance|instances}.',
   'answer.instances.none': '<b>No instance</b> of {part} is available.',
   'answer.datagrams': 'The running nodes have received <b>{now}</b> datagrams instead of {before}.',
   'answer.page': 'The page has loaded after <b>{now}</b>.',
@@ -121,7 +122,7 @@ export const texts = {
   'answer.work.worse': '<b>{now} of {all}</b> {work} {harm}: {share} instead of {shareBefore}.',
   'answer.work.better': 'A smaller share of {work} {harm}: <b>{share}</b> ({now} of {all}) instead of {shareBefore}.',
   'answer.work.none': 'No clear difference in how many {work} {harm}: {now}, against {before}.',
-  'answer.work.same': '{now} of {all} {work} {harm}, with or without the change.',
+  'answer.work.same': '{now} of {all} {work} {harm}, and as many without the change.',
   'answer.work.counts': 'The number of {work} that {harm} is {now}, against {before} without the change.',
   'answer.work.unharmed': 'From then on no {work} {harm}, with or without the change.',
   'answer.work.new': '<b>{now} of {all}</b> {work} are done in time.',

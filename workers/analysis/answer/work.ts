@@ -66,8 +66,7 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
   const [before, now] = [countHarmed(finding, 'without'), countHarmed(finding, 'with')];
   const args = { now: formatCount(now), all: formatCount(changed.judged), before: formatCount(before) };
-  const isSame = now === before && changed.judged === without.judged && !isClear(finding);
-  if (isSame && now > 0) return { key: 'answer.work.same', args };
+  if (now === before && now > 0 && !isClear(finding)) return { key: 'answer.work.same', args };
   const isNew = countBad(without) === 0 && countBad(changed) > 0;
   const differ = (a: number, b: number): boolean => Math.abs(a - b) >= Math.min(a, b, FEW_UNITS) && isNotable(a, b);
   const countsDiffer = differ(without.failed, changed.failed) || differ(without.late, changed.late);
@@ -84,6 +83,11 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
 /** The weightiest of the clear findings, as a reader would weigh them. */
 function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   if (first.kind === 'lost' && first.size > 0) return first;
+  // The mean delay leaves out the units that fail, so it is no measure where many more do in one run.
+  const [before, now] = [first.without.failed, first.with.failed];
+  if (first.kind === 'slower' && Math.abs(now - before) >= FEW_UNITS && isNotable(before, now)) {
+    return { ...first, kind: 'lost', size: now / first.with.judged - before / first.without.judged };
+  }
   // Clients that are stuck or dead have one bad unit each, and the news is that they send no more.
   const stoppedSending = findings.find(
     ({ kind, size, group }) => kind === 'missing' && size > 0.5 && isSameGroup(first.group, group),
@@ -214,7 +218,6 @@ function findHarm({ kind, size, without, with: changed }: Finding, { key }: Answ
   const waits = kind === 'lost' ? 0 : changed.late - without.late;
   if (key !== 'answer.work.none' && failures + waits > 0) return failures >= waits ? 'fails' : 'waits';
   if (size < 0 && kind !== 'missing') return 'improves';
-  if (key === 'answer.work.counts' && countBad(changed) < countBad(without)) return 'improves';
   return countBad(changed) > 0 ? 'remains' : undefined;
 }
 

@@ -49,7 +49,9 @@ function findHarmed(usual: readonly Fate[], changed: readonly Fate[], from: Nano
 function findRemaining(changed: readonly Fate[], { from, harm, sentences }: RunDifference): Fate[] {
   if (sentences.some(({ key }) => key.startsWith('answer.outage.ends'))) return [];
   const begun = changed.filter(({ since }) => since >= from).sort((a, b) => a.since - b.since);
-  const unhelped = changed.filter(({ how }) => how === 'waiting' || (how === 'failed' && harm === 'remains'));
+  const unhelped = changed.filter(
+    ({ how, time }) => time > from && (how === 'waiting' || (how === 'failed' && harm === 'remains')),
+  );
   const last = begun.length > 0 ? begun.slice(begun.length >> 1) : unhelped;
   return fromMiddle(last.filter(({ how, isLate }) => how === 'failed' || isLate)).slice(0, 1);
 }
@@ -62,8 +64,6 @@ function listOfGroup(fates: Fates, { harmed, until }: RunDifference): Fate[] {
   const hasOwn = alike.some(({ group }) => group === harmed?.name);
   return alike.filter(({ group }) => !hasOwn || group === harmed?.name || !isNamed(group));
 }
-
-const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) => how === 'failed');
 
 /** Units with the fate that the answer tells of, and their part in that answer. */
 function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDifference) {
@@ -79,14 +79,7 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
     const units = findHarmed(before, harm === 'waits' ? late : alike, from);
     return { units: units.length > 0 ? units : findHarmed(before, alike, from), role: 'harmed' } as const;
   }
-  const units = harm ? findRemaining(now, answer) : [];
-  if (units.length === 0 && harm === 'improves') {
-    // The same unit may have another name in each run, so only the counts show that a failure is spared.
-    const failsLess = listFailed(now).length < listFailed(before).length;
-    const alike = before.filter(({ how }) => (how === 'failed') === failsLess);
-    return { units: findHarmed(now, alike, from), role: 'spared' } as const;
-  }
-  return { units, role: 'remaining' } as const;
+  return { units: harm ? findRemaining(now, answer) : [], role: 'remaining' } as const;
 }
 
 /** The nodes and links that a change acts on. An edit, or a setting of all nodes, has none. */
@@ -138,7 +131,6 @@ export function* findCause(
 ): Pausable<HarmCause> {
   const { sentences, until } = answer;
   const { units, role } = findExamples(fates, answer);
-  const source = role === 'spared' ? unchanged : tape;
   const targets = findTargets(unchanged, tape);
   // A wait for a fault that both runs have is no harm of the change.
   const suspects = role === 'remaining' ? undefined : targets;
@@ -146,10 +138,10 @@ export function* findCause(
   let followed: Followed | null = null;
   // The change may also drive work into an earlier fault, which would then pass for the cause.
   for (const unit of units) {
-    followed = yield* follow(source, { unit, hasActed: false, suspects }, wording, until);
+    followed = yield* follow(tape, { unit, hasActed: false, suspects }, wording, until);
     if (!targets || !hasEarlierFault || meetsTarget(followed, targets)) break;
   }
-  const example = source === tape && followed?.steps.length ? followed.unit : undefined;
+  const example = followed?.steps.length ? followed.unit : undefined;
   // The harm that both runs have is not that result's doing.
   if (answer.harm !== 'remains' && tellsCause(sentences)) return { example };
   const tellsOutage = sentences.some(({ key }) => key.startsWith('answer.outage'));
@@ -157,7 +149,7 @@ export function* findCause(
   const timers = outage && (yield* tellTimers(tape, outage, wording));
   if (timers) return { example, cause: [timers] };
   if (!followed?.reasons.length || (role === 'harmed' && wasHarmedBefore(followed, answer.from))) return {};
-  const { account } = source.head.folds.accounts(source.head.world)[followed.unit.account]!;
+  const { account } = tape.head.folds.accounts(tape.head.world)[followed.unit.account]!;
   const told = [introduceExample(account.headline.unit, role, followed.unit.since), ...followed.reasons];
   return role === 'harmed' ? { example, cause: told } : { example, afterword: told };
 }

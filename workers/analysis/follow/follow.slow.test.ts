@@ -64,6 +64,12 @@ test('a write in the minority is not committed, and is overwritten when the part
   expect((await act(3000, { kind: 'crash', node: 'S1' })).followed).toBeNull();
 });
 
+test('a write across routers has no step for the hops of its copies', async () => {
+  const { act, send } = await open('raft-backbone');
+  await act(12_000, { kind: 'crash', node: 'CHIN' });
+  expect(stepsOf(await send(13_500, 'DNVR')).join()).toMatch(/^(?!.*forwards).*commits it/);
+});
+
 test('no timer is named as what a recovery waits for where none comes', async () => {
   const raft = await open('raft-leader-crash');
   await raft.act(1000, { kind: 'partition', cuts: ['S2', 'S3', 'S4', 'S5'].map((end) => ({ link: `S1-${end}` })) });
@@ -415,7 +421,7 @@ describe('an answer says why', () => {
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });
-    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/Propagation on all its hops took/);
+    expect((await answer()).sentences.at(-1)!.key).toBe('answer.work.delay');
   });
 
   test('the crash of its client is the last step of a request', async () => {
@@ -440,9 +446,8 @@ describe('an answer says why', () => {
   test('the crash of a slow worker that hoards messages shortens the longest wait', async () => {
     const { act, answer } = await open('broker-prefetch');
     await act(1510, { kind: 'crash', node: 'w1' });
-    const { sentences, afterword } = await answer();
+    const { sentences } = await answer();
     expect(sentences.map(({ key }) => key)).toEqual(['answer.takeover', 'answer.work.longest']);
-    expect(afterword?.map(textOf).join(' ')).toMatch(/in the queue at w1/);
   });
 
   test('a frozen router loses nothing, because it still forwards', async () => {

@@ -163,9 +163,10 @@ test('an action that changes nothing in an outage says why requests still fail',
   expect(answer).toMatch(/go wrong even so, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
-test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
+test('a repair tells its gain, and neither the other run’s requests nor a result that it has left as it was', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s restore C1-LB']);
-  expect(answer).toMatch(/^A smaller share of requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/^A smaller share of requests fail/);
+  expect(answer).not.toMatch(/rotation|C1–LB/);
 });
 
 test('a balancer without health checks is said to have none', async () => {
@@ -210,7 +211,7 @@ test('a dead consumer is said to keep its partition for its session', async () =
 
 test('harm that an action leaves as it is has one count', async () => {
   const answer = await answerTo('balance-weighted', ['1s cut C1-LB', '4s crash S3']);
-  expect(answer).toMatch(/(\d+) of \d+ requests fail, with or without the change/);
+  expect(answer).toMatch(/(\d+) of \d+ requests fail, and as many without the change/);
 });
 
 test('a request under way gives way to an action that does not touch it', async () => {
@@ -401,4 +402,29 @@ test('a crashed consumer is not said to have callers', async () => {
   };
   const design = temporaryFile('jobs.yaml', JSON.stringify({ parts, until: '4s' }));
   expect((await stepsOf(design, ['1s crash worker-1'])).join()).toContain('marks worker-1 as out of service');
+});
+
+test.each([
+  [
+    'a loss at an earlier fault',
+    'message-slow-subscriber',
+    ['400ms pause mail', '800ms crash orders', '1200ms restart orders'],
+    'frozen mail',
+  ],
+  ['an earlier cut in a new LSA', 'routing-two-ways', ['12s crash C', '20s cut D-B', '25s restart C'], 'B has'],
+])('%s is no step of a repair', async (_title, id, actions, text) => {
+  expect((await stepsOf(id, actions)).join()).not.toContain(text);
+});
+
+test.each([
+  ['a server that was dead before', 'balance-round-robin', ['1s cut LB-S2', '2s pause S3'], /keeps S3 in rotation/],
+  ['harm that stays', 'balance-slow-start', ['3s crash S1', '4s cut LB-S1'], /fail, and as many without/],
+  ['a duel that goes on anyway', 'paxos-multi', ['1s cut S1-S2', '2s crash S3'], /leader \d+ times, against \d+/],
+])('%s is not put down to the last action', async (_title, id, actions, answer) => {
+  expect(await answerTo(id, actions)).toMatch(answer);
+});
+
+test('a restart that saves many requests is not told by the longer delay of those that succeed', async () => {
+  const answer = await answerTo('balance-slow-start', ['1s crash S1', '1500ms pause S3', '2s restart S1']);
+  expect(answer).toContain('A smaller share of requests fail');
 });

@@ -28,6 +28,9 @@ function findIdle({ running }: RunEnd<State>, { underway }: BalancerState) {
   return idle;
 }
 
+const serves = ({ worldView }: RunEnd<State>, balancer: NodeId, server: NodeId): boolean =>
+  reachableNodes(worldView)(balancer).has(server) && worldView.isUp(server) && !worldView.isPaused(server);
+
 export const balanceResult: ResultTeller<State> = (changed, without) => {
   const { running, worldView } = changed;
   const balancer = running.find(({ state }) => state.role === 'balancer');
@@ -40,12 +43,14 @@ export const balanceResult: ResultTeller<State> = (changed, without) => {
   const { node } = balancer;
   const { out, panic } = balancer.state;
   if (panic) return { key: 'answer.balancer.panic', args: { node } };
-  const reached = reachableNodes(worldView)(node);
   const { servers, healthInterval } = worldView.config(node, 'balance') as Config;
   const used = servers.filter((server) => !out.some((each) => each.node === server));
-  const dead = used.filter((server) => !answers(server) || !reached.has(server));
+  const dead = used.filter((server) => !serves(changed, node, server));
+  const usual = without.running.flatMap(({ state }) => (state.role === 'balancer' ? state.out : []));
+  // A server that is dead and in rotation anyway belongs to an earlier action.
+  const nodes = dead.filter((server) => serves(without, node, server) || usual.some((each) => each.node === server));
   const why = healthInterval === 0 ? 'unchecked' : 'unaware';
-  if (dead.length > 0) return { key: `answer.balancer.${why}`, args: { node, nodes: dead } };
+  if (dead.length > 0) return nodes.length > 0 ? { key: `answer.balancer.${why}`, args: { node, nodes } } : null;
   const idle = findIdle(changed, balancer.state);
   if (idle) return { key: 'answer.balancer.idle', args: { node, ...idle } };
   const hasSameRotation = without.running.some(
