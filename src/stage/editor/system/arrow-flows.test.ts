@@ -23,9 +23,9 @@ test('an arrow to a region has the calls to that region', () => {
   expect(countFailed(['web api/eu', 'web api/us'], { 'web api/eu': 0, 'web api/us': 3 })).toEqual([0, 3]);
 });
 
-test('an arrow has no figures while its caller also calls a region that no arrow leads to', () => {
-  const failed = { 'api/eu db/eu': 1, 'api/eu db/us': 2, 'api/us db/us': 4, 'api/us db/eu': 0 };
-  expect(countFailed(['api/eu db/eu', 'api/us db/us'], failed)).toEqual([undefined, 4]);
+test('calls between regions without an arrow count on the arrow of their caller', () => {
+  const failed = { 'api/eu db/eu': 1, 'api/eu db/us': 2, 'api/us db/us': 4 };
+  expect(countFailed(['api/eu db/eu', 'api/us db/us'], failed)).toEqual([3, 4]);
 });
 
 test('calls that name only a part count on the arrow within the region of their caller', () => {
