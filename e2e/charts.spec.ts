@@ -127,6 +127,9 @@ test('every run has the charts of its network: delay, throughput, share delivere
   await openScenario(page, 'routing-abilene', '10.4 s');
   const charts = await drawer(page, 'Charts');
   await expect(charts.getByText(/all packets\s*\d+ delivered ÷ \(\d+ \+ 0 lost\) = 100%/)).toBeVisible();
+  await expect(
+    charts.getByText(/delay\s*queueing 0 \+ transmission [\d.]+ \+ propagation [\d.]+ = [\d.]+ ms/),
+  ).toBeVisible();
   await expect(charts.getByText(/\d+% of the delay on links so far is propagation/)).toBeVisible();
   await charts.getByRole('button', { name: /^Table: No packet has been lost/ }).click();
   await expect(charts.getByRole('row', { name: 'share delivered 100%' })).toBeVisible();

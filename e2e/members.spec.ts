@@ -143,7 +143,7 @@ test('beside the run without a join, only the new instance is removed, and the n
   await expect(node(page, 'api-3')).toHaveCount(0);
   await press(page, 'Add a server');
   await expect(node(page, 'api-4')).toHaveCount(2);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Throughput');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText('Busiest part');
 });
 
 test('a consumer stands with the others, and takes its share of the messages', async ({ page }) => {

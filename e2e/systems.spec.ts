@@ -1,9 +1,10 @@
 import { drawer, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-test('a system charts its busiest part, and follows one request through all parts', async ({ page }) => {
+test('a system names its busiest part, and follows one request through all parts', async ({ page }) => {
   await openScenario(page, 'system-checkout', '10 s');
-  await expect(await drawer(page, 'Charts')).toContainText(/highest peak is db: \d+%/);
+  await drawer(page, 'Charts');
+  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/Busiest part \d+% db/);
   await page.getByRole('button', { name: /^Delay p99/ }).click();
   await page.getByRole('button', { name: 'Follow the slowest' }).click();
   await settle(page);

@@ -50,8 +50,3 @@ until: 5s`);
     period: expect.stringMatching(/^last (59\d|600) ms$/),
   });
 });
-
-test('the strip leaves the load of a system to its cards', () => {
-  const { folds, world } = tape.head;
-  expect(figuresOf(folds.subject, [folds.headline(world)!], translate).map(({ id }) => id)).not.toContain('key');
-});

@@ -152,6 +152,16 @@ function totalFigure(id: string, metric: string, text: Translate): Figure {
   return figure.detail ? figure : { ...figure, shown };
 }
 
+/** The highest utilisation on the cards of a system. */
+function busiestPart(_reading: HeadlineReading, run?: RunHeadline): Amount | null {
+  const { parts = [], saturations = [] } = run?.system?.hasRates ? run.system : {};
+  // A part that is down or frozen is not busy, whatever it holds.
+  const running = parts.filter(({ name }) => saturations.some((each) => each.name === name && each.utilisation > 0));
+  const [busiest] = running.toSorted((a, b) => b.utilisation - a.utilisation);
+  const percent = Math.round(100 * (busiest?.utilisation ?? 0));
+  return busiest && percent > 0 ? { number: `${percent}%`, unit: busiest.name } : null;
+}
+
 /** A figure of the whole run says so where the strip has one like it for the last moments. */
 export function titleOfTotal(metric: string, name: string, text: Translate): string {
   return /delay|waitMean|throughput|reliability/i.test(metric) ? text('headline.overall', { name }) : name;
@@ -163,14 +173,16 @@ export function figuresOf(
   readings: readonly HeadlineReading[],
   text: Translate,
 ): readonly Figure[] {
-  const { keyMetric, idleMetrics, unlistedMetrics, window } = subject;
+  const { keyMetric, idleMetrics, window } = subject;
   const period = [...new Set(readings.map(({ recent }) => periodName(recent.period, window, text)))].join(' / ');
   const ofWork = [delay, throughput, reliability].map((figure) => figure(subject, period, text));
   const main =
     readings.some(({ offered }) => offered > 0) || idleMetrics.length === 0
       ? ofWork.map((figure) => ({ ...figure, detail: figure.period }))
       : idleMetrics.map((metric) => totalFigure(metric, metric, text));
-  if (keyMetric === null || unlistedMetrics.includes(keyMetric)) return main;
+  if (keyMetric === null) return main;
   const key = totalFigure('key', keyMetric, text);
-  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text) }];
+  const detail = text('headline.mean', { period });
+  const load = subject.showsLoad && { name: text('headline.busiest'), detail, series: [], shown: busiestPart };
+  return [...main, { ...key, name: titleOfTotal(keyMetric, key.name, text), ...load }];
 }

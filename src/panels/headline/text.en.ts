@@ -6,6 +6,7 @@ export const texts = {
   'headline.last': 'last {window}',
   'headline.now': 'at this instant',
   'headline.scope': '{unit}, {period}',
+  'headline.mean': 'mean, {period}',
   'headline.from-start': 'since the start',
   'headline.entries.left-out':
     '{formula}. Not counted: the scenario’s requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
@@ -24,6 +25,7 @@ export const texts = {
     'The share that is done. The rest has failed, is overdue, or is backlogged in a growing queue.',
   'headline.reliability.formula': 'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue}) = {percent}',
   'headline.key.formula': '{metric} on the command line',
+  'headline.busiest': 'Busiest part',
   'headline.while': 'While {failure}',
   'headline.state': 'State',
   'headline.state.healthy': 'Healthy',

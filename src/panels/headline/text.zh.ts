@@ -5,6 +5,7 @@ export const texts = {
   'headline.last': '最近 {window}',
   'headline.now': '此刻',
   'headline.scope': '{unit}，{period}',
+  'headline.mean': '平均值，{period}',
   'headline.from-start': '从开始至今',
   'headline.entries.left-out':
     '{formula}。不计入：有领导者时，场景发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
@@ -22,6 +23,7 @@ export const texts = {
   'headline.reliability.definition': '已完成的占比，其余为失败、逾期，或积压在不断增长的队列中。',
   'headline.reliability.formula': '从开始至今：完成 {done} ÷（{done} + 失败 {failed} + {overdue}）= {percent}',
   'headline.key.formula': '命令行中的 {metric}',
+  'headline.busiest': '最忙的组件',
   'headline.while': '{failure}期间',
   'headline.state': '状态',
   'headline.state.healthy': '正常',

@@ -17,6 +17,7 @@ export type RunHeadline = RunOnPage & {
   readonly report: WorkReport | null;
   readonly now: HeadlineReading | null;
   readonly metrics: Measures['metrics'];
+  readonly system: Measures['system'];
   readonly answered: SessionState['answered'];
   readonly windows: NonNullable<Measures['windows']>;
   readonly expectations: readonly JudgedExpectation[];
@@ -51,8 +52,15 @@ export function useHeadlines(session: Session): Headlines {
   // The tape may be computed far beyond the horizon, where nobody has looked yet.
   const latest = Math.max(horizon, ...measures.map((each) => each?.work?.headline.time ?? 0));
   const runs = onPage.map((run, at): RunHeadline => {
-    const { event = -1, work: report = null, metrics = {}, windows = [], expectations = [] } = measures[at] ?? {};
-    const measured = { event, report, metrics, windows, expectations };
+    const {
+      event = -1,
+      work: report = null,
+      metrics = {},
+      system,
+      windows = [],
+      expectations = [],
+    } = measures[at] ?? {};
+    const measured = { event, report, metrics, system, windows, expectations };
     const { headlines = [], outages: all = [], violations = [], losses = [] } = indexes[at] ?? {};
     // A finite job has a result, and no outages.
     const outages = subject?.resultMetrics ? [] : all;

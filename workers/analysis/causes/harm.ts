@@ -65,6 +65,8 @@ function listOfGroup(fates: Fates, { harmed, until }: RunDifference): Fate[] {
   return alike.filter(({ group }) => !hasOwn || group === harmed?.name || !isNamed(group));
 }
 
+const listFailed = (fates: readonly Fate[]): Fate[] => fates.filter(({ how }) => how === 'failed');
+
 /** Units with the fate that the answer tells of, and their part in that answer. */
 function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDifference) {
   const { harm, from } = answer;
@@ -79,7 +81,14 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
     const units = findHarmed(before, harm === 'waits' ? late : alike, from);
     return { units: units.length > 0 ? units : findHarmed(before, alike, from), role: 'harmed' } as const;
   }
-  return { units: harm ? findRemaining(now, answer) : [], role: 'remaining' } as const;
+  const units = harm ? findRemaining(now, answer) : [];
+  if (units.length === 0 && harm === 'improves') {
+    // The same unit may have another name in each run, so only the counts show that a failure is spared.
+    const failsLess = listFailed(now).length < listFailed(before).length;
+    const alike = before.filter(({ how }) => (how === 'failed') === failsLess);
+    return { units: findHarmed(now, alike, from), role: 'spared' } as const;
+  }
+  return { units, role: 'remaining' } as const;
 }
 
 /** The nodes and links that a change acts on. An edit, or a setting of all nodes, has none. */
@@ -131,6 +140,7 @@ export function* findCause(
 ): Pausable<HarmCause> {
   const { sentences, until } = answer;
   const { units, role } = findExamples(fates, answer);
+  const source = role === 'spared' ? unchanged : tape;
   const targets = findTargets(unchanged, tape);
   // A wait for a fault that both runs have is no harm of the change.
   const suspects = role === 'remaining' ? undefined : targets;
@@ -138,10 +148,10 @@ export function* findCause(
   let followed: Followed | null = null;
   // The change may also drive work into an earlier fault, which would then pass for the cause.
   for (const unit of units) {
-    followed = yield* follow(tape, { unit, hasActed: false, suspects }, wording, until);
+    followed = yield* follow(source, { unit, hasActed: false, suspects }, wording, until);
     if (!targets || !hasEarlierFault || meetsTarget(followed, targets)) break;
   }
-  const example = followed?.steps.length ? followed.unit : undefined;
+  const example = source === tape && followed?.steps.length ? followed.unit : undefined;
   // The harm that both runs have is not that result's doing.
   if (answer.harm !== 'remains' && tellsCause(sentences)) return { example };
   const tellsOutage = sentences.some(({ key }) => key.startsWith('answer.outage'));
@@ -149,7 +159,7 @@ export function* findCause(
   const timers = outage && (yield* tellTimers(tape, outage, wording));
   if (timers) return { example, cause: [timers] };
   if (!followed?.reasons.length || (role === 'harmed' && wasHarmedBefore(followed, answer.from))) return {};
-  const { account } = tape.head.folds.accounts(tape.head.world)[followed.unit.account]!;
+  const { account } = source.head.folds.accounts(source.head.world)[followed.unit.account]!;
   const told = [introduceExample(account.headline.unit, role, followed.unit.since), ...followed.reasons];
   return role === 'harmed' ? { example, cause: told } : { example, afterword: told };
 }

@@ -421,7 +421,7 @@ describe('an answer says why', () => {
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });
-    expect((await answer()).sentences.at(-1)!.key).toBe('answer.work.delay');
+    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/Propagation on all its hops took/);
   });
 
   test('the crash of its client is the last step of a request', async () => {
@@ -446,8 +446,9 @@ describe('an answer says why', () => {
   test('the crash of a slow worker that hoards messages shortens the longest wait', async () => {
     const { act, answer } = await open('broker-prefetch');
     await act(1510, { kind: 'crash', node: 'w1' });
-    const { sentences } = await answer();
+    const { sentences, afterword } = await answer();
     expect(sentences.map(({ key }) => key)).toEqual(['answer.takeover', 'answer.work.longest']);
+    expect(afterword?.map(textOf).join(' ')).toMatch(/in the queue at w1/);
   });
 
   test('a frozen router loses nothing, because it still forwards', async () => {

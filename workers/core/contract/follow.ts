@@ -57,7 +57,7 @@ export type Followed = KeySteps & {
 export type HarmCause = {
   /** Why a change does harm. These sentences come before its answer's own. */
   readonly cause?: readonly StepText[];
-  /** Why work is bad all the same. These come last. */
+  /** Why work is bad all the same, or would be without the change. These come last. */
   readonly afterword?: readonly StepText[];
   readonly example?: UnitName | undefined;
 };

@@ -95,6 +95,7 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
   return {
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric: keyed?.keyMetric ?? null,
+    ...(keyed?.system && { showsLoad: true }),
     unlistedMetrics: entries.flatMap(({ unlistedMetrics = [] }) => unlistedMetrics),
     idleMetrics,
     resultMetrics: resultMetrics?.(scenario) ?? null,

@@ -44,6 +44,15 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
     );
     const sum = (values: readonly number[]): number => values.reduce((all, value) => all + value, 0);
 
+    test('delay is queueing + transmission + propagation of the packets that arrived', () => {
+      expect(arrived.length).toBeGreaterThan(100);
+      for (const part of ['queueing', 'transmission', 'propagation'] as const) {
+        expect(delays.whole[part]).toBe(sum(arrived.map((each) => each[part])) / arrived.length);
+      }
+      const { queueing, transmission, propagation, delay } = delays.sum.args as { readonly [name: string]: number };
+      expect(queueing! + transmission! + propagation!).toBeCloseTo(delay!, 9);
+    });
+
     test('the finding on delays is that of the links below it', () => {
       const { form, part } = delays.finding.args as { form: keyof DelayParts; part: number };
       const whole = sum(
@@ -53,7 +62,6 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
     });
 
     test('throughput is the bytes that arrived, share delivered the packets that ended where they should', () => {
-      expect(arrived.length).toBeGreaterThan(100);
       const lost = events.filter(
         ({ input, effects }) =>
           (input.kind === 'drop' && input.reason !== 'connection') || effects.some(({ kind }) => kind === 'lost'),
@@ -85,6 +93,14 @@ describe.each(['routing-abilene', 'raft-chaos', 'message-raft-over-tcp', 'balanc
         sum(flights.map(({ transmitStart, transmitEnd }) => transmitEnd - transmitStart)) / packets,
       );
       expect(propagation).toBe(sum(flights.map(({ transmitEnd, arrive }) => arrive - transmitEnd)) / packets);
+    });
+
+    test('a mark is a packet at its time, from the first to the newest', () => {
+      const marks = delivery.lanes.flatMap((lane) => (lane.kind === 'values' ? lane.marks : []));
+      const packets = arrived.map((each) => [each.time, each.queueing + each.transmission + each.propagation]);
+      const known = new Set(packets.map(String));
+      expect(marks.filter((mark) => !known.has(String(mark)))).toEqual([]);
+      expect([marks[0], marks.at(-1)]).toEqual([packets[0], packets.at(-1)]);
     });
   },
 );

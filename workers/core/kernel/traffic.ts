@@ -4,18 +4,20 @@
 import type { ChartFold, DelayParts, Delays, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
 import type { WorldView } from '../model/invariant.ts';
-import { listTimes, noMarks, withMark, type Marks } from '../model/presentation/marks.ts';
+import { listMarks, listTimes, noMarks, withMark, type Marks } from '../model/presentation/marks.ts';
 import type { DropReason } from '../model/packet.ts';
 import { maxBy } from '../util/list.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../util/table.ts';
 import { noSums, withAmount, type Slices } from '../model/presentation/slices.ts';
-import { SECOND, type Nanoseconds } from '../model/time.ts';
+import { millisecondsOf, SECOND, type Nanoseconds } from '../model/time.ts';
 
 /** The state behind the network charts: sums over all arrived packets, and the losses by reason. */
-type Seen = {
+type Seen = DelayParts & {
   readonly arrived: number;
   readonly bytes: number;
   readonly bits: Slices<number>;
+  /** When each packet arrived, and its delay. */
+  readonly arrivals: Marks;
   readonly lost: readonly (readonly [reason: DropReason, count: number])[];
   readonly losses: Marks;
   /** The number of packets lost on each link, by link id. */
@@ -29,11 +31,15 @@ function see(seen: Seen, { input, effects, time }: TapeEvent): Seen {
   if (input.kind === 'receive') {
     // Local messages and messages carried by another protocol are not packets of the network.
     if (input.link === null) return seen;
-    const { bytes } = input;
+    const { queueing, transmission, propagation, bytes } = input;
     return {
       arrived: seen.arrived + 1,
       bytes: seen.bytes + bytes,
+      queueing: seen.queueing + queueing,
+      transmission: seen.transmission + transmission,
+      propagation: seen.propagation + propagation,
       bits: withAmount(seen.bits, time, 8 * bytes),
+      arrivals: withMark(seen.arrivals, time, queueing + transmission + propagation),
       lost: seen.lost,
       losses: seen.losses,
       lostOn: seen.lostOn,
@@ -61,14 +67,29 @@ const DELAY_PARTS = ['propagation', 'transmission', 'queueing'] as const;
 
 const sumParts = ({ queueing, transmission, propagation }: DelayParts) => queueing + transmission + propagation;
 
+function endToEnd({ arrived, queueing, transmission, propagation }: Seen): Pick<Delays, 'sum' | 'whole'> {
+  const whole = {
+    queueing: queueing / arrived,
+    transmission: transmission / arrived,
+    propagation: propagation / arrived,
+  };
+  const parts = {
+    queueing: millisecondsOf(whole.queueing, 1000),
+    transmission: millisecondsOf(whole.transmission, 1000),
+    propagation: millisecondsOf(whole.propagation, 1000),
+  };
+  const delay = Math.round(sumParts(parts) * 1000) / 1000;
+  return { sum: { key: 'network.delay.sum', args: { ...parts, delay } }, whole };
+}
+
 /** The finding sums up the rows below it, so it leaves out the waits in nodes as they do. */
-function delaysOf({ lostOn }: Seen, worldView: WorldView): Delays {
-  const links = linkDelays(worldView, lostOn);
+function delaysOf(seen: Seen, worldView: WorldView): Delays {
+  const links = linkDelays(worldView, seen.lostOn);
   const totalOf = (part: keyof DelayParts) => links.reduce((sum, link) => sum + link.packets * link[part], 0);
   const form = maxBy(DELAY_PARTS, totalOf)!;
   const whole = DELAY_PARTS.reduce((sum, part) => sum + totalOf(part), 0);
   const part = whole === 0 ? 0 : Math.round((100 * totalOf(form)) / whole);
-  return { finding: { key: 'network.delay', args: { form, part } }, links };
+  return { finding: { key: 'network.delay', args: { form, part } }, ...endToEnd(seen), links };
 }
 
 /** The mean delay on each link direction that has carried packets. */
@@ -97,7 +118,7 @@ function linkDelays({ links, traffic }: WorldView, lostOn: Seen['lostOn']): Dela
     }));
 }
 
-function deliveryTrack({ arrived, lost, losses }: Seen): Track {
+function deliveryTrack({ arrived, arrivals, lost, losses }: Seen): Track {
   const gone = lost.reduce((sum, [, count]) => sum + count, 0);
   const ended = arrived + gone;
   return {
@@ -109,7 +130,10 @@ function deliveryTrack({ arrived, lost, losses }: Seen): Track {
         args: { arrived, lost: gone, part: Math.round((10_000 * arrived) / ended) / 100 },
       },
     ],
-    lanes: [{ kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: listTimes(losses) }],
+    lanes: [
+      { kind: 'values', name: { key: 'network.lane.delay' }, unit: 'time', marks: listMarks(arrivals) },
+      { kind: 'marks', name: { key: 'network.lane.lost' }, look: 'lost', marks: listTimes(losses) },
+    ],
     figures: [
       { name: { key: 'network.arrived' }, value: arrived, unit: 'count' },
       ...lost.map(([reason, value]): TrackFigure => ({ name: { key: `drop.${reason}` }, value, unit: 'count' })),
@@ -155,7 +179,11 @@ const packetSums: Omit<ChartFold, 'name' | 'read'> = {
   initial: {
     arrived: 0,
     bytes: 0,
+    queueing: 0,
+    transmission: 0,
+    propagation: 0,
     bits: noSums,
+    arrivals: noMarks,
     lost: [],
     losses: noMarks,
     lostOn: emptyTable<number>(),

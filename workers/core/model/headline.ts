@@ -145,6 +145,8 @@ export interface Headline<Memory extends Json = Json> {
 export type HeadlineSubject = {
   readonly unit: HeadlineUnit;
   readonly keyMetric: string | null;
+  /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
+  readonly showsLoad?: true;
   readonly unlistedMetrics: readonly string[];
   /**
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.

@@ -9,7 +9,7 @@ const allArrived = step(
   '数据全部到达，S 关闭连接。',
 );
 
-const resends = say('{node} gets no acknowledgement, and TCP sends again.', '{node} 收不到确认，TCP 再次发送。');
+const resends = say('{node} has no acknowledgement yet, and TCP sends again.', '{node} 还没收到确认，TCP 再次发送。');
 
 export const keySteps: FamilySteps = {
   tracers: { patterns: patternsTracer },

@@ -4,6 +4,7 @@ import { formatAmount } from '../amounts.ts';
 import { DelayParts, sumOf } from '../../delays/DelayParts.tsx';
 import { formatCount } from '../../../base/i18n/format.ts';
 import { sessionNames } from '../../../run/state/session-names.ts';
+import { Text } from '../../../base/i18n/Text.tsx';
 import { useText } from '../../../base/i18n/text.ts';
 import type { Session } from '../../../run/state/types.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
@@ -14,12 +15,12 @@ const SHOWN = 6;
 
 const parts = ['queueing', 'transmission', 'propagation'] as const;
 
-/** The packets' delay per link: queueing is hatched, transmission solid, propagation pale. */
+/** The packets' delay per link and end to end: queueing is hatched, transmission solid, propagation pale. */
 export function Delays({ session, delays }: { readonly session: Session; readonly delays: DelaysOfRun }): ReactNode {
   const text = useText();
   const names = sessionNames(session);
   const [asTable, setAsTable] = useState(false);
-  const { finding, links } = delays;
+  const { finding, sum, links, whole } = delays;
   const title = text(runtimeKey(finding.key), finding.args);
   const shown = links.slice(0, SHOWN);
   const longest = Math.max(1, ...shown.map(sumOf));
@@ -55,6 +56,12 @@ export function Delays({ session, delays }: { readonly session: Session; readonl
           ))}
         </ul>
       )}
+      <p className="delaywhole">
+        <span>{text('tracks.end-to-end')}</span> <b>{formatAmount(sumOf(whole), 'time')}</b>
+      </p>
+      <p>
+        <Text id={runtimeKey(sum.key)} args={sum.args ?? {}} />
+      </p>
     </figure>
   );
 }

@@ -5,5 +5,6 @@ export const texts = {
   'tracks.shorter': 'Show a shorter time',
   'tracks.link': 'Link',
   'tracks.packets': 'packets',
+  'tracks.end-to-end': 'mean of delivered packets, end to end, with their waits in nodes',
   'tracks.so-far': 'So far',
 } as const;

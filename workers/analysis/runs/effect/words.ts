@@ -32,7 +32,7 @@ export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEach
 /** `One of the affected requests:` */
 export function introduceExample(
   unit: WorkGroup['unit'],
-  role: 'harmed' | 'remaining',
+  role: 'harmed' | 'remaining' | 'spared',
   since: Nanoseconds,
 ): InEachLanguage {
   return inEachLanguage((text) =>

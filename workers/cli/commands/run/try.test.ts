@@ -163,10 +163,9 @@ test('an action that changes nothing in an outage says why requests still fail',
   expect(answer).toMatch(/go wrong even so, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
-test('a repair tells its gain, and neither the other run’s requests nor a result that it has left as it was', async () => {
+test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s restore C1-LB']);
-  expect(answer).toMatch(/^A smaller share of requests fail/);
-  expect(answer).not.toMatch(/rotation|C1–LB/);
+  expect(answer).toMatch(/^A smaller share of requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
 });
 
 test('a balancer without health checks is said to have none', async () => {

@@ -241,9 +241,12 @@ export type Track = {
 /** Parts of a mean delay (ns). */
 export type DelayParts = { readonly queueing: number; readonly transmission: number; readonly propagation: number };
 
-/** The breakdown of the delay on links into queueing, transmission and propagation. */
+/** The breakdown of the mean packet delay into queueing, transmission and propagation. */
 export type Delays = {
   readonly finding: TextRef;
+  readonly sum: TextRef;
+  /** The end-to-end queueing, transmission and propagation delays, averaged over all packets that arrived. */
+  readonly whole: DelayParts;
   /** The mean delay in each link direction, the direction with the most delay in all first. */
   readonly links: readonly (DelayParts & {
     readonly link: LinkId;
