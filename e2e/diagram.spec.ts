@@ -261,7 +261,7 @@ test('an answer leaves room for the settings of the selected part in a low windo
   await open(page, design);
   await part(page, 'api').click();
   await button(page, 'Add a server').click();
-  await expect(page.locator('.answercard')).toContainText('api runs on', WORK);
+  await expect(page.locator('.answercard')).toContainText('api ends with', WORK);
   await expect(page.getByRole('textbox', { name: 'Instances' })).toBeInViewport({ ratio: 1 });
 });
 

@@ -1,5 +1,6 @@
 import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { compareAddresses, type Address } from '../../../workers/core/model/intervention.ts';
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -40,14 +41,16 @@ function listInOrder(session: Session, pair: Pair | null | undefined): Listed[] 
   return all.filter((each, at) => each.number > 0 && isFirstOfAction(each, at)).sort((a, b) => a.number - b.number);
 }
 
-/** In its branch, an action is not told by the story of an earlier request. */
-const followOwnRequest = ({ branch }: SessionState) => ({ following: { unit: null, since: branch, only: branch } });
+/** A clicked action shows its own steps, although an earlier request is followed. */
+const pauseFollowing = ({ branch, following = { unit: null, since: 1 } }: SessionState) => ({
+  following: { ...following, pausedIn: branch },
+});
 
-/** `hidesEarlier`: the answer covers all earlier actions too. `sentAt`: it is about the request of that time. */
+/** `hidesEarlier`: the answer covers all earlier actions too. `sentAt`: it is about the request at that address. */
 type Props = {
   readonly session: Session;
   readonly hidesEarlier: boolean;
-  readonly sentAt: number | undefined;
+  readonly sentAt: Address | undefined;
   readonly children: ReactNode;
 };
 
@@ -65,7 +68,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
     const other = pair?.runs.find((each) => each !== run);
     if (pair && other) other.switchBranch(pair.branchAfter(other, findLatest(other), number));
     run.switchBranch(info.branch);
-    for (const { store } of runs) store.setState(followOwnRequest);
+    for (const { store } of runs) store.setState(pauseFollowing);
     run.player.seekEvent(info.forkEvent, info.forkTime);
   };
   const list = (label: string, listed: readonly Listed[]): ReactNode =>
@@ -88,7 +91,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
   const last = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
   // A request stays followed through the later actions that change its story.
   const isSending = ({ info: { edit } }: Listed) =>
-    edit?.kind === 'add' && edit.do.kind === 'request' && edit.at.time === sentAt;
+    edit?.kind === 'add' && edit.do.kind === 'request' && sentAt && compareAddresses(edit.at, sentAt) === 0;
   const sent = actions.slice(0, last + 1).findLast(isSending);
   const at = sent ? actions.indexOf(sent) : last;
   return (

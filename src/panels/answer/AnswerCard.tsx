@@ -90,7 +90,7 @@ function Actions({ runs, asked, followed }: StoryProps): ReactNode {
   const change = actedIn[0] ? { session: actedIn[0], answer: null, isOfPair: false } : { session, answer, isOfPair };
   const hidesEarlier = change.isOfPair || answer?.isSuggested === true;
   return (
-    <ActionList session={change.session} hidesEarlier={hidesEarlier} sentAt={followed?.sentBy?.at.time}>
+    <ActionList session={change.session} hidesEarlier={hidesEarlier} sentAt={followed?.sentBy?.at}>
       <Change runs={runs} {...change} />
     </ActionList>
   );

@@ -60,9 +60,9 @@ function Metrics({ session }: { readonly session: Session }): ReactNode {
 }
 
 function numbersOf(measured: readonly Measured[], text: Translate): readonly Line[] {
-  // The charts above have the headline's figures, over a period that they name.
   const omitted = measured.flatMap(({ session }) => session.store.getState().info.subject?.unlistedMetrics ?? []);
   const names = new Set(measured.flatMap(({ measures }) => Object.keys(measures.metrics)));
+  // The charts above have the headline's figures, over a period that they name.
   const metrics = [...names].filter((name) => ![...summaryFields, ...omitted].includes(name));
   return [
     { name: text('drawer.metrics.events'), read: ({ event }) => formatCount(Math.max(0, event)) },

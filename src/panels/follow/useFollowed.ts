@@ -11,7 +11,7 @@ import { useRunBranch } from '../../run/state/useRunBranch.ts';
 
 /** What to follow: the requests sent since the user's last choice or edit, or else that choice; null for nothing. */
 function queryOf({ branches, following: choice }: SessionState, branch: BranchId): FollowQuery | null {
-  const following = (choice?.only ?? branch) === branch ? choice : undefined;
+  const following = choice?.pausedIn === branch ? { unit: null, since: branch } : choice;
   const ancestry = branchWithAncestors(branches, branch);
   const baseline = ancestry.find((info) => info.branch < (following?.since ?? 1) || info.edit?.kind === 'draw');
   const sent = (ancestry[0]?.interventions ?? [])

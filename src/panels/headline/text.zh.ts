@@ -80,7 +80,7 @@ export const texts = {
   'headline.met': '{condition}：满足，目前为 {value}',
   'headline.missed': '{condition}：不满足，目前为 {value}',
   'headline.unknown': '{condition}：暂无数值',
-  'headline.fates': '每 {window} 发起的{unit}及其结果',
+  'headline.fates': '每 {window} 产生的{unit}及其结果',
   'headline.fate.done': '完成 {count}',
   'headline.fate.late': '延误 {count}',
   'headline.fate.failed': '失败 {count}',

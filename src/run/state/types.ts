@@ -200,12 +200,13 @@ type QuestionState = {
   /** The branch to which the scenario's button has led, once it is pressed. */
   readonly suggestedBranch?: BranchId;
   readonly requestOffers?: RequestOffers;
-  /** The user's last choice of a unit to follow, maybe `only` for one branch. A request from `since` on replaces it. */
+  /** The user's last choice of a unit to follow. A request from `since` on replaces it. */
   readonly following?:
     | {
         readonly unit: UnitName | null;
         readonly since: BranchId;
-        readonly only?: BranchId;
+        /** The branch of the action that was clicked since. */
+        readonly pausedIn?: BranchId;
         readonly chosenBy?: FollowQuery;
       }
     | undefined;

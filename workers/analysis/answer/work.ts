@@ -19,6 +19,7 @@ import {
   isSameGroup,
   isUnserved,
   missingShare,
+  riseOfShare,
 } from '../runs/effect/effect.ts';
 import { noUnits } from '../runs/effect/units.ts';
 import { countHarmed, formatTime, nameHarm, nameWork } from '../runs/effect/words.ts';
@@ -84,10 +85,8 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
 function chooseClear(first: Finding, findings: readonly Finding[]): Finding {
   if (first.kind === 'lost' && first.size > 0) return first;
   // The mean delay leaves out the units that fail, so it is no measure where many more do in one run.
-  const [before, now] = [first.without.failed, first.with.failed];
-  if (first.kind === 'slower' && Math.abs(now - before) >= FEW_UNITS && isNotable(before, now)) {
-    return { ...first, kind: 'lost', size: now / first.with.judged - before / first.without.judged };
-  }
+  const riseOfLoss = riseOfShare([first.without, first.with], ({ failed }) => failed);
+  if (first.kind === 'slower' && riseOfLoss !== 0) return { ...first, kind: 'lost', size: riseOfLoss };
   // Clients that are stuck or dead have one bad unit each, and the news is that they send no more.
   const stoppedSending = findings.find(
     ({ kind, size, group }) => kind === 'missing' && size > 0.5 && isSameGroup(first.group, group),

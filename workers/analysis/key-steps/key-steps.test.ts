@@ -36,7 +36,7 @@ describe('the rule', () => {
       'All 11 nodes recompute routes with Dijkstra.',
       'Probes reach New York again.',
     ]);
-    expect(zh[3]).toBe('Denver 和 Kansas City 有邻居失联的消息泛洪到其他路由器。');
+    expect(zh[3]).toBe('Denver 和 Kansas City 与邻居失联，消息泛洪到其他路由器。');
     expect(zh[4]).toBe('全部 11 个节点用 Dijkstra 算法重算路由。');
     expect(steps[3]!.nodes).toHaveLength(11);
   });

@@ -3,14 +3,14 @@ import type { texts as english } from './text.en.ts';
 
 /** Chinese translations for the metrics and link settings that all protocols share. */
 export const texts = {
-  'network.delay_propagation': '至今链路时延的 {part}% 是传播时延',
-  'network.delay_transmission': '至今链路时延的 {part}% 是发送时延',
-  'network.delay_queueing': '至今链路时延的 {part}% 是排队时延',
+  'network.delay_propagation': '截至目前，链路时延的 {part}% 是传播时延',
+  'network.delay_transmission': '截至目前，链路时延的 {part}% 是发送时延',
+  'network.delay_queueing': '截至目前，链路时延的 {part}% 是排队时延',
   'network.delay.sum': '<v>时延</v> 排队 {queueing} + 发送 {transmission} + 传播 {propagation} = <b>{delay} ms</b>',
   'network.delivery_all': '没有数据包丢失',
-  'network.delivery_some': '至今 {ended} 个数据包丢失了 {lost} 个',
+  'network.delivery_some': '截至目前，{ended} 个数据包丢失了 {lost} 个',
   'network.delivery.sum': '<v>全部数据包</v> {arrived} 个送达 ÷ ({arrived} + {lost} 个丢失) = <b>{part}%</b>',
-  'network.throughput': '至今平均 {rate}',
+  'network.throughput': '截至目前平均 {rate}',
   'network.throughput.sum': '<v>流量</v> {bytes} B × 8 ÷ {seconds} s = <b>{rate}</b>',
   'network.lane.delay': '时延',
   'network.lane.lost': '丢失',

@@ -140,7 +140,7 @@ export const keySteps: FamilySteps = {
     ),
     'link-state.learn-lost': say(
       'News that {origin+} {origin+:has|have} lost a neighbour is flooded to {node+:another router|other routers}.',
-      '{origin+} 有邻居失联的消息泛洪到{node+:另一台|其他}路由器。',
+      '{origin+} 与邻居失联，消息泛洪到{node+:另一台|其他}路由器。',
       'Each router takes the link off its map, and passes the news on.',
       '每台路由器从自己的拓扑图中删去这条链路，再把消息传下去。',
     ),

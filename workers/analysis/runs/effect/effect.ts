@@ -69,7 +69,7 @@ export function countUnits(
 }
 
 /** A group that only the change has brought is compared with as many good units. */
-function riseOfShare([a, b]: Pair<GroupCounts>, count: (counts: GroupCounts) => number): number {
+export function riseOfShare([a, b]: Pair<GroupCounts>, count: (counts: GroupCounts) => number): number {
   const before = a.judged || b.judged;
   const pooled = (count(a) + count(b)) / (before + b.judged);
   const rise = count(b) / b.judged - count(a) / before;

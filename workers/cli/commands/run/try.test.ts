@@ -335,7 +335,7 @@ test('a missing majority is not counted while the servers disagree on the voters
 test('the steps of a repair tell no news from before it', async () => {
   const steps = await stepsOf('routing-two-ways', ['11s cut A-D', '17s crash C', '23s restore A-D']);
   expect(steps.join()).toContain('News of the working link');
-  expect(steps.join()).not.toContain('dead link');
+  expect(steps.join()).not.toContain('lost a neighbour');
 });
 
 test('a restarted server that gets no requests is said to have lost ones counted against it', async () => {

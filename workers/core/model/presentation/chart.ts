@@ -189,6 +189,7 @@ export type Timed = readonly [time: Nanoseconds, value: number];
 
 /**
  * One horizontal strip of a timeline chart (`Track`). Each item in `marks` is one packet, message or decision.
+ * Old marks are thinned, so a count cannot be read from them.
  */
 export type Lane = { readonly name: TextRef } & (
   | {

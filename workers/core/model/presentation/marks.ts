@@ -20,13 +20,15 @@ export const noMarks: Marks = { older: [], recent: [] };
 export const listMarks = ({ older, recent }: Marks): readonly Timed[] => older.concat(recent);
 export const listTimes = (marks: Marks): readonly Nanoseconds[] => listMarks(marks).map(([time]) => time);
 
+/** Keeps the marks that can be told apart in time, and the spikes between them. */
 function thinned(marks: readonly Timed[], now: Nanoseconds): readonly Timed[] {
-  let keptAt = -Infinity;
-  return marks.filter(([time]) => {
-    const isApart = time - keptAt > (now - time) / RESOLUTION;
-    if (isApart) keptAt = time;
-    return isApart;
-  });
+  const kept: Timed[] = [];
+  for (const mark of marks) {
+    const [time, value] = mark;
+    const last = kept.at(-1);
+    if (!last || time - last[0] > (now - time) / RESOLUTION || value > 2 * last[1]) kept.push(mark);
+  }
+  return kept;
 }
 
 export function withMark(marks: Marks, time: Nanoseconds, value = 0): Marks {

@@ -28,8 +28,11 @@ function findIdle({ running }: RunEnd<State>, { underway }: BalancerState) {
   return idle;
 }
 
-const serves = ({ worldView }: RunEnd<State>, balancer: NodeId, server: NodeId): boolean =>
-  reachableNodes(worldView)(balancer).has(server) && worldView.isUp(server) && !worldView.isPaused(server);
+/** The nodes that could answer the balancer. */
+function findAnswering({ worldView }: RunEnd<State>, balancer: NodeId): ReadonlySet<NodeId> {
+  const reached = worldView.nodes.includes(balancer) ? [...reachableNodes(worldView)(balancer)] : [];
+  return new Set(reached.filter((node) => worldView.isUp(node) && !worldView.isPaused(node)));
+}
 
 export const balanceResult: ResultTeller<State> = (changed, without) => {
   const { running, worldView } = changed;
@@ -45,10 +48,12 @@ export const balanceResult: ResultTeller<State> = (changed, without) => {
   if (panic) return { key: 'answer.balancer.panic', args: { node } };
   const { servers, healthInterval } = worldView.config(node, 'balance') as Config;
   const used = servers.filter((server) => !out.some((each) => each.node === server));
-  const dead = used.filter((server) => !serves(changed, node, server));
+  const answering = findAnswering(changed, node);
+  const answeringAnyway = findAnswering(without, node);
+  const dead = used.filter((server) => !answering.has(server));
   const usual = without.running.flatMap(({ state }) => (state.role === 'balancer' ? state.out : []));
   // A server that is dead and in rotation anyway belongs to an earlier action.
-  const nodes = dead.filter((server) => serves(without, node, server) || usual.some((each) => each.node === server));
+  const nodes = dead.filter((server) => answeringAnyway.has(server) || usual.some((each) => each.node === server));
   const why = healthInterval === 0 ? 'unchecked' : 'unaware';
   if (dead.length > 0) return nodes.length > 0 ? { key: `answer.balancer.${why}`, args: { node, nodes } } : null;
   const idle = findIdle(changed, balancer.state);

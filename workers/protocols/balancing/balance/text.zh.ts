@@ -215,7 +215,7 @@ export const texts = {
   'metric.droppedRateLimit': '丢弃：限流',
   'metric.requestRetries': '重试',
   'metric.throughputPerS': '吞吐量（每秒请求数）',
-  'metric.requestsInSystemMean': '客户端在等的请求数（按时间平均）',
+  'metric.requestsInSystemMean': '客户端等待中的请求数（按时间平均）',
   'metric.latencyMeanMs': '平均时延（ms）',
   'metric.latencyP50Ms': '时延中位数（ms）',
   'metric.latencyP90Ms': '时延的第 90 百分位（ms）',
