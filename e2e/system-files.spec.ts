@@ -53,5 +53,5 @@ test('the button of a suggested fault with `for` also ends the fault', async ({ 
   writeFileSync(file, systemWith({ is: 'service' }, 'calls', { suggestion, until: '8s' }));
   await openFile(page, file);
   await button(page, /Crash store · Restart store after 2/).click();
-  await expect(page.locator('.answercard')).toContainText(/recovers/, WORK);
+  await expect(page.locator('.answercard')).toContainText(/The outage lasts/, WORK);
 });

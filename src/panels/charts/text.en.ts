@@ -28,7 +28,7 @@ export const texts = {
   'charts.column.consumers': 'Read by',
   'charts.column.lag': 'Lag',
   'charts.nobody': 'none',
-  'charts.reads-at': '{node} at {position}',
+  'charts.reads-at': '{node} up to {position}',
   'charts.column.begins': 'begins at',
   'charts.column.ends': 'ends at',
   'charts.summary.run': '{run}: {sentence}',

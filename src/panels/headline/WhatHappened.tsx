@@ -7,7 +7,7 @@ import { formatNumber, shortInstant } from '../../base/i18n/format.ts';
 import { useText, type Translate } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { actionText, changeText } from '../../run/interventions/sentences.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import type { RunHeadline } from './useHeadlines.ts';
@@ -39,7 +39,7 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
   const text = useText();
   const { session, report, event: now } = run;
   const marks = useStore(session.store, ({ index }) => index?.marks ?? noMarks);
-  const names = sessionNames(session);
+  const names = longNames(session);
   const actions = marks.flatMap((mark): Line[] => {
     const { event, time, do: action } = mark;
     const what = action ? actionText(action, names) : changeText(mark, names);

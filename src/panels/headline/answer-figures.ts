@@ -44,7 +44,7 @@ export function answerFigures(
       const period = isLive ? since : text('headline.until', { time: formatDuration(until) });
       return {
         number: formatFigure(name, value),
-        unit: period || (value === final[side] ? '' : text('headline.so-far')),
+        unit: period || (isAtAnswer ? '' : text('headline.so-far')),
       };
     });
     const value = final.without === null ? text('headline.result.none') : formatFigure(name, final.without);

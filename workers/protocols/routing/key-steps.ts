@@ -89,10 +89,7 @@ export const keySteps: FamilySteps = {
   tracers: { probe: probeTracer },
   timers: {
     'link-state.dead': { en: 'the dead interval', zh: '邻居失效时间（dead interval）' },
-    'link-state.timer.originate': {
-      en: 'the pause between two LSAs (MinLSInterval)',
-      zh: '两次 LSA 的最小间隔（MinLSInterval）',
-    },
+    'link-state.timer.originate': { en: 'the delay before a new LSA', zh: '生成新 LSA 的延迟' },
     'link-state.timer.resend': { en: 'an LSA to be sent again (RxmtInterval)', zh: '重传 LSA（RxmtInterval）' },
     'link-state.timer.spf': { en: 'the SPF delay', zh: ' SPF 延迟' },
     'link-state.carrier-lost': { en: 'the detection of the dead link', zh: '发现链路故障' },

@@ -187,6 +187,15 @@ describe('the route in use', () => {
     expect(route).toMatchObject({ links: [], earlier: ['A-C', 'C-B'] });
   });
 
+  test('ends at a restarted router that has no routes yet', () => {
+    const restart = [
+      at(11 * SECOND, { kind: 'crash', node: 'KSCY' }),
+      at(11 * SECOND + MILLISECOND, { kind: 'restart', node: 'KSCY' }),
+    ];
+    const { kernel } = run(abilene, 11 * SECOND + 2 * MILLISECOND, restart);
+    expect(kernel.folds.chartReading(kernel.world, kernel.worldView).route?.nodes).toEqual(['DNVR', 'KSCY']);
+  });
+
   test('is the cheapest one, ends at a cut, and then goes around the cut', () => {
     expect(routeAt(10 * SECOND)).toMatchObject({ nodes: ['DNVR', 'KSCY', 'IPLS', 'CHIN', 'NYCM'], earlier: [] });
     const beyond = ['DNVR-KSCY', 'IPLS-KSCY', 'CHIN-IPLS', 'CHIN-NYCM'];

@@ -4,7 +4,7 @@ import type { WorldView } from '../../../core/model/invariant.ts';
 import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { LinkId, NodeId } from '../../../core/model/topology.ts';
 import { isObject } from '../../../core/util/json.ts';
-import { emptyTable, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
+import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
 import { streamsNow } from './loads.ts';
 
 type Hop = { readonly from: NodeId; readonly link: LinkId; readonly to: NodeId };
@@ -12,7 +12,11 @@ type Hop = { readonly from: NodeId; readonly link: LinkId; readonly to: NodeId }
 type Seen = { readonly now: Table<Hop>; readonly before: Table<Hop> };
 
 function see(seen: Seen, { input, effects }: TapeEvent): Seen {
-  if (input.kind === 'intervention') return { now: seen.now, before: seen.now };
+  if (input.kind === 'intervention') {
+    const action = input.intervention.do;
+    // A crashed router forgets its routes.
+    return { now: action.kind === 'crash' ? tableRemove(seen.now, action.node) : seen.now, before: seen.now };
+  }
   let { now } = seen;
   for (const effect of effects) {
     // A hop forwards the packets of any protocol.
