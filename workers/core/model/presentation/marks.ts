@@ -9,7 +9,7 @@ import type { Timed } from './chart.ts';
 /** New marks gather in a short list, which is cheap to copy. */
 export type Marks = { readonly older: readonly Timed[]; readonly recent: readonly Timed[] };
 
-const RECENT_MAX = 48;
+const RECENT_MAX = 128;
 /** Up to this number of marks, all are kept. */
 const EXACT_MAX = 768;
 /** The number of marks that can be told apart across a window. */
@@ -23,10 +23,12 @@ export const listTimes = (marks: Marks): readonly Nanoseconds[] => listMarks(mar
 /** Keeps the marks that can be told apart in time, and the spikes between them. */
 function thinned(marks: readonly Timed[], now: Nanoseconds): readonly Timed[] {
   const kept: Timed[] = [];
+  let last: Timed | undefined;
   for (const mark of marks) {
-    const [time, value] = mark;
-    const last = kept.at(-1);
-    if (!last || time - last[0] > (now - time) / RESOLUTION || value > 2 * last[1]) kept.push(mark);
+    const time = mark[0];
+    if (last && time - last[0] <= (now - time) / RESOLUTION && mark[1] <= 2 * last[1]) continue;
+    kept.push(mark);
+    last = mark;
   }
   return kept;
 }

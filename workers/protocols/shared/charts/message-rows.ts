@@ -118,7 +118,8 @@ function replaced(ranges: readonly MessageRange[], at: number, count: number, ad
   const next = ranges[at + count];
   if (!next) return joined;
   join(joined, next);
-  return joined.concat(ranges.slice(at + count + 1));
+  for (const range of ranges.slice(at + count + 1)) joined.push(range);
+  return joined;
 }
 
 function join(ranges: MessageRange[], range: MessageRange): void {
