@@ -23,6 +23,12 @@ const designs: { readonly [name: string]: string } = {
   ALWAYS_PENDING: good.replace('200ms', '10s').replace('5ms', '300ms, workers: 50'),
   HUNG: `${bare.replace('200ms', '30s')}overdueAfter: 30s\nevents: [{ at: 5s, pause: api }]`,
   DEAD: `${bare}events: [{ at: 5s, crash: api }]`,
+  DEAD_REPLICAS: `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, calls: db }
+  db: { is: database, count: 2, failover: 30s }
+events: [{ at: 3s, crash: db }]
+until: 6s`,
   OPTIONAL_CALL: `parts:
   users: { is: clients, rate: 20/s, calls: api/page }
   api: { is: service, endpoints: { page: [{ call: ads/pick, optional: true, timeout: 100ms }] } }
@@ -65,6 +71,7 @@ test.each([
   ['sweep HUNG --seeds 1..2 --expect outages==0', 'still waits'],
   ['run HUNG --expect api.waiting<5', 'paused or down'],
   ['run DEAD --expect api.waiting<5', 'paused or down'],
+  ['run DEAD_REPLICAS --expect db.waiting<5', 'paused or down'],
   ['run NO_CONSUMER --expect outages==0', 'work of mailer'],
   ['weak-spots UNACCEPTED --faults crash --expect state==healthy', 'is missed when api'],
   ['weak-spots UNACCEPTED --faults crash --expect api.instances>=1', 'is missed when api'],

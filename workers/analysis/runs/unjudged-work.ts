@@ -1,12 +1,12 @@
 /** The requests and messages that a run's figures leave out, although its expectations depend on them. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { judgeExpectations, parseExpectation } from '../../core/model/expectation.ts';
-import { partOfNode } from '../../core/model/part-names.ts';
 import { MILLISECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.ts';
 import { advance, judge } from '../../core/model/work/judge.ts';
 import { measureWork, type Outcomes } from '../../core/model/work/measure.ts';
 import type { GroupReading } from '../../core/model/work/reading.ts';
 import { lookUp } from '../../core/util/names.ts';
+import { partOfInstance } from '../../io/scenarios/short/part-nodes.ts';
 
 const longWaitOf = ({ delays }: Outcomes): Nanoseconds => 2 * delays.max || Infinity;
 
@@ -27,9 +27,11 @@ function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds)
 }
 
 /** Whether an expectation on a part's `waiting` misses requests: those to a paused or dead part wait elsewhere. */
-function hasHiddenQueue({ worldView }: Kernel, parts: readonly string[], expectation: string): boolean {
+function hasHiddenQueue({ worldView, setup }: Kernel, expectation: string): boolean {
   const { group, figure } = parseExpectation(expectation)!;
-  const nodes = figure === 'waiting' ? worldView.nodes.filter((node) => partOfNode(node, parts) === group) : [];
+  if (figure !== 'waiting') return false;
+  const design = { ...setup.scenario, interventions: setup.interventions };
+  const nodes = worldView.nodes.filter((node) => partOfInstance(node, design) === group);
   const isDown = nodes.length > 0 && !nodes.some((node) => worldView.isUp(node));
   return isDown || nodes.some((node) => worldView.isPaused(node));
 }
@@ -64,8 +66,7 @@ export function listUnjudgedWork(kernel: Kernel, time: Nanoseconds): string[] {
   const unjudged = report.groups.filter(
     ({ name, offered, pending }) => pending > 0 && pending === offered && readings.some((each) => each.name === name),
   );
-  const parts = kernel.folds.system(kernel.world, 'whole', report)?.parts.map(({ name }) => name) ?? [];
-  const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, parts, text));
+  const hidden = scenario.expect.filter((text) => hasHiddenQueue(kernel, text));
   return [
     ...hidden.map((text) => `"${text}" leaves out what waits for an instance that is paused or down.`),
     ...undecided.map((text) => `"${text}" holds only without the work that still waits at the end. Run for longer.`),
