@@ -124,3 +124,21 @@ test('a changed setting keeps the earlier faults, and can be undone', async ({ p
   await expect(node(page, 'S4')).toHaveAccessibleName(/down/);
   await expect(undoButton(page)).toHaveAccessibleName(/heartbeat/);
 });
+
+test('side by side, a changed setting keeps the faults of both runs, and gets its own steps and answer', async ({
+  page,
+}) => {
+  await openScenario(page, 'message-slow-subscriber', '0.5 s');
+  await node(page, 'mail').first().press('k');
+  await settle(page);
+  const dialog = await settings(page);
+  await dialog.getByLabel(/^queue length at a receiver/).fill('20');
+  await runAnew(page, dialog);
+  await expect(answerCard(page)).toContainText('queue length at a receiver 8 → 20', WORK);
+  await expect(answerCard(page)).toContainText('The run starts again, with this change.', WORK);
+  await expect(answerCard(page).getByRole('row', { name: /^Failed/ })).toContainText(/66\D+54/, WORK);
+  await goTo(page, '1 s');
+  await expect(page.getByRole('button', { name: /^mail, .*down/ })).toHaveCount(2);
+  await undoButton(page).click();
+  await expect(undoButton(page)).toHaveAccessibleName(/Crash mail/);
+});

@@ -10,7 +10,7 @@ import { ProblemLine } from '../../base/ui/ProblemLine.tsx';
 import { limits } from '../../base/util/file-limits.ts';
 import { useRuns } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { hasActionsToKeep, setByHand } from './live-changes.ts';
+import { listActionsToKeep, setByHand } from './live-changes.ts';
 import { groupsOf, meaningful, type ParameterSection, type DescribedParameter } from './groups.ts';
 import { isNamed, nameOf } from './names.ts';
 import { ResetButton, ParameterField } from './ParameterField.tsx';
@@ -21,6 +21,7 @@ import {
   misfitOf,
   defaultFormValues,
   editOf,
+  reachOf,
   refusedBy,
   requestOf,
   formValuesOf,
@@ -56,8 +57,10 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const all = leadingFirst(groupsOf(scenario), scenario);
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
   const request = { ...requestOf(scenario, seed, typed), bugs: off };
-  const edit = letter === null && hasActionsToKeep(session) ? editOf(scenario, request) : null;
-  const anewAlone = edit ? 'parameters.anew.kept' : 'parameters.anew';
+  const actions = listActionsToKeep(session);
+  const reach = reachOf(scenario, request);
+  const canEdit = actions && (letter === null ? actions.length > 0 : reach !== null);
+  const edit = canEdit ? editOf(scenario, request) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => show(form.current, refused && `${id}-${refused.parameter}`), [refused, id]);
@@ -71,7 +74,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
-    return edit ? session.edit(edit) : open(request);
+    return edit ? session.edit(edit, reach === 'one') : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);
@@ -133,7 +136,8 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
           {refused ? (
             <ProblemLine problem={hasText(refused.problem.key) ? refused.problem : { key: 'open.failed', args: {} }} />
           ) : null}
-          <p className="muted">{text(letter === null ? anewAlone : anewInPair, { run: letter ?? '' })}</p>
+          <p className="muted">{text(edit ? 'parameters.anew.kept' : 'parameters.anew')}</p>
+          {letter === null ? null : <p className="muted">{text(anewInPair, { run: letter })}</p>}
           <div className="dialogacts">
             {differing.length > 1 ? (
               <button type="button" className="btn" onClick={() => setTyped(own)}>

@@ -3,6 +3,7 @@ import type { BranchEdit, OpenRequest, Problem } from '../../../workers/service/
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
 import { misfit } from '../controls/values.ts';
+import { comparedParameters } from '../../run/settings/compared.ts';
 import { parseFieldValue, showValue } from '../../run/settings/values.ts';
 
 /** The fields' texts, by parameter name. */
@@ -53,6 +54,15 @@ export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRe
   const isEmpty = Object.keys(set).length + added.length === 0;
   const reseeded = seed !== undefined && (isEmpty || seed !== scenario.seed) && { seed };
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
+}
+
+/** Whether a request is for one of two side-by-side runs, or for both. Null if it has settings of each kind. */
+export function reachOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRequest): 'one' | 'both' | null {
+  const compared = comparedParameters(scenario);
+  const names = Object.keys(set);
+  if (!names.some((name) => compared.includes(name))) return 'both';
+  const hasSameSeedAndRules = seed === scenario.seed && bugs.length === scenario.bugs.length;
+  return hasSameSeedAndRules && names.every((name) => compared.includes(name)) ? 'one' : null;
 }
 
 /** The typed values that differ from the scenario as it was opened. */

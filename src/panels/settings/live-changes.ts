@@ -52,10 +52,10 @@ export function setByHand({ store, player }: Session): JsonObject {
   return parametersSet(info.scenario, interventions.slice(0, doneAt(interventions, player.playhead, player.chunk())));
 }
 
-/** Whether the user has actions to repeat under new settings, and none of them would override a setting. */
-export function hasActionsToKeep({ store }: Session): boolean {
+/** The user's actions, to repeat under new settings. Null if one of them would override a setting. */
+export function listActionsToKeep({ store }: Session): readonly AddressedIntervention[] | null {
   const { info, branches, branch } = store.getState();
   const scripted = new Set(info.scenario.interventions.map(({ id }) => id));
   const own = findBranch(branches, branch)?.interventions.filter(({ id }) => !scripted.has(id)) ?? [];
-  return own.length > 0 && own.every((each) => each.do.kind !== 'configure');
+  return own.some((each) => each.do.kind === 'configure') ? null : own;
 }

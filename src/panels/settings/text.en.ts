@@ -19,10 +19,8 @@ export const texts = {
   'parameters.anew':
     'The scenario starts again from the beginning with these settings. Other changes that you made to this run are not carried over.',
   'parameters.anew.kept': 'The run starts again with these settings, and repeats your actions.',
-  'parameters.anew.both':
-    'Both runs start again from the beginning. The settings under comparison apply only to run {run}; all others apply to both.',
-  'parameters.anew.one':
-    'Both runs start again from the beginning. These settings apply only to run {run}; the seed and the rules apply to both.',
+  'parameters.anew.both': 'The settings under comparison apply only to run {run}; all others apply to both.',
+  'parameters.anew.one': 'These settings apply only to run {run}; the seed and the rules apply to both.',
   'parameters.run': 'Apply and restart',
   'trace.what': 'seconds, or times such as 250ms; a file has one time per line, or the columns time, key, work',
   'trace.file': 'From a file…',

@@ -29,8 +29,8 @@ export type StepsRequest = {
   readonly wording: FamilySteps;
   /** The interventions of each run before its last action. Default: all but the latest that the scenario lacks. */
   readonly before?: readonly (readonly AddressedIntervention[] | undefined)[];
-  /** The run before that action, if it edited the design. */
-  readonly unedited?: Tape | undefined;
+  /** Each run before that action, if it edited the design. */
+  readonly unedited?: readonly Tape[] | undefined;
   /** Given if that action changed a system's instances, or began the run again with other members. */
   readonly members?: ChangedMembers | undefined;
 };
@@ -73,7 +73,9 @@ function findActions(
   { tapes, original, unedited, before = [] }: StepsRequest,
   isSuggested: boolean,
 ): Action[] | undefined {
-  if (unedited && !isSuggested) return [{ at: BEGINNING, without: unedited.setup.interventions, unedited }];
+  if (unedited && !isSuggested) {
+    return unedited.map((tape) => ({ at: BEGINNING, without: tape.setup.interventions, unedited: tape }));
+  }
   const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
     const scripted = [...original.interventions, ...scenario.interventions];
     const added = interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));

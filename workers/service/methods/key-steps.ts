@@ -3,6 +3,7 @@ import { findChangedInstances, findChangedMembers } from '../../analysis/key-ste
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import type { KeySteps, RunBranch } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Branch, Run } from '../run.ts';
@@ -35,7 +36,9 @@ export async function listKeySteps(
     each.branch.info.edit?.kind === 'draw' ? undefined : each.run.before(each.branch)?.info.interventions,
   );
   const members = findMembers(run, branch, beside !== undefined);
-  const isEdit = !beside && branch.info.edit?.kind === 'draw' && isExperiment(branch);
-  const unedited = isEdit ? run.lastFinished(run.before(branch)!).tape : undefined;
+  const { edit } = branch.info;
+  const isShared = found.every((each) => isSameJson(each.branch.info.edit, edit));
+  const isEdit = isShared && edit?.kind === 'draw' && isExperiment(branch);
+  const unedited = isEdit ? found.map((each) => each.run.lastFinished(each.run.before(each.branch)!).tape) : undefined;
   return jobs.newest(`${run.id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, before, members, unedited }));
 }
