@@ -23,7 +23,8 @@ type Line = {
 const LINES_MAX = 12;
 
 function outageLines({ from, to, groups }: RunOutage, text: Translate): readonly Line[] {
-  const what = groups.length > 0 ? text('headline.story.began-for', { groups }) : text('headline.story.began');
+  // The groups of a longer list join the outage at different times.
+  const what = groups.length === 1 ? text('headline.story.began-for', { groups }) : text('headline.story.began');
   const began: Line = { time: from, kind: 'outage', what };
   if (to === null) return [began];
   return [
