@@ -5,8 +5,8 @@ import { MILLISECOND, TIME_MAX, type Nanoseconds } from '../../core/model/time.t
 import { advance, judge } from '../../core/model/work/judge.ts';
 import { measureWork, type Outcomes } from '../../core/model/work/measure.ts';
 import type { GroupReading } from '../../core/model/work/reading.ts';
+import { isObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { partOfInstance } from '../../io/scenarios/short/part-nodes.ts';
 
 const longWaitOf = ({ delays }: Outcomes): Nanoseconds => 2 * delays.max || Infinity;
 
@@ -30,8 +30,12 @@ function hidesOutage({ whole, tally, outages }: GroupReading, time: Nanoseconds)
 function hasHiddenQueue({ worldView, setup }: Kernel, expectation: string): boolean {
   const { group, figure } = parseExpectation(expectation)!;
   if (figure !== 'waiting') return false;
-  const design = { ...setup.scenario, interventions: setup.interventions };
-  const nodes = worldView.nodes.filter((node) => partOfInstance(node, design) === group);
+  const nodes = worldView.nodes.filter((node) =>
+    setup.scenario.processes.some(({ protocol }) => {
+      const config = worldView.config(node, protocol);
+      return isObject(config) && config['part'] === group;
+    }),
+  );
   const isDown = nodes.length > 0 && !nodes.some((node) => worldView.isUp(node));
   return isDown || nodes.some((node) => worldView.isPaused(node));
 }
