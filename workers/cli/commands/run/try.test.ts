@@ -160,7 +160,7 @@ test('where a request fails, the example is that request, and none of the many t
 
 test('an action that changes nothing in an outage says why requests still fail', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
-  expect(answer).toMatch(/go wrong even so, begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/still go wrong, such as one begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
 test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
@@ -311,7 +311,9 @@ test('a restarted router is said to be reached again, and its periodic updates a
 });
 
 test('a fault that no request reaches is not taken for the cause of their failures', async () => {
-  expect(await answerTo('system-checkout', ['3s crash cache', '4125ms pause db'])).toMatch(/even so.*cache is down/);
+  expect(await answerTo('system-checkout', ['3s crash cache', '4125ms pause db'])).toMatch(
+    /still go wrong.*cache is down/,
+  );
 });
 
 test('a missing majority is not counted while the servers disagree on the voters', async () => {
