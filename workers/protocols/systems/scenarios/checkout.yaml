@@ -16,12 +16,7 @@ suggestion:
     en: 'At the database: {queued} queries find all its connections busy, and the slowest requests take {delayP99Ms} instead of {before.delayP99Ms}.'
     zh: '在数据库：{queued} 次查询遇到连接全被占用，最慢的请求从 {before.delayP99Ms} 增加到 {delayP99Ms}。'
   figures:
-    - {
-        name: queued,
-        count: service.queue,
-        node: db,
-        label: { en: 'Queries that waited at db', zh: '在 db 排过队的查询' },
-      }
+    - { name: queued, count: service.queue, node: db, label: { en: 'Queries that waited', zh: '排过队的查询' } }
     - { name: delayP99Ms, label: { en: 'Delay p99', zh: '时延 p99' } }
   expect: [queued > 1.5 * before, delayP99Ms > 1.5 * before]
 parts:
