@@ -77,9 +77,10 @@ describe.each(testedScenarios.filter((each) => !isSystem(each)).flatMap(listOffe
     );
     const deeds = runWith(changes).deedsOf(changes.flatMap(memberChangesIn)[0]!.copy!.id);
     // Clients talk only to the leader of a store, and probes have one destination.
-    expect(
-      usual!.deedsOf(node.id).filter((deed) => !deeds.includes(deed) && !/^(kv|consul|probe) receives/.test(deed)),
-    ).toEqual([]);
+    const optional = ['kv receives', 'consul receives', 'probe receives'];
+    // A new Kafka broker follows the controller's log, but has no partition, and clients ask any one broker.
+    if (deeds.includes('raft receives')) optional.push('kafka receives');
+    expect(usual!.deedsOf(node.id).filter((deed) => !deeds.includes(deed) && !optional.includes(deed))).toEqual([]);
   });
 
   if (count === 1 || joins === 'by-itself' || kind.offersWork) return;
