@@ -17,11 +17,11 @@ import { ResetButton, ParameterField } from './ParameterField.tsx';
 import { ParameterGroup } from './ParameterGroup.tsx';
 import { RuleSwitches } from './RuleSwitches.tsx';
 import {
+  appliesToBothRuns,
   isSame,
   misfitOf,
   defaultFormValues,
   editOf,
-  reachOf,
   refusedBy,
   requestOf,
   formValuesOf,
@@ -58,8 +58,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
   const anewInPair = namingControl(scenario) ? 'parameters.anew.both' : 'parameters.anew.one';
   const request = { ...requestOf(scenario, seed, typed), bugs: off };
   const actions = listActionsToKeep(session);
-  const reach = reachOf(scenario, request);
-  const canEdit = actions && (letter === null ? actions.length > 0 : reach !== null);
+  const canEdit = actions && (letter === null ? actions.length > 0 : appliesToBothRuns(scenario, request));
   const edit = canEdit ? editOf(scenario, request) : null;
   const id = useId();
   const form = useRef<HTMLFormElement>(null);
@@ -74,7 +73,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
-    return edit ? session.edit(edit, reach === 'one') : open(request);
+    return edit ? session.edit(edit) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {
     const result = await textOf(file, session.simulator);

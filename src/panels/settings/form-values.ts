@@ -56,13 +56,9 @@ export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRe
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
 }
 
-/** Whether a request is for one of two side-by-side runs, or for both. Null if it has settings of each kind. */
-export function reachOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRequest): 'one' | 'both' | null {
-  const compared = comparedParameters(scenario);
-  const names = Object.keys(set);
-  if (!names.some((name) => compared.includes(name))) return 'both';
-  const hasSameSeedAndRules = seed === scenario.seed && bugs.length === scenario.bugs.length;
-  return hasSameSeedAndRules && names.every((name) => compared.includes(name)) ? 'one' : null;
+/** Whether a request changes both of two side-by-side runs alike. */
+export function appliesToBothRuns(scenario: Scenario, { set = {} }: OpenRequest): boolean {
+  return !comparedParameters(scenario).some((name) => name in set);
 }
 
 /** The typed values that differ from the scenario as it was opened. */
