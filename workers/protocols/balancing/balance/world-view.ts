@@ -1,10 +1,9 @@
 /** Accessors through which checks and charts read the states and settings of clients, balancers and servers. */
-import type { TapeEvent } from '../../../core/model/event.ts';
 import type { WorldView } from '../../../core/model/invariant.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { configOf, stateOf } from '../../shared/folds/access.ts';
 import { balance } from './protocol.ts';
-import type { Config, Message, State } from './state.ts';
+import type { Config, State } from './state.ts';
 
 /** The protocol's state at a node; undefined while the node is down. */
 export function stateAt(worldView: WorldView, node: NodeId): State | undefined {
@@ -22,11 +21,4 @@ export function commonConfig(worldView: WorldView): Config | null {
     if (config) return config;
   }
   return null;
-}
-
-/** The request that reaches a paused node in this event, and waits there unread. */
-export function findHeldRequest({ input, effects }: TapeEvent) {
-  if (input.kind !== 'wait') return undefined;
-  const messages = effects.flatMap((effect) => (effect.kind === 'flight' ? [effect.message as Message] : []));
-  return messages.find((message) => message.kind === 'Request');
 }

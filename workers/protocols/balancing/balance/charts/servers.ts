@@ -1,16 +1,16 @@
 /** Charts by server: queue length, share of the requests, and overload. */
 import { isNote, type Note } from '../../../../core/model/note.ts';
 import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
-import type { TapeEvent } from '../../../../core/model/event.ts';
+import type { Effect, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { isGrowing } from '../../../../core/model/work/queue.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
-import { commonConfig, findHeldRequest, stateAt } from '../world-view.ts';
+import { commonConfig, stateAt } from '../world-view.ts';
 import { latestSlices, slicesAt, slicesOf, type Slices } from '../../../../core/model/presentation/slices.ts';
-import type { ServerState } from '../state.ts';
+import type { Message, ServerState } from '../state.ts';
 
 /** One time slice, by server index: the peak queue length, and the requests sent there. */
 type Slice = { readonly waiting: Counts; readonly picks: Counts };
@@ -54,7 +54,7 @@ function slicesNow({ names, waiting, slices }: Seen, time: Nanoseconds): Slices<
 
 function see(value: Seen, event: TapeEvent): Seen {
   let seen = event.input.kind === 'intervention' ? { ...value, changedAt: event.time } : value;
-  if (findHeldRequest(event)) seen = withUnread(seen, event);
+  if (event.input.kind === 'wait' && event.effects.some(holdsRequest)) seen = withUnread(seen, event);
   for (const effect of event.effects) {
     if (isNote(effect)) seen = noted(seen, event.time, effect);
     else if ((effect.kind === 'node' && !effect.up) || effect.kind === 'removed-node') {
@@ -105,6 +105,9 @@ function waitingAt(seen: Seen, time: Nanoseconds, index: number, count: number):
   };
   return { ...seen, waiting: withCount(seen.waiting, index, count), slices: { ...slices, current } };
 }
+
+const holdsRequest = (effect: Effect): boolean =>
+  effect.kind === 'flight' && (effect.message as Message).kind === 'Request';
 
 /** A paused server writes no note, while its requests wait unread. */
 function withUnread(seen: Seen, { time, node }: TapeEvent): Seen {

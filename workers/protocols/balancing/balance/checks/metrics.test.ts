@@ -38,18 +38,6 @@ test('latency: the way there and back, and the work', () => {
   expect(waitMeanMs).toBe(0);
 });
 
-test('the mean wait includes the time for which requests lie unread at a paused server', () => {
-  const pause: AddressedIntervention = {
-    id: 'pause',
-    at: { time: 500 * MILLISECOND, done: 0, order: 0 },
-    do: { kind: 'pause', node: 'S1', for: SECOND },
-  };
-  const scenario = systemOf({ clients: 1, servers: 4 }, base);
-  const { latencyMeanMs, waitMeanMs } = metricsOf(runSystem(scenario, undefined, [pause]));
-  expect(waitMeanMs).toBeGreaterThan(50);
-  expect(latencyMeanMs! - waitMeanMs!).toBeCloseTo(7, 0);
-});
-
 test('drops by their reason, and requests are conserved', () => {
   const { requestsArrived, requestsDone, requestsDropped, requestsInSystem, droppedOverload, droppedTimeout } = metrics(
     { serviceMean: SECOND, queueLimit: 2, timeout: 1500 * MILLISECOND },

@@ -1,9 +1,8 @@
 /** The metrics of a run: throughput, latency, and the servers' shares. */
 import { counter, durationInNote, foldMetric } from '../../../shared/folds/notes.ts';
 import { isNote } from '../../../../core/model/note.ts';
-import type { Json } from '../../../../core/util/json.ts';
 import { numberMapGet, numberMapValues } from '../../../../core/util/number-map.ts';
-import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
+import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Metric, Fold } from '../../../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
@@ -12,7 +11,7 @@ import { delayPercentileMetric, meanDelayMetric, recentMetric, worldMetric } fro
 import { countsOf, flowNotes } from './flow.ts';
 import { waitingMetrics } from './waiting.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
-import { commonConfig, findHeldRequest, stateAt } from '../world-view.ts';
+import { commonConfig, stateAt } from '../world-view.ts';
 
 /** The requests as their clients know them. One that is lost without a timeout stays in the system. */
 type Requests = {
@@ -56,8 +55,6 @@ type Work = {
   readonly picks: Counts;
   readonly served: number;
   readonly waitSum: Nanoseconds;
-  /** When each request reached a paused server, which counts its wait only from reading it. */
-  readonly unread: Table<Nanoseconds>;
   /** How long all workers together were busy. */
   readonly busySum: Nanoseconds;
   /** The last server of each key, and the number of times that any key has changed server. */
@@ -71,7 +68,6 @@ const noWork: Work = {
   picks: noCounts,
   served: 0,
   waitSum: 0,
-  unread: emptyTable<Nanoseconds>(),
   busySum: 0,
   places: emptyTable<number>(),
   moved: 0,
@@ -80,27 +76,15 @@ const noWork: Work = {
 };
 const hashing = ['source-hash', 'ring-hash', 'maglev'];
 
-const nameOf = (server: NodeId | null, { client, request }: { client: Json; request: Json }): string =>
-  JSON.stringify([server, client, request]);
-
-function withUnread(work: Work, event: TapeEvent): Work {
-  const held = findHeldRequest(event);
-  return held ? { ...work, unread: tableSet(work.unread, nameOf(event.node, held), event.time) } : work;
-}
-
 function worked(before: Work, event: TapeEvent): Work {
-  if (event.input.kind === 'wait') return withUnread(before, event);
-  let { picks, served, waitSum, unread, busySum, places, moved } = before;
+  let { picks, served, waitSum, busySum, places, moved } = before;
   for (const effect of event.effects) {
     if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'balance.served') {
       served += 1;
-      const busy = durationInNote(args.busy);
-      const arrivedAt = unread.size > 0 ? tableGet(unread, nameOf(args.node, args)) : undefined;
-      waitSum += arrivedAt === undefined ? durationInNote(args.waited) : event.time - busy - arrivedAt;
-      if (arrivedAt !== undefined) unread = tableRemove(unread, nameOf(args.node, args));
-      busySum += busy;
+      waitSum += durationInNote(args.waited);
+      busySum += durationInNote(args.busy);
     } else if (key === 'balance.pick') {
       const { server } = args;
       picks = withCount(picks, server, countAt(picks, server) + 1);
@@ -110,8 +94,7 @@ function worked(before: Work, event: TapeEvent): Work {
       places = tableSet(places, args.key, server);
     }
   }
-  const firstAt = before.firstAt ?? event.time;
-  return { picks, served, waitSum, unread, busySum, places, moved, firstAt, lastAt: event.time };
+  return { picks, served, waitSum, busySum, places, moved, firstAt: before.firstAt ?? event.time, lastAt: event.time };
 }
 
 /** Jain's fairness index of the requests per server: 1 if all n servers got equally many, 1 / n if one got them all. */
@@ -174,7 +157,7 @@ const requestsRecord: Fold<Requests> = {
 };
 
 const workRecord: Fold<Work> = {
-  on: ['balance.pick', 'balance.served', 'wait'],
+  on: ['balance.pick', 'balance.served'],
   initial: noWork,
   step: worked,
 };
