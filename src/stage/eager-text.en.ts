@@ -69,5 +69,4 @@ export const texts = {
   'stage.log.stale': '{name} stale leader',
   'stage.log.gap': 'gap',
   'stage.log.lag': 'lag {lag}',
-  'stage.log.commit-lag': 'commit lag {lag}',
 };

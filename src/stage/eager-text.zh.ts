@@ -69,5 +69,4 @@ export const texts = {
   'stage.log.stale': '{name} 旧领导者',
   'stage.log.gap': '空洞',
   'stage.log.lag': '积压 {lag}',
-  'stage.log.commit-lag': '未提交 {lag}',
 };

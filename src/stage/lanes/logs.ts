@@ -194,8 +194,8 @@ function drawLed(
   const height = Math.min(CELL_MAX, row.height - GAP - above - below);
   const middle = row.middle + (above - below) / 2;
   const lag = readable - Math.max(first, committed ?? readable);
-  // A row without a line for the lag has it in its title, which says that it counts from the committed offset.
-  const remark = lag > 0 && below === 0 ? { key: 'stage.log.commit-lag', args: { lag } } : isRoomy && says;
+  // A row without a line for the lag has it in its title.
+  const remark = lag > 0 && below === 0 ? { key: 'stage.log.lag', args: { lag } } : isRoomy && says;
   const usual = remark ? `${name} ${translate(runtimeKey(remark.key), remark.args ?? {})}` : name;
   const title = isStale ? translate('stage.log.stale', { name }) : usual;
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
