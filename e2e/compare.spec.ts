@@ -214,7 +214,7 @@ test('two runs break no rule of accessibility, and say whether they get the same
 
   await expect(page.getByText('Both runs get the same requests.')).toBeVisible();
   await openScenario(page, 'balance-closed-loop');
-  await expect(page.getByText('Clients wait for answers, so the runs get different requests.')).toBeVisible();
+  await expect(page.getByText('Clients wait for answers, so the runs’ requests differ.')).toBeVisible();
 });
 
 test('a link holds both runs, with what was done in both and in one alone, and is undone as it was done', async ({

@@ -46,13 +46,11 @@ function DifferingSettings({ session, other }: Props): ReactNode {
   const others = usePolicy(other);
   const text = useText();
   if (!own || !others) return <DifferingParameters session={session} other={other} />;
-  return differingSettings(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => (
-    <Difference
-      key={setting}
-      name={text(runtimeKey(`setting.${setting}`))}
-      value={settingValueText(own.protocol, setting, own.settings[setting] ?? null)}
-    />
-  ));
+  return differingSettings(session.store.getState().info.scenario, [own.settings, others.settings]).map((setting) => {
+    const name = text(runtimeKey(`setting.${setting}`));
+    const value = settingValueText(own.protocol, setting, own.settings[setting] ?? null);
+    return <Difference key={setting} name={shortly(name)} value={withMeaningOfZero(name, value)} />;
+  });
 }
 
 /** The differing parameters of runs that are not named by a policy. */

@@ -5,7 +5,7 @@ export const texts = {
   'beside.itself.how': 'then change any of them in one of the runs',
   'beside.value': '{setting}: {value}',
   'beside.same': 'Both runs get the same requests.',
-  'beside.closed': 'Clients wait for answers, so the runs get different requests.',
+  'beside.closed': 'Clients wait for answers, so the runs’ requests differ.',
   'beside.left-out': 'Left out of run {run}: {actions}.',
   'beside.other-nodes': 'The two runs do not have the same nodes.',
   'seeds.progress': 'Repeating both with other seeds: {done} of {all}',

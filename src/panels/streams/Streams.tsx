@@ -21,7 +21,7 @@ import './streams.css';
 /** The widths of a segment's cell, of the endpoints' names, and of the folded bytes (px). */
 const CELL = 48;
 const [NAMES, FOLD] = [44, 76];
-const [TOP, ROW, BETWEEN] = [38, 30, 16];
+const [TOP, ROW, BETWEEN] = [38, 26, 12];
 /** A cell grows with the digits of its number (px). */
 const DIGIT = 8;
 

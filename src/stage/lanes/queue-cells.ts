@@ -75,12 +75,8 @@ export function drawCell(
     addText(cell, null, width / 2, height / 2 + 4, text);
   }
   if (attempt < 2 || width <= PLAIN) return;
-  // On a short cell the badge moves up, clear of the digits.
-  const badge = Math.min(0, height - 22);
-  cell
-    .append('circle')
-    .attr('cx', width - 1)
-    .attr('cy', badge)
-    .attr('r', 7);
-  addText(cell, 'attempt', width - 1, badge + 3.5, attempt);
+  // On a short cell the badge moves right, clear of the digits.
+  const badge = height < 22 ? width + 3 : width - 1;
+  cell.append('circle').attr('cx', badge).attr('r', 7);
+  addText(cell, 'attempt', badge, 3.5, attempt);
 }

@@ -241,9 +241,10 @@ export const texts = {
   'metric.latencyP50Ms': 'Median latency (ms)',
   'metric.latencyP90Ms': '90th percentile of latency (ms)',
   'metric.latencyP99Ms': '99th percentile of latency (ms)',
-  'metric.waitMeanMs': 'Mean wait for a worker (ms)',
-  'metric.waitMeanMs.scope': 'of those served',
-  'metric.waitMeanMs.how': 'From when a server reads a request until a worker begins it, since the start. ',
+  'metric.waitMeanMs': 'Mean wait (ms)',
+  'metric.waitMeanMs.scope': 'for a worker',
+  'metric.waitMeanMs.how':
+    'From when a server reads a request until a worker begins it, for those served since the start. ',
   'metric.utilisation': 'Utilisation of the servers',
   'metric.fairnessOfRequests': 'Fairness (Jain’s index of requests per server)',
   'metric.keysMoved': 'Keys that moved to another server',

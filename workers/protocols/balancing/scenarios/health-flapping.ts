@@ -9,7 +9,7 @@ export const healthFlapping = balanceScenario({
     en: {
       title: 'Health checks: busy servers are marked down',
       watch:
-        'No server is broken, but health checks queue like requests. A busy server answers late and is marked as down, and the others get its load.',
+        'No server is broken, but health checks queue like requests. A busy server answers late and is marked down, and others get its load.',
       try: 'Busy servers fail their health checks. Does it help to ignore the checks when most servers seem down?',
     },
     zh: {
