@@ -2,7 +2,7 @@
 // recorded.
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright/test';
-import { alertSaying, cutLinks, node, now, settle, WORK } from './support/person.ts';
+import { alertSaying, answerCard, cutLinks, node, now, settle, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 type Shown = {
@@ -74,6 +74,12 @@ async function expectAllKept(page: Page, snapshot: Snapshot): Promise<void> {
     }
   }
 }
+
+test('1.2.0: a crashed part and followed requests open as they were left', async ({ page }) => {
+  await expectAllKept(page, snapshotsOf('1.2.0')[0]!);
+  await expect(page.locator('[data-part=api]')).toContainText('2 crashed');
+  await expect(answerCard(page)).toContainText('Failed after 3 ms', WORK);
+});
 
 test('1.1.0: dragged parts, a crash that was kept through an edit, and an added server open as they were left', async ({
   page,

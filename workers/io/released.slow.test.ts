@@ -55,6 +55,7 @@ const releases = [
   { folder: 'release-0.4', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-1.0', revision: expect.any(Number), saved: ofTwelveFamilies },
   { folder: 'release-1.1', revision: expect.any(Number), saved: ofTwelveFamilies },
+  { folder: 'release-1.2', revision: expect.any(Number), saved: ofTwelveFamilies },
 ];
 
 describe.each(releases)('$folder', ({ folder, revision, saved }) => {
@@ -105,17 +106,28 @@ test('a link to two runs keeps both, with the comment and the moved nodes', asyn
 });
 
 test.each([
-  ['added-server', { branches: [{ edit: { at: { time: 500_000_000 }, do: { kind: 'redraw' } } }] }],
-  ['joined-instance', { branches: [{ edit: { followUps: [{ do: { kind: 'crash', node: 'api-3' } }] } }] }],
+  ['release-1.1/added-server', { branches: [{ edit: { at: { time: 500_000_000 }, do: { kind: 'redraw' } } }] }],
+  ['release-1.1/joined-instance', { branches: [{ edit: { followUps: [{ do: { kind: 'crash', node: 'api-3' } }] } }] }],
   [
-    'edited-system',
+    'release-1.1/edited-system',
     {
       interventions: [{ do: { kind: 'crash', node: 'api-1' } }, { do: { kind: 'crash', node: 'api-2' } }],
       partPositions: { api: { length: 2 }, cache: { length: 2 }, users: { length: 2 } },
     },
   ],
-])('%s of 1.1.0 keeps its edits, as a file and as a link', async (name, edits) => {
-  const [file, link] = [`release-1.1/${name}.json`, textOf(`release-1.1/${name}.link`)];
+  ['release-1.2/sent-write', { branches: [{ edit: { do: { kind: 'request', request: { data: 'x ← 1' } } } }] }],
+  [
+    'release-1.2/crashed-part',
+    {
+      branches: [
+        { edit: { target: { part: 'api' } } },
+        { edit: { target: { part: 'api' }, continues: true } },
+        { edit: { do: { kind: 'request', node: 'users' } } },
+      ],
+    },
+  ],
+])('%s keeps its edits, as a file and as a link', async (name, edits) => {
+  const [file, link] = [`${name}.json`, textOf(`${name}.link`)];
   const { netsplit: _version, ...written } = JSON.parse(textOf(file));
   const recording = openRecording(name, fixture(file), registry);
   expect(recording).toMatchObject(written);
