@@ -25,6 +25,7 @@ function thinned(marks: readonly Timed[], now: Nanoseconds): readonly Timed[] {
   const kept: Timed[] = [];
   let last: Timed | undefined;
   for (const mark of marks) {
+    // Destructuring a tuple is slow in Node 20.
     const time = mark[0];
     if (last && time - last[0] <= (now - time) / RESOLUTION && mark[1] <= 2 * last[1]) continue;
     kept.push(mark);

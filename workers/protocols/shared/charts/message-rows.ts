@@ -118,6 +118,7 @@ function replaced(ranges: readonly MessageRange[], at: number, count: number, ad
   const next = ranges[at + count];
   if (!next) return joined;
   join(joined, next);
+  // This runs for every packet, and `concat` is slow in Node 20.
   for (const range of ranges.slice(at + count + 1)) joined.push(range);
   return joined;
 }
