@@ -22,7 +22,7 @@ export const texts = {
   'headline.reliability': 'Reliability',
   'headline.packets-delivered': 'Packets delivered',
   'headline.reliability.definition':
-    'The share that is done. The rest has failed, is overdue, or is backlogged in a growing queue.',
+    'The share that is done. The rest has failed, is overdue, or is backlogged in a long queue.',
   'headline.reliability.formula': 'Since the start: {done} done ÷ ({done} + {failed} failed + {overdue}) = {percent}',
   'headline.key.formula': '{metric} on the command line',
   'headline.busiest': 'Busiest part',

@@ -227,6 +227,10 @@ describe('warnings', () => {
     expect(first).toEqual({ key: 'balance.warning.overloaded', args: { node: 'S4' } });
     expect(others).toEqual([]);
   });
+  test('the worst of several servers counts the others', () => {
+    const [first] = reading(runTo(kernelOf(named('balance-unequal', { rate: 5000 })), SECOND)).warnings;
+    expect(first).toMatchObject({ args: { node: 'S4' }, also: { args: { count: 3 } } });
+  });
   test('soon after the load has come: half a second later', () => {
     const at = (seconds: number) =>
       reading(runTo(kernelOf(named('balance-autoscaling')), seconds * SECOND)).warnings.map(

@@ -242,9 +242,8 @@ export const texts = {
   'metric.latencyP90Ms': '90th percentile of latency (ms)',
   'metric.latencyP99Ms': '99th percentile of latency (ms)',
   'metric.waitMeanMs': 'Mean wait (ms)',
-  'metric.waitMeanMs.scope': 'for a worker',
-  'metric.waitMeanMs.how':
-    'From when a server reads a request until a worker begins it, for those served since the start. ',
+  'metric.waitMeanMs.scope': 'of those served',
+  'metric.waitMeanMs.how': 'From a request’s arrival at a server until a worker begins it, since the start. ',
   'metric.utilisation': 'Utilisation of the servers',
   'metric.fairnessOfRequests': 'Fairness (Jain’s index of requests per server)',
   'metric.keysMoved': 'Keys that moved to another server',
@@ -258,6 +257,7 @@ export const texts = {
   'balance.line.dropped': 'dropped',
   'balance.line.in-flight': 'in flight',
   'balance.warning.overloaded': '<n>{node}</n> is overloaded',
+  'balance.warning.others': '{count} more',
   'invariant.balance.littles-law': 'Little’s law holds on every window: L = λW',
   'invariant.balance.littles-law.violated': 'Little’s law failed',
   'invariant.balance.littles-law.broken':

@@ -221,8 +221,8 @@ export const texts = {
   'metric.latencyP90Ms': '时延的第 90 百分位（ms）',
   'metric.latencyP99Ms': '时延的第 99 百分位（ms）',
   'metric.waitMeanMs': '平均等待（ms）',
-  'metric.waitMeanMs.scope': '等待工作线程的时间',
-  'metric.waitMeanMs.how': '服务器读到请求后，到工作线程开始处理的时间。只算运行开始以来已处理的请求。',
+  'metric.waitMeanMs.scope': '仅计已处理的请求',
+  'metric.waitMeanMs.how': '从请求到达服务器，到工作线程开始处理的时间。只算运行开始以来已处理的请求。',
   'metric.utilisation': '服务器的利用率',
   'metric.fairnessOfRequests': '公平性（各服务器请求数的 Jain 指数）',
   'metric.keysMoved': '换了服务器的键',
@@ -236,6 +236,7 @@ export const texts = {
   'balance.line.dropped': '已丢弃',
   'balance.line.in-flight': '进行中',
   'balance.warning.overloaded': '<n>{node}</n> 过载',
+  'balance.warning.others': '另有 {count} 台',
   'invariant.balance.littles-law': '利特尔定律在每个时间窗口上都成立：L = λW',
   'invariant.balance.littles-law.violated': '利特尔定律不成立',
   'invariant.balance.littles-law.broken':

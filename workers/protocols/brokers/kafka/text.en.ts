@@ -122,7 +122,7 @@ export const texts = {
   'kafka.says.leads': 'leader',
   'kafka.says.in-sync': 'in sync',
   'kafka.says.out': 'out of sync',
-  'kafka.says.reading': '{partition}: {fetched} to handle',
+  'kafka.says.reading': '{partition}: {fetched} buffered',
   'kafka.says.unjoined': 'looks for its group',
   'kafka.says.joining': 'joins its group',
   'kafka.says.syncing': 'waits for its partitions',

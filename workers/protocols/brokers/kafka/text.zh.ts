@@ -108,7 +108,7 @@ export const texts = {
   'kafka.says.leads': '领导者',
   'kafka.says.in-sync': '同步',
   'kafka.says.out': '未同步',
-  'kafka.says.reading': '{partition}：待处理 {fetched}',
+  'kafka.says.reading': '{partition}：缓冲 {fetched} 条',
   'kafka.says.unjoined': '在找消费者组',
   'kafka.says.joining': '正在加入消费者组',
   'kafka.says.syncing': '等待分配分区',

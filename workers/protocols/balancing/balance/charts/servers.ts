@@ -1,11 +1,10 @@
 /** Charts by server: queue length, share of the requests, and overload. */
 import { isNote, type Note } from '../../../../core/model/note.ts';
-import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
+import type { Chart, ChartFold, ChartLine, ChartWarning } from '../../../../core/model/presentation/chart.ts';
 import type { Effect, TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView, Fold } from '../../../../core/model/invariant.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import type { TextRef } from '../../../../core/model/presentation/view.ts';
 import { isGrowing } from '../../../../core/model/work/queue.ts';
 import { countAt, mergedCounts, noCounts, plus, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
@@ -196,11 +195,12 @@ function windowsAt({ changedAt }: Seen, time: Nanoseconds): readonly Nanoseconds
 }
 
 /** One warning for each overloaded server, the worst first. */
-function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly TextRef[] {
+function warnings(seen: Seen, time: Nanoseconds, worldView: WorldView): readonly ChartWarning[] {
   const all = windowsAt(seen, time).flatMap((window) => overloadedIn(window, seen, time, worldView));
   const each = all.filter(({ node }, at) => all.findIndex((other) => other.node === node) === at);
   each.sort((a, b) => b.factor - a.factor);
-  return each.map(({ node }) => ({ key: 'balance.warning.overloaded', args: { node } }));
+  const others = each.length > 1 && { also: { key: 'balance.warning.others', args: { count: each.length - 1 } } };
+  return each.map(({ node }) => ({ key: 'balance.warning.overloaded', args: { node }, ...others }));
 }
 
 const record: Fold<Seen> = {

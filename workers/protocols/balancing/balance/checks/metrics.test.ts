@@ -38,6 +38,38 @@ test('latency: the way there and back, and the work', () => {
   expect(waitMeanMs).toBe(0);
 });
 
+describe('the mean wait at a paused server', () => {
+  const at = (ms: number, action: AddressedIntervention['do']): AddressedIntervention => ({
+    id: `${action.kind}-${ms}`,
+    at: { time: ms * MILLISECOND, done: 0, order: 0 },
+    do: action,
+  });
+  const run = (more: JsonObject, actions: AddressedIntervention[]) =>
+    metricsOf(runSystem(systemOf({ clients: 1, servers: 1 }, { ...base, ...more }), undefined, actions));
+  const pause = at(0, { kind: 'pause', node: 'S1', for: SECOND });
+
+  test.each([
+    ['by itself', [pause]],
+    ['by hand', [pause, at(500, { kind: 'resume', node: 'S1' })]],
+  ])('is the latency less the way and the work, if the pause ends %s', (_how, actions) => {
+    const { latencyMeanMs, waitMeanMs } = run({}, actions);
+    expect(waitMeanMs).toBeGreaterThan(100);
+    expect(latencyMeanMs! - waitMeanMs!).toBeCloseTo(7, 0);
+  });
+
+  const retried = { requests: 1, attemptTimeout: 600 * MILLISECOND, attempts: 2, backOff: 0 };
+
+  // The request arrives after 11 ms, and its retry 600 ms later. The retry also waits for the first's 5 ms of work.
+  test('counts each attempt from its own arrival', () => {
+    expect(run(retried, [pause])['waitMeanMs']).toBeCloseTo((989 + 389 + 5) / 2, 0);
+  });
+
+  test('leaves out an attempt that a crash has lost', () => {
+    const crash = [at(300, { kind: 'crash', node: 'S1' }), at(400, { kind: 'restart', node: 'S1' })];
+    expect(run(retried, [pause, ...crash])).toMatchObject({ requestsDone: 1, waitMeanMs: 0 });
+  });
+});
+
 test('drops by their reason, and requests are conserved', () => {
   const { requestsArrived, requestsDone, requestsDropped, requestsInSystem, droppedOverload, droppedTimeout } = metrics(
     { serviceMean: SECOND, queueLimit: 2, timeout: 1500 * MILLISECOND },

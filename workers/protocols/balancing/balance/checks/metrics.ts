@@ -9,6 +9,7 @@ import { MILLISECOND, SECOND, type Nanoseconds } from '../../../../core/model/ti
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { delayPercentileMetric, meanDelayMetric, recentMetric, worldMetric } from '../../../shared/folds/headline.ts';
 import { countsOf, flowNotes } from './flow.ts';
+import { addUnreadTimes, takeUnreadTime, type UnreadTimes } from './unread.ts';
 import { waitingMetrics } from './waiting.ts';
 import { countAt, noCounts, withCount, type Counts } from '../../../../core/util/counts.ts';
 import { commonConfig, stateAt } from '../world-view.ts';
@@ -55,6 +56,7 @@ type Work = {
   readonly picks: Counts;
   readonly served: number;
   readonly waitSum: Nanoseconds;
+  readonly unreadTimes: UnreadTimes;
   /** How long all workers together were busy. */
   readonly busySum: Nanoseconds;
   /** The last server of each key, and the number of times that any key has changed server. */
@@ -68,6 +70,7 @@ const noWork: Work = {
   picks: noCounts,
   served: 0,
   waitSum: 0,
+  unreadTimes: emptyTable(),
   busySum: 0,
   places: emptyTable<number>(),
   moved: 0,
@@ -77,14 +80,21 @@ const noWork: Work = {
 const hashing = ['source-hash', 'ring-hash', 'maglev'];
 
 function worked(before: Work, event: TapeEvent): Work {
-  let { picks, served, waitSum, busySum, places, moved } = before;
+  if (event.process === null) return { ...before, unreadTimes: addUnreadTimes(before.unreadTimes, event) };
+  let { picks, served, waitSum, unreadTimes, busySum, places, moved } = before;
   for (const effect of event.effects) {
     if (!isNote(effect)) continue;
     const { key, args } = effect;
     if (key === 'balance.served') {
       served += 1;
-      waitSum += durationInNote(args.waited);
-      busySum += durationInNote(args.busy);
+      const waited = durationInNote(args.waited);
+      const busy = durationInNote(args.busy);
+      waitSum += waited;
+      busySum += busy;
+      if (unreadTimes.size === 0) continue;
+      const [unread, others] = takeUnreadTime(unreadTimes, event.node, event.time - busy - waited, args);
+      waitSum += unread;
+      unreadTimes = others;
     } else if (key === 'balance.pick') {
       const { server } = args;
       picks = withCount(picks, server, countAt(picks, server) + 1);
@@ -94,7 +104,8 @@ function worked(before: Work, event: TapeEvent): Work {
       places = tableSet(places, args.key, server);
     }
   }
-  return { picks, served, waitSum, busySum, places, moved, firstAt: before.firstAt ?? event.time, lastAt: event.time };
+  const firstAt = before.firstAt ?? event.time;
+  return { picks, served, waitSum, unreadTimes, busySum, places, moved, firstAt, lastAt: event.time };
 }
 
 /** Jain's fairness index of the requests per server: 1 if all n servers got equally many, 1 / n if one got them all. */
@@ -157,7 +168,7 @@ const requestsRecord: Fold<Requests> = {
 };
 
 const workRecord: Fold<Work> = {
-  on: ['balance.pick', 'balance.served'],
+  on: ['balance.pick', 'balance.served', 'resume', 'intervention'],
   initial: noWork,
   step: worked,
 };
