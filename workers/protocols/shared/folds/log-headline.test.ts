@@ -25,3 +25,12 @@ test('each write counts once, however its leader freezes, crashes and comes back
     }),
   );
 });
+
+test('a write to a former leader fails once a later term has committed, and not only at a later restart', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'raft-leader-crash')!;
+  const cuts = ['S2', 'S3', 'S4', 'S5'].map((peer) => ({ link: `S1-${peer}` }));
+  const isolation = { id: 'own', at: { time: SECOND, done: 0, order: 0 }, do: { kind: 'partition', cuts } } as const;
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [isolation], folds: 'metrics' });
+  while (kernel.step(1900 * MILLISECOND));
+  expect(kernel.folds.headline(kernel.world)).toMatchObject({ offered: 6, done: 2, failed: 4, pending: 0 });
+});

@@ -18,7 +18,7 @@ type Cluster = {
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly NoteKey[];
-  /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
+  /** If the log's terms never decrease, an applied entry fails all pending and future entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /** For a log whose new leader appends nothing, and so replaces none of the entries that it has never heard of. */
   readonly lastIndex?: (worldView: WorldView, leader: NodeId) => number;
@@ -41,7 +41,8 @@ type Proposals = {
   readonly unread: { readonly node: NodeId | null; readonly first: number; readonly end: number };
 };
 
-type Memory = Proposals & { readonly leader: Leader };
+/** `appliedTerm`: the latest term of any applied entry. */
+type Memory = Proposals & { readonly leader: Leader; readonly appliedTerm: number };
 
 /** Begins the key of a proposal that waits at a frozen server. It sorts after the entries' keys. */
 export const UNREAD = 'unread';
@@ -151,7 +152,7 @@ function refuse(work: AccountDraft, event: TapeEvent, before: Proposals): Propos
 
 /** Counts the entries that an event proposes, refuses or applies. One is lost when another is applied at its index. */
 function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed, before: Proposals): Proposals {
-  const { words, refuses, hasRisingTerms } = cluster;
+  const { words, refuses } = cluster;
   const hasRestarted = event.input.kind === 'start' && event.node === before.unread.node;
   let proposals = hasRestarted ? { ...before, unread: { ...before.unread, node: null } } : before;
   const entryIn = (args: NoteArgs): string => `${numberKey(Number(args[words.index]))} ${String(args[words.tells])}`;
@@ -165,12 +166,21 @@ function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed
     } else if (key === words.applies) {
       work.deliver(entryIn(args));
       const next = numberKey(Number(args[words.index]) + 1);
-      const isOfEarlierTerm = (entry: string): boolean =>
-        !entry.startsWith(UNREAD) && Number(entry.slice(next.length)) < Number(args[words.tells]);
-      work.loseOldest((entry) => entry < next || (hasRisingTerms === true && isOfEarlierTerm(entry)));
+      work.loseOldest((entry) => entry < next);
     }
   }
   return proposals;
+}
+
+/** Counts the pending entries of terms before the latest applied one as lost. @returns that term */
+function loseEarlierTerms({ words }: Cluster, work: AccountDraft, { event }: Observed, before: number): number {
+  let appliedTerm = before;
+  for (const effect of event.effects) {
+    if (effect.kind !== 'note' || effect.key !== words.applies) continue;
+    appliedTerm = Math.max(appliedTerm, Number(effect.args[words.tells]));
+  }
+  work.loseOldest((entry) => !entry.startsWith(UNREAD) && Number(entry.split(' ')[1]) < appliedTerm);
+  return appliedTerm;
 }
 
 function servesStoreClients(protocol: string, { processes }: Scenario): boolean {
@@ -182,7 +192,7 @@ function servesStoreClients(protocol: string, { processes }: Scenario): boolean 
 
 /** An entry's latency runs from its proposal to its first application. */
 function logHeadline(cluster: Cluster): Headline<Memory> {
-  const { protocol, words, refuses, reconfigures = [] } = cluster;
+  const { protocol, words, refuses, reconfigures = [], hasRisingTerms } = cluster;
   return {
     unit: 'entries',
     // An entry exists only once a leader does.
@@ -199,12 +209,18 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
       ...refuses,
       ...reconfigures,
     ],
-    initial: { leader: { node: null, term: 0 }, proposer: null, unread: { node: null, first: 0, end: 0 } },
+    initial: {
+      leader: { node: null, term: 0 },
+      appliedTerm: 0,
+      proposer: null,
+      unread: { node: null, first: 0, end: 0 },
+    },
     observe(work, observed, memory) {
       const { proposer, unread } = followEntries(cluster, work, observed, memory);
+      const appliedTerm = hasRisingTerms ? loseEarlierTerms(cluster, work, observed, memory.appliedTerm) : 0;
       const leader = followLeader(cluster, work, observed, memory.leader);
       loseAbandoned(cluster, work, observed);
-      return { leader, proposer, unread };
+      return { leader, appliedTerm, proposer, unread };
     },
     unheard(work, { node, process, request, isFrozen }, memory) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
