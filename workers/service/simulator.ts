@@ -46,9 +46,10 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
       return (await import('./methods/answers.ts')).answerBranch(service, { run, branch }, compared, isLatest);
     },
 
-    async keySteps(run, branch, beside) {
+    async keySteps(run, branch, beside, before) {
       const isLatest = jobs.reserve(`${run}/key-steps`);
-      return (await import('./methods/key-steps.ts')).listKeySteps(service, { run, branch }, beside, isLatest);
+      const { listKeySteps } = await import('./methods/key-steps.ts');
+      return listKeySteps(service, { run, branch }, beside, before, isLatest);
     },
 
     requests: async (...args) => (await loadFollowing()).requests(...args),

@@ -16,7 +16,7 @@ import { listLastAction } from '../../run/state/last-action.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { editLabel } from './edit-label.ts';
-import { useScenarioBefore } from './useBranchAnswer.ts';
+import { useScenarioBefore } from '../../run/session/compare-context.ts';
 import { untouchedBranch } from './perform-suggestion.ts';
 import { abridged, suggestionLabel } from './suggestion-label.ts';
 

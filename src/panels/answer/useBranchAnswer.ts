@@ -2,8 +2,7 @@ import { use, useCallback, useEffect, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { Result, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
-import { CompareContext } from '../../run/session/compare-context.ts';
+import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
@@ -26,12 +25,6 @@ const NOTHING = { ok: true, value: null } as const;
 export const valueOf = (answer: Asked['answer']) => (answer?.ok ? answer.value : undefined);
 
 const isUntouched = (state: SessionState): boolean => state.branch === untouchedBranch(state);
-
-/** The scenario that was open before the settings dialog opened this run. */
-export function useScenarioBefore(): Scenario | undefined {
-  const source = use(CompareContext).session?.source;
-  return source?.kind === 'scenario' ? source.before : undefined;
-}
 
 /**
  * Whether two runs that their scenario opened side by side have nothing to answer yet: both are unchanged, and the

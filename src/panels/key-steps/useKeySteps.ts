@@ -4,7 +4,7 @@ import { endAtAnswer, type BranchAnswer, type KeySteps } from '../../../workers/
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { inRun } from '../../run/key-steps/stops.ts';
-import { CompareContext } from '../../run/session/compare-context.ts';
+import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
@@ -33,13 +33,14 @@ export function useKeySteps(
   const waits = useStore(a.store, ({ calm }) => calm === true) && placeA.branch === 0;
   const isNeeded = !waits && followed === null;
   const letter = only && (only === a ? 'A' : 'B');
+  const before = useScenarioBefore();
   const ask = useCallback(async () => {
     if (!isNeeded) return NONE;
     const { run, branch } = letter === 'B' ? placeB : placeA;
     const beside = letter || placeB.run === run ? undefined : placeB;
-    const steps = await a.simulator.keySteps(run, branch, beside);
+    const steps = await a.simulator.keySteps(run, branch, beside, before);
     return steps && letter ? inRun(steps, letter) : steps;
-  }, [a, placeA, placeB, isNeeded, letter]);
+  }, [a, placeA, placeB, isNeeded, letter, before]);
   const found = useAsync(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),

@@ -1,9 +1,9 @@
-import { createContext } from 'react';
+import { createContext, use } from 'react';
 import type { Pair } from './pair.ts';
 import type { OpenSession } from './session.ts';
 import type { BranchId } from '../../../workers/service/contract.ts';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
-import type { Runs } from '../../../workers/core/model/scenario.ts';
+import type { Runs, Scenario } from '../../../workers/core/model/scenario.ts';
 
 /** Opens and closes a second run beside the open one. */
 export type Comparing = {
@@ -28,3 +28,9 @@ export const CompareContext = createContext<
   compareBranch: async () => {},
   separate: () => {},
 });
+
+/** The scenario that was open before the settings dialog opened this run. */
+export function useScenarioBefore(): Scenario | undefined {
+  const source = use(CompareContext).session?.source;
+  return source?.kind === 'scenario' ? source.before : undefined;
+}
