@@ -1,5 +1,5 @@
 // `npm test`, and with the argument `full` all that it leaves out. Each goes on to its end when a step fails. The last
-// line counts the tests. A further argument, such as `slow`, chooses the steps whose names begin so.
+// line counts the tests. A further argument, such as `slow`, chooses the steps whose names have it.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -32,13 +32,13 @@ const allSteps = isFull
     ]
   : [
       { name: 'format', command: ['oxfmt', '--check'] },
-      { name: 'types', command: ['tsc', '-b'] },
-      { name: 'lint', command: ['oxlint', '--type-aware', '--deny-warnings'] },
+      // The linter builds the compiler's programs anyway. `tsc -b` would check the core once in each of the four.
+      { name: 'types and lint', command: ['oxlint', '--type-aware', '--type-check', '--deny-warnings'] },
       { name: 'unit tests', command: [...vitest, '--exclude=**/*.slow.test.*'] },
       { name: 'journeys in a browser', command: [...playwright, '--grep=@journey'] },
     ];
 const chosen = process.argv[3] ?? '';
-const steps = allSteps.filter(({ name }) => name.startsWith(chosen));
+const steps = allSteps.filter(({ name }) => name.includes(chosen));
 if (steps.length === 0) {
   console.error(`No step is called ${chosen}; there are: ${allSteps.map(({ name }) => name).join(', ')}.`);
   process.exit(2);
