@@ -217,7 +217,8 @@ function findHarm({ kind, size, without, with: changed }: Finding, { key }: Answ
   const waits = kind === 'lost' ? 0 : changed.late - without.late;
   if (key !== 'answer.work.none' && failures + waits > 0) return failures >= waits ? 'fails' : 'waits';
   if (size < 0 && kind !== 'missing') return 'improves';
-  if (key === 'answer.work.counts' && countBad(changed) < countBad(without)) return 'improves';
+  const isLess = countBad(changed) < countBad(without) && isNotable(countBad(changed), countBad(without));
+  if (key === 'answer.work.counts' && isLess) return 'improves';
   return countBad(changed) > 0 ? 'remains' : undefined;
 }
 

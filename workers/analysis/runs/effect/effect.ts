@@ -108,13 +108,15 @@ function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
   const isLasting = unserved > 0 ? b.isInOutage : a.isInOutage;
   const delay = lost === 0 && unserved === 0 ? riseOfDelay([a.units, b.units]) : 0;
   // Where more units are bad or stuck, the rest may seem quicker.
-  const mayHideWaits = countBad(counts[1]) > countBad(counts[0]) || b.units.overdue > a.units.overdue;
+  const [quicker, slower] = delay < 0 ? [b, a] : [a, b];
+  const hidesWaits = quicker.units.overdue > slower.units.overdue;
+  const hidesHarm = delay < 0 && countBad(counts[1]) > countBad(counts[0]);
   const clear = [
     found('lost', lost),
     // More work may be lost although less is bad, as when a restart ends a hang.
     found(isLasting ? 'lasting' : 'unserved', lost * unserved > 0 ? 0 : unserved),
     found('missing', missingShare(counts)),
-    found('slower', mayHideWaits ? Math.max(0, delay) : delay),
+    found('slower', hidesWaits || hidesHarm ? 0 : delay),
   ].filter(isClear);
   if (clear.length > 0) return clear;
   return [found(Math.min(counts[0].judged, counts[1].judged) < FEW_UNITS ? 'not-tested' : 'none')];

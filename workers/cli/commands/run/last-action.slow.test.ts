@@ -1,0 +1,343 @@
+// What `try --with` answers after several actions in a row.
+import { expect, test } from 'vitest';
+import { newLink } from '../../../core/model/new-elements.ts';
+import { say, temporaryFile } from '../../testing/terminal.ts';
+
+/** @param actions each with its time, its kind, its node or link, and optionally the position of a cut */
+async function tryActions(scenario: string, actions: readonly string[], ...options: string[]) {
+  const listed = actions.map((action) => {
+    const [at, kind, id, position] = action.split(' ');
+    if (kind === 'cut') return { at, do: { kind, link: id, position: Number(position ?? 0.5) } };
+    return { at, do: kind === 'restore' ? { kind, link: id } : { kind, node: id } };
+  });
+  const file = temporaryFile('actions.json', JSON.stringify(listed));
+  return JSON.parse((await say(['try', scenario, '--with', file, '--json', ...options])).out);
+}
+
+const answerTo = async (...args: Parameters<typeof tryActions>): Promise<string> => (await tryActions(...args)).answer;
+const stepsOf = async (...args: Parameters<typeof tryActions>): Promise<string[]> =>
+  (await tryActions(...args)).keySteps.map(({ text }: { text: string }) => text);
+
+test('an answer waits for the dead interval also if the traffic is lost anyway', async () => {
+  const answer = await answerTo('routing-abilene', ['10.3s cut DNVR-KSCY', '10.4s crash HSTN', '30s pause IPLS']);
+  expect(answer).not.toContain('same routes');
+});
+
+test('a step that is an earlier action of the user says so', async () => {
+  const steps = await stepsOf('broker-work-queue', ['1900ms crash w2', '1s cut shop-broker']);
+  expect(steps).toContain('Your earlier action: w2 crashes.');
+});
+
+test('a timeout that an earlier pause causes is no step of a crash', async () => {
+  const steps = await stepsOf('message-slow-subscriber', ['249ms pause print', '7s crash orders']);
+  expect(steps.join()).not.toContain('gives up on message 36');
+});
+
+test('a frozen broker is the cause, and the messages that it no longer loses are no gain', async () => {
+  const answer = await answerTo('message-slow-subscriber', ['1s cut orders-mail', '2s pause orders']);
+  expect(answer).toMatch(/^orders is frozen, so nobody gets anything new\./);
+  expect(answer).not.toContain('fewer');
+});
+
+test('the example of a cut is a lost request, not the one response that was under way', async () => {
+  const answer = await answerTo('balance-weighted', ['1s crash S2', '6s cut LB-S1'], '--set', 'policy=smooth-wrr');
+  expect(answer).toMatch(/^One of the affected requests: Request for S1 is lost at the cut link LB–S1\./);
+});
+
+test('a cut beside the route of the traffic says that this route stays', async () => {
+  expect(await answerTo('routing-abilene', ['10.3s cut HSTN-LOSA'])).toMatch(
+    /^The route from Seattle to New York ends up the same\. The route from .* ends up going through/,
+  );
+});
+
+test('without a route for the traffic, a cut is told by another route that it moves', async () => {
+  expect(await answerTo('routing-abilene', ['5s crash NYCM', '10.3s cut HSTN-LOSA'])).toMatch(/ends up going through/);
+});
+
+test('the cause of messages that cannot reach their broker is the cut link, not its empty queue', async () => {
+  const cut = temporaryFile('cut.json', JSON.stringify([{ at: '3s', do: { kind: 'cut', link: 'shop-b-queue' } }]));
+  const { out } = await say(['run', 'system-chain-or-queue', '--with', cut]);
+  expect(out).toContain('Cause: the link shop-b-queue is cut.');
+});
+
+test('where a request fails, the example is that request, and none of the many that take a little longer', async () => {
+  expect(await answerTo('balance-closed-loop', ['3500ms crash C8'])).toContain('lost in the crash of C8');
+});
+
+test('an action that changes nothing in an outage says why requests still fail', async () => {
+  const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
+  expect(answer).toMatch(/still go wrong, such as one begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
+});
+
+test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {
+  const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s restore C1-LB']);
+  expect(answer).toMatch(/^A smaller share of requests fail.*Without the change.*lost at the cut link C1–LB\.$/);
+});
+
+test('a balancer without health checks is said to have none', async () => {
+  expect(await answerTo('balance-round-robin', ['8s crash S1'])).toContain('LB sends no health checks, and keeps S1');
+});
+
+test.each([
+  ['broker-poison', '5s crash shop'],
+  ['broker-topic-exchange', '9s pause w1'],
+])('in %s, an action after the last message says that none is sent', async (id, action) => {
+  expect(await answerTo(id, [action])).toBe('No messages are sent from then on, with or without the change.');
+});
+
+test('a check that failed before an action is no part of its answer', async () => {
+  expect(await answerTo('application-lost-write', ['7s pause shop'])).not.toContain('The check');
+});
+
+test('a ping does not begin the convergence time anew', async () => {
+  const ping = { kind: 'request', node: 'LOSA', process: 'probe', request: { kind: 'ping', to: 'NYCM' } };
+  const timeWith = async (...later: object[]) => {
+    const actions = [{ at: '10.3s', do: { kind: 'cut', link: 'HSTN-LOSA' } }, ...later];
+    const file = temporaryFile('ping.json', JSON.stringify(actions));
+    const { out } = await say(['run', 'routing-abilene', '--with', file, '--until', '11s', '--json']);
+    return JSON.parse(out).metrics.convergenceTimeMs;
+  };
+  expect(await timeWith({ at: '10.8s', do: ping })).toBeCloseTo(await timeWith());
+});
+
+test('proposers that reach a majority and agree on nothing are said to outbid each other', async () => {
+  const answer = await answerTo('paxos-round', ['20ms crash S5', '100ms crash S4', '825ms restart S5']);
+  expect(answer).toContain('S1, S2 keep outbidding');
+});
+
+test('a backlog that ends only with the work has waited for no timer', async () => {
+  expect(await answerTo('broker-work-queue', ['1900ms cut broker-w2'])).toMatch(/^One of the affected messages/);
+});
+
+test('a dead consumer is said to keep its partition for its session', async () => {
+  const answer = await answerTo('broker-partitions', ['1900ms crash c2']);
+  expect(answer).toMatch(/^c2 is not running, but keeps orders-2 until its session timeout of 45 s ends\./);
+});
+
+test('harm that an action leaves as it is has one count', async () => {
+  const answer = await answerTo('balance-weighted', ['1s cut C1-LB', '4s crash S3']);
+  expect(answer).toMatch(/(\d+) of \d+ requests fail, and as many without the change/);
+});
+
+test('a request under way gives way to an action that does not touch it', async () => {
+  const ping = { kind: 'request', node: 'LOSA', process: 'probe', request: { kind: 'ping', to: 'NYCM' } };
+  const actions = [
+    { at: '10.3s', do: ping },
+    { at: '10.301s', do: { kind: 'cut', link: 'DNVR-STTL' } },
+  ];
+  const { out } = await say(['try', 'routing-abilene', '--with', temporaryFile('far.json', JSON.stringify(actions))]);
+  expect(out).toMatch(/The route from/);
+});
+
+test('the example of a loss is lost within the time that the answer covers', async () => {
+  expect(await answerTo('message-slow-subscriber', ['569ms cut orders-print'])).toContain('is lost at the cut link');
+});
+
+test('the steps of a frozen router go on until its neighbours give it up', async () => {
+  const file = temporaryFile('frozen.json', JSON.stringify([{ at: '30s', do: { kind: 'pause', node: 'D' } }]));
+  const { keySteps } = JSON.parse((await say(['try', 'routing-two-ways', '--with', file, '--json'])).out);
+  expect(keySteps.at(-1).time).toBeGreaterThan(60e9);
+});
+
+test('a frozen subscriber does not hide what a dead one loses', async () => {
+  const failedWith = async (...actions: object[]) => {
+    const file = temporaryFile('subscribers.json', JSON.stringify(actions.map((each) => ({ at: '250ms', do: each }))));
+    // A synchronous sender would wait for the frozen one, and send less.
+    const options = ['--set', 'manner=asynchronous', '--until', '3s', '--json'];
+    const { out } = await say(['run', 'message-slow-subscriber', '--with', file, ...options]);
+    return JSON.parse(out).groups.stock.failed;
+  };
+  const crash = { kind: 'crash', node: 'stock' };
+  expect(await failedWith(crash, { kind: 'pause', node: 'print' })).toBe(await failedWith(crash));
+});
+
+test.each([
+  [
+    'a frozen client sends nothing, whatever it had under way',
+    'balance-round-robin',
+    ['30ms pause S1', '8s pause C1'],
+    /new requests goes from \d+ to 0/,
+  ],
+  [
+    'the example of a second crash meets that crash',
+    'balance-black-hole',
+    ['1042ms crash S2', '1193ms pause S4', '2204ms crash S1'],
+    /requests: S1 is down/,
+  ],
+  [
+    'a result that no request has tried says so',
+    'balance',
+    ['9ms cut LB-S1', '1s crash S2'],
+    /No requests are sent from then on/,
+  ],
+  [
+    'an action after the last request does not repeat the result of an earlier one',
+    'balance',
+    ['9ms crash S2', '1s crash C1'],
+    /^No requests are sent from then on/,
+  ],
+  ['a finished search is not called unfinished', 'routing-textbook', ['1ms pause u'], /^u is not running/],
+  [
+    'a call that a connection holds names its two ends',
+    'system-cache-stampede',
+    ['4113ms cut cache-db'],
+    /It has not got from cache to db\. The link cache–db is cut/,
+  ],
+  [
+    'an answer that nobody reads outweighs a lost copy',
+    'application-lost-write',
+    ['2095ms pause shop'],
+    /writes: It waits unread at the frozen shop/,
+  ],
+  [
+    'a proposal that takes its usual time is no example of harm',
+    'paxos-round',
+    ['70ms pause S1'],
+    /proposals: It waits unread at the frozen S1/,
+  ],
+])('%s', async (_title, id, actions, answer) => {
+  expect(await answerTo(id, actions)).toMatch(answer);
+});
+
+test('a duplicate is not blamed on another message that is handled at the same instant', async () => {
+  const request = { kind: 'publish', exchange: '', key: 'work', persistent: true };
+  const actions = [
+    { at: '1.9s', do: { kind: 'pause', node: 'w2' } },
+    { at: '20s', do: { kind: 'request', node: 'shop', process: 'rabbitmq', request } },
+    { at: { time: 20_510_006_640, done: 1, order: 0 }, do: { kind: 'resume', node: 'w2' } },
+  ];
+  const file = temporaryFile('resumed.json', JSON.stringify(actions));
+  const { out } = await say(['run', 'broker-work-queue', '--with', file, '--until', '22s', '--json']);
+  expect(JSON.parse(out)).toMatchObject({ violations: [], metrics: { messagesHandledAgain: 2 } });
+});
+
+test('a restarted router is said to be reached again, and its periodic updates are no work with an end', async () => {
+  const answer = await answerTo('routing-count-to-infinity', ['59873ms crash B', '480s restart B']);
+  expect(answer).toMatch(/^[AB] can reach [AB]\.$/);
+});
+
+test('a fault that no request reaches is not taken for the cause of their failures', async () => {
+  expect(await answerTo('system-checkout', ['3s crash cache', '4125ms pause db'])).toMatch(
+    /still go wrong.*cache is down/,
+  );
+});
+
+test('a missing majority is not counted while the servers disagree on the voters', async () => {
+  const others = ['S2', 'S3', 'S4', 'S5'];
+  const links = others.map((node) => ({ kind: 'add-link', link: newLink(() => false, node, 'S6') }));
+  const join = {
+    kind: 'redraw',
+    changes: [{ kind: 'add-node', node: { id: 'S6', label: 'S6' }, like: 'S3' }, ...links],
+  };
+  const actions = [
+    { at: '1s', do: { kind: 'partition', cuts: others.map((node) => ({ link: `S1-${node}` })) } },
+    { at: '2s', do: join },
+    { at: '3s', do: { kind: 'crash', node: 'S2' } },
+    { at: '4s', do: { kind: 'crash', node: 'S3' } },
+    { at: '5s', do: { kind: 'crash', node: 'S5' } },
+  ];
+  const { out } = await say(['try', 'raft-election', '--with', temporaryFile('join.json', JSON.stringify(actions))]);
+  expect(out).toContain('No leader has a majority.');
+});
+
+test('the steps of a repair tell no news from before it', async () => {
+  const steps = await stepsOf('routing-two-ways', ['11s cut A-D', '17s crash C', '23s restore A-D']);
+  expect(steps.join()).toContain('News of the working link');
+  expect(steps.join()).not.toContain('lost a neighbour');
+});
+
+test('a restarted server that gets no requests is said to have lost ones counted against it', async () => {
+  const options = ['--set', 'policy=least-connections', '--set', 'rate=40'];
+  expect(await answerTo('balance-round-robin', ['2s crash S2', '10s restart S2'], ...options)).toMatch(
+    /^S2 has had no request since its restart\. LB still counts \d+ lost requests? as open there\./,
+  );
+});
+
+test('`try` names the period of its figures', async () => {
+  expect((await tryCrashOf('api')).out).toMatch(/The runs are compared from 1\ss to \d\ss\./);
+});
+
+test('a cut that the scenario repeats is one step, which says when it would have come', async () => {
+  const { keySteps } = await tryActions('routing-two-ways', ['12s cut A-C 0.3', '11.99s cut A-C']);
+  expect(keySteps.filter(({ text }: { text: string }) => text.includes('is cut'))).toEqual([
+    { time: 11_990_000_000, text: 'The link A–C is cut.', reason: expect.stringMatching(/happens at 12\ss/) },
+  ]);
+});
+
+test('a cut is followed until a router that was frozen before is given up', async () => {
+  const { answer, keySteps } = await tryActions('routing-two-ways', ['12s pause C', '13s cut A-D']);
+  expect(answer).toMatch(/^There is no working route from A to B\. \d+ of \d+ probes are lost/);
+  expect(keySteps.at(-1).text).toContain('A has no route to B');
+});
+
+test('a probe that overtakes another is not told as the end of an outage', async () => {
+  const steps = await stepsOf('routing-abilene', ['11s pause KSCY']);
+  expect(steps.at(-1)).toContain('recompute routes');
+});
+
+test('the writes that a deposed leader refuses are not said to be unsent', async () => {
+  const cuts = ['S2', 'S3', 'S4', 'S5'].map((node) => `2.4s cut S1-${node}`);
+  const answer = await answerTo('raft-wrong-side', [...cuts, '5s restore S1-S4']);
+  expect(answer).toContain('A smaller share of writes fail');
+});
+
+test('writes that fail because none is sent to the new leader are explained', async () => {
+  expect(await answerTo('raft-wrong-side', ['3s crash S1'])).toContain('sends all its writes to S1, S3, S4, S5');
+});
+
+test('a message that is still queued is not called lost', async () => {
+  const answer = await answerTo('broker-shared-subscription', ['2.6s cut broker-w1']);
+  expect(answer).toMatch(/PUBLISH \d+ does not get through\. It is still in the queue/);
+});
+
+test('a repair that does not help tells of the group that is still not served', async () => {
+  const answer = await answerTo('system-chain-or-queue', ['2.6s crash mail-b', '4s pause queue', '6s restart mail-b']);
+  expect(answer).toMatch(/messages to mail-b.*queue is frozen/);
+});
+
+test('the steps of a rebalance say that it has waited for a frozen member', async () => {
+  const steps = await stepsOf('broker-rebalance', ['4950ms pause c1'], '--set', 'publishRate=1');
+  expect(steps.join()).toContain('every member has rejoined or timed out');
+});
+
+test('a crashed consumer is not said to have callers', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '2/s', calls: 'api' },
+    api: { is: 'service', publishes: 'jobs' },
+    jobs: { is: 'rabbitmq' },
+    worker: { is: 'service', count: 2, consumes: 'jobs', deregisterAfter: '1s' },
+  };
+  const design = temporaryFile('jobs.yaml', JSON.stringify({ parts, until: '4s' }));
+  expect((await stepsOf(design, ['1s crash worker-1'])).join()).toContain('marks worker-1 as out of service');
+});
+
+test.each([
+  [
+    'a loss at an earlier fault',
+    'message-slow-subscriber',
+    ['400ms pause mail', '800ms crash orders', '1200ms restart orders'],
+    'frozen mail',
+  ],
+  ['an earlier cut in a new LSA', 'routing-two-ways', ['12s crash C', '20s cut D-B', '25s restart C'], 'B has'],
+])('%s is no step of a repair', async (_title, id, actions, text) => {
+  expect((await stepsOf(id, actions)).join()).not.toContain(text);
+});
+
+test.each([
+  ['a server that was dead before', 'balance-round-robin', ['1s cut LB-S2', '2s pause S3'], /keeps S3 in rotation/],
+  ['harm that stays', 'balance-slow-start', ['3s crash S1', '4s cut LB-S1'], /fail, and as many without/],
+  ['a duel that goes on anyway', 'paxos-multi', ['1s cut S1-S2', '2s crash S3'], /leader \d+ times, against \d+/],
+])('%s is not put down to the last action', async (_title, id, actions, answer) => {
+  expect(await answerTo(id, actions)).toMatch(answer);
+});
+
+test('a restart that saves many requests is not told by the longer delay of those that succeed', async () => {
+  const answer = await answerTo('balance-slow-start', ['1s crash S1', '1500ms pause S3', '2s restart S1']);
+  expect(answer).toContain('requests that fail is 85, against 424 without the change. 487 wait too long, against 167');
+});
+
+test('a resume is not called slower, where the other run only seems quick because its requests hang', async () => {
+  const answer = await answerTo('balance-round-robin', ['2s pause S2', '15s resume S2']);
+  expect(answer).toContain('wait too long');
+  expect(answer).not.toContain('On average');
+});
