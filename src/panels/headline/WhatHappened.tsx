@@ -22,11 +22,12 @@ type Line = {
 /** Older lines are left out: the rail has the faults and the outages. */
 const LINES_MAX = 12;
 
-function outageLines({ from, to, groups }: RunOutage, text: Translate): readonly Line[] {
+function outageLines({ from, to, groups, hasStopped }: RunOutage, text: Translate): readonly Line[] {
   // The groups of a longer list join the outage at different times.
   const what = groups.length === 1 ? text('headline.story.began-for', { groups }) : text('headline.story.began');
   const began: Line = { time: from, kind: 'outage', what };
-  if (to === null) return [began];
+  // An outage that ends only because its work does is no recovery.
+  if (to === null || hasStopped) return [began];
   return [
     began,
     { time: to, kind: 'recovery', what: text('headline.story.ended', { span: formatAmount(to - from, 'time') }) },

@@ -37,6 +37,16 @@ until: 5s`);
   expect(readStrip(halfStalled, 1.8 * SECOND)).toMatchObject({ state: 'app is stalled', reliability: '–' });
 });
 
+test('the p99 is only a lower bound while the slowest requests still wait', () => {
+  const halfFrozen = tapeOf(`parts:
+  users: { is: clients, rate: 50/s, calls: api }
+  api: { is: service, count: 2 }
+events: [{ at: 1s, pause: api-1 }]
+until: 5s`);
+  expect(readStrip(halfFrozen, 0.9 * SECOND).delay).toMatch(/^\d/);
+  expect(readStrip(halfFrozen, 4 * SECOND).delay).toMatch(/^≥/);
+});
+
 test('the period of a stall does not begin anew at an election within it', () => {
   const store = tapeOf(`parts:
   users: { is: clients, rate: 30/s, calls: api, timeout: 2s }

@@ -2,6 +2,7 @@
 import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
 import { overdueWord, type HeadlineReading, type HeadlineSubject } from '../../../workers/core/model/headline.ts';
 import { MILLISECOND, SECOND } from '../../../workers/core/model/time.ts';
+import { countJudged } from '../../../workers/core/model/work/measure.ts';
 import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import { currentLanguage, translateOr, type Translate } from '../../base/i18n/text.ts';
 import { bandwidth, formatAmount, latency, writeAmount, type Amount } from '../charts/amounts.ts';
@@ -50,7 +51,9 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
       if (hasOnlyWaits(reading)) return { number: text('headline.none-done'), unit: '' };
       // A period with too few units for a rate has too few for a percentile.
       if (recent.delayP99Ms === null || recent.throughputPerS === null) return null;
-      return latency(recent.delayP99Ms * MILLISECOND);
+      const amount = latency(recent.delayP99Ms * MILLISECOND);
+      // Where the slowest 1% still wait, their delay is not known yet.
+      return recent.overdue > countJudged(recent) / 100 ? { ...amount, number: `≥ ${amount.number}` } : amount;
     },
     isAlarming: hasOnlyWaits,
     formula: ({ delayMeanMs, overdueAfter }) =>

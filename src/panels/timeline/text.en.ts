@@ -13,7 +13,7 @@ export const texts = {
   'timeline.speed.auto.skips': 'skipping ahead',
   'timeline.outage': 'Outage in run {run}',
   'timeline.mark.more': 'Later violations of this check are not marked',
-  'timeline.mark.routes': 'Routes changed',
+  'timeline.mark.routes': 'Routes began to change',
   'timeline.mark.new-leader': 'Leader changed: {node}',
   'timeline.speed.even': 'even',
   'timeline.speed.even.means': 'the same time for each event',

@@ -12,7 +12,7 @@ export const texts = {
   'timeline.speed.auto.skips': '正在快进',
   'timeline.outage': '运行 {run} 的服务中断',
   'timeline.mark.more': '此后再违反这项检查，不再标记',
-  'timeline.mark.routes': '路由改变',
+  'timeline.mark.routes': '路由开始变化',
   'timeline.mark.new-leader': '领导者变为 {node}',
   'timeline.speed.even': '均匀',
   'timeline.speed.even.means': '每个事件用时相同',

@@ -194,7 +194,7 @@ export const texts = {
   'metric.messageCopies': 'Copies sent',
   'metric.messageCopies.how': 'A message counts once for each link that it is sent over. ',
   'metric.messagesWanted': 'Deliveries wanted',
-  'metric.messagesDelivered': 'Deliveries',
+  'metric.messagesDelivered': 'Copies received, handled or not',
   'metric.messagesOnTheWay': 'Deliveries in flight, excl. duplicates',
   'patterns.warning.again': '{count} delivered again',
   'metric.messagesAgain': 'Delivered again',
