@@ -253,10 +253,6 @@ test('a restarted server that gets no requests is said to have lost ones counted
   );
 });
 
-test('`try` names the period of its figures', async () => {
-  expect((await tryCrashOf('api')).out).toMatch(/The runs are compared from 1\ss to \d\ss\./);
-});
-
 test('a cut that the scenario repeats is one step, which says when it would have come', async () => {
   const { keySteps } = await tryActions('routing-two-ways', ['12s cut A-C 0.3', '11.99s cut A-C']);
   expect(keySteps.filter(({ text }: { text: string }) => text.includes('is cut'))).toEqual([

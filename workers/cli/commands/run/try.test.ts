@@ -95,3 +95,7 @@ test('`try --with` hits the whole target of an action, and tells it as one', asy
 test('`try --with` refuses a misspelt target', async () => {
   expect(await tryCrashOf('apii')).toMatchObject({ status: 2, error: expect.stringContaining('[0].target') });
 });
+
+test('`try` names the period of its figures', async () => {
+  expect((await tryCrashOf('api')).out).toMatch(/The runs are compared from 1\ss to \d\ss\./);
+});
