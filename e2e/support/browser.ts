@@ -31,8 +31,8 @@ const shippedFlags = [
   '--disable-gpu',
   '--disable-software-rasterizer',
   '--in-process-gpu',
-  // This list replaces Playwright's own, so it repeats that one's feature.
-  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
+  // This list replaces Playwright's own, so it repeats those features.
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies',
 ];
 
 /** Chrome's and Chromium's usual places. */

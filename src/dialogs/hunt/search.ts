@@ -27,7 +27,7 @@ export function useSearch<State extends Searching>(): SearchControl<State> {
     state,
     start(first, work) {
       stop();
-      const search = createSearch('open.failed', onEnd);
+      const search = createSearch('hunt.failed', onEnd);
       current.current = search;
       setState(first);
       void search.run(async ({ pool }) => work(pool, (now) => current.current === search && setState(now)));

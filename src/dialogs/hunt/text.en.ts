@@ -3,6 +3,7 @@ export const texts = {
   'hunt.title': 'Find a bug',
   'hunt.what':
     'Runs the scenario with one seed after another, with faults at random times and just after important steps, until a run breaks one of the checks.',
+  'hunt.failed': 'The search ended unexpectedly, perhaps for lack of memory.',
   'hunt.seeds': 'Seeds',
   'hunt.first': 'First seed',
   'hunt.faults': 'Faults',

@@ -2,6 +2,7 @@
 export const texts = {
   'hunt.title': '找出错误',
   'hunt.what': '用不同的种子依次运行这个场景，在随机时刻和关键步骤之后加入故障，直到某次运行违反一项检查。',
+  'hunt.failed': '搜索意外中止，可能是内存不足。',
   'hunt.seeds': '种子数',
   'hunt.first': '第一个种子',
   'hunt.faults': '故障',

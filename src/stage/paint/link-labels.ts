@@ -20,7 +20,7 @@ const ALWAYS_LABELLED_LINKS = 10;
 
 export type LinkLabel = Label & LinkWords & { readonly size: number };
 
-/** The labels with the links' costs. Without room they are omitted; the inspector and accessible names have them. */
+/** The labels on links, such as cost or loss. Without room, only the inspector and accessible names have them. */
 export function linkLabels(scene: Scene, appearance: Appearance, detail: Detail): readonly LinkLabel[] {
   const isRoomy =
     detail === 'full' || scene.faces?.costSize || (!scene.lanes && scene.links.length <= ALWAYS_LABELLED_LINKS);

@@ -130,8 +130,10 @@ export function outlastDeadline(runs: TwoRuns): Pausable<TwoRuns> {
   );
 }
 
-/** Whether a run has no ongoing work, so that only a timer keeps it from coming to rest. Probes are no such work. */
-export const isIdle = (kernel: Kernel): boolean => kernel.world.foreground === 0 || listStreams(kernel).length > 0;
+const sendsProbes = (kernel: Kernel): boolean => listStreams(kernel).length > 0;
+
+/** Whether only a timer keeps a run from coming to rest: it has no work, or only the test packets of a routing run. */
+export const isIdle = (kernel: Kernel): boolean => kernel.world.foreground === 0 || sendsProbes(kernel);
 
 /** Extends the runs while a silent fault waits for a timer: the changed run is not at rest, and the other is idle. */
 export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {

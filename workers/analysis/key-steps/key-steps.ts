@@ -105,7 +105,7 @@ function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Par
   return [edit, ...steps.slice(1 - KEY_STEPS_MAX)];
 }
 
-/** Whether a written answer quotes a count, which is reached only at the end of the run. */
+/** Whether a written answer quotes a count, rate or share, which is final only at the end of the run. */
 function quotesCount({ answer = '', figures = [] }: Suggestion, isPair: boolean): boolean {
   // A single run never shows the figures of the run without the suggestion.
   const slots = listAnswerSlots(textInLanguage('en', answer)).filter((slot) => isPair || !slot.startsWith('before.'));

@@ -85,7 +85,7 @@ function describeRetries({ via }: RequestSite, { stretch, worldView }: Scene): C
     : [];
 }
 
-/** A timeout that ends calls which would still have been answered. */
+/** Names the timeout of the call at this place, if calls to its node fail during the failure. */
 function describeGivingUp(place: RequestSite, scene: Scene): Clause | null {
   const call = findCall(place, scene);
   const fails = rateOfCalls(scene.stretch, 'failed', ({ to }) => to === place.node) > 0;

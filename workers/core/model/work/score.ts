@@ -101,13 +101,14 @@ export function closed({ outage, silence, past }: Score, end: Nanoseconds): Scor
 }
 
 /**
- * Closes the score of work that has stopped at `end`. Good units that might be a usual gap between two bad ones do not
- * end its outage sooner, and a few more do not end its backlog.
+ * Closes the score of work that has stopped at `end`. If too few good units have followed an outage to prove its end,
+ * the outage lasts until the last late unit was done. If they are no more than lie between two bad ones, until `end`.
  */
 export function closedAtStop(score: Score, end: Nanoseconds, lastDoneLateAt: Nanoseconds): Score {
   const { points, outage } = score;
   if (!outage || isOver(score)) return closed(score, end);
-  const isGap = (FULL - points) * outage.bad < outage.all;
+  const goodSince = FULL - points;
+  const isGap = goodSince * outage.bad < outage.all;
   const ending = isGap ? ({ to: null, hasStopped: true } as const) : { to: Math.max(outage.to ?? end, lastDoneLateAt) };
   return closed({ ...score, outage: { ...outage, ...ending } }, end);
 }

@@ -22,10 +22,7 @@ function startOfComments(text: string, lineStart: number, indent: string): numbe
   return start;
 }
 
-/**
- * The offsets and layout of each entry of a mapping or list, which must have been parsed with `keepSourceTokens`.
- * @param collection parsed with `keepSourceTokens`
- */
+/** The offsets and layout of each entry of a mapping or list, which must have been parsed with `keepSourceTokens`. */
 export function listEntries({ items, srcToken, flow = false }: YAMLMap | YAMLSeq, text: string) {
   const tokens: readonly CST.CollectionItem[] = srcToken && 'items' in srcToken ? srcToken.items : [];
   return items.map((item, at) => {
