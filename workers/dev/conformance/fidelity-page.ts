@@ -33,7 +33,7 @@ A protocol or a setting that is not named here has not been compared in this way
 ## How well it agrees
 
 The table counts all cases that were run. Some were recorded: they are in \`workers/dev/conformance/fixtures/\`, and \`npx vitest run fidelity\` replays them without any server.
-Of the others, only the counts are known, and later changes are not checked against them. The tables of times and errors further down cover the recorded cases.
+Of the others, only counts remain, so later changes are not checked against them. The tables of times and errors further down cover the recorded cases.
 
 | Suite | System | Cases | Agree | Recorded |
 | --- | --- | --- | --- | --- |
@@ -162,12 +162,12 @@ in parallel. Some use Redis or a pool of connections to PostgreSQL. The work is 
 bounded pool of workers, and one pool is sized to saturate (“give way”) at some tens of requests a second.
 
 The suite measures the load at which the real system saturates. OpenTelemetry's SDK then traces 1,500 requests at 30% of that load, and \`--simulate\` fits a model to the trace.
-The real system and the model get the same Poisson arrivals at the other loads. At the recorded load the model has only the trace; at the others, also the sizes of the pools.
+The real system and the model get the same Poisson arrivals at the other loads. At 30% the model knows only the trace; at other loads, also the pools' sizes.
 
 ${summaryOf(results, 'prediction')}
 
 The fitting is tuned to these ten systems, so a new system may be predicted less well. Each real figure is one run of 1,000 to 3,000 requests with random
-times of work, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
+work times, so it varies by chance too. Near saturation, an error of a few percent in a measured time becomes one of tens of percent in the delay. The real systems run with real-time priority.
 The largest miss comes from a service whose workers are free during its calls. A trace does not show that, so the model keeps them busy. Set \`blocking: false\` for such a service.
 
 A model from a trace cannot know what the recorded load does not show:
@@ -216,27 +216,27 @@ Five of these six models warn that an inner endpoint is off, by up to 35%. In Ho
 ## Kafka
 
 \`npm run conformance -- kafka\` plays scenarios on Apache's own brokers, controllers and Java clients, each in a JVM and a network namespace. A fault is SIGKILL, SIGSTOP, Kafka's own shutdown, or a router that drops packets.
-Three clusters share two cores. Times depend on the machine's load, so run nothing else beside them.
+Three cases run at once on two cores. Load changes the times, so run nothing else.
 
 A case agrees if one of 12 runs of Netsplit matches all its figures. The runs differ in seed, in the phase of the timers, and in the order in which the consumers start. Where there are faults, they also delay each link by up to 6 ms.
-Netsplit is given the time that each broker took to start, without its wait for the controller. In the last 120 cases, a killed broker is first frozen for the time that the real one took to die.
+Netsplit is given each broker's real start-up time, without its wait for the controller. In the last 120 cases, Netsplit first freezes a killed broker for as long as the real one took to die.
 
-- **Exactly:** whether any record is lost, given up, read twice or out of order; the exception that ends a consumer; its partitions at the end (only their number, unless the assignor is \`range\`).
-- **Within a fifth or 1.5 s:** how many such records there are, the longest wait until a record is confirmed and until it is read, and the outage, in which records wait for over 2 s. Without faults also the median wait, within a fifth or 0.1 s.
+- **Exactly:** whether any record is lost after its confirmation, fails at the producer with an error, or is never read, read twice or out of order; the exception that ends a consumer; its partitions at the end (only their number, unless the assignor is \`range\`).
+- **Within a fifth or 1.5 s:** the number of such records (1.5 s of publishing), the longest waits until confirmation and reading, and the time in which records wait over 2 s (the outage). Without faults also the median wait, within a fifth or 0.1 s.
 
 ### Generated cases
 
 Three brokers and a controller serve the producer \`shop\` and the group \`billing\` of c1 and c2; \`audit\` reads what their transactions write. Sessions and requests time out after 5 to 12 s.
 A \`partition\` cuts a node from all others, and a \`cut\` separates a broker from all but its clients.
 
-The model is tuned to 259 runs that are not recorded, most of them on an overloaded machine. The table at the top of this page counts the 180 whose verdicts were kept.
+The model is tuned to 259 runs that are not recorded, most of them on an overloaded machine. The first table counts the 180 of them whose verdicts were kept.
 The recorded cases are four sets of 60, of which 54, 55, 58 and 57 agreed when they were new. The model is tuned to the first three sets.
 
 ${summaryOf(results, 'kafka')}
 
 ### Experiments
 
-Each experiment tests one mechanism, and the model is tuned to them. The table at the top of this page also counts a run of each on an overloaded machine, but leaves out a run in cold JVMs.
+Each experiment tests one mechanism, and the model is tuned to them. The first table also counts a run of each on an overloaded machine, but not one in cold JVMs.
 
 ${summaryOf(results, 'kafka-experiments')}
 
@@ -252,7 +252,7 @@ An arrow leads from the figure without the scenario's suggested change to the on
 
 ### What the model lacks
 
-- **A frozen consumer that wakes** reads one fetch or its whole backlog before it learns that it is fenced. Real runs of one case can vary in this, while Netsplit's may not.
+- **A frozen consumer that wakes** reads one fetch or its whole backlog before it learns that it is fenced. Real runs of one case vary in this; Netsplit's might never.
 - **Transactions** follow the protocol before KIP-890, which has different requests, and their coordinator does not wait for its own log. They are shorter than real ones, so a fault leaves one open less often. An open one holds up its readers until \`transaction.timeout.ms\`.
 - **A killed broker's connections** close at once. Real ones took up to 0.2 s, in which a record with \`acks=0\` is lost. Netsplit loses it only if the broker is frozen for that time.
 - **A producer may reconnect to a former leader** before it hears of the new one, and with \`acks=0\` lose its backlog there. Kafka did so in 4 of 14 runs of one case, and Netsplit does in 33 of 60.
