@@ -26,12 +26,10 @@ function outageLines({ from, to, groups, hasStopped }: RunOutage, text: Translat
   // The groups of a longer list join the outage at different times.
   const what = groups.length === 1 ? text('headline.story.began-for', { groups }) : text('headline.story.began');
   const began: Line = { time: from, kind: 'outage', what };
+  if (to === null) return [began];
   // An outage that ends only because its work does is no recovery.
-  if (to === null || hasStopped) return [began];
-  return [
-    began,
-    { time: to, kind: 'recovery', what: text('headline.story.ended', { span: formatAmount(to - from, 'time') }) },
-  ];
+  const end = hasStopped ? 'headline.story.stopped' : 'headline.story.ended';
+  return [began, { time: to, kind: 'recovery', what: text(end, { span: formatAmount(to - from, 'time') }) }];
 }
 
 const noMarks: readonly Mark[] = [];

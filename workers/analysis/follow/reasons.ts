@@ -93,7 +93,7 @@ function findHeld({ visits, roles }: Trail) {
 
 /**
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
- * good is no obstacle. Unless the unit has met a fault itself, the nearest faults are listed.
+ * good is no obstacle. The nearest faults are added unless the first obstacle explains the fate by itself.
  */
 export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): FateReason[] {
   const { visits } = trail;
@@ -126,8 +126,10 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
     ...[obstacle, end].filter((each) => each !== undefined),
     ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
   ];
-  if (obstacle && (isLost || obstacle.source !== 'action') && trail.roles[obstacle.key] !== 'obstacle') return own;
-  return withNearFaults(own, trail, kernel);
+  if (!obstacle) return withNearFaults(own, trail, kernel);
+  // The fault of a node that held a waiting unit may be over, and a note such as a timeout only hints at a fault.
+  const isOnlyHint = (obstacle.source === 'action' && !hasEnded) || trail.roles[obstacle.key] === 'obstacle';
+  return isOnlyHint ? withNearFaults(own, trail, kernel) : own;
 }
 
 /** Adds the faults near the place that the reasons name. Without reasons, it first says where the unit was last. */

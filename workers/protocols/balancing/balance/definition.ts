@@ -26,6 +26,7 @@ export const balanceDefinition = defineEntry({
   headline: balanceHeadline,
   keyMetric: 'waitMeanMs',
   unlistedMetrics: [
+    'throughputPerS',
     'requestsDropped',
     'requestsInSystem',
     'requestsLostWithServer',

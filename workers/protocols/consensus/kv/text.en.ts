@@ -127,7 +127,7 @@ export const texts = {
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
   'metric.operationGapMaxMs': 'Max. answer gap (ms)',
   'metric.operationGapMaxMs.how': 'Answers to any client, from the first one on. ',
-  'metric.operationLatencyP99Ms': '99th percentile of latency (ms)',
+  'metric.operationLatencyP99Ms': 'p99 latency of operations (ms)',
   'metric.operationRetries': 'Retries after a timeout',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',
 } as const satisfies Captions<'client' | 'kv'>;

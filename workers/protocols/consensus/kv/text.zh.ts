@@ -109,7 +109,7 @@ export const texts = {
   'metric.operationLatencyMeanMs': '操作的平均时延（ms）',
   'metric.operationGapMaxMs': '最长答复间隔（ms）',
   'metric.operationGapMaxMs.how': '所有客户端的答复合在一起算，从第一次答复起。',
-  'metric.operationLatencyP99Ms': '时延的第 99 百分位（ms）',
+  'metric.operationLatencyP99Ms': '操作的 p99 时延（ms）',
   'metric.operationRetries': '超时后的重试',
   'metric.linearizabilityUnknown': '线性一致性检查放弃的键',
 } as const satisfies Translation<typeof english>;

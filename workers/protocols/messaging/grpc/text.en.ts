@@ -76,7 +76,7 @@ export const texts = {
   'invariant.grpc.cancelled-is-over.violated': 'A cancelled call went on sending',
   'invariant.grpc.cancelled-is-over.broken': '<n>{node}</n> sent message {number} although the call was over.',
   'metric.streamedMessages': 'Messages sent in streams',
-  'metric.handledMessages': 'Messages handled',
+  'metric.handledMessages': 'Handled in streams',
   'rule.stream-window-ignored': 'A stream sends no more than its window allows',
   'rule.status-before-messages': 'The status comes after all messages',
   'rule.cancellation-ignored': 'A server stops when the call was cancelled',

@@ -71,7 +71,7 @@ export const texts = {
   'invariant.grpc.cancelled-is-over.violated': '调用取消后仍在发送',
   'invariant.grpc.cancelled-is-over.broken': '调用已经结束，<n>{node}</n> 仍发送了第 {number} 条消息。',
   'metric.streamedMessages': '流中已发送的消息',
-  'metric.handledMessages': '已处理的消息',
+  'metric.handledMessages': '流中已处理的消息',
   'rule.stream-window-ignored': '流的发送量不超过窗口',
   'rule.status-before-messages': '状态排在所有消息之后',
   'rule.cancellation-ignored': '调用取消后，服务端停止发送',

@@ -27,6 +27,7 @@ export const patternsDefinition = defineEntry({
   requests: patternsRequests,
   invariants: patternsInvariants,
   metrics: patternsMetrics,
+  unlistedMetrics: ['messagesWanted'],
   charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain, patternsMessages],
   bytes: patternsBytes,
   headline: patternsHeadline,
