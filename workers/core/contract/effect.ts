@@ -22,6 +22,7 @@ export type WorkGroup = {
 export type UnitsRecord = Outcomes & {
   /** How long each open unit has waited so far. */
   readonly waiting: Histogram;
+  readonly waitingSum: Nanoseconds;
   /** The sum of the squared delays. */
   readonly squares: number;
   readonly batches: Batches;

@@ -51,6 +51,16 @@ test('the few units that get through a stall are no speed-up', () => {
   expect(judge(without, { done: times(2, 380), waiting: times(35, 5000) }).size).toBe(0);
 });
 
+test('units that are done at last, instead of hanging, are no slowdown', () => {
+  const hanging = { done: times(100, 10), waiting: times(50, 9000) };
+  expect(judge(hanging, { done: [...times(100, 10), ...times(50, 5000)] }).size).toBe(0);
+});
+
+test('one unit that hangs hides no slowdown of all the others', () => {
+  const without = { done: times(1000, 10), waiting: [5000] };
+  expect(judge(without, { done: times(1001, 80) })).toMatchObject({ kind: 'slower', size: 70 });
+});
+
 describe('a unit is late', () => {
   test('beyond the shorter of the deadlines of two designs', () => {
     const slow = { done: times(100, 3000), overdueAfter: 5e9 };

@@ -81,11 +81,16 @@ export function missingShare([{ offered: a }, { offered: b }]: Pair<GroupCounts>
   return isBeyondChance(a - b, a + b) ? (a - b) / Math.max(a, b) : 0;
 }
 
+const meanWithWaiting = ({ delays, done, waiting, waitingSum }: UnitsRecord): Nanoseconds =>
+  (delays.sum + waitingSum) / (done + waiting.count);
+
+/** The change of the mean delay in ms. It is 0 if the units that still wait would reverse it. */
 function riseOfDelay([a, b]: Pair<UnitsRecord>): number {
   const before = a.delays.sum / a.done;
   const after = b.delays.sum / b.done;
   const isReal = isNotable(before, after) && isBeyondChance(after - before, varianceOfMean(a) + varianceOfMean(b));
-  return isReal ? (after - before) / MILLISECOND : 0;
+  const isReversed = (after - before) * (meanWithWaiting(b) - meanWithWaiting(a)) < 0;
+  return isReal && !isReversed ? (after - before) / MILLISECOND : 0;
 }
 
 function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
@@ -108,15 +113,13 @@ function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
   const isLasting = unserved > 0 ? b.isInOutage : a.isInOutage;
   const delay = lost === 0 && unserved === 0 ? riseOfDelay([a.units, b.units]) : 0;
   // Where more units are bad or stuck, the rest may seem quicker.
-  const [quicker, slower] = delay < 0 ? [b, a] : [a, b];
-  const hidesWaits = quicker.units.overdue > slower.units.overdue;
-  const hidesHarm = delay < 0 && countBad(counts[1]) > countBad(counts[0]);
+  const mayHideWaits = countBad(counts[1]) > countBad(counts[0]) || b.units.overdue > a.units.overdue;
   const clear = [
     found('lost', lost),
     // More work may be lost although less is bad, as when a restart ends a hang.
     found(isLasting ? 'lasting' : 'unserved', lost * unserved > 0 ? 0 : unserved),
     found('missing', missingShare(counts)),
-    found('slower', hidesWaits || hidesHarm ? 0 : delay),
+    found('slower', mayHideWaits ? Math.max(0, delay) : delay),
   ].filter(isClear);
   if (clear.length > 0) return clear;
   return [found(Math.min(counts[0].judged, counts[1].judged) < FEW_UNITS ? 'not-tested' : 'none')];

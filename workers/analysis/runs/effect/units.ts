@@ -13,6 +13,7 @@ const BATCH = 10;
 export const noUnits: UnitsRecord = {
   ...sumOutcomes([]),
   waiting: emptyHistogram,
+  waitingSum: 0,
   squares: 0,
   batches: { count: 0, sum: 0, squares: 0, steps: 0 },
 };
@@ -30,7 +31,10 @@ export class UnitsCounter {
     const added = Math.max(count, -record[outcome]);
     record[outcome] += added;
     record.offered += added;
-    if (how === 'waiting') record.waiting = withSample(record.waiting, delay, count);
+    if (how === 'waiting') {
+      record.waiting = withSample(record.waiting, delay, count);
+      record.waitingSum += count * delay;
+    }
     if (how !== 'done') return;
     if (isLate) record.late += count;
     record.delays = withDelay(record.delays, delay, count);
@@ -55,6 +59,7 @@ export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
   return {
     ...sumOutcomes([a, b]),
     waiting: mergedHistograms(a.waiting, b.waiting),
+    waitingSum: a.waitingSum + b.waitingSum,
     squares: a.squares + b.squares,
     batches: addBatches(a.batches, b.batches),
   };

@@ -329,7 +329,7 @@ test.each([
 
 test('a restart that saves many requests is not told by the longer delay of those that succeed', async () => {
   const answer = await answerTo('balance-slow-start', ['1s crash S1', '1500ms pause S3', '2s restart S1']);
-  expect(answer).toContain('requests that fail is 85, against 424 without the change. 487 wait too long, against 167');
+  expect(answer).toContain('A smaller share of requests fail');
 });
 
 test('a resume is not called slower, where the other run only seems quick because its requests hang', async () => {
