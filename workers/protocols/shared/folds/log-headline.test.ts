@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Kernel } from '../../../core/kernel/kernel.ts';
 import { MILLISECOND, SECOND } from '../../../core/model/time.ts';
+import { actions } from '../../../dev/testing/small.ts';
 import { builtinScenarios, registry } from '../../registry.ts';
 
 const faults = fc.array(
@@ -26,11 +27,20 @@ test('each write counts once, however its leader freezes, crashes and comes back
   );
 });
 
-test('a write to a former leader fails once a later term has committed, and not only at a later restart', () => {
-  const scenario = builtinScenarios.find(({ id }) => id === 'raft-leader-crash')!;
-  const cuts = ['S2', 'S3', 'S4', 'S5'].map((peer) => ({ link: `S1-${peer}` }));
-  const isolation = { id: 'own', at: { time: SECOND, done: 0, order: 0 }, do: { kind: 'partition', cuts } } as const;
-  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: [isolation], folds: 'metrics' });
-  while (kernel.step(1900 * MILLISECOND));
-  expect(kernel.folds.headline(kernel.world)).toMatchObject({ offered: 6, done: 2, failed: 4, pending: 0 });
+test.each([
+  ['stay overdue when another server restarts, and applies old entries again', 3900, { failed: 1, overdue: 5 }],
+  ['fail when that leader itself learns of the later term', 6000, { failed: 6, overdue: 0 }],
+])('the writes at a former leader %s', (_what, until, counts) => {
+  const builtin = builtinScenarios.find(({ id }) => id === 'raft-leader-crash')!;
+  const scenario = { ...builtin, interventions: [] };
+  const links = ['S2', 'S3', 'S4', 'S5'].map((peer) => `S1-${peer}`);
+  const interventions = actions(
+    ...links.map((link) => [SECOND, { kind: 'cut', link }] as const),
+    [2 * SECOND, { kind: 'crash', node: 'S2' }],
+    [3 * SECOND, { kind: 'restart', node: 'S2' }],
+    ...links.map((link) => [4 * SECOND, { kind: 'restore', link }] as const),
+  );
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions, folds: 'metrics' });
+  while (kernel.step(until * MILLISECOND));
+  expect(kernel.folds.headline(kernel.world)).toMatchObject(counts);
 });

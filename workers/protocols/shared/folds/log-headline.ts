@@ -7,6 +7,7 @@ import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import { REFUSED, type AccountDraft } from '../../../core/model/work/account.ts';
+import { emptyNumberMap, numberMapGet, numberMapSet, type NumberMap } from '../../../core/util/number-map.ts';
 import type { Election } from '../charts/leadership.ts';
 import { numberKey } from '../streams/message-id.ts';
 import { reachableNodes } from './reach.ts';
@@ -18,7 +19,7 @@ type Cluster = {
   readonly words: Election;
   /** The notes by which a server turns a proposal down. */
   readonly refuses: readonly NoteKey[];
-  /** If the log's terms never decrease, an applied entry fails all pending and future entries of earlier terms. */
+  /** If the log's terms never decrease, applying an entry also fails the later pending entries of earlier terms. */
   readonly hasRisingTerms?: true;
   /** For a log whose new leader appends nothing, and so replaces none of the entries that it has never heard of. */
   readonly lastIndex?: (worldView: WorldView, leader: NodeId) => number;
@@ -41,8 +42,14 @@ type Proposals = {
   readonly unread: { readonly node: NodeId | null; readonly first: number; readonly end: number };
 };
 
-/** `appliedTerm`: the latest term of any applied entry. */
-type Memory = Proposals & { readonly leader: Leader; readonly appliedTerm: number };
+type Progress = {
+  /** The highest index that any server has applied. */
+  readonly applied: number;
+  /** By term: the server that has accepted its proposals. */
+  readonly acceptors: NumberMap<NodeId>;
+};
+
+type Memory = Proposals & { readonly leader: Leader; readonly progress: Progress };
 
 /** Begins the key of a proposal that waits at a frozen server. It sorts after the entries' keys. */
 export const UNREAD = 'unread';
@@ -172,15 +179,24 @@ function followEntries(cluster: Cluster, work: AccountDraft, { event }: Observed
   return proposals;
 }
 
-/** Counts the pending entries of terms before the latest applied one as lost. @returns that term */
-function loseEarlierTerms({ words }: Cluster, work: AccountDraft, { event }: Observed, before: number): number {
-  let appliedTerm = before;
+/**
+ * Counts the pending entries of earlier terms as lost when an entry is first applied, or when their own server applies
+ * it. A third server that only catches up, as after a restart, changes nothing for them.
+ */
+function loseEarlierTerms({ words }: Cluster, work: AccountDraft, { event }: Observed, before: Progress): Progress {
+  let { applied, acceptors } = before;
   for (const effect of event.effects) {
-    if (effect.kind !== 'note' || effect.key !== words.applies) continue;
-    appliedTerm = Math.max(appliedTerm, Number(effect.args[words.tells]));
+    if (effect.kind !== 'note') continue;
+    const term = Number(effect.args[words.tells]);
+    if (effect.key === words.proposes && event.node) acceptors = numberMapSet(acceptors, term, event.node);
+    if (effect.key !== words.applies) continue;
+    const index = Number(effect.args[words.index]);
+    const isDoomed = (own: number): boolean =>
+      own < term && (index > applied || numberMapGet(acceptors, own) === event.node);
+    work.loseOldest((entry) => !entry.startsWith(UNREAD) && isDoomed(Number(entry.split(' ')[1])));
+    applied = Math.max(applied, index);
   }
-  work.loseOldest((entry) => !entry.startsWith(UNREAD) && Number(entry.split(' ')[1]) < appliedTerm);
-  return appliedTerm;
+  return { applied, acceptors };
 }
 
 function servesStoreClients(protocol: string, { processes }: Scenario): boolean {
@@ -211,16 +227,16 @@ function logHeadline(cluster: Cluster): Headline<Memory> {
     ],
     initial: {
       leader: { node: null, term: 0 },
-      appliedTerm: 0,
+      progress: { applied: 0, acceptors: emptyNumberMap() },
       proposer: null,
       unread: { node: null, first: 0, end: 0 },
     },
     observe(work, observed, memory) {
       const { proposer, unread } = followEntries(cluster, work, observed, memory);
-      const appliedTerm = hasRisingTerms ? loseEarlierTerms(cluster, work, observed, memory.appliedTerm) : 0;
+      const progress = hasRisingTerms ? loseEarlierTerms(cluster, work, observed, memory.progress) : memory.progress;
       const leader = followLeader(cluster, work, observed, memory.leader);
       loseAbandoned(cluster, work, observed);
-      return { leader, appliedTerm, proposer, unread };
+      return { leader, progress, proposer, unread };
     },
     unheard(work, { node, process, request, isFrozen }, memory) {
       const isProposal = process === protocol && (request as { readonly kind: string }).kind === 'propose';
