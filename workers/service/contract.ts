@@ -168,10 +168,10 @@ export interface Simulator {
   /**
    * The key steps of a branch: from its last action on, or else from the time at which the scenario opens.
    * @param beside run B of a pair, whose run A is `run`
-   * @param before the earlier scenario, if a change of settings reopened the run
+   * @param isReopened a change of settings has opened the run
    * @returns null if a run is closed, or a newer request for the same run cancelled this one
    */
-  keySteps(run: RunId, branch: BranchId, beside?: RunBranch, before?: Scenario): Promise<KeySteps | null>;
+  keySteps(run: RunId, branch: BranchId, beside?: RunBranch, isReopened?: boolean): Promise<KeySteps | null>;
   /** The main request of each node, with its value filled in. */
   requests(run: RunId, branch: BranchId): Promise<RequestOffers>;
   /** @returns null if the branch has no such unit, its run is closed, or a newer query has cancelled this one */

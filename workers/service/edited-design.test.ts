@@ -236,15 +236,15 @@ test('the steps of an edit tell what it changes, and not the earlier crash', asy
   expect(told).not.toMatch(/crashes/);
 });
 
-test('the steps of a run that a setting has reopened begin with that change, and leave out scripted faults', async () => {
+test('the steps of a run that a setting has reopened begin with that change, and label the scripted faults', async () => {
   const simulator = createSimulator(catalog);
-  const before = valueOf(await simulator.open({ scenario: 'broker-work-queue' })).scenario;
-  const { run } = valueOf(await simulator.open({ scenario: before, set: { prefetch: 1 } }));
-  const sentences = JSON.stringify(
-    (await simulator.keySteps(run, 0, undefined, before))!.steps.map(({ sentence }) => sentence),
-  );
-  expect(sentences).toMatch(/^\[\{"en":"The run starts again/);
-  expect(sentences).not.toContain('crashes');
+  const { run } = valueOf(await simulator.open({ scenario: 'broker-work-queue', set: { prefetch: 1 } }));
+  const { steps } = (await simulator.keySteps(run, 0, undefined, true))!;
+  expect(steps.slice(0, 3).map(({ sentence }) => JSON.stringify(sentence))).toEqual([
+    expect.stringContaining('The run starts again'),
+    expect.stringMatching(/Scenario event: .*crashes/),
+    expect.stringContaining('tcp.reset'),
+  ]);
 });
 
 test('the example of an edit has met its harm, and not the earlier crash', async () => {

@@ -46,10 +46,10 @@ export function createSimulator(catalog: Catalog, keyframeBudget = KEYFRAME_BUDG
       return (await import('./methods/answers.ts')).answerBranch(service, { run, branch }, compared, isLatest);
     },
 
-    async keySteps(run, branch, beside, before) {
+    async keySteps(run, branch, beside, isReopened = false) {
       const isLatest = jobs.reserve(`${run}/key-steps`);
       const { listKeySteps } = await import('./methods/key-steps.ts');
-      return listKeySteps(service, { run, branch }, beside, before, isLatest);
+      return listKeySteps(service, { run, branch }, beside, isReopened, isLatest);
     },
 
     requests: async (...args) => (await loadFollowing()).requests(...args),

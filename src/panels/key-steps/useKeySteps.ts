@@ -33,14 +33,14 @@ export function useKeySteps(
   const waits = useStore(a.store, ({ calm }) => calm === true) && placeA.branch === 0;
   const isNeeded = !waits && followed === null;
   const letter = only && (only === a ? 'A' : 'B');
-  const before = useScenarioBefore();
+  const isReopened = useScenarioBefore() !== undefined;
   const ask = useCallback(async () => {
     if (!isNeeded) return NONE;
     const { run, branch } = letter === 'B' ? placeB : placeA;
     const beside = letter || placeB.run === run ? undefined : placeB;
-    const steps = await a.simulator.keySteps(run, branch, beside, before);
+    const steps = await a.simulator.keySteps(run, branch, beside, isReopened);
     return steps && letter ? inRun(steps, letter) : steps;
-  }, [a, placeA, placeB, isNeeded, letter, before]);
+  }, [a, placeA, placeB, isNeeded, letter, isReopened]);
   const found = useAsync(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),

@@ -3,7 +3,7 @@ import type { KeyStep, KeySteps } from '../../core/contract/key-steps.ts';
 import type { Setup } from '../../core/kernel/world.ts';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import { listAnswerSlots } from '../../core/model/presentation/answer.ts';
-import { KEY_STEPS_MAX, type FamilySteps, type NamedStep } from '../../core/model/presentation/key-steps.ts';
+import { KEY_STEPS_MAX, type NamedStep } from '../../core/model/presentation/key-steps.ts';
 import { textInLanguage } from '../../core/model/presentation/lesson.ts';
 import { answerLimit, changesRun, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -18,21 +18,18 @@ import { BEGINNING, kernelOf } from '../runs/run.ts';
 import type { ChangedMembers } from './changed-members.ts';
 import { findNamed } from './named.ts';
 import type { Action } from './reading.ts';
-import { findByRule } from './rule.ts';
+import { findByRule, type Telling } from './rule.ts';
 import { startsAgain } from './sentences.ts';
 
-export type StepsRequest = {
+export type StepsRequest = Telling & {
   /** One run, or A and B. */
   readonly tapes: readonly Tape[];
   /** The scenario as its author wrote it. */
   readonly original: Scenario;
-  readonly wording: FamilySteps;
   /** The interventions of each run before its last action. Default: all but the latest that the scenario lacks. */
   readonly before?: readonly (readonly AddressedIntervention[] | undefined)[];
   /** Each run before that action, if it edited the design. */
   readonly unedited?: readonly Tape[] | undefined;
-  /** Given if that action changed a system's instances, or began the run again with other members. */
-  readonly members?: ChangedMembers | undefined;
 };
 
 /** Whether the runs are those of the scenario with this suggestion. */
@@ -126,7 +123,7 @@ function findAnswerLimit({ suggestion, opening }: Scenario, actedAt: Nanoseconds
 
 /** `missing` is a named step that does not occur. The rule has then found the steps. */
 export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { readonly missing?: NamedStep }> {
-  const { tapes, original, wording, members } = request;
+  const { tapes, original, wording, members, hasNewSettings } = request;
   const { suggestion = {} } = original;
   const isSuggested = areSuggested(request, suggestion);
   const actions = findActions(request, isSuggested);
@@ -138,9 +135,9 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
     // Without a run before its action, a run with other members has begun again.
     const beginsAgain = members && !request.before?.[0];
     const { steps, hasEnded } = yield* beginsAgain
-      ? findByRule(tapes, { from: 0, to }, undefined, wording, members)
-      : findByRule(tapes, { from, to }, actions, wording, members);
-    const isEdit = beginsAgain || actions?.[0]?.unedited;
+      ? findByRule(tapes, { from: 0, to }, undefined, request)
+      : findByRule(tapes, { from, to }, actions, request);
+    const isEdit = beginsAgain || hasNewSettings || actions?.[0]?.unedited;
     // The answer about a run that has ended is about its final state.
     return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, hasEnded || answerAt === 'end');
   }

@@ -22,6 +22,15 @@ const STEPS_FEW = 5;
 /** A step has one picture, so what it lists reads as happening together. */
 const STEP_LENGTH_MAX = SECOND;
 
+/** The family's words, and what the user has changed besides an action. */
+export type Telling = {
+  readonly wording: FamilySteps;
+  /** Given if the last action changed a system's instances, or began the run again with other members. */
+  readonly members?: ChangedMembers | undefined;
+  /** The user's only action is a change of settings, which has opened this run. */
+  readonly hasNewSettings?: boolean;
+};
+
 type RankedRun = ComparedRun & { readonly candidates: readonly Candidate[] };
 
 const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
@@ -83,15 +92,21 @@ function explain(
   return changesNoStep ? { why: findUnmetNeed(input.intervention, setup) ? isIgnored : changesNothing } : {};
 }
 
+/** After a change of settings, the scenario's own faults would read as its effects. */
+function labelScripted({ source, wording }: Candidate): Partial<StepWording> {
+  return source === 'action' && wording ? { says: asScripted(wording.says) } : {};
+}
+
 /** Words the chosen candidates of one run, each together with the happenings of its kind that follow it closely. */
-function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoStep: boolean, wording: FamilySteps) {
+function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoStep: boolean, telling: Telling) {
   const { setup, action, run, without } = compared;
+  const { wording, hasNewSettings } = telling;
   // What the action causes shares no step with what happens anyway.
   const isUsual = action && without ? happensAnyway(run, without) : () => false;
   const chosen = best.map((step): Chosen<Worded> => ({
     run: null,
     members: [step],
-    wording: { ...step.wording, ...explain(step, compared, changesNoStep) },
+    wording: { ...step.wording, ...(hasNewSettings ? labelScripted(step) : explain(step, compared, changesNoStep)) },
     isLike: (other) =>
       other.kind === step.kind &&
       other.event.time - step.event.time <= STEP_LENGTH_MAX &&
@@ -120,9 +135,9 @@ export function* findByRule(
   tapes: readonly Tape[],
   period: Period,
   actions: readonly Action[] | undefined,
-  wording: FamilySteps,
-  members?: ChangedMembers,
+  telling: Telling,
 ): Pausable<{ readonly steps: KeyStep[]; readonly hasEnded: boolean }> {
+  const { wording, members } = telling;
   const hasAction = actions !== undefined;
   const compared: ComparedRun[] = [];
   for (const [at, tape] of tapes.entries()) {
@@ -144,7 +159,7 @@ export function* findByRule(
     const least = Math.min(most, Math.ceil(STEPS_FEW / runs.length));
     const lists = runs.map((each) => {
       const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates.filter(isTold);
-      return tellRun(chooseBest(kept, least, most), each, changesNoStep, wording);
+      return tellRun(chooseBest(kept, least, most), each, changesNoStep, telling);
     });
     const steps = joinRuns(lists, hasAction);
     if (steps.length <= KEY_STEPS_MAX) return { steps, hasEnded: runs.every(({ run }) => run.hasEnded) };

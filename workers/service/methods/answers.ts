@@ -63,13 +63,6 @@ function prepareTape(run: Run, scenario: Scenario, edits: readonly BranchEdit[])
   return run.prepareTape((keyframes) => (isRedrawn ? Tape.start(setup, keyframes) : tape.fork(interventions)));
 }
 
-/** A tape for a scenario that has no open run. */
-export async function startTape(given: Scenario, { catalog }: Service): Promise<Tape> {
-  const { scenario, registry } = await requestedScenario({ scenario: given }, catalog);
-  const setup = { scenario, registry, seed: scenario.seed, interventions: inOrder(scenario.interventions) };
-  return Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET));
-}
-
 /** A run to compare with, its branch, and the scenario whose question may apply to it. */
 type Baseline = { readonly tape: Tape; readonly branch: BranchAnswer['without']; readonly original: Scenario };
 
@@ -82,8 +75,9 @@ async function listBaselines(service: Service, run: Run, branch: Branch, compare
   }
   const before = run.before(branch);
   if (!before && compared.before) {
-    const tape = await startTape(compared.before, service);
-    return [{ tape, branch: null, original: tape.setup.scenario }];
+    const { scenario, registry } = await requestedScenario({ scenario: compared.before }, service.catalog);
+    const setup = { scenario, registry, seed: scenario.seed, interventions: inOrder(scenario.interventions) };
+    return [{ tape: Tape.start(setup, new KeyframeStore(KEYFRAME_BUDGET)), branch: null, original: scenario }];
   }
   if (!before || !isExperiment(branch)) return [];
   const last = run.lastFinished(before);

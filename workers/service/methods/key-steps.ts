@@ -3,12 +3,11 @@ import { findChangedInstances, findChangedMembers } from '../../analysis/key-ste
 import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
-import type { Scenario } from '../../core/model/scenario.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import type { KeySteps, RunBranch } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Branch, Run } from '../run.ts';
-import { isExperiment, startTape, untouched } from './answers.ts';
+import { isExperiment, untouched } from './answers.ts';
 import type { Service } from './service.ts';
 
 /** The members that a branch's edit adds or removes, while the run goes on or by beginning it again. */
@@ -20,13 +19,12 @@ function findMembers(run: Run, { info: { edit, parent }, tape }: Branch, isPair:
 
 /** @param isLatest false once the run has a newer request */
 export async function listKeySteps(
-  service: Service,
+  { jobs, runs, catalog }: Service,
   first: RunBranch,
   beside: RunBranch | undefined,
-  earlier: Scenario | undefined,
+  isReopened: boolean,
   isLatest: () => boolean,
 ): Promise<KeySteps | null> {
-  const { jobs, runs, catalog } = service;
   const asked = beside ? [first, beside] : [first];
   const areOpen = (): boolean => asked.every(({ run, branch }) => runs.tape(run, branch));
   if (!areOpen()) return null;
@@ -34,7 +32,6 @@ export async function listKeySteps(
   const found = asked.map((each) => runs.find(each.run, each.branch));
   const tapes = found.map((each) => each.branch.tape);
   const request = await loadStepsRequest(untouched(run, branch).tape.setup.scenario, tapes, catalog);
-  const reopened = earlier && !beside && !run.before(branch) ? [await startTape(earlier, service)] : undefined;
   if (!areOpen() || !isLatest()) return null;
   const before = found.map((each) =>
     each.branch.info.edit?.kind === 'draw' ? undefined : each.run.before(each.branch)?.info.interventions,
@@ -43,6 +40,8 @@ export async function listKeySteps(
   const { edit } = branch.info;
   const isShared = found.every((each) => isSameJson(each.branch.info.edit, edit));
   const isEdit = isShared && edit?.kind === 'draw' && isExperiment(branch);
-  const unedited = isEdit ? found.map((each) => each.run.lastFinished(each.run.before(each.branch)!).tape) : reopened;
-  return jobs.newest(`${run.id}/key-steps`, Urgency.keySteps, findKeySteps({ ...request, before, members, unedited }));
+  const unedited = isEdit ? found.map((each) => each.run.lastFinished(each.run.before(each.branch)!).tape) : undefined;
+  const hasNewSettings = isReopened && !beside && !run.before(branch);
+  const search = findKeySteps({ ...request, before, members, unedited, hasNewSettings });
+  return jobs.newest(`${run.id}/key-steps`, Urgency.keySteps, search);
 }
