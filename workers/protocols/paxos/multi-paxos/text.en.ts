@@ -46,9 +46,9 @@ export const texts = {
   'multi-paxos.accepted.sentence': '<n>{node}</n> learned that <n>{from}</n> has accepted the command for slot {slot}.',
   'multi-paxos.accepted.why': '<v>accepted by</v>= <b>{accepts}</b>; majority = <b>{majority}</b>',
   'multi-paxos.chosen.sentence':
-    'The log is decided up to slot {slot}: a majority has accepted the command in each slot.',
+    '<n>{node}</n> learns that the log is decided up to slot {slot}: a majority has accepted each command.',
   'multi-paxos.chosen.why':
-    '<v>accepted by</v>= <b>{accepts}</b> ≥ majority = <b>{majority}</b>; decided before: up to <b>{was}</b>; ballot <b>{ballot}</b>',
+    '<v>accepted by</v>= <b>{accepts}</b> ≥ majority = <b>{majority}</b>; known before: up to <b>{was}</b>; ballot <b>{ballot}</b>',
   'multi-paxos.apply.sentence': '<n>{node}</n> applied slot {slot}: <b>{command}</b>.',
   'multi-paxos.apply.sentence_no-op': '<n>{node}</n> applied slot {slot}, a no-op, which changes nothing.',
   'multi-paxos.apply.why': '<v>ballot</v>= <b>{ballot}</b>',

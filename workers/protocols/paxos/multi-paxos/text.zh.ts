@@ -40,9 +40,9 @@ export const texts = {
   'multi-paxos.accept.why': '<v>轮次</v>= <b>{ballot}</b>',
   'multi-paxos.accepted.sentence': '<n>{node}</n> 得知 <n>{from}</n> 已接受槽位 {slot} 的命令。',
   'multi-paxos.accepted.why': '<v>已接受</v>= <b>{accepts}</b>；多数派 = <b>{majority}</b>',
-  'multi-paxos.chosen.sentence': '日志到槽位 {slot} 为止都已决定：每个槽位的命令都已被多数派接受。',
+  'multi-paxos.chosen.sentence': '<n>{node}</n> 得知日志到槽位 {slot} 为止都已决定：每条命令都已被多数派接受。',
   'multi-paxos.chosen.why':
-    '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；此前决定到 <b>{was}</b>；第 <b>{ballot}</b> 轮',
+    '<v>已接受</v>= <b>{accepts}</b> ≥ 多数派 = <b>{majority}</b>；此前已知决定到 <b>{was}</b>；第 <b>{ballot}</b> 轮',
   'multi-paxos.apply.sentence': '<n>{node}</n> 应用了槽位 {slot} 的命令：<b>{command}</b>。',
   'multi-paxos.apply.sentence_no-op': '<n>{node}</n> 应用了槽位 {slot} 的空操作，状态不变。',
   'multi-paxos.apply.why': '<v>轮次</v>= <b>{ballot}</b>',

@@ -152,7 +152,8 @@ function poolOf(worldView: WorldView): { readonly servers: readonly NodeId[]; re
 
 function sharesOf({ picks }: Seen, worldView: WorldView): Chart {
   const { servers, ready } = poolOf(worldView);
-  const rates = servers.map((node, index) => (index < ready ? (serverAt(worldView, node)?.rate ?? 0) : 0));
+  const canServe = (node: NodeId, index: number): boolean => index < ready && !worldView.isPaused(node);
+  const rates = servers.map((node, index) => (canServe(node, index) ? (serverAt(worldView, node)?.rate ?? 0) : 0));
   const present = servers.flatMap((_node, index) => (index < ready || countAt(picks, index) > 0 ? [index] : []));
   const count = present.reduce((sum, index) => sum + countAt(picks, index), 0);
   const rate = rates.reduce(plus, 0);
