@@ -235,7 +235,7 @@ export default defineConfig({
               brokers:
                 /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|(kafka|rabbitmq)[\\/](settings|field-table))\.ts/,
               consensus:
-                /protocols[\\/](consensus[\\/](public|nodes|(raft|kv)[\\/]settings)|.*(election-timing|command-text|log-headline|folds[\\/]quorum))\.ts/,
+                /protocols[\\/](consensus[\\/](public|nodes|raft[\\/]log|(raft|kv)[\\/]settings)|.*(election-timing|command-text|log-headline|folds[\\/]quorum|charts[\\/]leadership))\.ts/,
               coordination: /protocols[\\/]coordination[\\/](\w+[\\/]settings|warnings)\.ts/,
               applications: /protocols[\\/]applications[\\/].*[\\/]settings\.ts/,
               messaging: /protocols[\\/]messaging[\\/](calls|dns|grpc|http|patterns|tls|udp)[\\/](settings|paths)\.ts/,
