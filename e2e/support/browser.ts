@@ -24,7 +24,7 @@ const quietFlags = [
 
 /**
  * The shipped Chromium runs without a sandbox of its own, and draws on the processor: composing with an emulated
- * graphics card takes ten times as long. With drawing and networking in its own process, a page opens a tenth sooner.
+ * graphics card takes ten times as long. With drawing and networking in its own process, a page opens sooner.
  */
 const shippedFlags = [
   '--no-sandbox',

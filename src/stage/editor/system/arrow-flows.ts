@@ -4,7 +4,7 @@ import { partOfEnd } from './document.ts';
 
 type Arrow = Pick<Route, 'to' | 'start' | 'end'>;
 
-/** Not every two regions have an arrow between them. Such calls count on the caller's local arrow, or else any to that part. */
+/** Calls between regions without an arrow count on the caller's local arrow to that part, or else on any other. */
 function findArrow({ from, to }: PartFlow, arrows: readonly Arrow[]): Arrow | undefined {
   const toPart = arrows.filter((arrow) => arrow.start.id === from && arrow.to === partOfEnd(to));
   const direct = toPart.find(({ end }) => end.id === to);
