@@ -24,16 +24,9 @@ const quietFlags = [
 
 /**
  * The shipped Chromium runs without a sandbox of its own, and draws on the processor: composing with an emulated
- * graphics card takes ten times as long. With drawing and networking in its own process, a page opens sooner.
+ * graphics card takes ten times as long.
  */
-const shippedFlags = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-software-rasterizer',
-  '--in-process-gpu',
-  // This list replaces Playwright's own, so it repeats those features.
-  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies',
-];
+const shippedFlags = ['--no-sandbox', '--no-zygote', '--disable-gpu', '--disable-software-rasterizer'];
 
 /** Chrome's and Chromium's usual places. */
 function systemBrowsers(): string[] {
