@@ -18,10 +18,10 @@ import { BEGINNING, kernelOf } from '../runs/run.ts';
 import type { ChangedMembers } from './changed-members.ts';
 import { findNamed } from './named.ts';
 import type { Action } from './reading.ts';
-import { findByRule, type Telling } from './rule.ts';
+import { findByRule, type StepsContext } from './rule.ts';
 import { startsAgain } from './sentences.ts';
 
-export type StepsRequest = Telling & {
+export type StepsRequest = StepsContext & {
   /** One run, or A and B. */
   readonly tapes: readonly Tape[];
   /** The scenario as its author wrote it. */

@@ -23,7 +23,7 @@ const STEPS_FEW = 5;
 const STEP_LENGTH_MAX = SECOND;
 
 /** The family's words, and what the user has changed besides an action. */
-export type Telling = {
+export type StepsContext = {
   readonly wording: FamilySteps;
   /** Given if the last action changed a system's instances, or began the run again with other members. */
   readonly members?: ChangedMembers | undefined;
@@ -98,9 +98,9 @@ function labelScripted({ source, wording }: Candidate): Partial<StepWording> {
 }
 
 /** Words the chosen candidates of one run, each together with the happenings of its kind that follow it closely. */
-function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoStep: boolean, telling: Telling) {
+function tellRun(best: readonly Candidate[], compared: ComparedRun, changesNoStep: boolean, context: StepsContext) {
   const { setup, action, run, without } = compared;
-  const { wording, hasNewSettings } = telling;
+  const { wording, hasNewSettings } = context;
   // What the action causes shares no step with what happens anyway.
   const isUsual = action && without ? happensAnyway(run, without) : () => false;
   const chosen = best.map((step): Chosen<Worded> => ({
@@ -135,9 +135,9 @@ export function* findByRule(
   tapes: readonly Tape[],
   period: Period,
   actions: readonly Action[] | undefined,
-  telling: Telling,
+  context: StepsContext,
 ): Pausable<{ readonly steps: KeyStep[]; readonly hasEnded: boolean }> {
-  const { wording, members } = telling;
+  const { wording, members } = context;
   const hasAction = actions !== undefined;
   const compared: ComparedRun[] = [];
   for (const [at, tape] of tapes.entries()) {
@@ -159,7 +159,7 @@ export function* findByRule(
     const least = Math.min(most, Math.ceil(STEPS_FEW / runs.length));
     const lists = runs.map((each) => {
       const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates.filter(isTold);
-      return tellRun(chooseBest(kept, least, most), each, changesNoStep, telling);
+      return tellRun(chooseBest(kept, least, most), each, changesNoStep, context);
     });
     const steps = joinRuns(lists, hasAction);
     if (steps.length <= KEY_STEPS_MAX) return { steps, hasEnded: runs.every(({ run }) => run.hasEnded) };
