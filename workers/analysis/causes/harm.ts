@@ -144,12 +144,15 @@ export function* findCause(
   const targets = findTargets(unchanged, tape);
   // A wait for a fault that both runs have is no harm of the change.
   const suspects = role === 'remaining' ? undefined : targets;
-  const hasEarlierFault = unchanged.setup.interventions.some(({ at }) => at.time <= answer.from);
+  const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= answer.from);
+  const hitEarlier = earlier.flatMap((each) => listHit(each.do));
   let followed: Followed | null = null;
   // The change may also drive work into an earlier fault, which would then pass for the cause.
   for (const unit of units) {
     followed = yield* follow(source, { unit, hasActed: false, suspects }, wording, until);
-    if (!targets || !hasEarlierFault || meetsTarget(followed, targets)) break;
+    if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
+    // A repair spares no work another fault.
+    if (role === 'spared' && meetsTarget(followed, hitEarlier)) followed = null;
   }
   const example = source === tape && followed?.steps.length ? followed.unit : undefined;
   // The harm that both runs have is not that result's doing.

@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import type { AddressedIntervention } from '../../core/model/intervention.ts';
+import { SECOND } from '../../core/model/time.ts';
+import { KeyframeStore } from '../../core/tape/keyframes.ts';
+import { Tape } from '../../core/tape/tape.ts';
+import { actions, finish } from '../../dev/testing/small.ts';
+import { readShort } from '../../io/scenarios/short/yaml.ts';
+import { catalog, registry } from '../../protocols/registry.ts';
+import { answerTapes } from './explained-answer.ts';
+
+const { scenario } = readShort(
+  `parts:
+  users: { is: clients, rate: 40/s, calls: lb, timeout: 30s }
+  lb: { is: balancer, calls: api }
+  api: { is: service, count: 2, workers: 1, work: 30ms }
+until: 20s`,
+  registry,
+);
+
+const start = (interventions: readonly AddressedIntervention[]) =>
+  Tape.start({ scenario, registry, seed: scenario.seed, interventions }, new KeyframeStore());
+
+test('the request that a repair spares is not one that another fault has hit', async () => {
+  const all = actions(
+    [2 * SECOND, { kind: 'pause', node: 'api-1' }],
+    [5 * SECOND, { kind: 'crash', node: 'api-2' }],
+    [12 * SECOND, { kind: 'resume', node: 'api-1' }],
+  );
+  const wording = await catalog.keySteps({ families: [], protocols: ['service', 'balance'] });
+  const { harm, afterword = [] } = finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
+  expect(harm).toBe('improves');
+  expect(JSON.stringify(afterword)).not.toContain('api-2');
+});
