@@ -275,3 +275,12 @@ test.each([0, 1000])('a restart as a follower saves no write, after %i events of
   const tape = computeTape({ ...backbone, interventions }, 20 * SECOND);
   expect(tape.reportAtEnd(20 * SECOND)!.headline.failed).toBe(20);
 });
+
+test('no cause is named while all requests are on time, however slow an instance is', () => {
+  const tape = computeTape(
+    builtinScenarios.find(({ id }) => id === 'system-grpc-one-pod')!,
+    0,
+  );
+  const { recent, system } = measureAt(tape, 10_200);
+  expect([recent.onTime, system.cause, system.limit?.name]).toEqual([1, null, 'api']);
+});
