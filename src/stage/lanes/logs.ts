@@ -193,10 +193,7 @@ function drawLed(
   const [above, below] = [hasOffsets ? LINE : 0, row.height >= WITH_LAG ? LINE : 0];
   const height = Math.min(CELL_MAX, row.height - GAP - above - below);
   const middle = row.middle + (above - below) / 2;
-  const lag = readable - Math.max(first, committed ?? readable);
-  // A row without a line for the lag has it in its title.
-  const remark = lag > 0 && below === 0 ? { key: 'stage.log.lag', args: { lag } } : isRoomy && says;
-  const usual = remark ? `${name} ${translate(runtimeKey(remark.key), remark.args ?? {})}` : name;
+  const usual = isRoomy && says ? `${name} ${translate(runtimeKey(says.key), says.args ?? {})}` : name;
   const title = isStale ? translate('stage.log.stale', { name }) : usual;
   const start = row.left + textWidth(title, LETTERS, true) + PAD;
   drawLabel(group.append('g').attr('class', 'tag'), title, { left: row.left, right: start, middle, height });
@@ -210,7 +207,9 @@ function drawLed(
   }
   const leftOf = (at: number): number => start + indent + 2 * GAP + at * (width + GAP);
   const isDone = (offset = Infinity): boolean => offset < (committed ?? 0);
+  // Without its committed offset, a lag would be taken for the work that still waits.
   if (committed !== undefined && below > 0 && shown.length > 0) {
+    const lag = readable - Math.max(first, committed);
     const left = leftOf(shown.filter(({ offset }) => isDone(offset)).length) - GAP / 2;
     const right = leftOf(shown.filter(({ offset = 0 }) => offset < readable).length) - GAP;
     const line = { left, right, middle: middle + (height + LINE) / 2 + 1, height: LINE };
