@@ -79,7 +79,7 @@ export const texts = {
   'headline.story.began': 'Outage began',
   'headline.story.began-for': 'Outage began for {groups}',
   'headline.story.ended': 'The outage ends after {span}',
-  'headline.story.stopped': 'The affected traffic stops after {span}',
+  'headline.story.stopped': 'The affected traffic stops',
   'headline.met': '{condition}: met, so far {value}',
   'headline.missed': '{condition}: missed, so far {value}',
   'headline.unknown': '{condition}: no value so far',

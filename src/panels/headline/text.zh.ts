@@ -77,7 +77,7 @@ export const texts = {
   'headline.story.began': '服务中断开始',
   'headline.story.began-for': '{groups} 的服务中断开始',
   'headline.story.ended': '中断结束，历时 {span}',
-  'headline.story.stopped': '受影响的流量在 {span} 后停止',
+  'headline.story.stopped': '受影响的流量停止',
   'headline.met': '{condition}：满足，目前为 {value}',
   'headline.missed': '{condition}：不满足，目前为 {value}',
   'headline.unknown': '{condition}：暂无数值',
