@@ -177,8 +177,8 @@ describe('the pure core', () => {
 });
 
 /** What a protocol declares by a name. */
-function namesOf({ protocol, view, invariants, metrics, charts = [], bugs }: ProtocolEntry): readonly string[] {
-  const named = [protocol, ...invariants, ...metrics, ...charts, ...bugs].map(({ name }) => name);
+function namesOf({ protocol, view, invariants, metrics, bugs }: ProtocolEntry): readonly string[] {
+  const named = [protocol, ...invariants, ...metrics, ...bugs].map(({ name }) => name);
   return [...named, ...[view.nodes, view.roles, view.glyphs].flatMap((declared) => Object.keys(declared ?? {}))];
 }
 

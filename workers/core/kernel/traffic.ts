@@ -174,7 +174,7 @@ function throughputTrack({ bytes, bits }: Seen, time: Nanoseconds): Track {
   };
 }
 
-const packetSums: Omit<ChartFold, 'name' | 'read'> = {
+const packetSums: Omit<ChartFold, 'read'> = {
   on: ['receive', 'drop', 'intervention'],
   initial: {
     arrived: 0,
@@ -194,7 +194,6 @@ const packetSums: Omit<ChartFold, 'name' | 'read'> = {
 /** The charts of packet delivery and throughput. */
 export const trafficChart: ChartFold = {
   ...packetSums,
-  name: 'network.traffic',
   part: 'tracks',
   read(value, time) {
     const seen = value as Seen;
@@ -206,7 +205,6 @@ export const trafficChart: ChartFold = {
 /** The delays of packets by link. */
 export const delaysTable: ChartFold = {
   ...packetSums,
-  name: 'network.delays',
   part: 'overlay',
   read(value, _time, worldView) {
     const seen = value as Seen;

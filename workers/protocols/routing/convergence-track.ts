@@ -93,7 +93,6 @@ function see(protocol: string, value: Exchanged, { input, process, time, effects
 /** For routers that advertise routes periodically: traffic after the last route change is not counted. */
 export function exchangeConvergence(protocol: string): ChartFold<Exchanged> {
   return {
-    name: `${protocol}.convergence`,
     part: 'tracks',
     on: ['start', 'receive', 'timer', 'link', 'intervention'],
     initial: { ...nothingSpent, changed: null },

@@ -18,7 +18,6 @@ const view: ProtocolView<State, Reading> = {
 };
 
 const degreesChart: ChartFold<readonly Curve[]> = {
-  name: 'weather.degrees',
   on: ['weather.measure'],
   initial: [],
   step(curves, event) {

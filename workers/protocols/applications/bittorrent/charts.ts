@@ -48,7 +48,6 @@ export function intactDownloads({ downloads }: Progress): readonly Nanoseconds[]
 
 export const progressChart: ChartFold<Progress> = {
   ...progress,
-  name: 'bittorrent.progress',
   read(value) {
     const ends = intactDownloads(value);
     const args = { complete: ends.length, time: Math.round(millisecondsOf(Math.max(0, ...ends))) };
@@ -59,7 +58,6 @@ export const progressChart: ChartFold<Progress> = {
 };
 
 export const uploadChart: ChartFold<readonly Curve[]> = {
-  name: 'bittorrent.uploads',
   on: ['bittorrent.give'],
   initial: [],
   step(curves, event) {

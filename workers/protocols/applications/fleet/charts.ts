@@ -6,7 +6,6 @@ import { lineChart } from '../../shared/charts/readings.ts';
 import { eachNote } from '../../shared/folds/notes.ts';
 
 export const alarmChart: ChartFold<readonly Curve[]> = {
-  name: 'fleet.alarms',
   on: ['fleet.alarm'],
   initial: [],
   step: eachNote('fleet.alarm', (curves, { from, took, deadline }, { time }) => {

@@ -9,7 +9,6 @@ const changing = (['write', 'too-old', 'take', 'conflict', 'reached'] as const).
 );
 
 export const divergenceChart: ChartFold<readonly Curve[]> = {
-  name: 'multi-primary.apart',
   on: changing,
   initial: [],
   step(value, event) {

@@ -68,7 +68,6 @@ type Reads = Answers & { readonly stale: number };
 
 /** A replica that answers at once may be stale; one that waits for the client's write takes longer. */
 export const readChart: ChartFold<Reads> = {
-  name: 'replication.reads',
   on: ['replication.fresh', 'replication.stale'],
   initial: { ...noAnswers, stale: 0 },
   step(value, event) {
@@ -87,7 +86,6 @@ export const readChart: ChartFold<Reads> = {
 };
 
 export const writeChart: ChartFold<Answers> = {
-  name: 'replication.answers',
   on: ['replication.done'],
   initial: noAnswers,
   step: eachNote('replication.done', withAnswer),
@@ -109,7 +107,6 @@ type Lengths = { readonly curves: readonly Curve[]; readonly discarded: number }
 
 /** An isolated primary's log grows past its replicas' logs, and shrinks when it discards the unreplicated entries. */
 export const lengthChart: ChartFold<Lengths> = {
-  name: 'replication.lengths',
   on: lengthNotes,
   initial: { curves: [], discarded: 0 },
   step(value, event) {
@@ -130,7 +127,6 @@ export const lengthChart: ChartFold<Lengths> = {
 };
 
 export const logChart: ChartFold<Deleted> = {
-  name: 'replication.logs',
   part: 'logs',
   on: ['replication.rewind'],
   initial: {},

@@ -39,7 +39,6 @@ function showLog(
 }
 
 export const replicationMessages: ChartFold<readonly MessageRow[]> = {
-  name: 'replication.messages',
   part: 'messages',
   on,
   initial: [],

@@ -28,7 +28,6 @@ export function accounting(holdings: Holdings): Accounting {
     foldMetric(name, fold, (ledger, worldView) => count(read(ledger, worldView), ledger));
   const warnings: ChartFold<Ledger> = {
     ...fold,
-    name: 'broker.warnings',
     part: 'warnings',
     read: (ledger, _time, worldView) => ({ warnings: warningsOf(read(ledger, worldView), ledger) }),
   };

@@ -115,7 +115,6 @@ function changedAt({ attempts, lost, deadAt, storedAt }: Copy): Nanoseconds {
 }
 
 export const deliveries: ChartFold<Ledger> = {
-  name: 'broker.deliveries',
   part: 'activity',
   ...fold,
   read(ledger) {

@@ -102,7 +102,6 @@ function read({ ledger, rows: kept }: Value, holdings: Holdings, worldView: Worl
 
 export function messageRows(holdings: Holdings): ChartFold<Value> {
   return {
-    name: 'broker.messages',
     part: 'messages',
     on: recorded,
     initial: { ledger: noLedger, rows: [] },

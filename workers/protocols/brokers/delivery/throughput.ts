@@ -25,7 +25,6 @@ function upTo(rates: Rates, time: Nanoseconds): Rates {
 
 function rateOf(note: NoteKey, id: string): ChartFold<Rates> {
   return {
-    name: `broker.${id}`,
     on: [note],
     initial: { until: SECOND, counts: emptyTable<number>(), curves: [] },
     step(value, { node, effects, time }) {

@@ -23,7 +23,6 @@ const RETAINED_ROWS_MAX = 2;
 
 /** A retained message is not counted as work again, so `deliveries` has no row for its way to a new subscriber. */
 export const retainedDeliveries: ChartFold<Retained> = {
-  name: 'mqtt.retained',
   part: 'activity',
   on: ['mqtt.retain', 'mqtt.learn'],
   initial: { since: emptyTable(), rows: [] },

@@ -92,7 +92,7 @@ function blockingTrack(rows: SpanRows, now: Nanoseconds): readonly Track[] {
   return [{ id: 'blocking', finding, sums: longestLock(rows, now), lanes, figures }];
 }
 
-const phases: Omit<ChartFold<SpanRows>, 'name' | 'read'> = {
+const phases: Omit<ChartFold<SpanRows>, 'read'> = {
   on: [...begins.keys(), 'start', 'intervention'],
   initial: [],
   step(value, event, worldView) {
@@ -124,7 +124,6 @@ function rowsOfAll(rows: SpanRows, worldView: WorldView): SpanRows {
 
 export const phaseChart: ChartFold<SpanRows> = {
   ...phases,
-  name: 'commit.phases',
   part: 'activity',
   read(value, time, worldView) {
     const rows = rowsOfAll(value, worldView);
@@ -134,7 +133,6 @@ export const phaseChart: ChartFold<SpanRows> = {
 
 export const blockingChart: ChartFold<SpanRows> = {
   ...phases,
-  name: 'commit.blocking',
   part: 'tracks',
   read: (value, time, worldView) => ({ tracks: blockingTrack(rowsOfAll(value, worldView), time) }),
 };

@@ -18,7 +18,6 @@ const ENTRIES_SHOWN = 18;
 type Deleted = ByServer<readonly LogCell[]>;
 
 const logs: ChartFold<Deleted> = {
-  name: 'raft-logs',
   part: 'logs',
   on: ['raft.truncate'],
   initial: nobody,
@@ -75,7 +74,6 @@ function rowOf(
 }
 
 export const raftElection: Election = {
-  name: 'raft.leadership',
   stands: ['raft.pre-election', 'raft.election'],
   leads: 'raft.leader',
   term: 'term',

@@ -39,7 +39,6 @@ function withAnswer(
 }
 
 export const answerChart: ChartFold<readonly ActivityRow[], Config> = {
-  name: 'consul.answers',
   part: 'activity',
   concerns: (config) => (config.readers ?? []).length > 0,
   on: ['consul.found'],
@@ -83,7 +82,6 @@ function lockFindings({ nodes, ended }: Holders): readonly TextRef[] {
 }
 
 export const lockChart: ChartFold<Holders, Config> = {
-  name: 'consul.holders',
   concerns: (config) => (config.lock ?? '') !== '',
   on: ['consul.lock', 'consul.session-lost', 'consul.session-ended', 'intervention'],
   initial: { nodes: [], curves: [], ended: null },

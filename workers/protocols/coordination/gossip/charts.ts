@@ -61,7 +61,6 @@ function findingsOf(rumour: Rumour, config: Config, members: number, time: Nanos
 }
 
 export const rumourCharts: ChartFold<Rumour | null> = {
-  name: 'gossip.rumours',
   on: ['gossip.event'],
   initial: null,
   step: eachNote('gossip.event', (rumour, { event, form }, { time }) => {
@@ -92,7 +91,6 @@ export const rumourCharts: ChartFold<Rumour | null> = {
  * The running totals of the suspicions and deaths that members declared themselves, which Lifeguard aims to keep low.
  */
 export const accusationChart: ChartFold<readonly Curve[]> = {
-  name: 'gossip.accusations',
   on: ['gossip.suspect', 'gossip.dead'],
   // The second line of a chart is orange, as a suspicion is on the stage.
   initial: [
@@ -147,7 +145,6 @@ function patienceTrack(node: string, waits: readonly Wait[]): Track {
 
 /** Shows the member that has lately waited in vain for the longest time. A wait has no length until it ends in a suspicion. */
 export const patienceChart: ChartFold<readonly Wait[]> = {
-  name: 'gossip.patience',
   part: 'tracks',
   on: ['gossip.indirect', 'gossip.suspect'],
   initial: [],

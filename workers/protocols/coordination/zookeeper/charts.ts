@@ -112,7 +112,7 @@ function sumsOf({ released, expired }: Locks): readonly TextRef[] {
     : [];
 }
 
-const lockHistory: Omit<ChartFold<Locks, Config>, 'name' | 'read'> = {
+const lockHistory: Omit<ChartFold<Locks, Config>, 'read'> = {
   concerns: (config) => config.recipe !== 'number',
   on: [...keysOfReaders(steps), 'intervention'],
   initial: { rows: [], sessions: [], released: null, expired: null },
@@ -125,7 +125,6 @@ const lockHistory: Omit<ChartFold<Locks, Config>, 'name' | 'read'> = {
 
 export const lockChart: ChartFold<Locks, Config> = {
   ...lockHistory,
-  name: 'zookeeper.locks',
   part: 'activity',
   read(locks, _time, worldView) {
     const config = configOf(zookeeper, worldView, locks.rows[0]?.node ?? '');
@@ -145,7 +144,6 @@ export const lockChart: ChartFold<Locks, Config> = {
 
 export const lockBeliefs: ChartFold<Locks, Config> = {
   ...lockHistory,
-  name: 'zookeeper.beliefs',
   part: 'warnings',
   read({ rows, expired }, _time, worldView) {
     const config = configOf(zookeeper, worldView, rows[0]?.node ?? '');
@@ -157,7 +155,6 @@ export const lockBeliefs: ChartFold<Locks, Config> = {
 };
 
 export const valueChart: ChartFold<readonly Curve[], Config> = {
-  name: 'zookeeper.values',
   concerns: (config) => config.recipe === 'number',
   on: ['zookeeper.wrote', 'zookeeper.got'],
   initial: [],

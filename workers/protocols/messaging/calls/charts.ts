@@ -24,7 +24,6 @@ function withSpans(rows: Rows, node: NodeId, change: (spans: readonly Span[]) =>
 }
 
 const activityChart: ChartFold<Rows> = {
-  name: 'calls.activity',
   part: 'activity',
   on: ['calls.call', 'calls.begin', ...ends, 'intervention', 'exit'],
   initial: [],

@@ -77,7 +77,6 @@ function waterfallOf(which: Waterfall['which'], root: Row, { caused }: Calls): W
 
 /** The recent request stays for a second, so that it can be read. The others are those of the whole recording. */
 export const traceWaterfalls: ChartFold<null, Config> = {
-  name: 'capture.traces',
   part: 'waterfalls',
   concerns: hasServices,
   ...stateless,

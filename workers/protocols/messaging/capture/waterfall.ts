@@ -46,7 +46,6 @@ function rowOf({ name, status, outcome, start, phases }: Config['requests'][numb
 }
 
 export const captureWaterfall: ChartFold<null, Config> = {
-  name: 'capture.waterfall',
   part: 'activity',
   concerns: (config) => (contentsOf(config).requests ?? []).length > 0,
   ...stateless,

@@ -78,7 +78,6 @@ const on = [
 ] as const;
 
 export const activityChart: ChartFold<readonly Row[]> = {
-  name: 'grpc.activity',
   part: 'activity',
   on: [...on, 'intervention', 'exit'],
   initial: [],

@@ -6,7 +6,6 @@ import { waterfall } from './waterfall.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 
 const readChart: ChartFold<readonly Curve[]> = {
-  name: 'http.read',
   on: ['http.read', 'http.done', 'http.get'],
   initial: [],
   step: (before, event) =>

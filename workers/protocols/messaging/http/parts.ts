@@ -21,7 +21,6 @@ const TIMED = 32;
 const on = ['http.answer', 'http.read', 'http.done', 'http.drop'] as const;
 
 export const httpParts: ChartFold<Response | null> = {
-  name: 'http.parts',
   part: 'messages',
   on,
   initial: null,

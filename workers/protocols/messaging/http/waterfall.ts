@@ -262,7 +262,6 @@ const others = [
 ] as const;
 
 export const waterfall: ChartFold<Value> = {
-  name: 'http.waterfall',
   part: 'activity',
   on: [...own, ...others, 'start', 'receive', 'timer', 'told', 'drop', 'intervention', 'exit'],
   initial: { browser: '', rows: [], opening: [], flying: [] },

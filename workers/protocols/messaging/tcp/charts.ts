@@ -51,7 +51,6 @@ function step(value: Windows, event: TapeEvent): Windows {
 }
 
 const windowChart: ChartFold<Windows> = {
-  name: 'tcp.window',
   on: ['tcp.window'],
   initial: { curves: [], marks: [], connections: [] },
   step,
@@ -68,7 +67,6 @@ const windowChart: ChartFold<Windows> = {
 };
 
 const timeoutChart: ChartFold<readonly Curve[]> = {
-  name: 'tcp.waited',
   on: ['tcp.timeout'],
   initial: [],
   step(curves, event) {

@@ -2,7 +2,6 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { leadershipCharts, type Election } from '../../shared/charts/leadership.ts';
 
 export const multiPaxosElection: Election = {
-  name: 'multi-paxos.leadership',
   stands: ['multi-paxos.campaign'],
   leads: 'multi-paxos.leader',
   term: 'ballot',

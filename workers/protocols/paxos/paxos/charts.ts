@@ -197,7 +197,6 @@ function chartOf(stairs: Stairs): ChartReading {
 }
 
 export const stairsChart: ChartFold<Stairs> = {
-  name: 'paxos.stairs',
   on: keysOfReaders(steps),
   initial: nothing,
   step(value, event, worldView) {

@@ -2,7 +2,6 @@ import type { ChartFold } from '../../../core/model/presentation/chart.ts';
 import { leadershipCharts, type Election } from '../../shared/charts/leadership.ts';
 
 export const viewstampedElection: Election = {
-  name: 'viewstamped.leadership',
   stands: ['viewstamped.view-change'],
   leads: 'viewstamped.leader',
   term: 'view',

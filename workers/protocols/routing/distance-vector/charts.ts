@@ -7,7 +7,6 @@ import { distanceVector } from './protocol.ts';
 
 /** Each router's distance to the followed destination. The lines climb while routers count to infinity. */
 export const distanceCharts: ChartFold<readonly Curve[]> = {
-  name: 'distance-vector.distances',
   on: ['distance-vector.distance', 'intervention'],
   initial: [],
   step(curves, event, worldView) {

@@ -81,7 +81,6 @@ function trackOf(seen: Seen): Track {
 }
 
 export const convergenceChart: ChartFold<Seen> = {
-  name: 'link-state.convergence',
   part: 'tracks',
   on: ['start', 'receive', 'timer', 'link', 'intervention'],
   initial: { ...nothingSpent, announcedAt: null, due: emptyTable<Nanoseconds>(), parts: null },

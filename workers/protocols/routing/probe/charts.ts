@@ -127,7 +127,6 @@ function trackOf(
 }
 
 const streamChart: ChartFold<readonly Seen[]> = {
-  name: 'probe.stream',
   part: 'tracks',
   on: ['receive', 'drop', 'intervention', 'probe.sent'],
   initial: [],

@@ -65,7 +65,6 @@ export function streamsNow(worldView: WorldView): readonly DataStream[] {
 }
 
 export const probeLoads: ChartFold<Seen> = {
-  name: 'probe.loads',
   part: 'overlay',
   streams: streamsNow,
   on: ['hop', 'probe.sent'],

@@ -48,7 +48,6 @@ function isStillTaken({ from, link }: Hop, destination: NodeId, worldView: World
 }
 
 export const probeRoute: ChartFold<Seen> = {
-  name: 'probe.route',
   part: 'overlay',
   on: ['hop', 'probe.sent', 'intervention'],
   initial: { now: emptyTable(), before: emptyTable() },

@@ -14,7 +14,6 @@ import { emptyHistogram, percentile, withSample, type Histogram } from '../../..
 
 /** The keys of the notes by which a protocol reports its elections and its log. */
 export type Election = {
-  readonly name: string;
   /** A server asks for votes (`stands`), wins (`leads`, with the term in the slot `term`), steps down (`leaves`). */
   readonly stands: readonly NoteKey[];
   readonly leads: NoteKey;
@@ -253,7 +252,6 @@ function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
 /** The charts of a protocol that reports its elections and its log by these notes. */
 export function leadershipCharts(words: Election): ChartFold<Seen> {
   return {
-    name: words.name,
     part: 'tracks',
     on: ['intervention', ...words.stands, words.leads, ...words.leaves, words.proposes, words.applies],
     initial: nothing,

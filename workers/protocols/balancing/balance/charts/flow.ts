@@ -82,7 +82,6 @@ function inFlightOver({ slices, inFlight }: Flow, time: Nanoseconds): Chart {
 }
 
 export const flowCharts: ChartFold<Flow> = {
-  name: 'balance.flow',
   on: [...flowNotes, 'intervention'],
   initial: { inFlight: 0, slices: slicesOf(empty(0)) },
   step: see,

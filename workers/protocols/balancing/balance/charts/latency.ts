@@ -8,7 +8,6 @@ import { stateless } from '../../../../core/model/invariant.ts';
 const PERCENTS = [50, 55, 60, 65, 70, 75, 80, 85, 90, 92.5, 95, 97.5, 99];
 
 export const latencyChart: ChartFold<null> = {
-  name: 'balance.latency',
   tab: { chart: 'latency', name: 'balance.tab.latency', place: 1 },
   ...stateless,
   read(_value, _time, _worldView, work) {

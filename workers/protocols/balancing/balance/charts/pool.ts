@@ -18,7 +18,6 @@ function see(before: readonly Curve[], event: TapeEvent): readonly Curve[] {
 }
 
 export const poolCharts: ChartFold<readonly Curve[]> = {
-  name: 'balance.pool',
   on: ['balance.scale', 'balance.ready'],
   initial: [],
   step: see,

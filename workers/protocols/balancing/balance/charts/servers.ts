@@ -211,14 +211,12 @@ const record: Fold<Seen> = {
 };
 
 export const waitingChart: ChartFold<Seen> = {
-  name: 'balance.waiting',
   tab: { chart: 'waiting', name: 'balance.tab.waiting', place: 2 },
   ...record,
   read: (value, time) => ({ charts: [waitingOf({ ...value, slices: slicesNow(value, time) }, time)] }),
 };
 
 export const overloadWarnings: ChartFold<Seen> = {
-  name: 'balance.overloaded',
   part: 'warnings',
   ...record,
   read(value, time, worldView) {
@@ -229,7 +227,6 @@ export const overloadWarnings: ChartFold<Seen> = {
 
 export const sharesChart: ChartFold<Seen> = {
   tab: { chart: 'shares', name: 'balance.tab.shares', place: 3 },
-  name: 'balance.shares',
   ...record,
   read: (value, _time, worldView) => ({ charts: [sharesOf(value, worldView)] }),
 };

@@ -212,7 +212,6 @@ function rowsOf(all: Table<NodeActivity>, time: Nanoseconds, worldView: WorldVie
 }
 
 export const patternsActivity: ChartFold<Value> = {
-  name: 'patterns.activity',
   part: 'activity',
   on: ['start', 'receive', 'timer', 'request', 'told', 'drop', 'intervention'],
   initial: { all: emptyTable<NodeActivity>(), ladder: [] },

@@ -137,7 +137,6 @@ function showExpected(rows: MessageRows, { tally, flying }: Value, worldView: Wo
 }
 
 export const patternsMessages: ChartFold<Value> = {
-  name: 'patterns.messages',
   part: 'messages',
   on: [...tallied.on, 'start', 'told'],
   initial: { tally: tallied.initial, rows: [], flying: emptyTable() },

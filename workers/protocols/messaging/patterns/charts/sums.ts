@@ -81,7 +81,6 @@ function measuredSums(seen: Tally, now: Nanoseconds, worldView: WorldView): read
 }
 
 export const patternsSums: ChartFold<Tally> = {
-  name: 'patterns.sums',
   part: 'activity',
   ...tallied,
   read(seen, time, worldView) {
@@ -92,7 +91,6 @@ export const patternsSums: ChartFold<Tally> = {
 };
 
 export const deliveredAgain: ChartFold<Tally> = {
-  name: 'patterns.delivered-again',
   part: 'warnings',
   ...tallied,
   read: ({ again }) => ({

@@ -10,7 +10,6 @@ const round = (number: number): number => Math.round(number * 100) / 100;
 
 /** The part of the delay that comes after the network's. */
 export const patternsWaiting: ChartFold<Waits> = {
-  name: 'patterns.waiting',
   part: 'activity',
   on: begins,
   initial: { begun: 0, sum: 0 },

@@ -93,7 +93,6 @@ function loadPanel({ node, utilisation }: InstanceLoad): NodePanel {
 }
 
 export const loadCharts: ChartFold<Histories> = {
-  name: 'service.loads',
   on: [...TICKS, 'start', 'intervention'],
   initial: { second: 0, parts: emptyTable() },
   step: follow,
@@ -109,7 +108,6 @@ export const loadCharts: ChartFold<Histories> = {
 };
 
 export const loadPanels: ChartFold = {
-  name: 'service.load-panels',
   part: 'overlay',
   ...stateless,
   read(_value, time, worldView) {

@@ -66,7 +66,6 @@ const titles = {
 };
 
 export const rateCharts: ChartFold<Table<Series>> = {
-  name: 'service.rates',
   on: ['service.call', 'service.done', 'service.fail'],
   initial: emptyTable(),
   step: followed,
