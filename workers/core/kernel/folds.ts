@@ -14,6 +14,7 @@ import type { Invariant, WorldView, Metric } from '../model/invariant.ts';
 import type { Json } from '../util/json.ts';
 import type { ProtocolEntry } from '../model/protocol.ts';
 import { EVERY_LAYER, hasLeadersAbove } from '../model/presentation/layers.ts';
+import { getOrInsert } from '../util/map.ts';
 import { tableValues } from '../util/table.ts';
 import type { Nanoseconds } from '../model/time.ts';
 import { createAccounts, headlineSubject, reportWork, type AccountFold } from './accounts.ts';
@@ -44,18 +45,15 @@ export class Folds {
   readonly #accounts: readonly AccountFold[];
   /** The protocol of each metric. */
   readonly #metricOwners: readonly ProtocolEntry[];
-  readonly #system: SystemFold | undefined;
+  readonly #system: (Reader & Pick<SystemFold, 'read'>) | undefined;
   readonly #systemTimes: SystemTimes;
   /**
    * The distinct reducers behind the metrics and charts. Those with the same `on`, `initial` and `step` share one
    * value, and are listed once.
    */
   readonly #records: readonly Reader[];
-  /**
-   * For each metric, then each counter of requests or messages, then each chart: the index of its reducer in
-   * `#records`.
-   */
-  readonly #recordOf: readonly number[];
+  /** For each metric, account and chart, and for the system: the index of its reducer in `#records`. */
+  readonly #recordOf: ReadonlyMap<Reader, number>;
   readonly #interested = new Map<string, number[]>();
   /**
    * For each reducer, the last event that it has processed (as a value of `#steps`), so that it never processes an
@@ -85,7 +83,6 @@ export class Folds {
       .filter(({ metric }) => asked?.includes(metric.name) ?? true);
     this.#metricOwners = measured.map(({ owner }) => owner);
     const system = measures ? entries.find((entry) => entry.system)?.system : undefined;
-    this.#system = system;
     const needs = entries.find((entry) => entry.system)?.headline?.needs;
     this.#systemTimes = { window: this.subject.window, unloaded: (part) => needs!(scenario, part, 'p99') };
     this.checks = new Checks(setup, wanted === 'none' ? [] : entries);
@@ -99,19 +96,16 @@ export class Folds {
       charts.filter(({ part }) => part !== 'tracks' || !hasLeadersAbove(scenario, protocol.name, appearanceOf));
     this.charts = wanted === 'all' ? [...charted.flatMap(chartsOf), trafficChart, delaysTable] : [];
     this.#layerOf = (chart) => entries.find((entry) => entry.charts?.includes(chart))?.protocol.name ?? EVERY_LAYER;
-    const counting: Reader | undefined = system && {
+    this.#system = system && {
       ...system,
       step: (value, event, worldView) => system.step(value, event, worldView, this.#systemTimes),
     };
     // The charts come last, so that a kernel without them can continue from the state of one with them.
-    const readers = [...this.metrics, ...this.#accounts, ...(counting ? [counting] : []), ...this.charts] as Reader[];
-    const leads = readers.map((reader) =>
-      readers.findIndex(
-        (other) => other.step === reader.step && other.initial === reader.initial && other.on === reader.on,
-      ),
-    );
-    this.#records = readers.filter((_reader, index) => leads[index] === index);
-    this.#recordOf = leads.map((lead) => this.#records.indexOf(readers[lead]!));
+    const readers: Reader[] = [this.metrics, this.#accounts, this.#system ?? [], this.charts].flat();
+    const findLead = ({ step, initial, on }: Reader): Reader =>
+      readers.find((other) => other.step === step && other.initial === initial && other.on === on)!;
+    this.#records = [...new Set(readers.map(findLead))];
+    this.#recordOf = new Map(readers.map((reader) => [reader, this.#records.indexOf(findLead(reader))]));
     for (const [index, fold] of [...this.checks.invariants, ...this.#records].entries()) {
       for (const kind of fold.on) this.#interested.set(kind, [...(this.#interested.get(kind) ?? []), index]);
     }
@@ -193,26 +187,23 @@ export class Folds {
    */
   #metricReader(world: World, time: Nanoseconds, start?: PeriodStart): (index: number) => number | null {
     const worldView = new KernelWorldView(world);
-    const readings: AccountReading[] = [];
+    const readings = new Map<AccountFold, AccountReading>();
     return (index) => {
-      const account = this.#accounts.findIndex(({ entry }) => entry === this.#metricOwners[index]);
-      const work = (): AccountReading => (readings[account] ??= this.#readAccount(world, account, time, start));
-      return this.metrics[index]?.read(this.#recorded(world, index), worldView, work) ?? null;
+      const metric = this.metrics[index]!;
+      const account = this.#accounts.find(({ entry }) => entry === this.#metricOwners[index])!;
+      const work = () => getOrInsert(readings, account, () => this.#readAccount(world, account, time, start));
+      return metric.read(this.#recorded(world, metric), worldView, work) ?? null;
     };
-  }
-
-  #kept(world: World, account: number): AccountFold['initial'] {
-    return this.#recorded(world, this.metrics.length + account) as AccountFold['initial'];
   }
 
   /** Each account with its current value. The first is that of the headline. */
   accounts(world: World) {
-    return this.#accounts.map((account, index) => ({ account, kept: this.#kept(world, index) }));
+    return this.#accounts.map((account) => ({ account, kept: this.#recorded(world, account) }));
   }
 
-  #readAccount(world: World, index: number, time: Nanoseconds, start?: PeriodStart): ReturnType<AccountFold['read']> {
-    const before = start && { from: start.from, kept: this.#kept(start.world, index) };
-    return this.#accounts[index]!.read(this.#kept(world, index), time, { start: before });
+  #readAccount(world: World, account: AccountFold, time: Nanoseconds, start?: PeriodStart) {
+    const before = start && { from: start.from, kept: this.#recorded(start.world, account) };
+    return account.read(this.#recorded(world, account), time, { start: before });
   }
 
   /**
@@ -237,8 +228,7 @@ export class Folds {
    * a cluster has no leader.
    */
   isWaiting(world: World): boolean {
-    return this.#accounts.some((_account, index) => {
-      const { account, unheard } = this.#kept(world, index);
+    return this.accounts(world).some(({ kept: { account, unheard } }) => {
       const { open, agreement, unavailable, groups } = account;
       return (
         open.size + unheard.length > 0 ||
@@ -269,9 +259,9 @@ export class Folds {
   system(world: World, period: 'whole' | PeriodStart, report: WorkReport): SystemLoad | null {
     if (!this.#system) return null;
     const { time } = report.headline;
-    const leaderless = this.#accounts
-      .filter((_account, index) => unavailableUntil(this.#kept(world, index).account, time).at(-1)?.to === null)
-      .flatMap(({ entry }) =>
+    const leaderless = this.accounts(world)
+      .filter(({ kept }) => unavailableUntil(kept.account, time).at(-1)?.to === null)
+      .flatMap(({ account: { entry } }) =>
         world.processes
           .filter((process) => process.name === entry?.protocol.name)
           .map(({ node }) => world.nodes[node]!.spec.id)
@@ -279,22 +269,21 @@ export class Folds {
       );
     const regions = new Map(world.nodes.flatMap(({ spec }) => (spec.region ? [[spec.id, spec.region]] : [])));
     const query = { time, ...this.#systemTimes, worldView: new KernelWorldView(world), report, leaderless, regions };
-    const { value } = this.systemFold(world)!;
+    const value = this.#recorded(world, this.#system);
     if (period === 'whole') return this.#system.read(value, { ...query, period });
-    const before = { value: this.systemFold(period.world)!.value, worldView: new KernelWorldView(period.world) };
+    const before = { value: this.#recorded(period.world, this.#system), worldView: new KernelWorldView(period.world) };
     return this.#system.read(value, { ...query, period: 'recent' }, { from: period.from, ...before });
   }
 
   /** The value from which a metric reads; null if the run does not compute it. */
   metricFold(world: World, name: string): Json {
-    const index = this.metrics.findIndex((metric) => metric.name === name);
-    return index < 0 ? null : this.#recorded(world, index);
+    const metric = this.metrics.find((each) => each.name === name);
+    return metric ? this.#recorded(world, metric) : null;
   }
 
   /** The value from which `system` reads, and the times by which it judges; null where `system` is. */
   systemFold(world: World) {
-    if (!this.#system) return null;
-    return { value: this.#recorded(world, this.metrics.length + this.#accounts.length), times: this.#systemTimes };
+    return this.#system ? { value: this.#recorded(world, this.#system), times: this.#systemTimes } : null;
   }
 
   /**
@@ -312,11 +301,10 @@ export class Folds {
       ),
     );
     const judged = this.judgedAccounts(world);
-    const readings = judged.map(({ index }) => this.#readAccount(world, index, time, start));
+    const readings = judged.map(({ account }) => this.#readAccount(world, account, time, start));
     const counted = readings.flatMap(({ groups }, at) => (judged[at]!.isCounted ? groups : []));
-    const needed = this.#accounts.flatMap(({ isNeededAbove }, index) =>
-      index > 0 && isNeededAbove ? [this.#readAccount(world, index, time)] : [],
-    );
+    const below = this.#accounts.slice(1).filter(({ isNeededAbove }) => isNeededAbove);
+    const needed = below.map((account) => this.#readAccount(world, account, time));
     const report = reportWork(readings, { counted, needed, time, lastEventAt: world.time, metrics });
     return resultMetrics ? { ...report, headline: { ...report.headline, leaders: leadersOf(world) } } : report;
   }
@@ -338,14 +326,12 @@ export class Folds {
     shown: readonly LargePart[] = LARGE_PARTS,
   ): ChartReading {
     const hidden = new Set<string>(LARGE_PARTS.filter((part) => !shown.includes(part)));
-    const firstChart = this.#recordOf.length - this.charts.length;
-    const readings = this.charts.map((chart, index) => {
+    const report = (): WorkReport => this.report(world, time)!;
+    const readings = this.charts.map((chart) => {
       if (hidden.has(chart.part ?? 'charts')) return {};
-      const account = this.#accounts.findIndex(({ entry }) => entry?.charts?.includes(chart));
+      const account = this.#accounts.find(({ entry }) => entry?.charts?.includes(chart))!;
       const work = (): AccountReading => this.#readAccount(world, account, time, start);
-      return chart.read(this.#recorded(world, firstChart + index), time, worldView, work, () =>
-        this.report(world, time)!,
-      );
+      return chart.read(this.#recorded(world, chart), time, worldView, work, report);
     });
     return {
       charts: readings.flatMap(({ charts = [] }) => charts),
@@ -365,12 +351,9 @@ export class Folds {
     };
   }
 
-  /**
-   * The current value of the reducer behind a metric or chart. No later step changes it.
-   * @param reader an index into the list of all metrics, then counters of requests or messages, then charts
-   */
-  #recorded(world: World, reader: number): Json {
-    const index = this.checks.invariants.length + this.#recordOf[reader]!;
+  /** The current value of a metric's, an account's or a chart's reducer. No later step changes it. */
+  #recorded<Of extends Reader>(world: World, reader: Of): Of['initial'] {
+    const index = this.checks.invariants.length + this.#recordOf.get(reader)!;
     world.ownsFold[index] = false;
     return world.folds[index]!;
   }

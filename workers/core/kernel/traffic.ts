@@ -3,7 +3,7 @@
  */
 import type { ChartFold, DelayParts, Delays, Track, TrackFigure } from '../model/presentation/chart.ts';
 import type { TapeEvent } from '../model/event.ts';
-import type { WorldView } from '../model/invariant.ts';
+import type { Fold, WorldView } from '../model/invariant.ts';
 import { listMarks, listTimes, noMarks, withMark, type Marks } from '../model/presentation/marks.ts';
 import type { DropReason } from '../model/packet.ts';
 import { maxBy } from '../util/list.ts';
@@ -174,7 +174,7 @@ function throughputTrack({ bytes, bits }: Seen, time: Nanoseconds): Track {
   };
 }
 
-const packetSums: Omit<ChartFold, 'read'> = {
+const packetSums: Fold<Seen> = {
   on: ['receive', 'drop', 'intervention'],
   initial: {
     arrived: 0,
@@ -188,26 +188,22 @@ const packetSums: Omit<ChartFold, 'read'> = {
     losses: noMarks,
     lostOn: emptyTable<number>(),
   },
-  step: (value, event) => see(value as Seen, event),
+  step: see,
 };
 
 /** The charts of packet delivery and throughput. */
-export const trafficChart: ChartFold = {
+export const trafficChart: ChartFold<Seen> = {
   ...packetSums,
   part: 'tracks',
-  read(value, time) {
-    const seen = value as Seen;
+  read(seen, time) {
     if (seen.arrived === 0) return seen.lost.length === 0 ? {} : { tracks: [deliveryTrack(seen)] };
     return { tracks: [deliveryTrack(seen), throughputTrack(seen, Math.max(1, time))] };
   },
 };
 
 /** The delays of packets by link. */
-export const delaysTable: ChartFold = {
+export const delaysTable: ChartFold<Seen> = {
   ...packetSums,
   part: 'overlay',
-  read(value, _time, worldView) {
-    const seen = value as Seen;
-    return seen.arrived === 0 ? {} : { delays: delaysOf(seen, worldView) };
-  },
+  read: (seen, _time, worldView) => (seen.arrived === 0 ? {} : { delays: delaysOf(seen, worldView) }),
 };
