@@ -25,7 +25,8 @@ const logs: ChartFold<Deleted> = {
     withServer(deleted, node, deletedCells(first, gone)),
   ),
   read(value, _time, worldView) {
-    const servers = runningServers(worldView);
+    const leaders = runningServers(worldView).filter(({ state }) => state.role === 'leader');
+    const newest = maxBy(leaders, ({ state }) => state.currentTerm);
     const stored = worldView.nodes.flatMap((node) => {
       // A server that is down still has its log, but has forgotten how much of it is committed.
       const disk = worldView.disk(node, raft.name) as Disk | undefined;
@@ -33,25 +34,16 @@ const logs: ChartFold<Deleted> = {
       return kept ? { node, kept } : [];
     });
     const last = Math.max(0, ...stored.map(({ kept }) => kept.log.lastIndex));
-    const rows = stored.map(({ node, kept }) =>
-      rowOf(node, kept, leaderOf(servers), last, ofServer(value, node) ?? []),
-    );
-    return { logs: rows };
+    return { logs: stored.map(({ node, kept }) => rowOf(node, kept, newest, last, ofServer(value, node) ?? [])) };
   },
 };
 
 type Server = { readonly node: NodeId; readonly state: State };
 
-/** The leader of the newest term that has one. */
-function leaderOf(servers: readonly Server[]): Server | null {
-  const leaders = servers.filter(({ state }) => state.role === 'leader');
-  return maxBy(leaders, ({ state }) => state.currentTerm) ?? null;
-}
-
 function rowOf(
   node: NodeId,
   { log, commitIndex }: Pick<State, 'log' | 'commitIndex'>,
-  leader: Server | null,
+  leader: Server | undefined,
   last: number,
   deleted: readonly LogCell[],
 ): LogRow {

@@ -10,7 +10,7 @@ import { noSums, withAmount, type Slices } from '../../../core/model/presentatio
 import { millisecondsOf, MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { AccountReading } from '../../../core/model/work/reading.ts';
-import { emptyHistogram, percentile, withSample, type Histogram } from '../../../core/model/histogram.ts';
+import { delayAt, noDelays, withDelay, type DelaySamples } from '../../../core/model/work/delays.ts';
 
 /** The keys of the notes by which a protocol reports its elections and its log. */
 export type Election = {
@@ -56,8 +56,7 @@ type Seen = {
    * client, and only some protocols write one.
    */
   readonly commits: { readonly first: Nanoseconds; readonly last: Nanoseconds; readonly pause: Nanoseconds } | null;
-  readonly latencies: Histogram;
-  readonly slowest: Nanoseconds;
+  readonly latencies: DelaySamples;
   /** When each entry was first applied, and its latency. */
   readonly decisions: Slices<number>;
   readonly took: Marks;
@@ -75,8 +74,7 @@ const nothing: Seen = {
   applied: 0,
   entries: 0,
   commits: null,
-  latencies: emptyHistogram,
-  slowest: 0,
+  latencies: noDelays,
   decisions: noSums,
   took: noMarks,
 };
@@ -125,8 +123,7 @@ function apply(seen: Seen, index: number, entry: string, time: Nanoseconds): See
     ...after,
     commits,
     waiting: seen.waiting.filter((each) => each !== proposed),
-    latencies: withSample(seen.latencies, took),
-    slowest: Math.max(seen.slowest, took),
+    latencies: withDelay(seen.latencies, took),
     took: withMark(seen.took, time, took),
   };
 }
@@ -224,10 +221,9 @@ function commitTracks(seen: Seen, now: Nanoseconds): readonly Track[] {
   return [speed, ...latencyTracks(seen)];
 }
 
-function latencyTracks({ latencies, slowest, took }: Seen): readonly Track[] {
-  if (latencies.count === 0) return [];
-  // The upper bound of a bucket may exceed every sample in it.
-  const latencyAt = (percent: number): Nanoseconds => Math.min(slowest, percentile(latencies, percent)!);
+function latencyTracks({ latencies, took }: Seen): readonly Track[] {
+  if (latencies.histogram.count === 0) return [];
+  const latencyAt = (percent: number): Nanoseconds => delayAt(latencies, percent)!;
   const [median, p99] = [latencyAt(50), latencyAt(99)];
   const lane: Lane = {
     kind: 'values',

@@ -66,38 +66,25 @@ const sent: Fold<Sent> = {
  */
 type Elections = { readonly since: ByServer<Nanoseconds | null>; readonly won: number; readonly total: Nanoseconds };
 
+const candidacyNotes = ['raft.pre-election', 'raft.election'] as const;
+const endNotes = ['raft.concede', 'raft.give-up', 'raft.recover', 'raft.start', 'raft.leader'] as const;
+const electionNotes = [...candidacyNotes, ...endNotes];
+
 const elections: Fold<Elections> = {
-  on: [
-    'raft.pre-election',
-    'raft.election',
-    'raft.concede',
-    'raft.give-up',
-    'raft.recover',
-    'raft.start',
-    'raft.leader',
-  ],
+  on: electionNotes,
   initial: { since: nobody, won: 0, total: 0 },
-  step: (value, event) => notesIn(event).reduce((seen, { key }) => elect(seen, event.node!, key, event.time), value),
+  step: (value, event) =>
+    notesIn(event, electionNotes).reduce((seen, { key }) => elect(seen, event.node!, key, event.time), value),
 };
 
 function elect({ since, won, total }: Elections, server: NodeId, note: string, now: Nanoseconds): Elections {
-  const before = ofServer(since, server) ?? null;
-  switch (note) {
-    case 'raft.pre-election':
-      return { since: withServer(since, server, now), won, total };
-    case 'raft.election':
-      // An election that follows a Pre-Vote keeps the Pre-Vote's start time.
-      return { since: withServer(since, server, before ?? now), won, total };
-    case 'raft.concede':
-    case 'raft.give-up':
-    case 'raft.recover':
-    case 'raft.start':
-      return { since: withServer(since, server, null), won, total };
-    case 'raft.leader':
-      return { since: withServer(since, server, null), won: won + 1, total: total + now - (before ?? now) };
-    default:
-      return { since, won, total };
-  }
+  const began = ofServer(since, server) ?? now;
+  if (note === 'raft.pre-election') return { since: withServer(since, server, now), won, total };
+  // An election that follows a Pre-Vote keeps the Pre-Vote's start time.
+  if (note === 'raft.election') return { since: withServer(since, server, began), won, total };
+  const ended = withServer(since, server, null);
+  if (note === 'raft.leader') return { since: ended, won: won + 1, total: total + now - began };
+  return { since: ended, won, total };
 }
 
 /** The highest commit index of any server. */

@@ -6,7 +6,7 @@ import type { BugSwitch } from '../../../../core/model/protocol.ts';
 import { emptyTable, tableGet, tableRemove, tableSet, type Table } from '../../../../core/util/table.ts';
 import { configOf, offUnless, stateOf } from '../../../shared/folds/access.ts';
 import { workMetric, worldMetric } from '../../../shared/folds/headline.ts';
-import { counter, eventTotal, notesOf } from '../../../shared/folds/notes.ts';
+import { counter, eachNote, notesOf } from '../../../shared/folds/notes.ts';
 import { connectionMetrics } from '../../../shared/layers/connection-metrics.ts';
 import { instanceLoads, workingInstances } from '../load/parts.ts';
 import { service } from '../protocol.ts';
@@ -86,16 +86,9 @@ const cacheHitRatio: Metric<LookUps> = {
   name: 'cacheHitRatio',
   on: ['service.cache'],
   initial: { hits: 0, all: 0 },
-  step: (before, event) =>
-    notesOf(event, 'service.cache').reduce<LookUps>(
-      ({ hits, all }, { form }) => ({ hits: hits + Number(form === 'hit'), all: all + 1 }),
-      before,
-    ),
+  step: eachNote('service.cache', ({ hits, all }, { form }) => ({ hits: hits + Number(form === 'hit'), all: all + 1 })),
   read: ({ hits, all }) => (all === 0 ? null : hits / all),
 };
-
-const RETRIES = ['service.retry', 'balance.retry'] as const;
-const retries = eventTotal('requestRetries', RETRIES, (event) => notesOf(event, RETRIES).length);
 
 const withoutTcp = connectionMetrics({ on: [], initial: null, step: (value) => value });
 
@@ -109,7 +102,7 @@ export const serviceMetrics: readonly Metric[] = [
   counter('droppedError', 'service.fail', failedBy('error', 'connection')),
   counter('droppedOverload', 'service.fail', failedBy('overload', 'breaker')),
   counter('droppedRateLimit', 'service.fail', failedBy('rate-limit')),
-  retries,
+  counter('requestRetries', ['service.retry', 'balance.retry']),
   counter('callsSent', 'service.call'),
   counter('answersTooLate', 'service.late'),
   counter('messagesSkipped', 'service.skip', ({ form }) => form === undefined),

@@ -1,7 +1,7 @@
 /** Second by second: how the users' requests end, how long they take, and how many calls each part gets. */
 import { isNote } from '../../../../core/model/note.ts';
 import type { TapeEvent } from '../../../../core/model/event.ts';
-import type { Chart, ChartFold, ChartLine } from '../../../../core/model/presentation/chart.ts';
+import type { ChartFold, ChartLine, ChartUnit } from '../../../../core/model/presentation/chart.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import { emptyTable, tableGet, tableSet, tableValues, type Table } from '../../../../core/util/table.ts';
 import { withPoint, type Curve } from '../../../shared/charts/curves.ts';
@@ -65,33 +65,29 @@ const titles = {
   calls: 'service.line.part',
 };
 
+function lineOf(series: Series, second: number): ChartLine {
+  const { measure, part, gaps } = series;
+  return {
+    name: part || measure,
+    title: { key: titles[measure], args: { part } },
+    points: curvesUntil(series, second)[0]?.points ?? [],
+    gaps,
+    until: Math.min(second, measure === 'delay' ? series.second + 1 : second) * SECOND,
+  };
+}
+
 export const rateCharts: ChartFold<Table<Series>> = {
   on: ['service.call', 'service.done', 'service.fail'],
   initial: emptyTable(),
   step: followed,
   read(all, time) {
-    const second = Math.floor(time / SECOND);
-    const linesOf = (...measures: readonly Measure[]): readonly ChartLine[] =>
-      tableValues(all)
-        .filter(({ measure }) => measures.includes(measure))
-        .map((series) => ({
-          name: series.part || series.measure,
-          title: { key: titles[series.measure], args: { part: series.part } },
-          points: curvesUntil(series, second)[0]?.points ?? [],
-          gaps: series.gaps,
-          until: Math.min(second, series.measure === 'delay' ? series.second + 1 : second) * SECOND,
-        }));
-    const charts: readonly Chart[] = [
-      {
-        kind: 'lines',
-        id: 'outcomes',
-        title: { key: 'service.chart.outcomes' },
-        unit: 'rate',
-        lines: linesOf('done', 'failed'),
-      },
-      { kind: 'lines', id: 'delays', title: { key: 'service.chart.delays' }, unit: 'time', lines: linesOf('delay') },
-      { kind: 'lines', id: 'calls', title: { key: 'service.chart.calls' }, unit: 'rate', lines: linesOf('calls') },
-    ];
-    return { charts: all.size === 0 ? [] : charts };
+    if (all.size === 0) return {};
+    const chartOf = (id: string, unit: ChartUnit, ...measures: readonly Measure[]) => {
+      const shown = tableValues(all).filter(({ measure }) => measures.includes(measure));
+      const lines = shown.map((series) => lineOf(series, Math.floor(time / SECOND)));
+      return { kind: 'lines', id, title: { key: `service.chart.${id}` }, unit, lines } as const;
+    };
+    const outcomes = chartOf('outcomes', 'rate', 'done', 'failed');
+    return { charts: [outcomes, chartOf('delays', 'time', 'delay'), chartOf('calls', 'rate', 'calls')] };
   },
 };
