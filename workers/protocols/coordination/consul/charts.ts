@@ -8,6 +8,7 @@ import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { TextRef } from '../../../core/model/presentation/view.ts';
 import { withPoint, type Curve } from '../../shared/charts/curves.ts';
 import { noCharts, lineChart } from '../../shared/charts/readings.ts';
+import { endSpans } from '../../shared/charts/spans.ts';
 import { notesIn, notesOf, eachNote } from '../../shared/folds/notes.ts';
 import type { Config } from './state.ts';
 
@@ -22,7 +23,6 @@ function withAnswer(
   const { node, mode, form } = args;
   const name = `${node} ${mode}`;
   const before = rows.find((row) => row.name === name);
-  const ended = (before?.spans ?? []).map((span) => ({ ...span, until: span.until ?? time }));
   const failed = form !== undefined;
   const text = failed ? '' : args.nodes.join(', ') || '∅';
   const begun = { kind: failed ? 'waits' : 'works', from: time, until: null, text } as const;
@@ -30,7 +30,7 @@ function withAnswer(
   const row: ActivityRow = {
     node,
     name,
-    spans: [...ended, begun].slice(-KEPT),
+    spans: [...endSpans(before?.spans ?? [], time), begun].slice(-KEPT),
     marks: [...(before?.marks ?? []), ...lost].slice(-KEPT),
     line: null,
     says: failed ? [{ key: `consul.says.${form}` }] : [],

@@ -2,7 +2,7 @@
 import { isNote } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold } from '../../../core/model/presentation/chart.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
-import type { Span } from '../../shared/charts/spans.ts';
+import { endSpans, type Span } from '../../shared/charts/spans.ts';
 import { configOf, downedBy } from '../../shared/folds/access.ts';
 import { calls } from './protocol.ts';
 
@@ -30,9 +30,7 @@ const activityChart: ChartFold<Rows> = {
   step(value, event) {
     const { node, time, effects } = event;
     let rows = value;
-    for (const down of downedBy(event)) {
-      rows = withSpans(rows, down, (spans) => spans.map((span) => ({ ...span, until: span.until ?? time })));
-    }
+    for (const down of downedBy(event)) rows = withSpans(rows, down, (spans) => endSpans(spans, time));
     for (const effect of effects) {
       if (!isNote(effect, ['calls.call', 'calls.begin', ...ends]) || node === null) continue;
       const text = String(effect.args.call);

@@ -2,7 +2,7 @@
 import { isNote, type Note } from '../../../core/model/note.ts';
 import type { ActivityRow, ChartFold, Timed } from '../../../core/model/presentation/chart.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
-import type { Span } from '../../shared/charts/spans.ts';
+import { switchSpan, type Span } from '../../shared/charts/spans.ts';
 import { configOf, downedBy } from '../../shared/folds/access.ts';
 import { lengthOf } from './bytes.ts';
 import { grpc } from './protocol.ts';
@@ -43,26 +43,25 @@ function waitingAfter({ key, args }: Note): number | null {
   return key === 'grpc.stop' || (key === 'grpc.end' && args.status !== 'OK') ? 0 : null;
 }
 
-function after(row: Row, note: Note, time: Nanoseconds): Row {
+function withWaiting(points: Row['points'], time: Nanoseconds, waiting: number | null): Row['points'] {
+  return waiting === null || waiting === points.at(-1)?.[1]
+    ? points
+    : [...points, [time, waiting] as const].slice(-KEPT);
+}
+
+function after({ node, spans, points, sent, handled }: Row, note: Note, time: Nanoseconds): Row {
   const doing = doingAfter(note);
-  const last = row.spans.at(-1);
-  const goesOn = doing === undefined || (last?.until === null && last.kind === doing);
-  const ended = row.spans.map((span) => (span.until === null ? { ...span, until: time } : span));
-  const spans = goesOn
-    ? row.spans
-    : [...ended, ...(doing === null ? [] : [{ kind: doing, from: time, until: null, text: '' }])].slice(-KEPT);
-  const waiting = waitingAfter(note);
   return {
-    ...row,
-    spans,
-    points:
-      waiting === null || waiting === row.points.at(-1)?.[1]
-        ? row.points
-        : [...row.points, [time, waiting] as const].slice(-KEPT),
-    sent: row.sent + (note.key === 'grpc.send' ? 1 : 0),
-    handled: row.handled + (note.key === 'grpc.handled' ? 1 : 0),
+    node,
+    spans: doing === undefined ? spans : switchSpan(spans, time, doing).slice(-KEPT),
+    points: withWaiting(points, time, waitingAfter(note)),
+    sent: sent + (note.key === 'grpc.send' ? 1 : 0),
+    handled: handled + (note.key === 'grpc.handled' ? 1 : 0),
   };
 }
+
+/** A node that goes down stops as a cancelled call does. */
+const STOP = { kind: 'note', key: 'grpc.stop', args: {} } as Note;
 
 const on = [
   'grpc.call',
@@ -84,12 +83,7 @@ export const activityChart: ChartFold<readonly Row[]> = {
   step(value, event) {
     const { node, time, effects } = event;
     const down = downedBy(event);
-    let rows =
-      down.length === 0
-        ? value
-        : value.map((row) =>
-            down.includes(row.node) ? after(row, { kind: 'note', key: 'grpc.stop', args: {} } as Note, time) : row,
-          );
+    let rows = value.map((row) => (down.includes(row.node) ? after(row, STOP, time) : row));
     for (const effect of effects) {
       if (!isNote(effect, on) || node === null) continue;
       const at = rows.findIndex((row) => row.node === node);

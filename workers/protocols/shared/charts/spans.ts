@@ -32,23 +32,22 @@ export function openSpan({ spans }: SpanRow): Span | undefined {
   return spans.findLast(({ until }) => until === null);
 }
 
+export function endSpans(spans: readonly Span[], time: Nanoseconds): readonly Span[] {
+  return spans.map((span) => (span.until === null ? { ...span, until: time } : span));
+}
+
 /**
- * Ends a node's current span and begins a new one, unless both are of the same kind.
+ * Ends the current span and begins a new one, unless both are of the same kind.
  * @param kind the kind of the new span; null: none begins
  */
-export function withSpan(
-  rows: SpanRows,
-  node: NodeId,
-  time: Nanoseconds,
-  kind: Span['kind'] | null,
-  text = '',
-): SpanRows {
-  return changed(rows, node, (row) => {
-    const open = openSpan(row);
-    if (open?.kind === kind && open.text === text) return {};
-    const ended = row.spans.map((span) => (span === open ? { ...span, until: time } : span));
-    return { spans: (kind === null ? ended : [...ended, { kind, from: time, until: null, text }]).slice(-KEPT) };
-  });
+export function switchSpan(spans: readonly Span[], time: Nanoseconds, kind: Span['kind'] | null, text = '') {
+  const last = spans.at(-1);
+  if (last?.until === null && last.kind === kind && last.text === text) return spans;
+  return kind === null ? endSpans(spans, time) : [...endSpans(spans, time), { kind, from: time, until: null, text }];
+}
+
+export function withSpan(rows: SpanRows, node: NodeId, time: Nanoseconds, kind: Span['kind'] | null, text = '') {
+  return changed(rows, node, ({ spans }) => ({ spans: switchSpan(spans, time, kind, text).slice(-KEPT) }));
 }
 
 export function withMark(rows: SpanRows, node: NodeId, mark: SpanRow['marks'][number]): SpanRows {
