@@ -84,7 +84,12 @@ export function Results({ experiment, open, scrollsIntoView = false }: Props): R
         {experiment.isSearch ? experiment.isRunning && text('experiment.limit.searching') : findingOf(chart, text)}
       </p>
       <div className="experimenttools">
-        <MetricChoice metrics={metrics} metric={metric} choose={setMetric} />
+        <label className="pick">
+          {text('experiment.metric')}
+          <select value={metric} onChange={({ target }) => setMetric(target.value)}>
+            {metrics.map((name) => option(name, metricName(name)))}
+          </select>
+        </label>
         <div className="experimentdownloads">
           <button type="button" className="btn ghost" onClick={saveCsv}>
             <Icon name="save" />
@@ -115,23 +120,5 @@ export function Results({ experiment, open, scrollsIntoView = false }: Props): R
       ))}
       <ResultTable chart={chart} chosen={chosen} choose={choose} />
     </section>
-  );
-}
-
-type ChoiceProps = {
-  readonly metrics: readonly string[];
-  readonly metric: string;
-  readonly choose: (metric: string) => void;
-};
-
-function MetricChoice({ metrics, metric, choose }: ChoiceProps): ReactNode {
-  const text = useText();
-  return (
-    <label className="pick">
-      {text('experiment.metric')}
-      <select value={metric} onChange={({ target }) => choose(target.value)}>
-        {metrics.map((name) => option(name, metricName(name)))}
-      </select>
-    </label>
   );
 }

@@ -11,6 +11,7 @@ import { MILLISECOND } from '../../../../workers/core/model/time.ts';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { formatCount, formatDuration } from '../../../base/i18n/format.ts';
 import { useText, type Translate } from '../../../base/i18n/text.ts';
+import { NumberTable } from '../../../panels/charts/NumberTable.tsx';
 import { Curves, type ChartProps } from '../Curves.tsx';
 
 const SIDES = ['recorded', 'simulated'] as const;
@@ -57,12 +58,17 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
   const [log, setLog] = useState<boolean | null>(null);
   const { name, recorded, simulated } = endpoints.find((endpoint) => endpoint.name === chosen) ?? endpoints[0]!;
   const isJudged = endpoints.some((endpoint) => endpoint.recorded.count >= 100);
-  const rows = [
+  const figures = [
     ['p50', 'p50', formatDuration],
     ['p99', 'p99', formatDuration],
     ['count', text('prediction.requests'), formatCount],
     ['failed', text('prediction.failed'), formatCount],
   ] as const;
+  const rows = figures.map(([key, title, format]) => ({
+    name: title,
+    cells: [format(recorded[key]), format(simulated[key]), formatError(recorded[key], simulated[key])],
+  }));
+  const headings = ([...SIDES, 'error'] as const).map((column) => text(`prediction.${column}`));
   return (
     <section className="experimentresults" aria-label={text('prediction.comparison')}>
       <p className={missed.length > 0 ? 'experimentfinding experimentcaution' : 'experimentfinding'}>
@@ -89,28 +95,7 @@ export function RecordedBesideSimulated({ document }: { readonly document: JsonO
       </div>
       <Curves chart={{ ...chartCurves([recorded, simulated], text), log }} setLog={setLog} />
       <div className="experimenttable predictiontable">
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{name}</th>
-              {([...SIDES, 'error'] as const).map((column) => (
-                <th key={column} scope="col">
-                  {text(`prediction.${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(([key, title, format]) => (
-              <tr key={key}>
-                <th scope="row">{title}</th>
-                <td>{format(recorded[key])}</td>
-                <td>{format(simulated[key])}</td>
-                <td>{formatError(recorded[key], simulated[key])}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <NumberTable className="" columns={[name, ...headings]} rows={rows} />
       </div>
     </section>
   );
