@@ -1,18 +1,9 @@
 /** Runs a sweep on one worker per core, and holds the results so far. */
 import { createStore } from 'zustand';
-import { LimitSearch, type RunKind } from '../../../workers/analysis/sweep/report/limit.ts';
+import { LimitSearch } from '../../../workers/analysis/sweep/report/limit.ts';
 import { pointsOf, runAt } from '../../../workers/analysis/sweep/report/points.ts';
 import type { Parameter, Scenario } from '../../../workers/core/model/scenario.ts';
-import type {
-  Limit,
-  Measurement,
-  Problem,
-  RunFacts,
-  SweepPlan,
-  SweepRequest,
-  SweepRun,
-} from '../../../workers/service/contract.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
+import type { Limit, Problem, RunFacts, SweepPlan, SweepRequest, SweepRun } from '../../../workers/service/contract.ts';
 import { currentHash, parseRoute, scenarioHash } from '../../run/persistence/route.ts';
 import { evictExperiments, readExperiment, storeExperiment } from './stored-experiments.ts';
 import { createSearch, type Search } from '../../run/worker/search.ts';
@@ -83,25 +74,18 @@ export function stopExperiment(): void {
 }
 
 type Progress = Pick<Experiment, 'plan' | 'total' | 'runs' | 'isSearch' | 'limit'>;
-/** Measures the runs of these settings and seeds on all workers. `keep` gets each result as it comes. */
-type MeasureAll = <Run extends { readonly set: JsonObject; readonly seed: number }>(
-  runs: readonly Run[],
-  keep: (result: Measurement, run: Run) => void,
-  kind?: RunKind,
-) => Promise<unknown>;
 
 /** Runs `work` on dedicated workers, and meanwhile shows and stores the result of `read`. */
 function runOnWorkers(
   { scenario, behaviours }: RunFacts,
   asked: Asked,
   read: () => Progress,
-  work: (measureAll: MeasureAll) => Promise<unknown>,
+  work: (search: Search) => Promise<unknown>,
 ): void {
   stopExperiment();
   const address = experimentAddress();
   const show = (isRunning: boolean, problem: Problem | null = null): void =>
     setExperiment({ address, scenario, behaviours, asked, ...read(), isRunning, problem });
-  const { plan, total } = read();
   const redraw = setInterval(() => {
     if (experiments.getState().get(address)?.runs.length !== read().runs.length) show(true);
   }, REDRAW_INTERVAL);
@@ -112,15 +96,9 @@ function runOnWorkers(
     show(false, problem);
     void keepExperiment(address);
   };
-  const search = createSearch('experiment.failed', onEnd, total);
-  const measureAll: MeasureAll = async (runs, keep, kind) =>
-    search.pool.map(runs, async (simulator, run) => {
-      const answer = await simulator.sweepRun({ scenario, set: run.set, seed: run.seed }, { ...plan, ...kind });
-      keep(search.take(answer), run);
-    });
-  current = search;
+  current = createSearch('experiment.failed', onEnd, read().total);
   show(true);
-  void search.run(async () => work(measureAll));
+  void current.run(work);
 }
 
 export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan): void {
@@ -128,11 +106,11 @@ export function startExperiment(facts: RunFacts, asked: Asked, plan: SweepPlan):
   const all = Array.from({ length: points.length * asked.seeds }, (_, index) => runAt(index, points.length, 1));
   const runs: SweepRun[] = [];
   const read = (): Progress => ({ plan, total: all.length, runs: runs.slice() });
-  runOnWorkers(facts, asked, read, async (measureAll) =>
-    measureAll(
-      all.map(({ point, seed }) => ({ point, seed, set: points[point]!.settings })),
-      (result, { point, seed }) => runs.push({ point, seed, ...result }),
-    ),
+  runOnWorkers(facts, asked, read, async ({ pool, take }) =>
+    pool.map(all, async (simulator, { point, seed }) => {
+      const answer = await simulator.sweepRun({ scenario: facts.scenario, set: points[point]!.settings, seed }, plan);
+      runs.push({ point, seed, ...take(answer) });
+    }),
   );
 }
 
@@ -155,14 +133,14 @@ export function startLimitSearch(facts: RunFacts, asked: Asked, method: SweepPla
       ...(isFound && { limit }),
     };
   };
-  runOnWorkers(facts, asked, read, async (measureAll) => {
+  runOnWorkers(facts, asked, read, async ({ pool, take }) => {
     const seeds = Array.from({ length: asked.seeds }, (_, index) => index + 1);
-    await search.run(seeds, async (set, chosen, kind) => {
-      const trial: (Measurement & { readonly seed: number })[] = [];
-      const runs = chosen.map((seed) => ({ set, seed }));
-      await measureAll(runs, (result, { seed }) => trial.push({ ...result, seed }), kind);
-      return trial;
-    });
+    await search.run(seeds, async (set, chosen, kind) =>
+      pool.map(chosen, async (simulator, seed) => {
+        const answer = await simulator.sweepRun({ scenario: facts.scenario, set, seed }, { ...method, ...kind });
+        return { ...take(answer), seed };
+      }),
+    );
     isFound = true;
   });
 }
