@@ -167,7 +167,7 @@ function Findings({ group }: { readonly group: ChartGroup }): ReactNode {
 type DrawingProps = { readonly group: ChartGroup; readonly size: ChartSize; readonly looked: NodeId | null };
 
 export function Drawing({ group, size, looked }: DrawingProps): ReactNode {
-  switch (group.of[0]?.chart.kind) {
+  switch (group.of[0]!.chart.kind) {
     case 'lines':
       return <LinesChart group={group} size={size} looked={looked} />;
     case 'percentiles':
@@ -176,8 +176,6 @@ export function Drawing({ group, size, looked }: DrawingProps): ReactNode {
       return <SharesChart group={group} size={size} />;
     case 'readers':
       return <ReadersChart group={group} size={size} markedKey={looked} />;
-    case undefined:
-      return null;
   }
 }
 

@@ -81,11 +81,7 @@ export function groupsOf(
 
 /** Narrows a group's charts to one kind. Charts with the same id have the same kind. */
 export function ofKind<Kind extends ChartKind>({ of }: ChartGroup, kind: Kind): readonly RunChart<Kind>[] {
-  return of.flatMap(({ chart, ...run }) => (isOfKind(chart, kind) ? [{ ...run, chart }] : []));
-}
-
-function isOfKind<Kind extends ChartKind>(chart: Chart, kind: Kind): chart is ChartOf<Kind> {
-  return chart.kind === kind;
+  return of.filter((run): run is RunChart & RunChart<Kind> => run.chart.kind === kind);
 }
 
 /** Prefixes a name with its run's name if there are two runs: `Random S4`. A colon separates two numbers. */

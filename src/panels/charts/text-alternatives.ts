@@ -85,7 +85,7 @@ function farthestBehind({ readers, logs }: ChartOf<'readers'>) {
 
 /** A chart's data as a table. */
 export function tableOf(group: ChartGroup, text: Translate): Table {
-  switch (group.of[0]?.chart.kind) {
+  switch (group.of[0]!.chart.kind) {
     case 'lines':
       return linesTable(group, text);
     case 'percentiles':
@@ -94,8 +94,6 @@ export function tableOf(group: ChartGroup, text: Translate): Table {
       return sharesTable(ofKind(group, 'shares'), text);
     case 'readers':
       return readersTable(ofKind(group, 'readers'), text);
-    case undefined:
-      return { columns: [], rows: [] };
   }
 }
 

@@ -1,5 +1,6 @@
 import { useId, type ReactNode } from 'react';
 import type { DelayParts as Parts } from '../../../workers/core/model/presentation/chart.ts';
+import { formatDuration } from '../../base/i18n/format.ts';
 import './delays.css';
 
 type Props = {
@@ -39,4 +40,15 @@ export function DelayParts({
 
 export function sumOf({ queueing, transmission, propagation }: Parts): number {
   return queueing + transmission + propagation;
+}
+
+/** The slots of the sentence that adds up a delay. A mean is rounded to whole nanoseconds. */
+export function formatParts(delay: Parts) {
+  const format = (time: number): string => formatDuration(Math.round(time));
+  return {
+    queueing: format(delay.queueing),
+    transmission: format(delay.transmission),
+    propagation: format(delay.propagation),
+    delay: format(sumOf(delay)),
+  };
 }

@@ -8,10 +8,7 @@ import { Text } from '../../base/i18n/Text.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import { useDetours } from './detours.ts';
-import { DelayParts, sumOf } from './DelayParts.tsx';
-
-/** A mean, in whole nanoseconds. */
-const timeText = (mean: number): string => formatDuration(Math.round(mean));
+import { DelayParts, formatParts, sumOf } from './DelayParts.tsx';
 
 type Props = { readonly session: Session; readonly link: LinkId };
 
@@ -34,15 +31,7 @@ export function LinkDelays({ session, link }: Props): ReactNode {
             </svg>
 
             <p>
-              <Text
-                id="caption.receive.why"
-                args={{
-                  queueing: timeText(way.queueing),
-                  transmission: timeText(way.transmission),
-                  propagation: timeText(way.propagation),
-                  delay: timeText(sumOf(way)),
-                }}
-              />
+              <Text id="caption.receive.why" args={formatParts(way)} />
             </p>
           </li>
         ))}

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { PacketInFlight } from '../../../workers/service/contract.ts';
 import { isAwaitingRelease, propagationDelay } from '../../../workers/core/model/packet.ts';
-import { formatBandwidth, formatBytes, formatDuration } from '../../base/i18n/format.ts';
+import { formatBandwidth, formatBytes } from '../../base/i18n/format.ts';
 import { Text } from '../../base/i18n/Text.tsx';
 import { useFrame } from '../../run/state/useFrame.ts';
 import { glyphOf, messageName } from '../../base/protocols/appearance.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
-import { DelayParts, sumOf } from './DelayParts.tsx';
+import { DelayParts, formatParts } from './DelayParts.tsx';
 
 /** The delay of the selected message, shown over the stage. */
 export function StageDelay({ session }: { readonly session: Session }): ReactNode {
@@ -22,14 +22,10 @@ export function StageDelay({ session }: { readonly session: Session }): ReactNod
   ) : null;
 }
 
+type MessageProps = { readonly frame: Frame; readonly flying: PacketInFlight };
+
 /** A message's delay on this hop, from entering the queue until its last bit arrives, with the numbers. */
-function MessageDelay({
-  frame,
-  flying: { flight, message, process, bytes },
-}: {
-  readonly frame: Frame;
-  readonly flying: PacketInFlight;
-}): ReactNode {
+function MessageDelay({ frame, flying: { flight, message, process, bytes } }: MessageProps): ReactNode {
   const { queuedAt, transmitStart, transmitEnd, arrive } = flight;
   const delay = {
     queueing: transmitStart - queuedAt,
@@ -54,14 +50,7 @@ function MessageDelay({
       <p>
         <Text
           id={bandwidth === 0 ? 'caption.receive.why' : 'caption.receive.why.sized'}
-          args={{
-            queueing: formatDuration(delay.queueing),
-            transmission: formatDuration(delay.transmission),
-            propagation: formatDuration(delay.propagation),
-            delay: formatDuration(sumOf(delay)),
-            bytes: formatBytes(bytes),
-            bandwidth: formatBandwidth(bandwidth),
-          }}
+          args={{ ...formatParts(delay), bytes: formatBytes(bytes), bandwidth: formatBandwidth(bandwidth) }}
         />
       </p>
     </div>

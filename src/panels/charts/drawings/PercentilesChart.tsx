@@ -24,11 +24,9 @@ const USUAL: readonly number[] = [10e6, 1e9];
 /** Percentiles on a logarithmic scale. Run A is marked with squares; run B, or a single run, with discs. */
 export function PercentilesChart({ group, size }: { readonly group: ChartGroup; readonly size: ChartSize }): ReactNode {
   const runs = ofKind(group, 'percentiles');
-  const unit = runs[0]?.chart.unit ?? 'time';
   const values = runs.flatMap(({ chart }) => chart.points.map(({ value }) => value)).filter((value) => value > 0);
-  const always = unit === 'time' ? USUAL : values.length === 0 ? [1] : [];
   const [left, right] = [54, size.width - 66 - Math.max(0, ...runs.map(({ run }) => labelWidth(run ?? '')))];
-  const y = logScale(Math.min(...values, ...always), Math.max(...values, ...always), [size.height - 27, 15]);
+  const y = logScale(Math.min(...values, ...USUAL), Math.max(...values, ...USUAL), [size.height - 27, 15]);
   const x = percentScale([left, right]);
   // A logarithmic scale has no 0, so 0 is drawn at the bottom.
   const heightOf = (value: number): number => y(Math.max(value, y.domain()[0]!));
@@ -46,10 +44,9 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
     LABEL_HEIGHT,
     size.height - 23,
   );
-  const labelOf = (tick: number): string => (unit === 'time' ? formatDuration(tick) : formatAmount(tick, unit));
   return (
     <ChartFrame size={size}>
-      <ValueAxis y={y} ticks={decades(y)} label={labelOf} left={left} right={right} />
+      <ValueAxis y={y} ticks={decades(y)} label={(tick) => formatDuration(tick)} left={left} right={right} />
       {named
         .filter((percent) => !CROWDED.includes(percent) || right - left >= ROOMY)
         .map((percent) => (
@@ -69,7 +66,7 @@ export function PercentilesChart({ group, size }: { readonly group: ChartGroup; 
       ))}
       {ends.map(({ letter, run, value }, index) => (
         <text key={letter} className={`endname ${hueOfRun(letter)}`} x={right + 8} y={places[index]}>
-          {withRun(run, formatAmount(value, unit))}
+          {withRun(run, formatAmount(value, 'time'))}
         </text>
       ))}
     </ChartFrame>

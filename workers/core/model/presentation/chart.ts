@@ -59,11 +59,11 @@ export type Chart =
       readonly marks?: { readonly title: TextRef; readonly points: readonly ChartMark[] };
     }
   | {
-      /** The percentiles of a distribution. */
+      /** The percentiles of a distribution of delays. */
       readonly kind: 'percentiles';
       readonly id: string;
       readonly title: TextRef;
-      readonly unit: ChartUnit;
+      readonly unit: 'time';
       /**
        * The number of samples. `counted` is the translation key of that number's label, such as `{shown} requests`;
        * `<counted>.both` is the label when two runs are compared.
