@@ -4,19 +4,13 @@ import { hasText, useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
 
+type Props = { readonly ref?: Ref<HTMLDivElement>; readonly session: Session; readonly rows: readonly ActivityRow[] };
+
 /**
  * The legend of hatching, colour and crosses, in the terms of the protocol or its family. It also defines the hatching
  * pattern.
  */
-export function ActivityKey({
-  ref,
-  session,
-  rows,
-}: {
-  readonly ref?: Ref<HTMLDivElement>;
-  readonly session: Session;
-  readonly rows: readonly ActivityRow[];
-}): ReactNode {
+export function ActivityKey({ ref, session, rows }: Props): ReactNode {
   const text = useText();
   const { processes, family } = session.store.getState().info.scenario;
   const protocolTextKey = (kind: string): TextKey | undefined =>

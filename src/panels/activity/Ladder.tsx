@@ -25,15 +25,10 @@ export function Ladder({ bands, x, top, height }: Props): ReactNode {
   );
 }
 
-function Rung({
-  band: { down, isAnswer, text, leaves, transmission, ends, part },
-  x,
-  height,
-}: {
-  readonly band: LadderPacket;
-  readonly x: Scale;
-  readonly height: number;
-}): ReactNode {
+type RungProps = Pick<Props, 'x' | 'height'> & { readonly band: LadderPacket };
+
+function Rung({ band, x, height }: RungProps): ReactNode {
+  const { down, isAnswer, text, leaves, transmission, ends, part } = band;
   const [start, end] = down ? [0, part * height] : [height, (1 - part) * height];
   const width = x(leaves + transmission) - x(leaves);
   const last = Math.max(x(ends), x(leaves) + width);

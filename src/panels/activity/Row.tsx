@@ -11,21 +11,18 @@ import { linePath } from '../../base/ui/line-path.ts';
 /** The minimum width of a bar, so that a span without duration is visible (px). */
 const LEAST = 2;
 
-/**
- * A node's activity: hatched is waiting, a thin line is idle, solid is working, a tick is a send, a cross is a loss.
- */
-export function Row({
-  row,
-  x,
-  sizes,
-  knownUntil,
-}: {
+type Props = {
   readonly row: ActivityRow;
   readonly x: Scale;
   readonly sizes: Sizes;
   /** The row is covered after this time. */
   readonly knownUntil: number;
-}): ReactNode {
+};
+
+/**
+ * A node's activity: hatched is waiting, a thin line is idle, solid is working, a tick is a send, a cross is a loss.
+ */
+export function Row({ row, x, sizes, knownUntil }: Props): ReactNode {
   const { bar, pitch } = sizes;
   const { spans, marks, line, ladder } = row;
   const sends = marks.filter(({ kind, at }) => kind === 'sends' && at >= x.domain()[0]!);
@@ -35,7 +32,7 @@ export function Row({
   return (
     <>
       {spans.map((span) => (
-        <Span key={`${span.kind} ${span.from}`} span={span} x={x} end={end} bar={bar} />
+        <Span key={`${span.kind} ${span.from}`} span={span} x={x} bar={bar} />
       ))}
       {sends.map(({ at, text }, place) => (
         <g key={`${at} ${text}`} className="sends" transform={`translate(${x(at)} 2)`}>
@@ -47,7 +44,7 @@ export function Row({
           ) : null}
         </g>
       ))}
-      {line ? <StepLine line={line} x={x} end={end} top={pitch + 4} bottom={pitch + sizes.line - 3} /> : null}
+      {line ? <StepLine line={line} x={x} sizes={sizes} /> : null}
       {ladder ? <Ladder bands={ladder} x={x} top={heightOf(row, sizes) - sizes.ladder} height={sizes.ladder} /> : null}
       {lost.map(({ at, text }) => (
         <path
@@ -61,19 +58,11 @@ export function Row({
   );
 }
 
-function Span({
-  span: { kind, from, until, text: word },
-  x,
-  end,
-  bar,
-}: {
-  readonly span: ActivityRow['spans'][number];
-  readonly x: Scale;
-  readonly end: number;
-  readonly bar: number;
-}): ReactNode {
+type SpanProps = { readonly span: ActivityRow['spans'][number]; readonly x: Scale; readonly bar: number };
+
+function Span({ span: { kind, from, until, text: word }, x, bar }: SpanProps): ReactNode {
   const text = translateWord(word);
-  const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? end)];
+  const [left, right] = [Math.max(x(from), x.range()[0]!), x(until ?? x.domain()[1]!)];
   if (right < left || (kind !== 'works' && right === left)) return null;
   return (
     <g className={kind}>
@@ -91,24 +80,16 @@ function Span({
   );
 }
 
+type LineProps = Pick<Props, 'x' | 'sizes'> & { readonly line: NonNullable<ActivityRow['line']> };
+
 /** The queue's length over time, up to its capacity. */
-function StepLine({
-  line: { points, room },
-  x,
-  end,
-  top,
-  bottom,
-}: {
-  readonly line: NonNullable<ActivityRow['line']>;
-  readonly x: Scale;
-  readonly end: number;
-  readonly top: number;
-  readonly bottom: number;
-}): ReactNode {
+function StepLine({ line: { points, room }, x, sizes }: LineProps): ReactNode {
   const text = useText();
+  const top = sizes.pitch + 4;
+  const bottom = sizes.pitch + sizes.line - 3;
   const most = Math.max(room, ...points.map(([, value]) => value));
   const y = (value: number): number => bottom - ((bottom - top) * value) / most;
-  const held = [...points, [end, points.at(-1)![1]] as const];
+  const held = [...points, [x.domain()[1]!, points.at(-1)![1]] as const];
   const steps = linePath(
     held.map(([time, value]) => [x(time), y(value)]),
     'steps',
