@@ -116,8 +116,9 @@ describe('there are words for', () => {
     const code = filesUnder('workers/protocols', /\.ts$/).filter(
       ({ path }) => !isTest(path) && !/(text\.\w+|key-steps(\/\w+)?)\.ts$/.test(path),
     );
+    // The first argument of `lineChart` is the chart's name, which is no key.
     const named = code.flatMap(({ path, text }) =>
-      [...text.matchAll(/'([a-z][\w-]*(?:\.[\w-]+)+)'/g)].map((match) => ({ path, key: match[1]! })),
+      [...text.matchAll(/(?<!lineChart\()'([a-z][\w-]*(?:\.[\w-]+)+)'/g)].map((match) => ({ path, key: match[1]! })),
     );
     expect(named.length).toBeGreaterThan(100);
     const names = new Set(
