@@ -122,13 +122,9 @@ describe('there are words for', () => {
     );
     expect(named.length).toBeGreaterThan(100);
     const names = new Set(
-      registry.flatMap(({ charts = [], settings }) => [
-        ...charts.map(({ name }) => name),
-        ...Object.entries(settings).flatMap(([name, setting]) => [
-          name,
-          ...('fields' in setting ? Object.keys(setting.fields) : []),
-        ]),
-      ]),
+      registry
+        .flatMap(({ settings }) => Object.entries(settings))
+        .flatMap(([name, setting]) => [name, ...('fields' in setting ? Object.keys(setting.fields) : [])]),
     );
     // Notes and invariants have texts of which their keys are a part.
     const worded = (key: string): boolean => has(key) || has(`${key}.sentence`) || has(`invariant.${key}`);

@@ -368,7 +368,6 @@ export interface ChartFold<Value extends Json = Json, Config = JsonObject> exten
    * @param config the settings that the scenario gives, without the defaults
    */
   readonly concerns?: (config: Partial<Config>) => boolean;
-  readonly name?: string;
   /**
    * Builds the charts from the reducer's state.
    * @param time the time of the event under the playhead

@@ -84,7 +84,6 @@ function partitionsOf(worldView: WorldView): readonly Partition[] {
 /** A warning that counts partitions. Each is a fold of its own, so that the list of charts can say which is worse. */
 function warningOf(key: string, concerns: (partition: Partition, worldView: WorldView) => boolean): ChartFold {
   return {
-    name: key,
     part: 'warnings',
     ...stateless,
     read(_value, _time, worldView) {
@@ -144,7 +143,6 @@ function mayChangeLags({ input, effects }: TapeEvent): boolean {
 
 /** The parts of `consumerLag` over time. */
 export const kafkaLag: ChartFold<Lags> = {
-  name: 'kafka.lag-over-time',
   on: [...LAG_NOTES, 'receive', 'intervention'],
   initial: { curves: [], until: null, gaps: [] },
   step: (lags, event, worldView) => (mayChangeLags(event) ? withLags(lags, worldView, event.time) : lags),
@@ -160,7 +158,6 @@ export const kafkaLag: ChartFold<Lags> = {
 
 /** The number of partitions that each consumer reads, which shows whom a rebalance interrupts. */
 export const assignedPartitions: ChartFold<readonly Curve[]> = {
-  name: 'kafka.assigned-over-time',
   on: ['kafka.assigned', 'kafka.revoke', 'start', 'intervention'],
   initial: [],
   step: (before, { time }, worldView) =>
@@ -175,7 +172,6 @@ export const assignedPartitions: ChartFold<readonly Curve[]> = {
 
 /** The end offset of each partition over time. A line falls where a new leader lacks records. */
 export const logEnds: ChartFold<readonly Curve[]> = {
-  name: 'kafka.log-end-over-time',
   on: ['kafka.append'],
   initial: [],
   step: (before, { time, effects }) =>

@@ -21,7 +21,6 @@ function counting<Value extends Counted>(initial: Value, steps: NoteReaders<Valu
 
 function warningOf<Value extends Counted>(key: string, fold: Fold<Value>): ChartFold<Value> {
   return {
-    name: key,
     part: 'warnings',
     ...fold,
     read: ({ count }) => ({ warnings: count > 0 ? [{ key, args: { count } }] : [] }),
