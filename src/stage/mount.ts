@@ -2,13 +2,11 @@ import type { Frame, Session, SessionState } from '../run/state/types.ts';
 import type { LinkId, NodeId } from '../../workers/core/model/topology.ts';
 import { translate } from '../base/i18n/text.ts';
 import { Arrangement } from './arrangement.ts';
-import type { StageContext } from './input/context.ts';
+import type { StageParts, StageContext } from './input/context.ts';
 import type { StageDescription } from './scene/description.ts';
-import { mountFocus } from './input/focus.ts';
-import type { Box, Point } from './layout/geometry.ts';
+import { Focus } from './input/focus.ts';
+import type { Box } from './layout/geometry.ts';
 import { buildLayers } from './paint/layers.ts';
-import type { contextOf } from './input/make-context.ts';
-import type { StageMenu } from './input/menu.ts';
 import type { VersionSpread } from './scene/version-spread.ts';
 import { painterOf } from './paint/painter.ts';
 import { StagePicture } from './picture.ts';
@@ -18,8 +16,7 @@ import { mountViewport, type Viewport } from './paint/viewport.ts';
 import { readingOrder } from './input/focus-order.ts';
 
 export type StageOptions = {
-  /** Opens a menu at a place of the window (px). */
-  readonly openMenu: (menu: StageMenu, at: Point) => void;
+  readonly showMenu: StageParts['showMenu'];
   /** Called when the drawing's description changes, so that the legend can follow. */
   readonly described: (description: StageDescription) => void;
 };
@@ -36,7 +33,7 @@ export type MountedStage = {
   setControls(boxes: readonly Box[]): void;
   readonly scene: Scene;
   /** Builds the context for gestures and keys. The caller passes the factory, which is loaded lazily. */
-  connect(makeContext: typeof contextOf): StageContext;
+  connect(makeContext: (parts: StageParts) => StageContext): StageContext;
   destroy(): void;
 };
 
@@ -72,7 +69,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
   });
   const viewport: Viewport = mountViewport(root, arrangement, picture.packets, painter);
   const closing = new AbortController();
-  const focus = mountFocus(
+  const focus = new Focus(
     root,
     {
       node: (id) => picture.nodes.marks.element(arrangement.scene.nodes.findIndex((node) => node.spec.id === id)),
@@ -93,7 +90,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
     arrangement,
     focus,
     redraw,
-    openMenu: options.openMenu,
+    showMenu: options.showMenu,
   };
 
   root.setAttribute('role', 'group');
@@ -119,7 +116,7 @@ export function mountStage(root: HTMLElement, session: Session, options: StageOp
 
   return {
     redraw,
-    connect: (makeContext) => (context ??= makeContext(parts)),
+    connect: (makeContext) => (context = makeContext(parts)),
     fit: () => arrangement.fit(),
     agreement: () => picture.versions.agreement(),
     preview(list) {
@@ -148,7 +145,7 @@ function entranceOf(scene: Scene, frame: Frame | null, before: NodeId | null): N
 }
 
 /** Preloads the code for tools and cuts when the user approaches the network. */
-function loadAhead({ root, session: { store }, closed, picture }: Parameters<typeof contextOf>[0]): void {
+function loadAhead({ root, session: { store }, closed, picture }: StageParts): void {
   const loadTools = (): void => {
     picture.loadCuts();
     // Only a preload: each user of these modules imports them again.

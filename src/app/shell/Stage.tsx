@@ -5,7 +5,6 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { lazyComponent } from '../../base/ui/lazy-component.tsx';
 import type { Session } from '../../run/state/types.ts';
-import type { Point } from '../../stage/layout/geometry.ts';
 import type { StageMenu } from '../../stage/input/menu.ts';
 import type { StageDescription } from '../../stage/scene/description.ts';
 import { mountStage, type MountedStage } from '../../stage/mount.ts';
@@ -19,8 +18,6 @@ const StageDelay = lazyComponent(() => import('../../panels/delays/StageDelay.ts
 const StageLoads = lazyComponent(() => import('../../panels/charts/StageLoads.tsx'), 'StageLoads');
 const StageWay = lazyComponent(() => import('../../panels/why/StagePath.tsx'), 'StagePath');
 const Hints = lazyComponent(() => import('../../stage/editor/Hints.tsx'), 'Hints');
-
-type OpenMenu = { readonly menu: StageMenu; readonly at: Point };
 
 const unknown: StageDescription = {
   spreads: false,
@@ -53,7 +50,7 @@ export function Stage({
   const element = useRef<HTMLDivElement>(null);
   const controls = useRef<HTMLDivElement>(null);
   const stage = useRef<MountedStage | null>(null);
-  const [opened, setOpened] = useState<OpenMenu | null>(null);
+  const [menu, showMenu] = useState<StageMenu | null>(null);
   const [description, setDescription] = useState(unknown);
   const looked = useStore(session.store, ({ selection }) => selection?.kind === 'packet');
   const asks = useStore(session.store, ({ asked }) => Boolean(asked));
@@ -62,10 +59,7 @@ export function Stage({
 
   useEffect(() => {
     if (!element.current) return;
-    const mounted = mountStage(element.current, session, {
-      openMenu: (menu, at) => setOpened({ menu, at }),
-      described: setDescription,
-    });
+    const mounted = mountStage(element.current, session, { showMenu, described: setDescription });
     stage.current = mounted;
     const stop = session.store.subscribe(
       ({ previewed }, before) => previewed === before.previewed || mounted.preview(previewed ?? []),
@@ -117,16 +111,14 @@ export function Stage({
       {description.searches ? <SearchStrip session={session} /> : null}
       <StageKey session={session} description={description} />
       {looked ? <StageDelay session={session} /> : null}
-      {opened ? (
+      {menu ? (
         <Menu
-          title={opened.menu.title}
-          items={opened.menu.items}
-          at={opened.at}
+          {...menu}
           close={() => {
             stage.current?.preview([]);
-            setOpened(null);
+            showMenu(null);
           }}
-          preview={(item) => stage.current?.preview((item && opened.menu.previews.get(item.id)) ?? [])}
+          preview={(item) => stage.current?.preview(menu.items.find(({ id }) => id === item?.id)?.cuts ?? [])}
         />
       ) : null}
     </>

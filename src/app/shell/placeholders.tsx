@@ -25,7 +25,7 @@ export const placeholders: typeof DeferredUi = {
   },
   keepFocus: () => () => {},
   startAutosave: () => () => {},
-  mountInput: () => () => {},
+  mountInput: () => {},
   showDetailsOnDemand: () => () => {},
   writePlayheadAttributes: () => () => {},
   StageChips: nothing,

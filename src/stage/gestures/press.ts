@@ -54,7 +54,6 @@ export class Press<Hit> {
     readonly pointer: number;
     readonly start: Point;
     readonly does: Gesture;
-    readonly holds: boolean;
     moved: boolean;
   } | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -77,7 +76,7 @@ export class Press<Hit> {
 
   /** Whether a gesture owns the pointer, so that the camera must not pan. */
   get holds(): boolean {
-    return this.#gesture?.holds ?? false;
+    return this.#gesture !== null && !this.#gesture.does.pans;
   }
 
   down(event: PointerEvent): void {
@@ -93,16 +92,15 @@ export class Press<Hit> {
     const thing = surface.hitTest(event, at);
     this.#pressed = [...this.#pressed.slice(-1), thing];
     const does = surface.begin(thing, at, event);
-    const holds = !does.pans;
-    this.#gesture = { pointer: event.pointerId, start: at, does, holds, moved: false };
+    this.#gesture = { pointer: event.pointerId, start: at, does, moved: false };
     if (finger) this.#timer = setTimeout(() => this.#long(thing, at), LONG_PRESS);
-    if (holds) surface.root.setPointerCapture(event.pointerId);
+    if (this.holds) surface.root.setPointerCapture(event.pointerId);
   }
 
   move(event: PointerEvent): void {
     const gesture = this.#gesture;
     if (event.pointerId !== gesture?.pointer) return;
-    if (gesture.holds) event.stopPropagation();
+    if (this.holds) event.stopPropagation();
     const at = placeOf(this.#surface.root, event);
     if (!gesture.moved && distance(at, gesture.start) < CLICK_SLOP) return;
     gesture.moved = true;
@@ -117,13 +115,8 @@ export class Press<Hit> {
     this.#gesture = null;
     const at = placeOf(this.#surface.root, event);
     const tapped = this.#tapped;
-    if (
-      isFinger(event) &&
-      !moved &&
-      tapped &&
-      event.timeStamp - tapped.time < DOUBLE_TAP &&
-      distance(at, tapped.at) < TAP_SLOP
-    ) {
+    const followsTap = tapped && event.timeStamp - tapped.time < DOUBLE_TAP && distance(at, tapped.at) < TAP_SLOP;
+    if (isFinger(event) && !moved && followsTap) {
       this.#tapped = null;
       does.cancel();
       this.#twice(event);
@@ -189,16 +182,13 @@ export function listenToPresses<Hit>(surface: Surface<Hit>, signal: AbortSignal)
   root.addEventListener('touchend', (event) => press.touchEnd(event), { signal, capture: true });
   root.addEventListener('pointercancel', () => press.cancel(), { signal });
   root.addEventListener('dblclick', (event) => press.doubleClick(event), { signal });
-  document.addEventListener(
-    'keydown',
-    (event) => {
-      if (event.key !== 'Escape' || !press.isDown) return;
-      event.preventDefault();
-      event.stopPropagation();
-      press.cancel();
-    },
-    { signal, capture: true },
-  );
+  const cancelOnEscape = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || !press.isDown) return;
+    event.preventDefault();
+    event.stopPropagation();
+    press.cancel();
+  };
+  document.addEventListener('keydown', cancelOnEscape, { signal, capture: true });
   return press;
 }
 

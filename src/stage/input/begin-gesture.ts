@@ -7,36 +7,35 @@ import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
 import { clickItem, extendsSelection, groupOf } from '../gestures/board.ts';
 import { isFinger, type Gesture } from '../gestures/press.ts';
 import { dragSelectionBox } from '../gestures/selection-box.ts';
-import { beginMove } from './move-nodes.ts';
+import { beginMove, carryNodes } from './move-nodes.ts';
+import { addLink, addNode } from './edits.ts';
+import type * as Tools from './tools.ts';
 
 export function beginGesture(context: StageContext, thing: Hit, at: Point, press: PointerEvent): Gesture {
   const [tool, finger] = [context.tool(), isFinger(press)];
   if (tool === 'scissors' || (press.shiftKey && !thing)) {
-    return coming(
-      importWithRetry(() => import('./tools.ts')).then(({ drawPen }) => drawPen(context, thing, at, finger)),
-    );
+    return whenLoaded(({ drawPen }) => drawPen(context, thing, at, finger));
   }
   if ((thing?.kind === 'rim' && !extendsSelection(press)) || (tool === 'add' && thing?.kind === 'node')) {
-    const { id } = thing;
-    return coming(importWithRetry(() => import('./tools.ts')).then(({ drawWire }) => drawWire(context, id)));
+    return whenLoaded(({ drawWire }) => drawWire(context, thing.id));
   }
   const node = thing?.kind === 'node' || thing?.kind === 'rim' ? context.scene().node(thing.id) : undefined;
   if (node) return dragNode(context, node, at, press);
   if (thing?.kind === 'packet') {
     // Pause at once, without waiting for the gesture's module.
     context.session.player.pause();
-    const { id } = thing;
-    return coming(importWithRetry(() => import('./tools.ts')).then(({ grabPacket }) => grabPacket(context, id)));
+    return whenLoaded(({ grabPacket }) => grabPacket(context, thing.id));
   }
   return dragSelectionBox(context.board, press, {
     root: context.root,
     centres: () => context.scene().nodes.map(({ spec, box }) => [spec.id, box]),
-    click: (end) => (!thing && tool === 'add' ? context.addNode(end) : context.session.select(selectionOf(thing))),
+    click: (end) => (!thing && tool === 'add' ? addNode(context, end) : context.session.select(selectionOf(thing))),
   });
 }
 
 /** Wraps a lazily loaded gesture: input that arrives before the module is replayed in order. */
-function coming(gesture: Promise<Gesture>): Gesture {
+function whenLoaded(begin: (tools: typeof Tools) => Gesture): Gesture {
+  const gesture = importWithRetry(() => import('./tools.ts')).then(begin);
   const tell = (what: (does: Gesture) => void): void => void gesture.then(what);
   return {
     move: (at) => tell((does) => does.move(at)),
@@ -49,7 +48,7 @@ function dragNode(context: StageContext, { spec: { id }, links }: NodeMark, at: 
   const { board, session } = context;
   const moving = beginMove(context, id);
   return {
-    move: (to) => context.carryNodes(moving.shift({ x: to.x - at.x, y: to.y - at.y })),
+    move: (to) => carryNodes(context, moving.shift({ x: to.x - at.x, y: to.y - at.y })),
     end(to, moved) {
       if (!moved) return clickItem(board, id, press);
       const isAlone = groupOf(board, id).length === 1;
@@ -58,7 +57,7 @@ function dragNode(context: StageContext, { spec: { id }, links }: NodeMark, at: 
       const target = isAlone && session.store.getState().info.scenario.runs ? nodeAt(context, to, id) : undefined;
       if (!target) return moving.drop();
       moving.cancel();
-      if (!links.some(({ spec }) => spec.ends.includes(target.spec.id))) context.addLink(id, target.spec.id);
+      if (!links.some(({ spec }) => spec.ends.includes(target.spec.id))) addLink(context, id, target.spec.id);
     },
     cancel: () => moving.cancel(),
   };

@@ -6,29 +6,23 @@ import type { StageContext } from './context.ts';
 import { readingOrder } from './focus-order.ts';
 
 /** @returns a key handler that reports whether the focus moved within the stage */
-export function walkerOf(
-  context: StageContext,
-  signal: AbortSignal,
-): (event: KeyboardEvent, focus: Selection) => boolean {
-  const { root } = context;
+export function walkerOf(context: StageContext): (event: KeyboardEvent, focus: Selection) => boolean {
+  const { root, closed } = context;
   /** The node through whose links and packets ↑ and ↓ move. */
   let anchor: NodeId | null = null;
   /** Tab has left the stage, so the next visit starts at the first or last node, depending on the direction. */
   let walkedOut = false;
 
-  root.addEventListener(
-    'focusin',
-    ({ target, relatedTarget }) => {
-      const frame = context.frame();
-      if (!walkedOut || !frame || !(target instanceof Element) || !target.matches('[data-node]')) return;
-      walkedOut = false;
-      if (!target.matches('[tabindex="0"]:focus-visible') || !(relatedTarget instanceof Node)) return;
-      const backward = root.compareDocumentPosition(relatedTarget) & Node.DOCUMENT_POSITION_FOLLOWING;
-      const end = readingOrder(context.scene(), frame).at(backward ? -1 : 0);
-      if (end) context.focusOn({ kind: 'node', id: end.spec.id });
-    },
-    { signal },
-  );
+  const comeBack = ({ target, relatedTarget }: FocusEvent): void => {
+    const frame = context.frame();
+    if (!walkedOut || !frame || !(target instanceof Element) || !target.matches('[data-node]')) return;
+    walkedOut = false;
+    if (!target.matches('[tabindex="0"]:focus-visible') || !(relatedTarget instanceof Node)) return;
+    const backward = root.compareDocumentPosition(relatedTarget) & Node.DOCUMENT_POSITION_FOLLOWING;
+    const end = readingOrder(context.scene(), frame).at(backward ? -1 : 0);
+    if (end) context.focus.give({ kind: 'node', id: end.spec.id });
+  };
+  root.addEventListener('focusin', comeBack, { signal: closed });
 
   return ({ key, shiftKey }, focus) => {
     if (focus.kind === 'node') anchor = focus.id;
@@ -61,7 +55,7 @@ function toNextNode(context: StageContext, from: NodeId, direction: 1 | -1): boo
   const at = order.findIndex((node) => node.spec.id === from);
   const next = order[at + direction];
   if (at < 0 || !next) return false;
-  context.focusOn({ kind: 'node', id: next.spec.id });
+  context.focus.give({ kind: 'node', id: next.spec.id });
   return true;
 }
 
@@ -71,7 +65,7 @@ function walk(context: StageContext, anchor: NodeId, focus: Selection, direction
   const path = walkFrom(anchor, context.scene(), frame);
   const at = path.findIndex((each) => each.kind === focus.kind && each.id === focus.id);
   const next = path[Math.max(0, at + direction)];
-  if (next) context.focusOn(next);
+  if (next) context.focus.give(next);
   return true;
 }
 

@@ -8,82 +8,65 @@ export type Focusable = {
   readonly packetButton: HTMLButtonElement;
 };
 
-/** The keyboard focus. The stage is one tab stop: the node that was focused last. */
-export type Focus = {
-  readonly target: Selection | null;
-  /** The target, if it was focused by keyboard. Only then is the focus visible. */
-  readonly shown: Selection | null;
-  give(target: Selection): void;
-  /** Makes a node the stage's tab stop. */
-  enterAt(node: NodeId | null): void;
+/** The keyboard focus among the marks. The stage is one tab stop: the node that was focused last. */
+export class Focus {
+  target: Selection | null = null;
   /** The stage's tab stop. */
-  readonly entrance: NodeId | null;
-  /** Call when the focused packet has arrived. The focus returns to the last node. */
-  packetGone(): void;
-};
+  entrance: NodeId | null = null;
+  #isVisible = false;
+  readonly #marks: Focusable;
+  readonly #changed: () => void;
 
-/** Tracks the keyboard focus among the marks, and calls `changed` whenever it moves. */
-export function mountFocus(root: HTMLElement, marks: Focusable, changed: () => void, signal: AbortSignal): Focus {
-  let target: Selection | null = null;
-  let visible = false;
-  let entrance: NodeId | null = null;
-
-  const enterAt = (node: NodeId | null): void => {
-    if (node !== entrance && entrance !== null) marks.node(entrance)?.setAttribute('tabindex', '-1');
-    entrance = node;
-    if (node !== null) marks.node(node)?.setAttribute('tabindex', '0');
-  };
-
-  root.addEventListener(
-    'focusin',
-    (event) => {
+  /** @param changed called whenever the focus moves */
+  constructor(root: HTMLElement, marks: Focusable, changed: () => void, signal: AbortSignal) {
+    this.#marks = marks;
+    this.#changed = changed;
+    const enter = (event: FocusEvent): void => {
       const element = event.target instanceof Element ? event.target : null;
-      target = element && targetOf(element);
-      visible = element?.matches(':focus-visible') ?? false;
-      if (target?.kind === 'node') enterAt(target.id);
+      this.target = element && targetOf(element);
+      this.#isVisible = element?.matches(':focus-visible') ?? false;
+      if (this.target?.kind === 'node') this.enterAt(this.target.id);
       changed();
-    },
-    { signal },
-  );
-
-  root.addEventListener(
-    'focusout',
-    (event) => {
+    };
+    const leave = ({ relatedTarget }: FocusEvent): void => {
       // A move within the stage is handled when the next mark receives the focus.
-      if (event.relatedTarget instanceof Node && root.contains(event.relatedTarget)) return;
-      target = null;
+      if (relatedTarget instanceof Node && root.contains(relatedTarget)) return;
+      this.target = null;
       changed();
-    },
-    { signal },
-  );
+    };
+    root.addEventListener('focusin', enter, { signal });
+    root.addEventListener('focusout', leave, { signal });
+  }
 
-  return {
-    get target() {
-      return target;
-    },
-    get shown() {
-      return visible ? target : null;
-    },
-    get entrance() {
-      return entrance;
-    },
-    give(next) {
-      if (next.kind === 'packet') {
-        // A packet's button must be drawn before it can be focused.
-        target = next;
-        visible = true;
-        changed();
-        marks.packetButton.focus({ preventScroll: true });
-      } else marks[next.kind](next.id)?.focus({ preventScroll: true });
-    },
-    enterAt,
-    packetGone() {
-      target = null;
-      if (document.activeElement === marks.packetButton && entrance !== null) {
-        marks.node(entrance)?.focus({ preventScroll: true });
-      }
-    },
-  };
+  /** The target, if it was focused by keyboard. Only then is the focus visible. */
+  get shown(): Selection | null {
+    return this.#isVisible ? this.target : null;
+  }
+
+  give(next: Selection): void {
+    if (next.kind !== 'packet') return this.#marks[next.kind](next.id)?.focus({ preventScroll: true });
+    // A packet's button must be drawn before it can be focused.
+    this.target = next;
+    this.#isVisible = true;
+    this.#changed();
+    this.#marks.packetButton.focus({ preventScroll: true });
+  }
+
+  /** Makes a node the stage's tab stop. */
+  enterAt(node: NodeId | null): void {
+    const before = this.entrance;
+    if (before !== null && before !== node) this.#marks.node(before)?.setAttribute('tabindex', '-1');
+    this.entrance = node;
+    if (node !== null) this.#marks.node(node)?.setAttribute('tabindex', '0');
+  }
+
+  /** Call when the focused packet has arrived. The focus returns to the last node. */
+  packetGone(): void {
+    this.target = null;
+    if (document.activeElement === this.#marks.packetButton && this.entrance !== null) {
+      this.give({ kind: 'node', id: this.entrance });
+    }
+  }
 }
 
 function targetOf(element: Element): Selection | null {

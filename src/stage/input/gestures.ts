@@ -13,17 +13,19 @@ import {
 import { beginGesture } from './begin-gesture.ts';
 import { selectionOf, hitTest, type Hit } from './hit-test.ts';
 import { mountZoom } from './zoom.ts';
+import { addNode, openNameField } from './edits.ts';
+import { importWithRetry } from '../../base/util/lazy-import.ts';
 
 /** Mouse, pen and touch input on the stage. */
-export function mountGestures(context: StageContext, signal: AbortSignal): void {
-  const press = listenToPresses(surfaceOf(context), signal);
-  listenToHovering(context, press, signal);
-  listenToAssistiveClicks(context, signal);
+export function mountGestures(context: StageContext): void {
+  const press = listenToPresses(surfaceOf(context), context.closed);
+  listenToHovering(context, press);
+  listenToAssistiveClicks(context);
   const stopZoom = mountZoom(context.root, context.camera, (event) => {
     if (isControl(event.target) || press.holds) return false;
     return event instanceof MouseEvent ? isMousePan(context.root, event) : true;
   });
-  signal.addEventListener('abort', stopZoom);
+  context.closed.addEventListener('abort', stopZoom);
 }
 
 function surfaceOf(context: StageContext): Surface<Hit> {
@@ -32,21 +34,23 @@ function surfaceOf(context: StageContext): Surface<Hit> {
     hitTest(event, at) {
       // The menu key has no pointer position, so the menu is for the focused mark.
       const isMenuKey = event.type === 'contextmenu' && event.button !== 2 && !event.ctrlKey;
-      return (isMenuKey ? context.focus() : null) ?? hitTest(context, event.target, at, isFinger(event));
+      return (isMenuKey ? context.focus.target : null) ?? hitTest(context, event.target, at, isFinger(event));
     },
     begin: (hit, at, event) => beginGesture(context, hit, at, event),
     doubleClick(hit, at) {
       if (context.tool() !== 'select') return;
       const thing = selectionOf(hit);
-      if (thing) context.write(thing);
-      else context.addNode(at);
+      if (thing) openNameField(context, thing);
+      else addNode(context, at);
     },
-    openMenu: (hit, at) => context.openMenu(selectionOf(hit), at),
+    openMenu(hit, at) {
+      void importWithRetry(() => import('./menu.ts')).then(({ openMenu }) => openMenu(context, selectionOf(hit), at));
+    },
   };
 }
 
-function listenToHovering(context: StageContext, press: Press<Hit>, signal: AbortSignal): void {
-  const { root } = context;
+function listenToHovering(context: StageContext, press: Press<Hit>): void {
+  const { root, closed: signal } = context;
   const action = new HoverAction(context);
   const move = (event: PointerEvent): void => {
     if (press.isDown || action.contains(event.target)) return;
@@ -66,16 +70,13 @@ function listenToHovering(context: StageContext, press: Press<Hit>, signal: Abor
 }
 
 /** Assistive technology presses buttons without a pointer. */
-function listenToAssistiveClicks(context: StageContext, signal: AbortSignal): void {
-  context.root.addEventListener(
-    'click',
-    (event) => {
-      if (event.detail !== 0 || isControl(event.target)) return;
-      const thing = selectionOf(hitTest(context, event.target, { x: -1000, y: -1000 }, false));
-      if (thing) context.session.select(thing);
-    },
-    { signal },
-  );
+function listenToAssistiveClicks(context: StageContext): void {
+  const select = (event: MouseEvent): void => {
+    if (event.detail !== 0 || isControl(event.target)) return;
+    const thing = selectionOf(hitTest(context, event.target, { x: -1000, y: -1000 }, false));
+    if (thing) context.session.select(thing);
+  };
+  context.root.addEventListener('click', select, { signal: context.closed });
 }
 
 function hover(context: StageContext, thing: Selection | null): void {

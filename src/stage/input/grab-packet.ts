@@ -16,7 +16,8 @@ const FORWARD: ReadonlySet<string> = new Set(['ArrowRight', ' ', 'End', ']']);
  * user advances time meanwhile, by a key or another finger, the message is delayed by exactly that time.
  */
 export function grabPacket(context: StageContext, packet: PacketId): Gesture {
-  const { session, over } = context;
+  const { session, picture, redraw } = context;
+  const { over } = picture;
   const listening = new AbortController();
   /** The time since which the simulation holds the packet; null until time advances. */
   let since: number | null = null;
@@ -30,7 +31,8 @@ export function grabPacket(context: StageContext, packet: PacketId): Gesture {
   };
   const show = (): void => {
     if (!pointer) return;
-    context.hold({ packet, at: pointer });
+    picture.held = { packet, at: pointer };
+    redraw();
     const time = since === null ? 0 : session.player.playhead.time - since;
     if (away(pointer)) over.tip(pointer, translate('stage.grab.drop'));
     else if (since === null) over.tip(pointer, translate('stage.grab.back'), translate('stage.grab.wait'));
@@ -46,27 +48,18 @@ export function grabPacket(context: StageContext, packet: PacketId): Gesture {
     since = session.player.playhead.time;
     void session.act({ kind: 'hold', packet }).then(goOn);
   };
-  document.addEventListener(
-    'keydown',
-    (event) => {
-      if (!FORWARD.has(event.key) || event.metaKey || event.ctrlKey || event.altKey) return;
-      const { key, code, shiftKey } = event;
-      hold(event, () =>
-        document.body.dispatchEvent(
-          new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true }),
-        ),
-      );
-    },
-    { signal: listening.signal, capture: true },
-  );
-  document.addEventListener(
-    'click',
-    (event) => {
-      const control = event.target instanceof Element ? event.target.closest<HTMLElement>('.transport button') : null;
-      if (control) hold(event, () => control.click());
-    },
-    { signal: listening.signal, capture: true },
-  );
+  const holdOnKey = (event: KeyboardEvent): void => {
+    if (!FORWARD.has(event.key) || event.metaKey || event.ctrlKey || event.altKey) return;
+    const { key, code, shiftKey } = event;
+    const again = new KeyboardEvent('keydown', { key, code, shiftKey, bubbles: true, cancelable: true });
+    hold(event, () => document.body.dispatchEvent(again));
+  };
+  const holdOnClick = (event: MouseEvent): void => {
+    const control = event.target instanceof Element ? event.target.closest<HTMLElement>('.transport button') : null;
+    if (control) hold(event, () => control.click());
+  };
+  document.addEventListener('keydown', holdOnKey, { signal: listening.signal, capture: true });
+  document.addEventListener('click', holdOnClick, { signal: listening.signal, capture: true });
   const stopFrames = session.player.onFrame(() => {
     if (since !== null) show();
   });
@@ -75,7 +68,8 @@ export function grabPacket(context: StageContext, packet: PacketId): Gesture {
     listening.abort();
     stopFrames();
     pointer = null;
-    context.hold(null);
+    picture.held = null;
+    redraw();
     over.tip(null);
   };
   return {

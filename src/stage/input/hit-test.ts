@@ -31,7 +31,7 @@ export function hitTest(context: StageContext, target: EventTarget | null, at: P
   const node = element?.closest<SVGGElement>('[data-node]');
   const onRim = element?.classList.contains('rim') ?? false;
   // A packet on its way wins over the link under it, but a node wins over a packet that is about to arrive.
-  const packet = node && !onRim ? null : context.packets.at(at, coarse ? FINGER_REACH : PACKET_REACH);
+  const packet = node && !onRim ? null : context.picture.packets.at(at, coarse ? FINGER_REACH : PACKET_REACH);
   if (packet) return { kind: 'packet', id: packet.packet };
   if (node) return { kind: onRim && !coarse ? 'rim' : 'node', id: node.dataset['node'] ?? '' };
   return line ?? (coarse ? nodeNear(context, at) : null);

@@ -25,7 +25,7 @@ const ICONS: { readonly [id: string]: string } = { cut: SCISSORS, crash: BOLT };
 type Offer = { readonly action: OfferedAction; readonly name: string; readonly place: Point };
 
 function offerOnLink(context: StageContext, id: string, pointer: Point): Offer | null {
-  const [mark, link] = [context.scene().link(id), context.appearance.linkAt(id)];
+  const [mark, link] = [context.scene().link(id), context.picture.appearance.linkAt(id)];
   if (!mark || !link) return null;
   const { fraction } = nearestOn(mark.curve, pointer);
   const step = ALONG_LINK / Math.max(1, lengthOf(mark.curve));
@@ -38,7 +38,7 @@ function offerOnLink(context: StageContext, id: string, pointer: Point): Offer |
 }
 
 function offerOnNode(context: StageContext, id: string): Offer | null {
-  const [mark, node] = [context.scene().node(id), context.appearance.nodeAt(id)];
+  const [mark, node] = [context.scene().node(id), context.picture.appearance.nodeAt(id)];
   // On one of several selected nodes, the button would seem to act on all.
   if (!mark || !node || groupOf(context.board, id).length > 1) return null;
   const { x, y, halfHeight } = mark.box;

@@ -9,6 +9,7 @@ import { walkerOf } from './focus-keys.ts';
 import { clickItem } from '../gestures/board.ts';
 import { listenToCommands } from '../gestures/commands.ts';
 import { listKeyTargets } from './network-board.ts';
+import { addNode, joinFrom, openNameField } from './edits.ts';
 
 const ZOOM_STEP = 1.4;
 
@@ -19,81 +20,62 @@ const toolKeys: ReadonlyMap<string, Tool> = new Map([
 ]);
 
 /** The stage's keyboard input. */
-export function mountKeyboard(context: StageContext, signal: AbortSignal): void {
-  const { root } = context;
+export function mountKeyboard(context: StageContext): void {
+  const { root, closed: signal } = context;
   const carrier = createKeyboardMover(context);
-  const walk = walkerOf(context, signal);
-  const rename = (id: string): void => context.write({ kind: 'node', id });
+  const walk = walkerOf(context);
+  const rename = (id: string): void => openNameField(context, { kind: 'node', id });
   listenToCommands(context.board, { root, rename, targets: () => listKeyTargets(context) }, signal);
 
-  root.addEventListener(
-    'keydown',
-    offered((event) => {
-      if (carrier.press(event)) return true;
-      const focus = context.focus();
-      return (
-        focus !== null &&
-        (walk(event, focus) || draw(context, carrier, event, focus) || enterOrLeave(context, event, focus, signal))
-      );
-    }),
-    { signal },
-  );
-  document.addEventListener(
-    'keydown',
-    offered((event) => {
-      if (event.key === 'Escape') return stepOut(context);
-      return preferences.getState().singleKeys && (view(context, event) || intervene(context, event));
-    }),
-    { signal },
-  );
+  const takeOnStage = (event: KeyboardEvent): boolean => {
+    if (carrier.press(event)) return true;
+    const focus = context.focus.target;
+    if (!focus) return false;
+    return walk(event, focus) || draw(context, carrier, event, focus) || enterOrLeave(context, event, focus);
+  };
+  const takeAnywhere = (event: KeyboardEvent): boolean => {
+    if (event.key === 'Escape') return stepOut(context);
+    return preferences.getState().singleKeys && (view(context, event) || intervene(context, event));
+  };
+  root.addEventListener('keydown', offered(takeOnStage), { signal });
+  document.addEventListener('keydown', offered(takeAnywhere), { signal });
   root.addEventListener('focusout', () => carrier.putDown(false), { signal });
 }
 
 /** A listener that passes unclaimed keys without modifiers to `take`, and stops those that `take` handles. */
 function offered(take: (event: KeyboardEvent) => boolean): (event: KeyboardEvent) => void {
   return (event) => {
-    if (
-      event.defaultPrevented ||
-      event.metaKey ||
-      event.ctrlKey ||
-      event.altKey ||
-      keepsKeys(event.target) ||
-      !take(event)
-    ) {
-      return;
-    }
+    const hasModifier = event.metaKey || event.ctrlKey || event.altKey;
+    if (event.defaultPrevented || hasModifier || keepsKeys(event.target) || !take(event)) return;
     event.preventDefault();
     event.stopPropagation();
   };
 }
 
 /** Enter goes one level in, and Esc one level out. */
-function enterOrLeave(context: StageContext, event: KeyboardEvent, focus: Selection, signal: AbortSignal): boolean {
+function enterOrLeave(context: StageContext, event: KeyboardEvent, focus: Selection): boolean {
   const { key, shiftKey } = event;
   if (key === 'Enter' && shiftKey && focus.kind === 'node') clickItem(context.board, focus.id, event);
   // Space plays anywhere on the stage. With single-key shortcuts off, it acts as Enter.
-  else if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus, signal);
+  else if (key === 'Enter' || (key === ' ' && !preferences.getState().singleKeys)) inspect(context, focus);
   else if (key !== 'Escape') return false;
-  else if (!stepOut(context)) context.over.exit.focus();
+  else if (!stepOut(context)) context.picture.over.exit.focus();
   return true;
 }
 
 /** Selects a mark. If the mark is already selected, the focus jumps to the inspector, and Esc brings it back. */
-function inspect(context: StageContext, from: Selection, signal: AbortSignal): void {
+function inspect(context: StageContext, from: Selection): void {
   const { selection, asksOnly } = context.session.store.getState();
   if (asksOnly || selection?.kind !== from.kind || selection.id !== from.id) return context.session.select(from);
   const inspector = document.querySelector<HTMLElement>('.inspectorbody');
   inspector?.focus();
-  inspector?.addEventListener(
-    'keydown',
-    function back(event) {
-      if (event.key !== 'Escape' || keepsKeys(event.target)) return;
-      event.preventDefault();
-      inspector.removeEventListener('keydown', back);
-      context.focusOn(from);
-    },
-    { signal },
-  );
+  const goBack = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape' || keepsKeys(event.target)) return;
+    event.preventDefault();
+    inspector?.removeEventListener('keydown', goBack);
+    context.focus.give(from);
+  };
+  inspector?.addEventListener('keydown', goBack, { signal: context.closed });
 }
 
 /** Editing keys: F2 edits a name or a cost, L begins a link, M picks a node up. */
@@ -107,8 +89,8 @@ function draw(
   // After a cost is typed, its link has the focus. The next link begins at that link's second end.
   const from =
     focus.kind === 'node' ? focus.id : focus.kind === 'link' ? context.scene().link(focus.id)?.spec.ends[1] : undefined;
-  if (key === 'F2' && focus.kind !== 'packet') context.write(focus);
-  else if (letter === 'l' && !shiftKey && from !== undefined) context.join(from);
+  if (key === 'F2' && focus.kind !== 'packet') openNameField(context, focus);
+  else if (letter === 'l' && !shiftKey && from !== undefined) joinFrom(context, from);
   else return letter === 'm' && focus.kind === 'node' && carrier.pickUp(focus.id);
   return true;
 }
@@ -127,9 +109,9 @@ function view(context: StageContext, event: KeyboardEvent): boolean {
   const key = event.key.toLowerCase();
   const tool = event.shiftKey ? undefined : toolKeys.get(key);
   // Pressing the tool's key again adds a node, for users without a pointer.
-  if (tool === 'add' && context.tool() === 'add') context.addNode(freePlace(context));
+  if (tool === 'add' && context.tool() === 'add') addNode(context, freePlace(context));
   else if (tool) context.session.store.setState({ tool });
-  else if (key === '0') context.fit();
+  else if (key === '0') context.arrangement.fit();
   else if (key === 'z' && event.shiftKey) context.camera.zoomBy(1 / ZOOM_STEP);
   else if (key === 'z') zoomTo(context);
   else return false;
@@ -150,13 +132,10 @@ function freePlace({ root, scene }: StageContext): Point {
 
 /** Zooms in on the focused or selected mark, or else on the centre. */
 function zoomTo(context: StageContext): void {
-  const target = context.focus() ?? context.session.store.getState().selection;
+  const target = context.focus.target ?? context.session.store.getState().selection;
   const node = target?.kind === 'node' ? context.scene().node(target.id) : undefined;
-  if (!node) {
-    context.camera.zoomBy(ZOOM_STEP);
-    return;
-  }
-  context.fitTo([node, ...node.links.flatMap((link) => link.ends)]);
+  if (node) context.arrangement.fitTo([node, ...node.links.flatMap((link) => link.ends)]);
+  else context.camera.zoomBy(ZOOM_STEP);
 }
 
 /** Keys that change the run. They apply to the focused mark, or else to the selection. */
@@ -167,7 +146,7 @@ function intervene(context: StageContext, event: KeyboardEvent): boolean {
   const offers =
     nodes.length > 0
       ? nodes.map((node) => actionsOnNode(node).filter(({ intervention }) => intervention.kind !== 'redraw'))
-      : [actionsOn(context.focus() ?? session.store.getState().selection, context.frame())];
+      : [actionsOn(context.focus.target ?? session.store.getState().selection, context.frame())];
   const actions = offers.flatMap((offer) => actionByKey(offer, event) ?? []);
   const [action] = actions;
   const alike = actions.filter(({ id }) => id === action?.id).map(({ intervention }) => ({ do: intervention }));

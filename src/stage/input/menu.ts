@@ -13,78 +13,56 @@ import { endsOf } from '../scene/link-appearance.ts';
 import { groupOf } from '../gestures/board.ts';
 import { listBackgroundCommands, listEdits, listFaults } from '../gestures/commands.ts';
 import { printed } from '../../base/ui/keys.ts';
+import { addNode, joinFrom, openNameField } from './edits.ts';
 
-/** A context menu. Each item lists the links that it would cut, for the preview. */
-export type StageMenu = {
-  readonly title: string;
-  readonly items: readonly MenuItem[];
-  readonly previews: ReadonlyMap<string, readonly LinkId[]>;
-};
-
+/** A menu item, with the links that it would cut, for the preview. */
 type Verb = MenuItem & { readonly cuts?: readonly LinkId[] };
+type Content = { readonly title: string; readonly items: readonly Verb[] };
 
-/** A target's context menu, opened at a position on the stage (px). */
-export function menuOf(context: StageContext, target: Selection | null, at: Point): StageMenu | null {
+/** A context menu at a place of the window (px). */
+export type StageMenu = Content & { readonly at: Point };
+
+/** Opens a target's context menu at a position on the stage (px). */
+export function openMenu(context: StageContext, target: Selection | null, at: Point): void {
+  if (context.closed.aborted) return;
+  // A menu opened by a key has no useful pointer position, so it opens at its target.
+  const { width, height } = context.arrangement.size;
+  const inside = at.x > 0 && at.y > 0 && at.x < width && at.y < height;
+  const place = target && !inside ? middleOf(context, target) : at;
   const { fixed } = context.session.store.getState().info;
-  const group = target?.kind === 'node' ? groupOf(context.board, target.id) : [];
-  const offered: readonly Verb[] =
-    group.length > 1
-      ? [...listFaults(context.board, group), ...listEdits(context.board, group)]
-      : verbsOf(context, target, at);
-  const verbs = offered.filter(({ isIntervention }) => !(fixed && isIntervention));
-  if (verbs.length === 0) return null;
-  return {
-    title: group.length > 1 ? translate('selection.count', { count: group.length }) : titleOf(context, target),
-    items: verbs,
-    previews: new Map(verbs.flatMap(({ id, cuts }) => (cuts ? [[id, cuts]] : []))),
+  const menu = menuOf(context, target, place);
+  const items = menu.items.filter(({ isIntervention }) => !(fixed && isIntervention));
+  const { left, top } = context.root.getBoundingClientRect();
+  if (items.length > 0) context.showMenu({ ...menu, items, at: { x: place.x + left, y: place.y + top } });
+}
+
+function menuOf(context: StageContext, target: Selection | null, at: Point): Content {
+  if (!target) return backgroundMenu(context, at);
+  if (target.kind === 'link') return linkMenu(context, target.id, at);
+  if (target.kind === 'packet') return packetMenu(context, target.id);
+  const group = groupOf(context.board, target.id);
+  if (group.length === 1) return nodeMenu(context, target.id);
+  const items = [...listFaults(context.board, group), ...listEdits(context.board, group)];
+  return { title: translate('selection.count', { count: group.length }), items };
+}
+
+function backgroundMenu(context: StageContext, at: Point): Content {
+  const add: Verb = {
+    id: 'add',
+    name: translate('stage.menu.add-node'),
+    icon: 'plus',
+    isIntervention: true,
+    onSelect: () => addNode(context, at),
   };
-}
-
-function verbsOf(context: StageContext, target: Selection | null, at: Point): readonly Verb[] {
-  switch (target?.kind) {
-    case 'node':
-      return nodeVerbs(context, target.id);
-    case 'link':
-      return linkVerbs(context, target.id, at);
-    case 'packet':
-      return packetVerbs(context, target.id);
-    default:
-      return [
-        {
-          id: 'add',
-          name: translate('stage.menu.add-node'),
-          icon: 'plus',
-          isIntervention: true,
-          onSelect: () => context.addNode(at),
-        },
-        ...listBackgroundCommands(context.board, at),
-        {
-          id: 'fit',
-          name: translate('stage.menu.fit'),
-          icon: 'fit',
-          shortcut: '0',
-          separated: true,
-          onSelect: context.fit,
-        },
-      ];
-  }
-}
-
-function titleOf(context: StageContext, target: Selection | null): string {
-  switch (target?.kind) {
-    case 'node':
-      return context.scene().node(target.id)?.spec.label ?? target.id;
-    case 'link': {
-      const link = context.scene().link(target.id);
-      return link ? endsOf(link) : target.id;
-    }
-    case 'packet': {
-      const flight = context.frame()?.flights.find((each) => each.packet === target.id);
-      return flight ? messageName(flight.message, flight.process) : target.id;
-    }
-    default:
-      return translate('stage.network');
-  }
+  const fit: Verb = {
+    id: 'fit',
+    name: translate('stage.menu.fit'),
+    icon: 'fit',
+    shortcut: '0',
+    separated: true,
+    onSelect: () => context.arrangement.fit(),
+  };
+  return { title: translate('stage.network'), items: [add, ...listBackgroundCommands(context.board, at), fit] };
 }
 
 function inspect(context: StageContext, target: Selection): Verb {
@@ -106,7 +84,7 @@ function writing(context: StageContext, target: Selection): Verb {
     icon: 'pen',
     shortcut: 'F2',
     isIntervention: true,
-    onSelect: () => context.write(target),
+    onSelect: () => openNameField(context, target),
   };
 }
 
@@ -118,7 +96,7 @@ function addLinkItem(context: StageContext, node: string): Verb {
     icon: 'link',
     shortcut: 'L',
     isIntervention: true,
-    onSelect: () => context.join(node),
+    onSelect: () => joinFrom(context, node),
   };
 }
 
@@ -141,8 +119,8 @@ function submenu(id: 'faults' | 'edit', icon: 'crash' | 'pen', items: readonly V
   return items.length === 0 ? [] : [{ id, name: translate(`stage.menu.${id}`), icon, isIntervention: true, items }];
 }
 
-function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
-  const at = context.appearance.nodeAt(node);
+function nodeMenu(context: StageContext, node: string): Content {
+  const at = context.picture.appearance.nodeAt(node);
   const target = { kind: 'node', id: node } as const;
   const actions = at ? actionsOnNode(at, context.frame()) : [];
   const hasCopies = actions.some(({ id }) => id === 'copy-node');
@@ -150,7 +128,7 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
     .filter(({ intervention }) => intervention.kind !== 'redraw')
     .map((action) => verbOf(context, action));
   const edits = listEdits(context.board, [node]).filter(({ id }) => hasCopies || id === 'remove');
-  return [
+  const items = [
     ...(at ? listRequestItems(context.session, at) : []),
     ...faults.filter((verb) => !isRareFault(verb)),
     ...listFaults(context.board, [node]).filter(({ id }) => id === 'cut-off' || id === 'reconnect'),
@@ -163,23 +141,24 @@ function nodeVerbs(context: StageContext, node: string): readonly Verb[] {
     ]),
     inspect(context, target),
   ];
+  return { title: context.scene().node(node)?.spec.label ?? node, items };
 }
 
-function linkVerbs(context: StageContext, id: string, at: Point): readonly Verb[] {
+function linkMenu(context: StageContext, id: string, at: Point): Content {
   const mark = context.scene().link(id);
-  const link = context.appearance.linkAt(id);
-  if (!mark || !link) return [];
+  const link = context.picture.appearance.linkAt(id);
+  if (!mark || !link) return { title: id, items: [] };
   const { fraction } = nearestOn(mark.curve, at);
   // The nearer end can no longer send; the other one still can.
   const from = mark.spec.ends[fraction <= 0.5 ? 0 : 1];
-  return [
-    ...actionsOnLink(link, { position: cutPosition(fraction), from }).map((action) => verbOf(context, action)),
-    writing(context, { kind: 'link', id }),
-    inspect(context, { kind: 'link', id }),
-  ];
+  const target = { kind: 'link', id } as const;
+  const faults = actionsOnLink(link, { position: cutPosition(fraction), from }).map((action) =>
+    verbOf(context, action),
+  );
+  return { title: endsOf(mark), items: [...faults, writing(context, target), inspect(context, target)] };
 }
 
-function packetVerbs(context: StageContext, id: string): readonly Verb[] {
+function packetMenu(context: StageContext, id: string): Content {
   const target = { kind: 'packet', id } as const;
   const { session } = context;
   const query = { packet: id, event: session.player.playhead.event };
@@ -189,18 +168,22 @@ function packetVerbs(context: StageContext, id: string): readonly Verb[] {
     icon: 'right',
     onSelect: () => void startFollowing(session, query),
   };
-  return [
+  const items = [
     ...actionsOn(target, context.frame()).map((action) => verbOf(context, action)),
     inspect(context, target),
     ...(session.store.getState().requestOffers?.canFollow ? [follow] : []),
   ];
+  const flight = context.frame()?.flights.find((each) => each.packet === id);
+  return { title: flight ? messageName(flight.message, flight.process) : id, items };
 }
 
 /** The centre of a target, where its menu opens without a pointer. */
-export function middleOf(context: StageContext, target: Selection): Point {
+function middleOf(context: StageContext, target: Selection): Point {
   const node = target.kind === 'node' ? context.scene().node(target.id) : undefined;
   if (node) return node.box;
   const link = target.kind === 'link' ? context.scene().link(target.id) : undefined;
   if (link) return pointAt(link.curve, 0.5);
-  return context.packets.placeOf(target.id) ?? { x: context.root.clientWidth / 2, y: context.root.clientHeight / 2 };
+  return (
+    context.picture.packets.placeOf(target.id) ?? { x: context.root.clientWidth / 2, y: context.root.clientHeight / 2 }
+  );
 }

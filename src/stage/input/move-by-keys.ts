@@ -3,7 +3,7 @@ import { translate } from '../../base/i18n/text.ts';
 import type { StageContext } from './context.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { NodeMark } from '../scene/scene.ts';
-import { beginMove, type Moving } from './move-nodes.ts';
+import { beginMove, moveNodes, type Moving } from './move-nodes.ts';
 
 /** How far an arrow key nudges a node that is carried (px). */
 const NUDGE = 8;
@@ -29,14 +29,14 @@ export type KeyboardMover = {
 export function createKeyboardMover(context: StageContext): KeyboardMover {
   let carried: { readonly id: NodeId; readonly moving: Moving; by: Point } | null = null;
   const explain = ({ box }: NodeMark): void =>
-    context.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
+    context.picture.over.tip({ x: box.x, y: box.y + box.halfHeight }, translate('stage.carry'));
 
   function putDown(back: boolean): void {
     const moving = carried?.moving;
     carried = null;
     if (back) moving?.cancel();
     else moving?.drop();
-    context.over.tip(null);
+    context.picture.over.tip(null);
   }
 
   return {
@@ -55,7 +55,7 @@ export function createKeyboardMover(context: StageContext): KeyboardMover {
       if (arrow) {
         const far = shiftKey ? NUDGE_FAR : NUDGE;
         carried.by = { x: carried.by.x + arrow.x * far, y: carried.by.y + arrow.y * far };
-        context.moveNodes(carried.moving.shift(carried.by));
+        moveNodes(context, carried.moving.shift(carried.by));
         explain(node);
       } else if (key === 'Enter' || key === 'Escape') putDown(key === 'Escape');
       else return false;

@@ -1,6 +1,6 @@
 /** The inline field that edits a node's name or a link's cost. */
 import { translate } from '../../base/i18n/text.ts';
-import type { Selection } from '../../run/state/types.ts';
+import type { Session, Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { pointAt, type Point } from '../layout/geometry.ts';
 import { renaming } from '../editor/rename.ts';
@@ -30,8 +30,11 @@ export function openField(context: StageContext, target: Selection, coming?: Fie
         if (!problem) editingOf(context.session).rename(part, typed);
         return problem;
       }
-      if (!isWritten(target, typed)) return translate(isNode ? 'stage.name.empty' : 'stage.cost.number');
-      return void shown.there.then(() => write(context, target, typed));
+      if (typed === '' && isNode) return translate('stage.name.empty');
+      if (isNode) return void shown.there.then(() => rename(context.session, target.id, typed));
+      const cost = costIn(typed);
+      if (cost === null) return translate('stage.cost.number');
+      return void shown.there.then(() => context.act({ kind: 'set-link', link: target.id, set: { cost } }));
     },
     returnFocus: () => void shown.there.then(() => focusWhenDrawn(context, target)),
   });
@@ -43,38 +46,31 @@ export function openField(context: StageContext, target: Selection, coming?: Fie
 }
 
 /** A name or a cost can be typed before its node or link is drawn. By then the next field may have the focus. */
-function focusWhenDrawn({ session, root, scene, focusOn }: StageContext, target: Selection): void {
+function focusWhenDrawn({ session, root, scene, focus }: StageContext, target: Selection): void {
   const give = (): void => {
     if (!(target.kind === 'node' ? scene().node(target.id) : scene().link(target.id))) return;
     stop();
-    if (document.activeElement?.contains(root)) focusOn(target);
+    if (document.activeElement?.contains(root)) focus.give(target);
   };
   const stop = session.player.onFrame(give);
   give();
 }
 
-function writtenAt({ scene, appearance }: StageContext, { kind, id }: Selection): FieldTarget | null {
+function writtenAt({ scene, picture }: StageContext, { kind, id }: Selection): FieldTarget | null {
   const there = Promise.resolve();
   const node = kind === 'node' ? scene().node(id) : undefined;
   if (node) return { at: node.box, value: node.spec.label, there };
   const link = kind === 'link' ? scene().link(id) : undefined;
-  const cost = appearance.linkAt(id)?.state.directions[0].cost;
+  const cost = picture.appearance.linkAt(id)?.state.directions[0].cost;
   return link && cost !== undefined ? { at: pointAt(link.curve, 0.5), value: String(cost), there } : null;
-}
-
-/** Validates the input: any name is accepted, and a cost must be a number. */
-function isWritten({ kind }: Selection, typed: string): boolean {
-  return typed !== '' && (kind === 'node' || costIn(typed) !== null);
 }
 
 function costIn(typed: string): number | null {
   const cost = Number(typed.replace(',', '.'));
-  return Number.isFinite(cost) && cost >= 0 ? cost : null;
+  return typed !== '' && Number.isFinite(cost) && cost >= 0 ? cost : null;
 }
 
-function write({ session, act }: StageContext, { kind, id }: Selection, typed: string): void {
-  const cost = costIn(typed);
-  if (kind === 'link' && cost !== null) act({ kind: 'set-link', link: id, set: { cost } });
-  const edit = kind === 'node' ? renaming(session.store.getState(), id, typed) : null;
+function rename(session: Session, node: string, label: string): void {
+  const edit = renaming(session.store.getState(), node, label);
   if (edit) void session.edit(edit);
 }

@@ -13,6 +13,7 @@ import { findCopyOffset, groupOf, type Board } from '../gestures/board.ts';
 import { dividingCuts } from '../scene/divide.ts';
 import type { NodeMark } from '../scene/scene.ts';
 import type { StageContext } from './context.ts';
+import { moveNodes } from './move-nodes.ts';
 
 /** The current stage of each run. An edit of the source replaces a stage, and what was copied outlives that. */
 export const stages = new WeakMap<Session, StageContext>();
@@ -33,7 +34,7 @@ export function networkBoard(session: Session): Board {
     },
     select(group) {
       const [id] = group;
-      const focus = stages.get(session)?.focus();
+      const focus = stages.get(session)?.focus.target;
       const { activeElement } = document;
       session.select(id === undefined ? null : { kind: 'node', id, ...(group.length > 1 && { group }) });
       // Keys prefer the focus to the selection, so Delete would remove an original instead of its copy.
@@ -51,7 +52,7 @@ export function networkBoard(session: Session): Board {
 
 /** The nodes that a key means. None while a link or a packet has the focus. */
 export function listKeyTargets({ board, focus }: StageContext): readonly NodeId[] {
-  const focused = focus();
+  const focused = focus.target;
   if (!focused) return board.selected();
   return focused.kind === 'node' ? groupOf(board, focused.id) : [];
 }
@@ -71,7 +72,7 @@ async function duplicate(
   copied: NetworkNow,
   at?: Point,
 ): Promise<void> {
-  const { session, board } = stage;
+  const { session, board, arrangement } = stage;
   const { pasteOf } = await importWithRetry(() => import('../../../workers/io/members/paste.ts'));
   const action = pasteOf(originals, copied, currentNetwork(session));
   if (!action) return session.store.setState({ problem: { key: 'selection.gone', args: {} } });
@@ -85,7 +86,7 @@ async function duplicate(
     stop();
     const copies = board.all().filter((id) => !before.has(id));
     board.select(copies.slice(-originals.length));
-    stage.reveal();
+    if (!arrangement.showsAll) arrangement.fit();
   }
   selectCopies();
 }
@@ -105,7 +106,8 @@ function outlineOf({ box }: NodeMark) {
 }
 
 /** Places the last action's copies. Lanes and clusters have places of their own for a member. */
-function placeCopies({ session, scene, camera, moveNodes }: StageContext, at?: Point): void {
+function placeCopies(stage: StageContext, at?: Point): void {
+  const { session, scene, camera } = stage;
   const state = session.store.getState();
   const edit = findBranch(state.branches, state.branch)?.edit;
   const scenario = declaredScenarioOf(state);
@@ -118,5 +120,5 @@ function placeCopies({ session, scene, camera, moveNodes }: StageContext, at?: P
   const originals = pairs.map(({ original }) => outlineOf(original));
   const by = findCopyOffset(originals, scene().nodes.map(outlineOf), COPY_STEP, at);
   const beside = ({ box }: NodeMark) => camera.unproject({ x: box.x + by.x, y: box.y + by.y });
-  moveNodes(new Map(pairs.map(({ id, original }) => [id, beside(original)])));
+  moveNodes(stage, new Map(pairs.map(({ id, original }) => [id, beside(original)])));
 }

@@ -9,12 +9,13 @@ import { cutOf } from '../../run/frames/connection.ts';
 import { sidesOfStroke } from '../scene/stroke.ts';
 import { nodeAt, selectionOf, type Hit } from './hit-test.ts';
 import type { Gesture } from '../gestures/press.ts';
+import { addLink } from './edits.ts';
 
 export { grabPacket } from './grab-packet.ts';
 
 /** A new link from a node's rim to another node. */
 export function drawWire(context: StageContext, from: NodeId): Gesture {
-  const { over } = context;
+  const { over } = context.picture;
   const start = context.scene().node(from);
   const stop = (): void => {
     over.wire(null);
@@ -38,7 +39,7 @@ export function drawWire(context: StageContext, from: NodeId): Gesture {
     end: (at, moved) => {
       stop();
       const target = moved ? nodeAt(context, at) : undefined;
-      if (target && target.spec.id !== from) context.addLink(from, target.spec.id);
+      if (target && target.spec.id !== from) addLink(context, from, target.spec.id);
       else if (!moved) context.session.select({ kind: 'node', id: from });
     },
     cancel: stop,
@@ -47,7 +48,7 @@ export function drawWire(context: StageContext, from: NodeId): Gesture {
 
 /** The scissors: a press on a link cuts it or heals its crack, a stroke across links cuts them all in one step. */
 export function drawPen(context: StageContext, thing: Hit, at: Point, finger: boolean): Gesture {
-  const { over } = context;
+  const { over } = context.picture;
   const stroke: Point[] = [at];
   const crossed = new Map<LinkId, number>();
   const { store } = context.session;
@@ -83,10 +84,7 @@ export function drawPen(context: StageContext, thing: Hit, at: Point, finger: bo
     },
     end: (end, moved) => {
       stop();
-      if (!moved) {
-        snip(context, thing, end);
-        return;
-      }
+      if (!moved) return snip(context, thing, end);
       const action = strokeAction(crossed);
       if (action) context.act(action, [...crossed.keys()]);
     },
@@ -118,24 +116,16 @@ function parts(context: StageContext, [one, other]: NonNullable<Stroke['sides']>
 }
 
 function isWhollyCut(context: StageContext, link: LinkId): boolean {
-  const state = context.appearance.linkAt(link)?.state;
+  const state = context.picture.appearance.linkAt(link)?.state;
   return state !== undefined && cutOf(state)?.oneWay === null;
 }
 
 function snip(context: StageContext, thing: Hit, at: Point): void {
-  if (thing?.kind === 'crack') {
-    context.heal(thing.key);
-    return;
-  }
-  if (thing?.kind !== 'link') {
-    context.session.select(selectionOf(thing));
-    return;
-  }
+  if (thing?.kind === 'crack') return context.heal(thing.key);
+  if (thing?.kind !== 'link') return context.session.select(selectionOf(thing));
   const link = context.scene().link(thing.id);
   if (!link) return;
-  const state = context.appearance.linkAt(thing.id)?.state;
-  if (state && cutOf(state)) context.act({ kind: 'restore', link: thing.id });
-  else {
-    context.act({ kind: 'cut', link: thing.id, position: cutPosition(nearestOn(link.curve, at).fraction) }, [thing.id]);
-  }
+  const state = context.picture.appearance.linkAt(thing.id)?.state;
+  if (state && cutOf(state)) return context.act({ kind: 'restore', link: thing.id });
+  context.act({ kind: 'cut', link: thing.id, position: cutPosition(nearestOn(link.curve, at).fraction) }, [thing.id]);
 }
