@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { createJSONStorage, persist, type StateStorage } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
 import { embedding } from './embedding.ts';
+import { tryStorage } from '../util/storage.ts';
 
 export type Theme = 'light' | 'dark' | 'system';
 export type Language = 'en' | 'zh';
@@ -44,11 +45,7 @@ const storage: StateStorage = {
 };
 
 function tried<Value>(use: () => Value): Value | null {
-  try {
-    return embedding ? null : use();
-  } catch {
-    return null;
-  }
+  return embedding ? null : tryStorage(use);
 }
 
 const themes: readonly unknown[] = ['light', 'dark', 'system'] satisfies Theme[];

@@ -1,6 +1,7 @@
 /** Remembers which source code the user has written or has agreed to run, as SHA-256 hashes in `localStorage`. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { tryStorage } from '../../base/util/storage.ts';
 
 const STORAGE_KEY = 'netsplit.agreed';
 /**
@@ -17,22 +18,15 @@ const agreedOnPage = new Set<string>();
 const digestOf = (code: string): string => bytesToHex(sha256(utf8ToBytes(code)));
 
 function stored(): readonly string[] {
-  try {
-    return localStorage.getItem(STORAGE_KEY)?.split(' ') ?? [];
-  } catch {
-    return [];
-  }
+  return tryStorage(() => localStorage.getItem(STORAGE_KEY))?.split(' ') ?? [];
 }
 
 export function agreeTo(code: string): void {
   const digest = digestOf(code);
   agreedOnPage.add(digest);
   const digests = [...stored().filter((other) => other !== digest), digest].slice(-REMEMBERED_MAX);
-  try {
-    localStorage.setItem(STORAGE_KEY, digests.join(' '));
-  } catch {
-    // The browser refuses storage. Autosave warns the user of that, so the error is ignored here.
-  }
+  // If the browser refuses storage, autosave warns the user of that.
+  tryStorage(() => localStorage.setItem(STORAGE_KEY, digests.join(' ')));
 }
 
 export function isAgreedTo(code: string): boolean {

@@ -4,6 +4,7 @@ import type { AddressedIntervention } from '../../../workers/core/model/interven
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { appliesToOneRun } from '../settings/compared.ts';
 import type { RecentRun } from './types.ts';
+import { tryStorage } from '../../base/util/storage.ts';
 
 type LastRun = {
   readonly scenario: string;
@@ -22,8 +23,8 @@ const REVISION = 1;
  * Converts the old `localStorage` entry, if there is one, to a recording, passes it to `keep`, and deletes the entry.
  */
 export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) => Promise<unknown>): Promise<void> {
-  const last = lastRun();
-  if (!last) return;
+  const last = tryStorage((): unknown => JSON.parse(localStorage.getItem(KEY) ?? 'null'));
+  if (!isLastRun(last)) return;
   // An old entry that cannot be replayed is deleted. If `keep` fails instead, the entry stays for the next attempt.
   const recording = await recordingOf(simulator, last).catch(() => null);
   if (recording) {
@@ -37,16 +38,6 @@ export async function takeLastRun(simulator: Simulator, keep: (run: RecentRun) =
     });
   }
   localStorage.removeItem(KEY);
-}
-
-function lastRun(): LastRun | null {
-  try {
-    const kept: unknown = JSON.parse(localStorage.getItem(KEY) ?? 'null');
-    return isLastRun(kept) ? kept : null;
-  } catch {
-    // `localStorage` is refused, or the entry is not valid JSON.
-    return null;
-  }
 }
 
 function isLastRun(value: unknown): value is LastRun {

@@ -5,6 +5,7 @@
 import { isObject, type Json } from '../../../workers/core/util/json.ts';
 import { isKept } from './tab-run.ts';
 import type { RecentRun, Version } from './types.ts';
+import { tryStorage } from '../../base/util/storage.ts';
 
 const PREFIX = 'netsplit.pending-run ';
 
@@ -32,28 +33,18 @@ export function addPendingRun(pending: PendingRun): () => void {
   }
 }
 
-function parsePendingRun(text: string): PendingRun | null {
-  try {
-    const value: Json = JSON.parse(text);
-    return isObject(value) && isKept(value['run']) ? (value as PendingRun) : null;
-  } catch {
-    return null;
-  }
-}
-
 /** The records that wait to be written to IndexedDB, the oldest first. */
 export function listPendingRuns(): readonly (PendingRun & { readonly remove: () => void })[] {
-  try {
-    const keys = Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? '');
-    return keys
-      .filter((key) => key.startsWith(PREFIX))
-      .flatMap((key) => {
-        const text = localStorage.getItem(key) ?? '';
-        const pending = parsePendingRun(text);
-        return pending ? [{ ...pending, remove: () => removeUnchanged(key, text) }] : [];
-      })
-      .sort((a, b) => a.run.at - b.run.at);
-  } catch {
-    return [];
-  }
+  const keys = tryStorage(() => Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? ''));
+  return (keys ?? [])
+    .filter((key) => key.startsWith(PREFIX))
+    .flatMap((key) => tryStorage(() => readPendingRun(key)) ?? [])
+    .sort((a, b) => a.run.at - b.run.at);
+}
+
+function readPendingRun(key: string) {
+  const text = localStorage.getItem(key) ?? '';
+  const value: Json = JSON.parse(text);
+  if (!isObject(value) || !isKept(value['run'])) return null;
+  return { ...(value as PendingRun), remove: () => removeUnchanged(key, text) };
 }

@@ -4,6 +4,7 @@
  */
 import type { KeptRun } from '../state/source.ts';
 import { normalizeHash } from './route.ts';
+import { tryStorage } from '../../base/util/storage.ts';
 
 export const TAB_KEY = 'netsplit.run';
 
@@ -16,13 +17,8 @@ export function isReturn(): boolean {
 /** The run that this tab had open before a reload; null for a newly opened page. */
 export function keptRun(): KeptRun | null {
   if (!isReturn()) return null;
-  try {
-    const kept: unknown = JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null');
-    return isKept(kept) ? { ...kept, hash: normalizeHash(kept.hash) } : null;
-  } catch {
-    // `sessionStorage` is refused, or the entry is not valid JSON.
-    return null;
-  }
+  const kept = tryStorage((): unknown => JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null'));
+  return isKept(kept) ? { ...kept, hash: normalizeHash(kept.hash) } : null;
 }
 
 /** Checks only the rough shape of a stored run; the worker later validates its recording like an imported one. */
