@@ -58,22 +58,12 @@ export class CutLinks {
    * @returns whether it is of a kind that cuts or restores links
    */
   do(action: Intervention): boolean {
-    switch (action.kind) {
-      case 'cut':
-        this.take(action);
-        return true;
-      case 'partition':
-        for (const each of action.cuts) this.take(each);
-        return true;
-      case 'restore':
-        this.mend(action.link);
-        return true;
-      case 'heal':
-        for (const link of action.links) this.mend(link);
-        return true;
-      default:
-        return false;
-    }
+    if (action.kind === 'cut') this.take(action);
+    else if (action.kind === 'partition') for (const each of action.cuts) this.take(each);
+    else if (action.kind === 'restore') this.mend(action.link);
+    else if (action.kind === 'heal') for (const link of action.links) this.mend(link);
+    else return false;
+    return true;
   }
 
   /** Whether at least one direction of the link is not cut. */

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { Destination } from './destination.ts';
 import { timeOfPlace, type MergedPosition } from './merge.ts';
 import { placeWith, currentStop, type Stop } from './shared-clock.ts';
-import { stepDuration, tweenAt } from './motion.ts';
+import { stepDuration, tweenAt, type Tween } from './motion.ts';
 import { advancePlayback, type Pacer, type Played } from './playing.ts';
 import type { Screen } from './screen.ts';
 import { Stepper } from './stepper.ts';
@@ -33,14 +33,6 @@ export interface Driver {
   interrupt(): void;
 }
 
-/** An animation that moves every run's playhead from `from` to `to`. `began` and `duration` are wall-clock ms. */
-type Glide = {
-  readonly from: readonly Playhead[];
-  readonly to: readonly Playhead[];
-  readonly began: number;
-  readonly duration: number;
-};
-
 /**
  * Plays one run, or several side by side in sync. All playheads have the same simulated time. Events play in time
  * order; ties go to the earlier run. When one run stops at an event, the other runs play everything that precedes that
@@ -53,19 +45,15 @@ export class Playback {
   /** Both are loaded after the first frame. */
   auto: Pacer | null = null;
   driver: Driver | null = null;
+  runs: readonly Screen[];
+  /** The pending seek, which completes when all its chunks have arrived. */
+  target: Destination | null = null;
   /** Callbacks to call once no seek is pending and every run has a frame. */
   private arrivals: (() => void)[] = [];
   private readonly options: PlaybackOptions;
-  private runs: readonly Screen[];
-  /** The pending seek, which completes when all its chunks have arrived. */
-  private target: Destination | null = null;
-  private readonly steps = new Stepper({
-    runs: () => this.runs,
-    target: () => this.target,
-    stepTowards: (place, atOnce) => this.stepTowards(place, atOnce),
-    goTo: (stops) => this.goTo(stops),
-  });
-  private glide: Glide | null = null;
+  private readonly steps: Stepper = new Stepper(this);
+  /** The animation of a step, for each run. */
+  private glide: readonly Tween[] | null = null;
   private played: Played | null = null;
   private direction: 1 | -1 = 1;
   /** The callbacks for the next animation frame. */
@@ -122,17 +110,11 @@ export class Playback {
     this.tellIdle();
   }
 
-  /** Moves one run a step forward or back. The other runs move to the same time. */
-  step(run: Screen, direction: 1 | -1): void {
+  /** Moves one run a step forward or back, or to a node's next event. The other runs move to the same time. */
+  step(run: Screen, direction: 1 | -1, node?: NodeId): void {
     this.beginStep(direction);
-    this.steps.step(run, direction);
-    this.tellIdle();
-  }
-
-  /** Moves one run to a node's next event. The other runs move to the same time. */
-  stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
-    this.beginStep(direction);
-    this.steps.stepTo(run, node, direction);
+    if (node === undefined) this.steps.step(run, direction);
+    else this.steps.stepTo(run, node, direction);
     this.tellIdle();
   }
 
@@ -183,11 +165,6 @@ export class Playback {
     const [first] = stops;
     if (first) this.direction = (target.stopOf(first[0])?.event ?? Infinity) < first[0].playhead.event ? -1 : 1;
     this.arrive();
-  }
-
-  /** The position that a run's pending seek is heading for, if any. */
-  sought(run: Screen): Stop | undefined {
-    return this.target?.stopOf(run);
   }
 
   /** Keeps the sessions' `idle` flag false until `work` has settled. */
@@ -268,18 +245,19 @@ export class Playback {
     this.direction = direction;
   }
 
-  private stepTowards(place: MergedPosition, atOnce: boolean): void {
+  /** Moves every run to its event in `place`; all these events must be loaded. `atOnce` skips the animation. */
+  stepTowards(place: MergedPosition, atOnce: boolean): void {
     const time = timeOfPlace(this.runs, place) ?? 0;
     this.moveTo(place, time, atOnce ? 0 : stepDuration(Math.abs(time - (this.runs[0]?.playhead.time ?? time))));
   }
 
   /** Moves every run to its event in `place`, animated over `duration` ms. All these events must be loaded. */
   private moveTo(place: MergedPosition, time: Nanoseconds, duration: number): void {
-    const from = this.runs.map((run) => run.playhead);
     const to = place.map((event) => ({ event, time }));
     if (duration === 0 || this.options.reducedMotion()) this.showAll(to);
     else {
-      this.glide = { from, to, began: this.options.clock.now(), duration };
+      const began = this.options.clock.now();
+      this.glide = this.runs.map((run, at) => ({ from: run.playhead, to: to[at]!, began, duration }));
       this.wake();
     }
     this.tellIdle();
@@ -295,7 +273,7 @@ export class Playback {
   private finishGlide(): void {
     const { glide } = this;
     this.glide = null;
-    if (glide) this.showAll(glide.to);
+    if (glide) this.showAll(glide.map(({ to }) => to));
   }
 
   private readonly tick = (now: number): void => {
@@ -311,13 +289,10 @@ export class Playback {
     if (this.played || this.glide || this.driver?.isMoving) this.wake();
   };
 
-  private moveGlide({ from, to, began, duration }: Glide, now: number): void {
-    const playheads = this.runs.map((run, at) => {
-      const here = run.playhead;
-      return tweenAt({ from: from[at] ?? here, to: to[at] ?? here, began, duration }, now, (time) =>
-        run.chunks.locate(run.branch ?? 0, time),
-      );
-    });
+  private moveGlide(glide: readonly Tween[], now: number): void {
+    const playheads = this.runs.map((run, at) =>
+      tweenAt(glide[at]!, now, (time) => run.chunks.locate(run.branch ?? 0, time)),
+    );
     if (playheads.every(({ done }) => done)) this.glide = null;
     this.showAll(playheads.map(({ playhead }) => playhead));
   }

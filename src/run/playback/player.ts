@@ -58,10 +58,7 @@ export class TapePlayer implements Player {
   }
 
   step(direction: 1 | -1, node?: NodeId): void {
-    this.playback.turns.after(() => {
-      if (node === undefined) this.playback.step(this.screen, direction);
-      else this.playback.stepTo(this.screen, node, direction);
-    });
+    this.playback.turns.after(() => this.playback.step(this.screen, direction, node));
   }
 
   loadedStep(from: number, direction: 1 | -1): LoadedStep | null {

@@ -3,20 +3,12 @@ import type { BranchId, EventChunk } from '../../../workers/service/contract.ts'
 import type { TapeEvent } from '../../../workers/core/model/event.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { isStep } from '../frames/hidden.ts';
-import type { Destination } from './destination.ts';
-import type { MergedPosition } from './merge.ts';
 import type { Screen } from './screen.ts';
-import { placeWith, type Stop } from './shared-clock.ts';
+import { placeWith } from './shared-clock.ts';
+import type { Playback } from './playback.ts';
 
 /** The operations of `Playback` that single-stepping needs. */
-export type Mover = {
-  readonly runs: () => readonly Screen[];
-  /** The pending seek, if any. */
-  readonly target: () => Destination | null;
-  /** Moves every run to its event in `place`; all these events must be loaded. `atOnce` skips the animation. */
-  readonly stepTowards: (place: MergedPosition, atOnce: boolean) => void;
-  readonly goTo: (stops: ReadonlyMap<Screen, Stop>) => void;
-};
+type Mover = Readonly<Pick<Playback, 'runs' | 'target' | 'stepTowards' | 'goTo'>>;
 
 /** A search for the next event that passes `isWanted`. It is suspended while chunks of events load. */
 type Search = {
@@ -54,7 +46,7 @@ export class Stepper {
   stepTo(run: Screen, node: NodeId, direction: 1 | -1): void {
     const state = run.store.getState();
     const isWanted: Search['isWanted'] = (event, chunk) => event.node === node && isStep(chunk, event.event, state);
-    const from = this.mover.target()?.stopOf(run)?.event ?? run.playhead.event;
+    const from = this.mover.target?.stopOf(run)?.event ?? run.playhead.event;
     this.look({ run, isWanted, direction, from, toEnd: false }, false);
   }
 
@@ -94,7 +86,7 @@ export class Stepper {
   }
 
   private get isWaiting(): boolean {
-    return this.mover.target() !== null || this.isSearching;
+    return this.mover.target !== null || this.isSearching;
   }
 
   private walk(run: Screen, direction: 1 | -1, atOnce: boolean): void {
@@ -132,7 +124,7 @@ export class Stepper {
   }
 
   private go(run: Screen, branch: BranchId, event: number, atOnce: boolean): void {
-    const place = this.mover.target() ? null : placeWith(this.mover.runs(), run, branch, event);
+    const place = this.mover.target ? null : placeWith(this.mover.runs, run, branch, event);
     if (place) this.mover.stepTowards(place, atOnce);
     else this.mover.goTo(new Map([[run, { branch, event, time: null }]]));
   }

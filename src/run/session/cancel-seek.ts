@@ -40,7 +40,7 @@ async function computedOf(run: OpenSession): Promise<Computed> {
   const { info, branch } = run.store.getState();
   // Ask the worker how far the run is computed: the copy in the store may be out of date.
   const index = await run.simulator.index(info.run, branch);
-  return { run, index, sought: run.player.playback.sought(run.player.screen) };
+  return { run, index, sought: run.player.playback.target?.stopOf(run.player.screen) };
 }
 
 function isBeyond(sought: Stop | undefined, index: TapeIndex): boolean {

@@ -21,11 +21,9 @@ export async function createSession(
     return original;
   }
   if (source.kind !== 'link') return opened;
-  const instead: Source = { kind: 'scenario', request: { scenario: source.scenario } };
-  const scenario = await openRun(client.simulator, instead);
+  const scenario = await createSession(client, { kind: 'scenario', request: { scenario: source.scenario } }, options);
   // If the fallback scenario is missing too, the link's own problem is the more useful one to report.
   if (!scenario.ok) return opened;
-  const session = new OpenSession(client, instead, scenario.value, options);
-  session.store.setState({ problem: { key: 'share.unreadable', args: {}, because: opened.problem } });
-  return { ok: true, value: session };
+  scenario.value.store.setState({ problem: { key: 'share.unreadable', args: {}, because: opened.problem } });
+  return scenario;
 }

@@ -75,8 +75,10 @@ class Connection {
   private blockedBy: RunningCode | null = null;
   private isStopOverdue = false;
   dead: WorkerDied | null = null;
+  /** Resolves when the worker has answered the handshake. */
+  readonly greeted: Promise<void>;
 
-  constructor(worker: Worker, onDeath: (reason: WorkerDied) => void) {
+  constructor(worker: Worker, mayRun: MayRun, onDeath: (reason: WorkerDied) => void) {
     this.worker = worker;
     this.onDeath = onDeath;
     this.remote = wrap<Simulator>(worker);
@@ -97,6 +99,8 @@ class Connection {
         navigator.locks.request(data.lock, () => this.die(new WorkerDied('The worker ended'))).catch(() => {});
       }
     });
+    this.greeted = this.greet(mayRun);
+    this.greeted.catch(() => {});
   }
 
   private die(reason: WorkerDied): void {
@@ -146,7 +150,7 @@ class Connection {
     }
   }
 
-  async greet(mayRun: MayRun): Promise<void> {
+  private async greet(mayRun: MayRun): Promise<void> {
     const { version } = await this.call((remote) => remote.hello(CONTRACT_VERSION, proxy(mayRun)));
     if (version === CONTRACT_VERSION) return;
     // The page and the worker come from different builds, because the browser has cached one of them.
@@ -215,22 +219,16 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     }
     for (const listener of listeners) listener(reason);
   };
-  let connection = new Connection(start(), died);
-  let greeting = connection.greet(mayRun);
-  greeting.catch(() => {});
+  let connection = new Connection(start(), mayRun, died);
 
   const restart = async (): Promise<void> => {
-    if (connection.dead) {
-      connection = new Connection(start(), died);
-      greeting = connection.greet(mayRun);
-      greeting.catch(() => {});
-    }
-    await greeting;
+    if (connection.dead) connection = new Connection(start(), mayRun, died);
+    await connection.greeted;
   };
   // Calls the worker like `ask` below, but without marking the page as busy, because polling continues for as long as
   // the worker simulates ahead.
   const poll: Send = async (question) => {
-    await greeting;
+    await connection.greeted;
     return connection.call(question);
   };
   const ask: Send = (question) => (tracked ? trackWork('answers', poll(question)) : poll(question));
@@ -287,7 +285,7 @@ export function connectToWorker(start: () => Worker, { tracked = false } = {}): 
     readRecording: forward('readRecording', askAny),
     chunk: (request, slot) => askOf(request.run, (remote) => gather(remote, request, slot)),
     progress: forward('progress', poll),
-    stop: (task) => greeting.then(() => connection.stop(task)),
+    stop: (task) => connection.greeted.then(() => connection.stop(task)),
     index: forwardForRun('index', poll),
     keySteps: forwardForRun('keySteps', askInBackground),
     answer: forwardForRun('answer', askInBackground),
