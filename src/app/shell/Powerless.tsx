@@ -8,26 +8,15 @@ import { Icon } from '../../base/ui/icons.tsx';
 import { longNames } from '../../run/state/session-names.ts';
 import type { Frame, Session } from '../../run/state/types.ts';
 import { withoutMajoritySince } from '../../stage/scene/majority-since.ts';
+import { interventionsOf } from '../../run/state/branches.ts';
+
+type Props = { readonly session: Session; readonly frame: Frame; readonly leader: NodeId };
 
 /** Warns of a leader without a reachable majority, which happens even in a correct protocol. */
-export function Powerless({
-  session,
-  frame,
-  leader,
-}: {
-  readonly session: Session;
-  readonly frame: Frame;
-  readonly leader: NodeId;
-}): ReactNode {
+export function Powerless({ session, frame, leader }: Props): ReactNode {
   const text = useText();
-  const branch = useStore(session.store, (state) => state.branches.find((each) => each.branch === state.branch));
-  const since = withoutMajoritySince(
-    leader,
-    frame.nodes,
-    frame.links,
-    branch?.interventions ?? [],
-    frame.playhead.time,
-  );
+  const interventions = useStore(session.store, interventionsOf);
+  const since = withoutMajoritySince(leader, frame.nodes, frame.links, interventions, frame.playhead.time);
   // A broker may lead the controllers, and be drawn as a follower of every partition.
   const { scenario } = session.store.getState().info;
   const layer = frame.nodes.find(({ spec }) => spec.id === leader)?.processes.find(({ view }) => view.voters);

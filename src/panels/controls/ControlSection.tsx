@@ -2,7 +2,6 @@ import { memo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Control } from '../../../workers/core/model/presentation/control.ts';
 import type { Json, JsonObject } from '../../../workers/core/util/json.ts';
-import type { Parameter } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import { useText } from '../../base/i18n/text.ts';
 import type { Session } from '../../run/state/types.ts';
@@ -104,7 +103,7 @@ type RowProps = Omit<SectionProps, 'controls'> & { readonly control: Control };
 function ControlRow({ session, node, protocol, control, settingsOn }: RowProps): ReactNode {
   const text = useText();
   const { scenario } = session.store.getState().info;
-  const { setting, at, each, members } = control;
+  const { setting, at, each, members, groups, step } = control;
   const settings = spelledOut(
     control,
     settingsOn(protocol, nodeHoldingSetting(control, settingsOn(protocol, node), node)),
@@ -114,24 +113,35 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
   );
   const change = (value: Json): void =>
     void session.act(configureIntervention(control, settings, protocol, node, value));
-  const field = (
-    <ControlField
-      control={control}
-      settings={settings}
-      node={node}
-      parameter={parameterOfControl(scenario, protocol, control)}
-      name={name}
-      change={change}
-    />
-  );
+  const drawField = (): ReactNode => {
+    if (members) {
+      const isMember = nodesUnderKey(settings, setting).includes(node);
+      return (
+        <Switch
+          aria-label={name}
+          isOn={isMember}
+          change={(holds) => change(withMember(settings, setting, node, holds))}
+        />
+      );
+    }
+    if (groups) return <ChoiceButton control={control} settings={settings} aside={[]} choose={change} />;
+    const parameter = parameterOfControl(scenario, protocol, control);
+    if (!parameter) return null;
+    const field = { parameter, setting, step, value: settings[setting] ?? parameter.default, name, change };
+    if (each === undefined) return <LiveSettingField {...field} />;
+    const nodes = nodesUnderKey(settings, each);
+    if (at === each) return <NodeValueField {...field} nodes={nodes} node={node} />;
+    if (isSpread(control, settings)) return <NodeValueFields {...field} nodes={nodes} />;
+    return <LiveSettingField {...field} step={undefined} />;
+  };
   return isSpread(control, settings) ? (
     <tr>
-      <td colSpan={2}>{field}</td>
+      <td colSpan={2}>{drawField()}</td>
     </tr>
   ) : (
     <tr>
       <th scope="row">{name}</th>
-      <td>{field}</td>
+      <td>{drawField()}</td>
     </tr>
   );
 }
@@ -139,37 +149,4 @@ function ControlRow({ session, node, protocol, control, settingsOn }: RowProps):
 /** Whether there is a field for each of several nodes. */
 function isSpread({ at, each }: Control, settings: JsonObject): boolean {
   return each !== undefined && at !== each && nodesUnderKey(settings, each).length <= FIELDS_MAX;
-}
-
-type FieldProps = {
-  readonly control: Control;
-  readonly settings: JsonObject;
-  readonly node: NodeId;
-  readonly parameter: Parameter | undefined;
-  readonly name: string;
-  readonly change: (value: Json) => void;
-};
-
-function ControlField({ control, settings, node, parameter, name, change }: FieldProps): ReactNode {
-  const { setting, at, each, members, groups, step } = control;
-  if (members) {
-    return (
-      <Switch
-        aria-label={name}
-        isOn={nodesUnderKey(settings, setting).includes(node)}
-        change={(holds) => change(withMember(settings, setting, node, holds))}
-      />
-    );
-  }
-  if (groups) return <ChoiceButton control={control} settings={settings} aside={[]} choose={change} />;
-  if (!parameter) return null;
-  const field = { parameter, setting, step, value: settings[setting] ?? parameter.default, name, change };
-  if (each === undefined) return <LiveSettingField {...field} />;
-  const nodes = nodesUnderKey(settings, each);
-  if (at === each) return <NodeValueField {...field} nodes={nodes} node={node} />;
-  return isSpread(control, settings) ? (
-    <NodeValueFields {...field} nodes={nodes} />
-  ) : (
-    <LiveSettingField {...field} step={undefined} />
-  );
 }

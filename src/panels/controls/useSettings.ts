@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { JsonObject } from '../../../workers/core/util/json.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { findBranch } from '../../run/state/branches.ts';
+import { interventionsOf } from '../../run/state/branches.ts';
 import type { Session } from '../../run/state/types.ts';
 import { doneAt, currentSettings } from '../../run/settings/settings.ts';
 
@@ -12,9 +12,9 @@ export type Settings = (protocol: string, node: NodeId | null) => JsonObject;
 export function useSettings(session: Session): Settings {
   const done = useSettingsKey(session);
   return useMemo(() => {
-    const { info, branches, branch } = session.store.getState();
-    const interventions = findBranch(branches, branch)?.interventions.slice(0, doneCount(done)) ?? [];
-    return (protocol, node) => currentSettings(info.scenario, interventions, protocol, node);
+    const state = session.store.getState();
+    const interventions = interventionsOf(state).slice(0, doneCount(done));
+    return (protocol, node) => currentSettings(state.info.scenario, interventions, protocol, node);
   }, [session, done]);
 }
 
@@ -32,11 +32,9 @@ function subscribe(session: Session, changed: () => void): () => void {
 }
 
 /** A comparable key of the interventions so far: `BRANCH:COUNT`. */
-function doneInBranch(session: Session): string {
-  const { branches, branch } = session.store.getState();
-  const interventions = findBranch(branches, branch)?.interventions ?? [];
-  const { playhead } = session.player;
-  return `${branch}:${interventions.length === 0 ? 0 : doneAt(interventions, playhead, session.player.chunk())}`;
+function doneInBranch({ store, player }: Session): string {
+  const state = store.getState();
+  return `${state.branch}:${doneAt(interventionsOf(state), player.playhead, player.chunk())}`;
 }
 
 function doneCount(done: string): number {

@@ -106,18 +106,15 @@ function withNodeChoices(parameter: Parameter, { topology }: Scenario): Paramete
 }
 
 /** The text for a parameter's valid range, with its unit. */
-function describeRange({ type, list, minimum, maximum, prime }: Parameter, text: Translate): string {
+function describeRange(parameter: Parameter, text: Translate): string {
+  const { list, prime } = parameter;
+  const parts = [writeBounds(parameter), prime && text('parameters.prime'), list && text('parameters.list')];
+  return parts.filter(Boolean).join(text('parameters.then'));
+}
+
+function writeBounds({ type, minimum, maximum }: Parameter): string {
   const write = type === 'duration' ? formatDuration : formatNumber;
   const from = minimum ?? (type === 'duration' ? 0 : undefined);
-  const range =
-    from !== undefined && maximum !== undefined
-      ? `${write(from)} … ${write(maximum)}`
-      : from !== undefined
-        ? `≥ ${write(from)}`
-        : maximum !== undefined
-          ? `≤ ${write(maximum)}`
-          : '';
-  return [range, prime ? text('parameters.prime') : '', list ? text('parameters.list') : '']
-    .filter((part) => part !== '')
-    .join(text('parameters.then'));
+  if (from === undefined) return maximum === undefined ? '' : `≤ ${write(maximum)}`;
+  return maximum === undefined ? `≥ ${write(from)}` : `${write(from)} … ${write(maximum)}`;
 }

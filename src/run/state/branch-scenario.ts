@@ -1,6 +1,6 @@
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { BranchId } from '../../../workers/service/contract.ts';
-import { factsOfBranch, findBranch } from './branches.ts';
+import { factsOfBranch, findBranch, interventionsOf } from './branches.ts';
 import type { Frame, SessionState } from './types.ts';
 import type { NodeId, Topology } from '../../../workers/core/model/topology.ts';
 import { appearanceOf } from '../../base/protocols/appearance.ts';
@@ -28,6 +28,6 @@ export const declaredScenarioOf = (state: SessionState): DeclaredScenario => ({
 });
 
 /** The name of a node's part; for an instance that has joined, its original's part. Outside a system, the node's id. */
-export function partOf(node: NodeId, { info, branches, branch }: SessionState): string {
-  return lookUp(info.parts ?? {}, originalOf(node, findBranch(branches, branch)!.interventions)) ?? node;
+export function partOf(node: NodeId, state: SessionState): string {
+  return lookUp(state.info.parts ?? {}, originalOf(node, interventionsOf(state))) ?? node;
 }

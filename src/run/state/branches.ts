@@ -17,7 +17,7 @@ import {
   type NetworkChange,
 } from '../../../workers/core/model/intervention.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
-import type { Playhead, Session } from './types.ts';
+import type { SessionState, Playhead, Session } from './types.ts';
 
 /**
  * Where in the event order to insert an intervention so that it comes directly after the playhead: the playhead's
@@ -49,6 +49,13 @@ export async function addressAt(
 
 export function findBranch(branches: readonly BranchInfo[], branch: BranchId): BranchInfo | undefined {
   return branches.find((candidate) => candidate.branch === branch);
+}
+
+const NONE: BranchInfo['interventions'] = [];
+
+/** The interventions of the current branch. */
+export function interventionsOf({ branches, branch }: Pick<SessionState, 'branches' | 'branch'>) {
+  return findBranch(branches, branch)?.interventions ?? NONE;
 }
 
 /** A branch and its ancestors, the branch first. */

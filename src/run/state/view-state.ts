@@ -1,7 +1,7 @@
 import type { RecordingExtras, ViewState } from '../../../workers/service/contract.ts';
 import { EVENTS_MAX } from '../../../workers/core/model/recording.ts';
 import type { Lesson } from '../../../workers/core/model/presentation/lesson.ts';
-import { findBranch } from './branches.ts';
+import { interventionsOf } from './branches.ts';
 import { ownBranch, withoutPreviews } from './previews.ts';
 import { isAuthoring } from './lesson.ts';
 import type { Session, SessionState } from './types.ts';
@@ -49,8 +49,8 @@ export function isBeyondRecording(session: Session): boolean {
 }
 
 /** The lesson that is being edited, updated with the author's interventions in the current branch. */
-export function withAuthorsRun(lesson: Lesson, { branches, branch }: SessionState): Lesson {
-  return { ...lesson, interventions: findBranch(branches, branch)?.interventions ?? [] };
+export function withAuthorsRun(lesson: Lesson, state: SessionState): Lesson {
+  return { ...lesson, interventions: interventionsOf(state) };
 }
 
 /** A lesson as its author shares it: reset to the start, without the branches and answers from editing. */

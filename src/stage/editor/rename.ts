@@ -1,6 +1,6 @@
 import type { BranchEdit } from '../../../workers/service/contract.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
-import { findBranch } from '../../run/state/branches.ts';
+import { interventionsOf } from '../../run/state/branches.ts';
 import type { SessionState } from '../../run/state/types.ts';
 
 /**
@@ -8,14 +8,14 @@ import type { SessionState } from '../../run/state/types.ts';
  * @returns null if there is no such node
  */
 export function renaming(
-  { info, branches, branch }: Pick<SessionState, 'info' | 'branches' | 'branch'>,
+  state: Pick<SessionState, 'info' | 'branches' | 'branch'>,
   node: NodeId,
   label: string,
 ): BranchEdit | null {
-  if (info.scenario.topology.nodes.some(({ id }) => id === node)) {
+  if (state.info.scenario.topology.nodes.some(({ id }) => id === node)) {
     return { kind: 'draw', do: { kind: 'rename', node, label } };
   }
-  for (const { id, do: action } of findBranch(branches, branch)?.interventions ?? []) {
+  for (const { id, do: action } of interventionsOf(state)) {
     if (action.kind === 'add-node' && action.node.id === node) {
       return { kind: 'replace', id, do: { ...action, node: { ...action.node, label } } };
     }

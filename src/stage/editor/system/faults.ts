@@ -6,7 +6,7 @@ import type { ShortForm } from '../../../../workers/service/contract.ts';
 import { currentSettings } from '../../../run/settings/settings.ts';
 import type { Frame, LinkAt, NodeAt, Session } from '../../../run/state/types.ts';
 import { partOf } from '../../../run/state/branch-scenario.ts';
-import { findBranch } from '../../../run/state/branches.ts';
+import { interventionsOf } from '../../../run/state/branches.ts';
 
 /** The design's instances, and those that have joined by the time of this frame. */
 export function withJoined(session: Session, form: ShortForm, frame: Frame | null): ShortForm {
@@ -26,13 +26,14 @@ export function listInstances({ instances }: ShortForm, card: Card): string[] {
 
 /** Whether an event has given these nodes other settings than the design has. */
 export function isReconfigured(session: Session, nodes: readonly string[], frame: Frame | null): boolean {
-  const { info, branches, branch } = session.store.getState();
-  const { interventions = [] } = findBranch(branches, branch) ?? {};
-  const done = interventions.filter((each) => each.at.time <= (frame?.playhead.time ?? -1) && !isFollowUp(each));
+  const state = session.store.getState();
+  const done = interventionsOf(state).filter(
+    (each) => each.at.time <= (frame?.playhead.time ?? -1) && !isFollowUp(each),
+  );
   return done.some(({ do: action }) => {
     if (action.kind !== 'configure' || !action.node || !nodes.includes(action.node)) return false;
     const { process, node } = action;
-    const [now, designed] = [done, []].map((changes) => currentSettings(info.scenario, changes, process, node));
+    const [now, designed] = [done, []].map((changes) => currentSettings(state.info.scenario, changes, process, node));
     return Object.keys(action.set).some((key) => !isSameJson(now?.[key], designed?.[key]));
   });
 }
