@@ -38,9 +38,8 @@ const CodePane = lazyComponent(() => import('../../stage/editor/code/CodePane.ts
 const nothing = (): void => {};
 
 /** A run embedded in another page: the stage, a caption or lesson step, and the playback buttons. */
-export function EmbedScreen({ session, pair, stages }: ScreenProps): ReactNode {
+export function EmbedScreen({ session, first, pair }: ScreenProps): ReactNode {
   const main = useRef<HTMLElement>(null);
-  const [first = session] = stages;
   const isLesson = useStore(session.store, isPlayingLesson);
   const warnings = useStore(session.store, (state) => state.info.warnings);
   const writes = useStore(session.store, (state) => isPlayingLesson(state) && hasCode(state));

@@ -139,7 +139,7 @@ function More({ actions, opened, open }: Props): ReactNode {
         aria-expanded={opened === 'menu'}
         onClick={() => open('menu')}
       />
-      {opened ? <MoreMenu key={opened} actions={actions} first={opened} typed={typed} done={() => open(null)} /> : null}
+      {opened ? <MoreMenu actions={actions} opened={opened} open={open} typed={typed} /> : null}
     </>
   );
 }

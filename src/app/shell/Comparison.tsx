@@ -3,54 +3,51 @@ import type { Problem } from '../../../workers/service/contract.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useText } from '../../base/i18n/text.ts';
 
-const HEADINGS = ['flow', 'rate', 'latency'];
+const FLOW_COLUMNS = ['flow', 'rate', 'latency'];
+const ENDPOINT_COLUMNS = ['name', 'p50', 'p99', 'count', 'failed'];
 
 const both = (...values: readonly unknown[]): string => values.map(String).join(' ');
 
-/** A recording's rates and latencies beside those of the simulation fitted to it. */
-export function Comparison({ flows }: { readonly flows: readonly Problem[] }): ReactNode {
-  const text = useText();
-  const rows = flows.map(({ args }) => [
+/** The cells of a flow between two hosts, or else of a trace's endpoint. */
+function cellsOf({ key, args }: Problem): readonly string[] {
+  if (key === 'warning.compared-endpoint') return ENDPOINT_COLUMNS.map((column) => String(args[column]));
+  return [
     both(args['from'], '→', args['to']),
     both(args['rate'], '|', args['simulatedRate']),
     both(args['latency'], '|', args['simulatedLatency']),
-  ]);
-  return <Table headings={HEADINGS.map((heading) => text(runtimeKey(`compared.${heading}`)))} rows={rows} />;
+  ];
 }
 
-const ENDPOINT_COLUMNS = ['name', 'p50', 'p99', 'count', 'failed'];
+type Props = Record<'flows' | 'endpoints', readonly Problem[]> & { readonly sentences: readonly string[] };
 
-/** Compares the endpoints of a trace. Each cell has the recorded and the simulated value. */
-export function EndpointComparison({ endpoints }: { readonly endpoints: readonly Problem[] }): ReactNode {
+/** A recording's figures beside those of the simulation fitted to it. Each cell has both values. */
+export function Comparison({ flows, endpoints, sentences }: Props): ReactNode {
   const text = useText();
-  const headingOf = (column: string) => (column.startsWith('p') ? column : text(runtimeKey(`compared.${column}`)));
-  const rows = endpoints.map(({ args }) => ENDPOINT_COLUMNS.map((column) => String(args[column])));
-  return <Table headings={ENDPOINT_COLUMNS.map(headingOf)} rows={rows} />;
-}
-
-type TableProps = { readonly headings: readonly string[]; readonly rows: readonly (readonly string[])[] };
-
-function Table({ headings, rows }: TableProps): ReactNode {
+  const [columns, rows] = endpoints.length > 0 ? [ENDPOINT_COLUMNS, endpoints] : [FLOW_COLUMNS, flows];
+  const headings = columns.map((column) => (column.startsWith('p') ? column : text(runtimeKey(`compared.${column}`))));
   return (
-    <table>
-      <thead>
-        <tr>
-          {headings.map((heading) => (
-            <th key={heading} scope="col">
-              {heading}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((cells, row) => (
-          <tr key={row}>
-            {cells.map((cell, column) => (
-              <td key={column}>{cell}</td>
+    <div className="flows">
+      <table>
+        <thead>
+          <tr>
+            {headings.map((heading) => (
+              <th key={heading} scope="col">
+                {heading}
+              </th>
             ))}
           </tr>
-        ))}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {rows.map((compared, row) => (
+            <tr key={row}>
+              {cellsOf(compared).map((cell, column) => (
+                <td key={column}>{cell}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p>{sentences.join(' ')}</p>
+    </div>
   );
 }

@@ -1,4 +1,4 @@
-import { use, useEffect, useEffectEvent, useState, type ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
@@ -40,11 +40,10 @@ const SettingsDialog = lazyComponent(() => import('../../panels/settings/Setting
 
 type Props = {
   readonly actions: CommandActions;
-  readonly first: OpenedMenu;
+  readonly opened: NonNullable<OpenedMenu>;
+  readonly open: (menu: OpenedMenu) => void;
   /** The text typed while the palette was loading. */
   readonly typed: BufferedInput;
-  /** Called when the menu, and any dialog that it opened, has closed. */
-  readonly done: () => void;
 };
 
 /** Under the button at the right end of the bar. */
@@ -67,7 +66,7 @@ function drawOn({ player, store }: Session): void {
 }
 
 /** The overflow menu. On a phone it also has the items that do not fit into the bar. */
-export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
+export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
   const { session } = actions;
   const text = useText();
   const language = useLanguage();
@@ -82,17 +81,12 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const [asking, ask] = useState<OpenedMenu | 'compare' | 'experiment' | 'animation'>(first);
-  const close = (): void => ask(null);
-  const tellDone = useEffectEvent(done);
-  useEffect(() => {
-    if (asking === null) tellDone();
-  }, [asking]);
-  const dialogItem = (id: NonNullable<typeof asking>, name: TextKey, icon: IconName): MenuItem => ({
+  const close = (): void => open(null);
+  const dialogItem = (id: typeof opened, name: TextKey, icon: IconName): MenuItem => ({
     id,
     name: text(name),
     icon,
-    onSelect: () => ask(id),
+    onSelect: () => open(id),
   });
   const onPhone: readonly MenuItem[] = [
     {
@@ -180,7 +174,7 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     { id: 'course', name: text('app.course'), icon: 'flag', onSelect: () => location.assign(COURSE_HASH) },
     { id: 'gallery', name: text('app.all-scenarios'), icon: 'network', onSelect: () => location.assign('#/') },
   ];
-  const shown: Readonly<Record<NonNullable<typeof asking>, ReactNode>> = {
+  const shown: Readonly<Record<typeof opened, ReactNode>> = {
     menu: <Menu title={text('app.more')} items={items} at={at} close={close} />,
     palette: <Palette actions={actions} more={items} typed={typed} close={close} />,
     shortcuts: <Shortcuts close={close} />,
@@ -193,5 +187,5 @@ export function MoreMenu({ actions, first, typed, done }: Props): ReactNode {
     hunt: <HuntDialog session={session} close={close} />,
     explore: <ExploreDialog session={session} close={close} />,
   };
-  return asking && shown[asking];
+  return shown[opened];
 }

@@ -107,13 +107,9 @@ function Opening({ client, source, Screen, again }: Props & { readonly again: ()
   }
 }
 
-export function ErrorScreen({
-  sentence,
-  again,
-}: {
-  readonly sentence: string;
-  readonly again?: () => void;
-}): ReactNode {
+type ErrorProps = { readonly sentence: string; readonly again?: () => void };
+
+export function ErrorScreen({ sentence, again }: ErrorProps): ReactNode {
   const text = useText();
   return (
     <main className="sorry">
@@ -138,29 +134,26 @@ const noRuns: readonly RunOnPage[] = [];
 
 /** The screen of one or two runs. The bar, panels, caption and transport belong to the focused run. */
 function Runs({ session, pair, Screen }: RunsProps & Pick<Props, 'Screen'>): ReactNode {
-  const focused = useFocused(session, pair);
+  const focused = useSyncExternalStore(
+    (changed) => pair?.store.subscribe(changed) ?? (() => {}),
+    () => pair?.store.getState().focused ?? session,
+  );
   const runs = useMemo(
     () => pair?.runs.map((run, at): RunOnPage => ({ session: run, letter: at === 0 ? 'A' : 'B' })) ?? noRuns,
     [pair],
   );
   return (
     <RunsContext value={runs}>
-      <Screen session={focused} pair={pair} stages={pair?.runs ?? [session]} />
+      <Screen session={focused} first={session} pair={pair} />
     </RunsContext>
   );
 }
 
-function useFocused(session: OpenSession, pair: Pair | null): OpenSession {
-  return useSyncExternalStore(
-    (changed) => pair?.store.subscribe(changed) ?? (() => {}),
-    () => pair?.store.getState().focused ?? session,
-  );
-}
-
-export type ScreenProps = RunsProps & { readonly stages: readonly OpenSession[] };
+/** `session` is the focused run, and `first` is run A or the only run. */
+export type ScreenProps = RunsProps & { readonly first: OpenSession };
 
 /** Bar, stage, caption, drawer, inspector, transport. */
-export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
+export function FullScreen({ session, first, pair }: ScreenProps): ReactNode {
   const main = useRef<HTMLElement>(null);
   const [table, setTable] = useState(false);
   const [asking, ask] = useState<Asking>(null);
@@ -173,7 +166,6 @@ export function FullScreen({ session, pair, stages }: ScreenProps): ReactNode {
     palette: () => open('palette'),
     shortcuts: () => open('shortcuts'),
   };
-  const [first = session] = stages;
   const language = useLanguage();
   const { text, id } = useStore(session.store, (state) => state.info.scenario);
   const { title } = text[language];

@@ -4,7 +4,7 @@ import { useText } from '../../base/i18n/text.ts';
 import { IconButton } from '../../base/ui/IconButton.tsx';
 import { Icon } from '../../base/ui/icons.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
-import { Comparison, EndpointComparison } from './Comparison.tsx';
+import { Comparison } from './Comparison.tsx';
 
 type Props = { readonly warnings: readonly Problem[]; readonly predict?: () => void };
 
@@ -28,10 +28,10 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
             {text(runtimeKey(miss?.key ?? 'compared.matches'), miss?.args)}{' '}
             <u>{text(runtimeKey('compared.more'), { count: sentences.length })}</u>
           </summary>
-          <Compared flows={flows} endpoints={endpoints} sentences={sentences} />
+          <Comparison flows={flows} endpoints={endpoints} sentences={sentences} />
         </details>
       ) : flows.length > 0 ? (
-        <Compared flows={flows} endpoints={endpoints} sentences={sentences} />
+        <Comparison flows={flows} endpoints={endpoints} sentences={sentences} />
       ) : (
         <Sentences sentences={sentences} />
       )}
@@ -41,17 +41,6 @@ export function Warnings({ warnings, predict }: Props): ReactNode {
         </button>
       ) : null}
       <IconButton icon="close" name={text('kit.close')} onClick={() => setRead([...read, ...unread.map(kindOf)])} />
-    </div>
-  );
-}
-
-type ComparedProps = Record<'flows' | 'endpoints', readonly Problem[]> & { readonly sentences: readonly string[] };
-
-function Compared({ flows, endpoints, sentences }: ComparedProps): ReactNode {
-  return (
-    <div className="flows">
-      {endpoints.length > 0 ? <EndpointComparison endpoints={endpoints} /> : <Comparison flows={flows} />}
-      <p>{sentences.join(' ')}</p>
     </div>
   );
 }

@@ -1,7 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Result, BranchId, Problem, Recorded } from '../../../workers/service/contract.ts';
-import type { JsonObject } from '../../../workers/core/util/json.ts';
-import type { Runs } from '../../../workers/core/model/scenario.ts';
+import type { Result, Problem, Recorded } from '../../../workers/service/contract.ts';
 import { loadProtocolsOfRun } from '../../base/i18n/text.ts';
 import type * as Beside from '../../panels/compare/second-run.ts';
 import { importWithRetry } from '../../base/util/lazy-import.ts';
@@ -74,38 +72,30 @@ export function useSession(
     };
   }, [client, source, stop]);
   useStartOptions(opened);
-  const stand = useCallback(
-    async (open: (session: OpenSession, module: typeof Beside) => Promise<Result<Pair>>): Promise<void> => {
-      if (opened.kind !== 'open' || opened.pair || comparing.current) return;
-      comparing.current = true;
-      opened.session.store.setState({ calm: false });
-      const opening = beside(opened.session, (module) => open(opened.session, module));
-      const pair = await opened.session.player.playback.during(opening).finally(() => {
-        comparing.current = false;
-      });
-      // If the user has navigated away meanwhile, close the second run.
-      if (current.current !== opened.session) pair?.end(opened.session);
-      else if (pair) setOpened({ ...opened, pair });
-    },
-    [opened],
-  );
-  const compare = useCallback(
-    (set: JsonObject, runs?: Runs) =>
-      stand((session, { createPair }) => createPair(session, { set, ...(runs && { runs }) })),
-    [stand],
-  );
-  const compareBranch = useCallback(
-    (branch: BranchId) => stand((session, { openBranchAsSecondRun }) => openBranchAsSecondRun(session, branch)),
-    [stand],
-  );
-  const separate = useCallback((): void => {
+  const stand = async (open: (session: OpenSession, module: typeof Beside) => Promise<Result<Pair>>): Promise<void> => {
+    if (opened.kind !== 'open' || opened.pair || comparing.current) return;
+    comparing.current = true;
+    opened.session.store.setState({ calm: false });
+    const opening = beside(opened.session, (module) => open(opened.session, module));
+    const pair = await opened.session.player.playback.during(opening).finally(() => {
+      comparing.current = false;
+    });
+    // If the user has navigated away meanwhile, close the second run.
+    if (current.current !== opened.session) pair?.end(opened.session);
+    else if (pair) setOpened({ ...opened, pair });
+  };
+  const compare: Comparing['compare'] = (set, runs) =>
+    stand((session, { createPair }) => createPair(session, { set, ...(runs && { runs }) }));
+  const compareBranch: Comparing['compareBranch'] = (branch) =>
+    stand((session, { openBranchAsSecondRun }) => openBranchAsSecondRun(session, branch));
+  const separate = (): void => {
     if (opened.kind !== 'open' || !opened.pair) return;
     const { focused } = opened.pair.store.getState();
     opened.pair.end();
     if (focused !== opened.session) rememberDrawer(focused);
     current.current = focused;
     setOpened({ kind: 'open', session: focused, pair: null });
-  }, [opened]);
+  };
   return { ...opened, compare, compareBranch, separate, stop };
 }
 
