@@ -1,7 +1,6 @@
-import { use, useRef, useState, type ReactNode } from 'react';
+import { use, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Offer } from '../../../workers/service/contract.ts';
-import type { InEachLanguage } from '../../../workers/core/model/presentation/language.ts';
 import type { Runs } from '../../../workers/core/model/scenario.ts';
 import type { NodeId, NodeSpec } from '../../../workers/core/model/topology.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
@@ -10,7 +9,7 @@ import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
 import { option } from '../../base/ui/option.tsx';
 import type { Session } from '../../run/state/types.ts';
-import { Popover } from './Popover.tsx';
+import { PopoverButton } from './PopoverButton.tsx';
 import './draw.css';
 import { useOffers } from './useOffers.tsx';
 import { chooseRuns } from '../../run/actions/choose-runs.ts';
@@ -21,41 +20,27 @@ export function RunsButton({ session }: { readonly session: Session }): ReactNod
   const language = useLanguage();
   const { scenario } = useStore(session.store, (state) => state.info);
   const offers = useOffers(session);
-  const [open, setOpen] = useState(false);
-  const button = useRef<HTMLButtonElement>(null);
-  const {
-    runs,
-    topology: { nodes },
-  } = scenario;
+  const { runs } = scenario;
+  const { nodes } = scenario.topology;
   const now = offers.find(({ what }) => what === runs?.what) ?? (runs ? offers[0] : undefined);
   const first = nodes.find(({ id }) => id === runs?.first) ?? nodes[0];
   const whole = !runs?.roles && (now?.roles[language].includes('{first}') ?? false);
   return (
-    <>
-      <button
-        ref={button}
-        type="button"
-        className="runsbutton"
-        aria-haspopup="dialog"
-        aria-expanded={open}
-        onClick={() => setOpen(!open)}
-      >
-        <span className="only-desk">{text('draw.runs')}</span>
-        <b>{now ? now.title[language] : text('draw.runs.own')}</b>
-        {now && whole && first ? (
-          <span className="roles">
-            {now.roles[language].startsWith('{') ? '· ' : ''}
-            <Roles offer={now} language={language} nodes={nodes} first={first} />
-          </span>
-        ) : null}
-        <Icon name="down" size={14} />
-      </button>
-      {open ? (
-        <Popover name={text('draw.runs.choose')} anchor={button} close={() => setOpen(false)}>
-          <Choices session={session} offers={offers} now={now} close={() => setOpen(false)} />
-        </Popover>
+    <PopoverButton
+      className="runsbutton"
+      name={text('draw.runs.choose')}
+      renderPopover={(close) => <Choices session={session} offers={offers} now={now} close={close} />}
+    >
+      <span className="only-desk">{text('draw.runs')}</span>
+      <b>{now ? now.title[language] : text('draw.runs.own')}</b>
+      {now && whole && first ? (
+        <span className="roles">
+          {now.roles[language].startsWith('{') ? '· ' : ''}
+          <Roles offer={now} nodes={nodes} first={first} />
+        </span>
       ) : null}
-    </>
+      <Icon name="down" size={14} />
+    </PopoverButton>
   );
 }
 
@@ -85,6 +70,12 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
     void chooseRuns(session, runsOf(offer, node), offer.convergedBy ?? 0);
   // An offer's text already states the default roles, which follow from the order of the nodes.
   const hasChosen = (offer: Offer): boolean => offer === now && scenario.runs?.roles !== undefined;
+  const offersFirstRole = (offer: Offer): boolean =>
+    offer === now && !hasChosen(offer) && offer.roles[language].includes('{first}');
+  const describeRoles = (offer: Offer): ReactNode => {
+    if (nodes.length < offer.least) return text('draw.runs.least', { count: offer.least });
+    return first && <Roles offer={offer} nodes={nodes} first={first} />;
+  };
   const closing = (callback: () => void) => (): void => {
     close();
     callback();
@@ -99,25 +90,11 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
           <button type="button" aria-pressed={offer === now} onClick={closing(() => hasChosen(offer) || choose(offer))}>
             {offer === now ? <Icon name="check" size={14} /> : null}
             <b>{offer.title[language]}</b>
-            {hasChosen(offer) || (offer === now && first && offer.roles[language].includes('{first}')) ? null : (
-              <span>
-                {nodes.length < offer.least ? (
-                  text('draw.runs.least', { count: offer.least })
-                ) : first ? (
-                  <Roles offer={offer} language={language} nodes={nodes} first={first} />
-                ) : null}
-              </span>
-            )}
+            {hasChosen(offer) || (first && offersFirstRole(offer)) ? null : <span>{describeRoles(offer)}</span>}
           </button>
-          {offer === now && !hasChosen(offer) && first && offer.roles[language].includes('{first}') ? (
+          {first && offersFirstRole(offer) ? (
             <span className="roles">
-              <Roles
-                offer={offer}
-                language={language}
-                nodes={nodes}
-                first={first}
-                choose={(node) => choose(offer, node)}
-              />
+              <Roles offer={offer} nodes={nodes} first={first} choose={(node) => choose(offer, node)} />
             </span>
           ) : null}
           {pair || offer === now || !now ? null : (
@@ -147,7 +124,6 @@ function Choices({ session, offers, now, close }: ChoicesProps): ReactNode {
 
 type RolesProps = {
   readonly offer: Offer;
-  readonly language: keyof InEachLanguage;
   readonly nodes: readonly NodeSpec[];
   readonly first: NodeSpec;
   /** Present if the user may give the first role to another node. */
@@ -155,8 +131,9 @@ type RolesProps = {
 };
 
 /** The nodes' roles, with names in bold. The user can choose the node of the first role. */
-function Roles({ offer, language, nodes, first, choose }: RolesProps): ReactNode {
+function Roles({ offer, nodes, first, choose }: RolesProps): ReactNode {
   const text = useText();
+  const language = useLanguage();
   const others = nodes.filter((node) => node !== first);
   return offer.roles[language].split(/(\{\w+\})/).map((piece) => {
     switch (piece) {

@@ -12,39 +12,28 @@ import { sheetOf } from '../scene/positions.ts';
 import { listOf, readList } from './list.ts';
 import { changesBetween, applyEdgeList, renamedIn } from '../../../workers/core/model/network-changes.ts';
 import { placesFor } from './places.ts';
-import { Popover } from './Popover.tsx';
+import { PopoverButton } from './PopoverButton.tsx';
 import { shaped, shapes, type TopologyShape } from './shapes.ts';
 import { topologyOfFrame } from '../../run/state/branch-scenario.ts';
+import { enclose, type Point } from '../../../workers/analysis/diagram/boxes.ts';
 import './draw.css';
 
 type Props = { readonly session: Session; /** Shows all of the sheet. */ readonly fit: () => void };
 
 /** Generates a whole network from a shape or from a list of links. */
 export function ShapesButton(props: Props): ReactNode {
-  const text = useText();
-  const [open, setOpen] = useState(false);
-  const button = useRef<HTMLButtonElement>(null);
+  const name = useText()('draw.shapes');
   return (
-    <>
-      <button
-        ref={button}
-        type="button"
-        className="shapesbutton"
-        aria-haspopup="dialog"
-        aria-expanded={open}
-        aria-label={text('draw.shapes')}
-        title={text('draw.shapes')}
-        onClick={() => setOpen(!open)}
-      >
-        <Icon name="network" />
-        <span className="only-desk">{text('draw.shapes')}</span>
-      </button>
-      {open ? (
-        <Popover name={text('draw.shapes')} anchor={button} close={() => setOpen(false)}>
-          <Panels {...props} />
-        </Popover>
-      ) : null}
-    </>
+    <PopoverButton
+      className="shapesbutton"
+      name={name}
+      aria-label={name}
+      title={name}
+      renderPopover={() => <Panels {...props} />}
+    >
+      <Icon name="network" />
+      <span className="only-desk">{name}</span>
+    </PopoverButton>
   );
 }
 
@@ -141,18 +130,12 @@ function ShapePicture({ shape }: { readonly shape: TopologyShape }): ReactNode {
 
 function pictureOf({ nodes, links }: Topology): string {
   const places = nodes.map(({ drawn }) => drawn ?? { x: 0, y: 0 });
-  const span = (values: readonly number[]): readonly [number, number] => [
-    Math.min(...values),
-    Math.max(...values) - Math.min(...values) || 1,
-  ];
-  const [[left, width], [top, height]] = [span(places.map(({ x }) => x)), span(places.map(({ y }) => y))];
+  const box = enclose(places);
+  const [width, height] = [box.width || 1, box.height || 1];
   const scale = Math.min(56 / width, 36 / height);
-  const at = new Map(
-    nodes.map(({ id }, index) => [
-      id,
-      `${((places[index]!.x - left - width / 2) * scale + 28).toFixed(1)} ${((places[index]!.y - top - height / 2) * scale + 18).toFixed(1)}`,
-    ]),
-  );
+  const pointOf = ({ x, y }: Point): string =>
+    `${((x - box.x - width / 2) * scale + 28).toFixed(1)} ${((y - box.y - height / 2) * scale + 18).toFixed(1)}`;
+  const at = new Map(nodes.map(({ id }, index) => [id, pointOf(places[index]!)]));
   // A zero-length line with round caps draws a dot.
   return (
     links.map(({ ends: [a, b] }) => `M${at.get(a)}L${at.get(b)}`).join('') +

@@ -1,10 +1,6 @@
 /** Generators of networks by shape and size. Pure, except for the two random shapes. */
-import {
-  DEFAULT_DETECTION,
-  defaultDirection,
-  type NodeSpec,
-  type Topology,
-} from '../../../workers/core/model/topology.ts';
+import type { NodeSpec, Topology } from '../../../workers/core/model/topology.ts';
+import { newLink } from '../../../workers/core/model/new-elements.ts';
 
 type Place = readonly [x: number, y: number];
 type Joined = readonly [a: number, b: number];
@@ -151,16 +147,5 @@ export function shaped(shape: TopologyShape, count: number): Topology {
     label: `n${at + 1}`,
     drawn: { x: Math.round(x), y: Math.round(y) },
   }));
-  return {
-    nodes,
-    links: links.map(([a, b]) => {
-      const [from, to] = [nodes[a]!.id, nodes[b]!.id];
-      return {
-        id: `${from}-${to}`,
-        ends: [from, to],
-        directions: [defaultDirection, defaultDirection],
-        detection: DEFAULT_DETECTION,
-      };
-    }),
-  };
+  return { nodes, links: links.map(([a, b]) => newLink(() => false, nodes[a]!.id, nodes[b]!.id)) };
 }
