@@ -1,5 +1,4 @@
 /** Stores the keyframes (simulation snapshots to seek from) of all branches of a run, within one memory budget. */
-import type { Nanoseconds } from '../model/time.ts';
 import { worldBytes } from './keyframe-size.ts';
 import { copyWorld, type World } from '../kernel/world.ts';
 
@@ -17,12 +16,7 @@ const SMALL_NETWORK_MAX = 256;
 export const KEYFRAME_BUDGET = 256 * 1024 * 1024;
 
 /** A snapshot of the whole simulation state before event `event`. Never modified: replay continues from a copy. */
-export type Keyframe = {
-  readonly event: number;
-  readonly time: Nanoseconds;
-  readonly done: number;
-  readonly world: World;
-};
+export type Keyframe = Readonly<World>;
 
 /** The keyframes of one branch, in event order. */
 export type Strip = { keyframes: Keyframe[] };
@@ -77,7 +71,7 @@ export class KeyframeStore {
     const last = strip.keyframes.at(-1);
     const gap = world.nodes.length + world.links.length > SMALL_NETWORK_MAX ? 2 * this.#gap : this.#gap;
     if (world.event % gap !== 0 || (last && last.event >= world.event)) return;
-    const keyframe = { event: world.event, time: world.time, done: world.done, world: copyWorld(world) };
+    const keyframe = copyWorld(world);
     strip.keyframes.push(keyframe);
     this.#costs.set(keyframe, { added: 0, freed: 0 });
     this.#measure(keyframe, last);
@@ -99,7 +93,7 @@ export class KeyframeStore {
    * free.
    */
   #measure(keyframe: Keyframe, before: Keyframe | undefined): void {
-    const { added, replaced } = worldBytes(keyframe.world, before?.world);
+    const { added, replaced } = worldBytes(keyframe, before);
     const cost = this.#costs.get(keyframe)!;
     this.#bytes += added - cost.added;
     cost.added = added;

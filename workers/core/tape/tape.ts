@@ -99,16 +99,16 @@ export class Tape {
   fork(interventions: readonly AddressedIntervention[]): Tape {
     const at = firstDifference(this.setup.interventions.map(withoutTarget), interventions.map(withoutTarget));
     const isShared = (keyframe: Keyframe): boolean =>
-      at === null || (keyframe.world.intervention <= at.index && isBefore(keyframe, at.address));
+      at === null || (keyframe.intervention <= at.index && isBefore(keyframe, at.address));
     const kept = this.#strip.keyframes.filter(isShared);
     const last = this.#latest(isShared);
-    const fork = new Tape(new Kernel({ ...this.setup, interventions }, copyWorld(last.world)), this.#store, kept);
+    const fork = new Tape(new Kernel({ ...this.setup, interventions }, copyWorld(last)), this.#store, kept);
     // The new branch inherits the timeline markers from before the snapshot at which it resumes. The exception is a
     // `settled` (quiescence) marker on the last event before the snapshot: the new branch will add that marker itself.
     fork.#marks = this.#marks.filter((mark) => (mark.kind === 'settled' ? mark.event + 1 : mark.event) < last.event);
     fork.#moments = new Moments(this.setup.registry, this.#moments.before(last.event));
     fork.#blocks = this.#blocks.slice(0, Math.floor(last.event / BLOCK_EVENTS));
-    fork.#rates = this.#rates.copyTo(last.world);
+    fork.#rates = this.#rates.copyTo(last);
     fork.#waypoints = this.#waypoints.filter(isShared);
     fork.#configured = this.#configured.filter(({ event }) => event < last.event);
     fork.#headlines = this.#headlines.copyTo(last.event);
@@ -209,7 +209,7 @@ export class Tape {
   /** Seeks: returns a new simulation kernel whose next event is number `event`; null if the run ends earlier. */
   *kernelAt(event: number): Pausable<Kernel | null> {
     if (!(yield* this.#reach(event))) return null;
-    const from = this.events === event ? this.#head.world : this.#latest((each) => each.event <= event).world;
+    const from = this.events === event ? this.#head.world : this.#latest((each) => each.event <= event);
     const kernel = new Kernel(this.setup, copyWorld(from));
     while (kernel.world.event < event) {
       if (!kernel.step()) return null;
@@ -268,10 +268,7 @@ export class Tape {
   leave(world: World): void {
     if (this.#strip.keyframes.some(({ event }) => event === world.event)) return;
     const others = this.#waypoints.filter((waypoint) => waypoint.event !== world.event);
-    this.#waypoints = [
-      ...others.slice(-WAYPOINTS_MAX + 1),
-      { event: world.event, time: world.time, done: world.done, world },
-    ];
+    this.#waypoints = [...others.slice(-WAYPOINTS_MAX + 1), world];
   }
 
   /** The last event at or before a time; −1 when there is none. */
@@ -281,7 +278,7 @@ export class Tape {
       if (this.events % PAUSE_EVENTS === 0) yield;
     }
     if (this.time <= time) return this.events - 1;
-    const kernel = new Kernel(this.setup, copyWorld(this.#latest((each) => each.time <= time).world));
+    const kernel = new Kernel(this.setup, copyWorld(this.#latest((each) => each.time <= time)));
     // Call `step` only if an event is due by `time`. Otherwise `step` would check for quiescence and missed deadlines
     // in the time up to the next event, and a branch that forks here may intervene within that time.
     while ((kernel.nextTime ?? Infinity) <= time && kernel.step()) {
@@ -451,7 +448,7 @@ export function firstDifference(
 
 /** Whether a keyframe was taken before an intervention scheduled at `address` would be applied. */
 function isBefore(keyframe: Keyframe, address: Address): boolean {
-  if (keyframe.world.passedUntil >= address.time) return false;
+  if (keyframe.passedUntil >= address.time) return false;
   return (
     keyframe.time < address.time ||
     (keyframe.time === address.time && keyframe.done <= address.done) ||
