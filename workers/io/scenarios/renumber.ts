@@ -4,6 +4,7 @@ import type { LinkSpec, NodeId } from '../../core/model/topology.ts';
 import { isObject, type Json, type JsonObject } from '../../core/util/json.ts';
 import { lookUp } from '../../core/util/names.ts';
 import type { ShortForm } from '../../core/contract/types.ts';
+import { mapValues, objectOf } from './short/reader.ts';
 
 type Instance = ShortForm['instances'][number];
 
@@ -72,16 +73,13 @@ function keepRegions(part: Json, instances: readonly Instance[], ids: Renumbered
   return region.every((each, at) => each === given[at % given.length]) ? part : { ...part, region };
 }
 
-const mapValues = (object: Json, change: (value: Json, key: string) => Json): JsonObject =>
-  Object.fromEntries(Object.entries(object as JsonObject).map(([key, value]) => [key, change(value, key)]));
-
 export function renumberDocument({ document, instances }: ShortForm, ids: Renumbered): JsonObject {
   const nodes = instances.map(({ id }) => id);
-  const { parts = {}, regions } = document;
+  const { parts, regions } = document;
   const instancesOf = (name: string) => instances.filter(({ part }) => part === name);
   return {
     ...(withNewIds({ ...document, parts: {} }, '', ids, nodes) as JsonObject),
-    parts: mapValues(parts, (part, name) => keepRegions(part, instancesOf(name), ids)),
+    parts: mapValues(objectOf(parts), (part, name) => keepRegions(part, instancesOf(name), ids)),
     ...(isObject(regions) && { regions: mapValues(regions, (members) => withNewIds(members, '', ids, nodes) ?? []) }),
   };
 }

@@ -53,10 +53,7 @@ export type KnownNames = {
 };
 
 /** The known names plus those of added nodes and links. */
-function withAdded<Known extends Pick<KnownNames, 'nodes' | 'links'>>(
-  names: Known,
-  actions: readonly Intervention[],
-): Known {
+function withAdded(names: KnownNames, actions: readonly Intervention[]): KnownNames {
   const nodes = new Set(names.nodes);
   const links = new Map(names.links);
   for (const action of actions) {
@@ -72,13 +69,6 @@ export function namesOf(
   interventions: readonly AddressedIntervention[],
   registry: Registry,
 ): KnownNames {
-  const { nodes, links } = withAdded(
-    {
-      nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
-      links: new Map(scenario.topology.links.map((link) => [link.id, link])),
-    },
-    interventions.flatMap((each) => changesIn(each.do)),
-  );
   const everywhere = scenario.processes.filter((spec) => spec.nodes === 'all').map((spec) => spec.protocol);
   const all = [...new Set(scenario.processes.map((spec) => spec.protocol))];
   const copying = interventions.filter((each) => memberChangesIn(each.do).length > 0);
@@ -87,13 +77,15 @@ export function namesOf(
     if (spec.nodes === 'all') continue;
     for (const node of spec.nodes) own.set(node, [...(own.get(node) ?? []), spec.protocol]);
   }
-  return {
-    nodes,
-    links,
+  const initial: KnownNames = {
+    nodes: new Set(scenario.topology.nodes.map((node) => node.id)),
+    links: new Map(scenario.topology.links.map((link) => [link.id, link])),
     processes: (node) =>
       node === null ? all : [...everywhere, ...(own.get(node) ?? own.get(originalOf(node, copying)) ?? [])],
     declared: (protocol) => registry.find((entry) => entry.protocol.name === protocol) ?? { settings: {} },
   };
+  const changes = interventions.flatMap((each) => changesIn(each.do));
+  return withAdded(initial, changes);
 }
 
 function checkLinkSpec(link: LinkSpec, nodes: ReadonlySet<string>, path: string): void {

@@ -41,6 +41,10 @@ export function omitted(object: JsonObject, keys: readonly string[]): JsonObject
   return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key)));
 }
 
+export function mapValues(object: JsonObject, change: (value: Json, key: string) => Json): JsonObject {
+  return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, change(value, key)]));
+}
+
 /** All errors of a document. The message lists them. */
 export class ShortFormError extends ShortError {
   readonly findings: readonly Finding[];

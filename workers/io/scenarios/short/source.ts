@@ -13,7 +13,7 @@ import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
-import { itemsOf, objectOf, omitted, Reader, partObjectOf } from './reader.ts';
+import { itemsOf, objectOf, omitted, Reader, partObjectOf, mapValues } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { withPartSetting } from './step-settings.ts';
 import { listTransportBugs } from './transport.ts';
@@ -63,7 +63,7 @@ function withLinkValue(document: JsonObject, path: readonly string[], value: Jso
   const links = Array.isArray(written) && 'parts' in document ? { pairs: written } : objectOf(linksObject(written));
   const without = (values: Json): Json => {
     if (!isObject(values)) return Array.isArray(values) ? values.map(without) : values;
-    return Object.fromEntries(Object.entries(omitted(values, path)).map(([key, inner]) => [key, without(inner)]));
+    return mapValues(omitted(values, path), without);
   };
   return { ...document, links: withValue(path.length === 1 ? objectOf(without(links)) : links, path, value) };
 }
@@ -147,18 +147,13 @@ function partTargets(document: JsonObject): [string, Target][] {
 /** A part's own `region` replaces its entries among `regions`. */
 function regionTargets(document: JsonObject): [string, Target][] {
   const place = (before: JsonObject, name: string, region: Json): JsonObject => {
-    const part = { ...partIn(before, name), region };
-    return Object.entries(objectOf(before['regions']))
-      .filter(([, members]) => [members].flat().includes(name))
-      .reduce(
-        (changed, [each, members]) =>
-          withValue(
-            changed,
-            ['regions', each],
-            [members].flat().filter((one) => one !== name),
-          ),
-        withValue(before, ['parts', name], part),
-      );
+    let changed = withValue(before, ['parts', name], { ...partIn(before, name), region });
+    for (const [each, written] of Object.entries(objectOf(before['regions']))) {
+      const members = [written].flat();
+      const others = members.filter((member) => member !== name);
+      if (others.length < members.length) changed = withValue(changed, ['regions', each], others);
+    }
+    return changed;
   };
   const shape = { type: 'text', list: true, default: [] } as const;
   return Object.keys(objectOf(document['parts'])).map((name) => [

@@ -5,7 +5,7 @@ import { isObject, type Json, type JsonObject } from '../../../core/util/json.ts
 import { endOf } from '../../../protocols/systems/parts/part.ts';
 import { InputError } from '../../text/input-error.ts';
 import { readWork, workRange } from './part-values.ts';
-import { itemsOf, omitted, Reader } from './reader.ts';
+import { itemsOf, omitted, Reader, mapValues } from './reader.ts';
 import { readNumber } from './values.ts';
 
 type WrittenSteps = readonly JsonObject[];
@@ -22,10 +22,9 @@ function listEndpoints({ endpoints, steps }: JsonObject): readonly WrittenSteps[
 }
 
 function mapEndpoints(part: JsonObject, change: (steps: WrittenSteps) => WrittenSteps): JsonObject {
-  const changed = listEndpoints(part).map(change);
-  if (!isObject(part['endpoints'])) return { ...part, steps: changed[0]! };
-  const names = Object.keys(part['endpoints']);
-  return { ...part, endpoints: Object.fromEntries(names.map((name, at) => [name, changed[at]!])) };
+  const { endpoints, steps } = part;
+  if (!isObject(endpoints)) return { ...part, steps: change(listSteps(steps)) };
+  return { ...part, endpoints: mapValues(endpoints, (own) => change(listSteps(own))) };
 }
 
 const meanOf = (work: Json = 0): number => Number(readWork(new Reader(), work, [])['work'] ?? 0);
@@ -48,9 +47,7 @@ function scaledWork(work: Json, factor: number): Json {
   const scaledBounds = (buckets: JsonObject) =>
     Object.fromEntries(Object.entries(buckets).map(([bound, count]) => [scaled(bound), count]));
   if (!isObject(work)) return scaled(work);
-  return Object.fromEntries(
-    Object.entries(work).map(([key, inner]) => [key, isObject(inner) ? scaledBounds(inner) : scaled(inner)]),
-  );
+  return mapValues(work, (inner) => (isObject(inner) ? scaledBounds(inner) : scaled(inner)));
 }
 
 /** Sets the steps' total work time. A mean keeps their proportions and the shape of measured times. */

@@ -4,6 +4,7 @@ import {
   validateValue,
   validateSetting,
   validateDependentBounds,
+  type Nodes,
   type Fields,
   type Misfit,
   type Range,
@@ -16,7 +17,7 @@ import { ShortError } from '../../text/short-error.ts';
 import { shown } from '../../text/input-error.ts';
 import { refusal } from '../parameter.ts';
 import type { Names } from './nodes.ts';
-import { isList, itemsOf, type Path, type Reader } from './reader.ts';
+import { isList, itemsOf, mapValues, type Path, type Reader } from './reader.ts';
 
 /** The key that decides which units a value takes: for an item of a list, the list's. */
 const keyOf = (path: Path): string => path.findLast((step) => typeof step === 'string') ?? '';
@@ -53,12 +54,7 @@ function fieldsOf(shape: Shape, value: JsonObject): Fields {
 function mapFields(shape: Shape, value: Json, convert: (field: Shape, item: Json, key: string) => Json): Json {
   if (!isObject(value)) return value;
   const fields = fieldsOf(shape, value);
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [
-      key,
-      Object.hasOwn(fields, key) ? convert(fields[key]!, item, key) : item,
-    ]),
-  );
+  return mapValues(value, (item, key) => (Object.hasOwn(fields, key) ? convert(fields[key]!, item, key) : item));
 }
 
 /** Converts a value to the full form. It is validated afterwards. */
@@ -73,17 +69,19 @@ function plain(reader: Reader, shape: Shape, value: Json, path: Path, names: Nam
   return itemsOf(value, path).map(([item, at]) => one(item, at));
 }
 
-function checked(
+function readChecked<Of extends Shape>(
   reader: Reader,
+  shape: Of,
+  written: Json,
   path: Path,
-  read: () => Json,
-  misfit: (value: Json, name: string) => Misfit | null,
+  names: Names | null,
+  validate: (shape: Of, value: Json, name: string, nodes: Nodes) => Misfit | null,
 ): Json | undefined {
   const errors = reader.findings.length;
-  const value = read();
+  const value = plain(reader, shape, written, path, names);
   if (reader.findings.length > errors) return undefined;
   return reader.attempt(path, (name) => {
-    const wrong = misfit(value, name);
+    const wrong = validate(shape, value, name, names?.ids ?? null);
     if (wrong) throw refusal(wrong);
     return value;
   });
@@ -97,12 +95,7 @@ export function readValue(
   path: Path,
   names: Names | null,
 ): Json | undefined {
-  return checked(
-    reader,
-    path,
-    () => plain(reader, shape, value, path, names),
-    (read, name) => validateValue(shape, read, name, names?.ids ?? null),
-  );
+  return readChecked(reader, shape, value, path, names, validateValue);
 }
 
 /** @returns undefined where the value is left out, and after an error */
@@ -126,13 +119,8 @@ export function readSettings(
   const fields = reader.fields(given, path, [...Object.keys(settings), ...others]);
   const entries = Object.entries(fields).flatMap(([key, written]) => {
     if (others.includes(key)) return [];
-    const [setting, at] = [settings[key]!, [...path, key]];
-    const value = checked(
-      reader,
-      at,
-      () => plain(reader, setting, written, at, names),
-      (read, name) => validateSetting(setting, read, name, names?.ids ?? null),
-    );
+    const setting = settings[key]!;
+    const value = readChecked(reader, setting, written, [...path, key], names, validateSetting);
     if ('orBoolean' in setting && typeof value === 'boolean') return [[key, value ? setting.default : 0] as const];
     return value === undefined ? [] : [[key, value] as const];
   });
@@ -160,10 +148,5 @@ export function writtenValue(shape: Shape, value: Json, key: string): Json {
 }
 
 export function writtenSettings(settings: Settings, config: JsonObject): JsonObject {
-  return Object.fromEntries(
-    Object.entries(config).map(([key, value]) => [
-      key,
-      settings[key] ? writtenValue(settings[key], value, key) : value,
-    ]),
-  );
+  return mapValues(config, (value, key) => (settings[key] ? writtenValue(settings[key], value, key) : value));
 }

@@ -5,7 +5,7 @@ import { isObject, type Json, type JsonObject } from '../../../../core/util/json
 import { partKinds, type KindName } from '../../../../protocols/systems/parts/kinds.ts';
 import { shareOfPercentile } from '../part-values.ts';
 import { readPart } from '../parts.ts';
-import { itemsOf, objectOf, Reader } from '../reader.ts';
+import { itemsOf, objectOf, Reader, mapValues } from '../reader.ts';
 import { bare, meanings, scalingWords, settingWords, timeWords, wrapperWords } from './words.ts';
 
 /** The end of `latency_ms` or `timeoutSeconds`. */
@@ -49,7 +49,7 @@ function correctWork(value: Json, key: string): Json {
   if (!isObject(value)) return correctDuration(value, key, 'ms');
   const mean = value['mean'] ?? value['avg'];
   if (mean !== undefined) return correctDuration(mean, key, 'ms');
-  return Object.fromEntries(Object.entries(value).map(([share, time]) => [share, correctDuration(time, key, 'ms')]));
+  return mapValues(value, (time) => correctDuration(time, key, 'ms'));
 }
 
 function correctValue(name: string, shape: Setting, key: string, value: Json): Json {
