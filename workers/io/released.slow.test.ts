@@ -2,9 +2,11 @@
 // again. In each run of a `links.txt`, with seed 7, a link was cut and then a node crashed.
 import { describe, expect, test } from 'vitest';
 import { withoutSuggestion, type Scenario } from '../core/model/scenario.ts';
+import { getOrInsert } from '../core/util/map.ts';
 import { catalog, registry } from '../protocols/registry.ts';
 import { createSimulator } from '../service/simulator.ts';
 import { decodeText } from './text/decode.ts';
+import { changedProtocols } from './recordings/changed-protocols.ts';
 import { readLink } from './recordings/share.ts';
 import { openRecording, openScenario, fixture } from './testing/read.ts';
 import { ofTwelveFamilies } from './testing/released.ts';
@@ -19,7 +21,10 @@ function withoutWording(scenario: Scenario) {
   return { ...rest, source: source && { ...source, document } };
 }
 
-/** Opens a link, and expects the recorded events unless a protocol has changed. */
+/**
+ * Opens a link, and expects the recorded events unless a protocol has changed.
+ * @returns the number of its branches
+ */
 async function replayed(link: string) {
   const simulator = createSimulator(catalog);
   const opened = await simulator.openLink(link);
@@ -29,8 +34,10 @@ async function replayed(link: string) {
   const isExplained = changed.length > 0 || digest === (await simulator.digest(run, branch, events));
   await simulator.close(run);
   expect(isExplained, 'other events, and no protocol has raised its `behaviour`').toBe(true);
-  return opened.value;
+  return opened.value.branches.length;
 }
+
+const replays = new Map<string, Promise<number>>();
 
 /** Each release with the revision of its scenarios, and one scenario of each family that it had. */
 const releases = [
@@ -68,7 +75,12 @@ describe.each(releases)('$folder', ({ folder, revision, saved }) => {
   test.each([...links])(
     'a link to %s opens with its branches, and has the same events unless a protocol has changed',
     async (id, link) => {
-      expect(await replayed(link)).toMatchObject({ scenario: { id, revision, seed: 7 }, branches: { length: 3 } });
+      const { scenario, seed, interventions, branches, behaviours, branch, events, digest } = await read(link);
+      expect({ ...scenario, seed }).toMatchObject({ id, revision, seed: 7 });
+      // Several releases have saved the same run. It is played once, and again for each digest that still has to hold.
+      const promised = changedProtocols(behaviours, registry).length === 0 && [branch, events, digest];
+      const run = JSON.stringify([id, scenario.revision, interventions, branches, promised]);
+      expect(await getOrInsert(replays, run, () => replayed(link))).toBe(3);
     },
   );
 
