@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { AddressedIntervention } from '../../core/model/intervention.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import { testedScenarios } from '../../dev/testing/scenarios.ts';
 import { finish } from '../../dev/testing/small.ts';
 import { registry } from '../../protocols/registry.ts';
@@ -33,11 +34,13 @@ function prepare(whole: Scenario) {
 test.each(testedScenarios)('$id: the answer to the crash of each kind of node agrees with the run', (whole) => {
   const { scenario, nodes, hasWork } = prepare(whole);
   const time = Math.floor(scenario.horizon / 3);
+  // Most answers end at the same time, and share their run without the crash.
+  const healthy = new Map<number, ReturnType<typeof summarise>>();
   for (const node of nodes) {
     const crash = { kind: 'crash', node } as const;
     const asked = { ...scenario, suggestion: { at: time, do: [crash] } };
     const { sentences, until } = finish(answerSuggestion({ scenario: asked, registry }));
-    const without = summarise(scenario, [], until);
+    const without = getOrInsert(healthy, until, () => summarise(scenario, [], until));
     const changed = summarise(scenario, [{ id: 'crash', at: { time, done: 0, order: 0 }, do: crash }], until);
     const says = (pattern: RegExp): boolean => sentences.some(({ key }) => pattern.test(key));
     const isDown = changed.outages.at(-1)?.to === null;

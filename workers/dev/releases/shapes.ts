@@ -93,7 +93,9 @@ async function listTapeFields(scenario: string): Promise<Field[]> {
   const tape = temporaryFile('tape.jsonl', '');
   await say(['run', scenario, '--events', '1500', '--tape', tape]);
   const lines = readFileSync(tape, 'utf8').split('\n').filter(Boolean);
-  return lines.flatMap((line) => {
+  // Lines that differ only in numbers have the same fields.
+  const distinct = new Map(lines.map((line) => [line.replaceAll(/(?<=":)\d+|(?<="packet":")[^"]*/g, '0'), line]));
+  return [...distinct.values()].flatMap((line) => {
     const event = JSON.parse(line);
     return fieldsIn('tape: ', event).map(([name, type]): Field => {
       const owner = /: view|\.message/.test(name) ? String(event.process) : 'all';
