@@ -61,7 +61,8 @@ function confirmedIn({ input, effects, node, time }: TapeEvent): Confirmed[] {
 
 export function simulate(given: PatroniCase): Simulated<PatroniResult> {
   const { scenario } = expandShort(documentOf(given), registry);
-  const { kernel, events } = continueRun(new Kernel(setupOf(scenario, registry)), scenario.horizon);
+  const setup = { ...setupOf(scenario, registry), folds: 'invariants' } as const;
+  const { kernel, events } = continueRun(new Kernel(setup), scenario.horizon);
   const { losses, violations } = kernel.world;
   const lost = [...losses, ...violations].filter(({ invariant }) => invariant === 'replication.kept').length;
   return { result: resultOf(given, events.flatMap(confirmedIn), lost), warnings: [] };

@@ -125,8 +125,7 @@ export function measure({ servers, config, warmUp }: Queue, counted: number, see
       ...config,
     },
   });
-  const unjudged = registry.map((entry) => ({ ...entry, invariants: [], metrics: [], charts: [] }));
-  const kernel = new Kernel({ scenario, seed, registry: unjudged, interventions: [] });
+  const kernel = new Kernel({ scenario, seed, registry, interventions: [], folds: 'none' });
   const observer = new Observer(warmUp, requests);
   while (!kernel.settled) {
     const event = kernel.step(scenario.horizon);

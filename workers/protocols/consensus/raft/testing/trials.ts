@@ -12,8 +12,7 @@ import { raftDefinition } from '../definition.ts';
 import { raftScenario } from '../../scenarios/build.ts';
 
 const servers = serversOf(5);
-/** The trials measure only when a leader is elected; other tests check that the election is correct. */
-const registry = [{ ...raftDefinition, invariants: [], metrics: [], charts: [] }];
+const registry = [raftDefinition];
 const blank = { title: '', watch: '', try: '' };
 
 export type Range = { readonly min: Nanoseconds; readonly max: Nanoseconds };
@@ -21,6 +20,11 @@ export type Range = { readonly min: Nanoseconds; readonly max: Nanoseconds };
 function five(processes: readonly ProcessSpec[], latency: Nanoseconds): Scenario {
   const topology = { nodes: nodesOf(servers), links: meshOf(servers, { latency, jitter: 0, bandwidth: 0 }) };
   return raftScenario({ id: 'raft-trial', text: { en: blank, zh: blank }, topology, processes });
+}
+
+/** The trials measure only when a leader is elected; other tests check that the election is correct. */
+function bareKernel(scenario: Scenario, interventions: readonly AddressedIntervention[]): Kernel {
+  return new Kernel({ ...setupOf(scenario, registry, interventions), folds: 'none' });
 }
 
 /** Runs until a term above `above` has a leader. @returns the time, or null if `limit` comes first */
@@ -58,7 +62,7 @@ export function downtime(range: Range, latency: Nanoseconds, seed: number, limit
     happens('crash', crash, { kind: 'crash', node: 'S1' }),
   ];
   const workload = [campaignAt(0, 'S1')];
-  const kernel = new Kernel(setupOf({ ...scenario, workload, seed }, registry, interventions));
+  const kernel = bareKernel({ ...scenario, workload, seed }, interventions);
   if (nextLeader(kernel, 0, crash) !== elected) throw new Error('S1 does not lead when it should');
   const leader = nextLeader(kernel, 2, crash + limit);
   return leader === null ? null : leader - crash;
@@ -80,7 +84,7 @@ export function firstElection(
     noOp: false,
   };
   const scenario = { ...five([raftOn(servers, timing)], latency), seed };
-  const kernel = new Kernel(setupOf(scenario, registry, [happens('crash', 0, { kind: 'crash', node: 'S5' })]));
+  const kernel = bareKernel(scenario, [happens('crash', 0, { kind: 'crash', node: 'S5' })]);
   let firstTimeout: Nanoseconds | null = null;
   for (;;) {
     const event = kernel.step(range.max * 100);
