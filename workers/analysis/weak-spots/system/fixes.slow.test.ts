@@ -260,7 +260,7 @@ describe('a fix', () => {
     ['slow', 'pay', 'api.steps.1.hold=false', HELD],
     ['burst', 'users', 'api.steps.1.hold=false', HELD.replace('90ms', '300ms')],
     ['burst', 'users', 'lb.rateBurst=30', NO_SPARE],
-    ['slow', 'pay', 'api.timeout=1s', HASTY],
+    ['slow', 'pay', 'api.timeout=1s', quiet(HASTY)],
     ['deploy', 'api', 'api.pool=5', deployed('pool: 10')],
     ['deploy', 'api', 'api.gracePeriod=30s', deployed('gracePeriod: 0s')],
     ['errors', 'api-1', 'lb.ejectAfter=5', CHECKED],
@@ -284,7 +284,7 @@ describe('a fix', () => {
 
   test('never turns late messages into lost ones', () => {
     const file = `parts:
-  users: { is: clients, rate: 20/s, publishes: bus }
+  users: { is: clients, rate: 10/s, publishes: bus }
   bus: { is: mqtt, qos: 1 }
   job: { is: service, consumes: bus, work: 1ms, calls: pay }
   pay: { is: service, count: 6, work: 1ms, idempotent: true }`;
@@ -344,9 +344,9 @@ describe('a fix', () => {
   });
 
   test('enlarges a database whose overload a consumer’s prefetch hides', () => {
-    const db = 'db: { is: database, connections: 1, work: 60ms, distribution: constant }';
+    const db = 'db: { is: database, connections: 1, work: 120ms, distribution: constant }';
     const file = withApi('publishes: bus', `bus: { is: rabbitmq, prefetch: 10 }\n  ${CONSUMER}\n  ${db}`);
-    const [ofCallers, larger] = search(quiet(file), 'burst').fix('users').fixes;
+    const [ofCallers, larger] = search(file.replace('rate: 30/s', 'rate: 5/s'), 'burst').fix('users').fixes;
     expect(ofCallers!.text).toMatch(/^Rate limit/);
     expect(larger).toMatchObject({ set: ['db.connections=2'], failedShare: 0 });
   });
@@ -366,14 +366,14 @@ describe('a fix', () => {
 
   test('leaves a stated failover alone', () => {
     const file = withApi('calls: db', 'db: { is: database, count: 2, failover: 30s }', 'writes: 100%, timeout: 1s');
-    const { fixes, rejected } = search(file, 'crash').fix('db-1');
+    const { fixes, rejected } = search(quiet(file), 'crash').fix('db-1');
     expect(rejected).not.toEqual([]);
     expect([...fixes, ...rejected].flatMap(({ set }) => set).join()).not.toContain('failover');
   });
 
   test('for the loss of a part’s only region is a second region', () => {
     const file = `${withApi('calls: pay, retries: 1', 'pay: service')}\nregions: { eu: [users, lb, api], us: [pay] }`;
-    const { spot, fix } = search(file, 'crash');
+    const { spot, fix } = search(quiet(file), 'crash');
     expect(spot('us').reason).toContain('pay runs only in us');
     expect(fix('us').fixes[0]).toMatchObject({ set: ['pay.count=2', 'pay.region=us,eu'], failedShare: 0 });
   });
@@ -392,7 +392,7 @@ describe('a fix', () => {
 
   test('that retries a payment comes with idempotency keys', () => {
     const { fixes, rejected } = search(
-      withApi('steps: [{ call: psp, write: true }]', 'psp: { is: service, count: 2, workers: 100 }'),
+      quiet(withApi('steps: [{ call: psp, write: true }]', 'psp: { is: service, count: 2, workers: 100 }')),
       'pause',
     ).fix('psp-1');
     expect(fixes[0]).toMatchObject({ set: expect.arrayContaining(['psp.idempotent=true']), writesRepeated: 0 });
@@ -529,8 +529,8 @@ const BUSY_STORE = quiet(withApi('calls: db', 'db: { is: database, workers: 1, w
 
 test.each<[string, string, SingleFault, string, string]>([
   ['db.readFrom=replicas', 'loses writes that no replica has', 'burst', 'users', BUSY_STORE],
-  ['api.steps.1.timeout', 'to log, so writes can be lost', 'pause', 'log', LOGGED],
-  ['api.steps.1.optional', 'to redis, so writes can be lost', 'crash', 'redis', TWO_STORES],
+  ['api.steps.1.timeout', 'to log, so writes can be lost', 'pause', 'log', quiet(LOGGED)],
+  ['api.steps.1.optional', 'to redis, so writes can be lost', 'crash', 'redis', quiet(TWO_STORES)],
   ['api.timeout', 'or an error can repeat a write', 'pause', 'pay-1', RETRIED],
 ])('a fix that sets %s warns: “%s”', (setting, warning, fault, target, file) => {
   const { fixes } = search(file, fault).fix(target);

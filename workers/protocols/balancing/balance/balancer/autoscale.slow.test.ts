@@ -49,7 +49,7 @@ describe('how many servers are wanted', () => {
     ]);
   });
   test('it says what is needed, and how many there may be now', () => {
-    const { notes } = notesOfRun(systemFor({ rate: 1000 }, 30), 'balance.scale');
+    const { notes } = notesOfRun({ ...systemFor({ rate: 1000 }, 30), horizon: 2 * SECOND }, 'balance.scale');
     expect(notes[0]!.args).toMatchObject({
       from: 2,
       to: 6,
