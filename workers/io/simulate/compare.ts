@@ -14,7 +14,7 @@ import { unlessInvalid } from '../text/input-error.ts';
 import { idOf } from '../captures/hosts.ts';
 import { readCapture } from '../captures/read.ts';
 import type { Call } from './calls.ts';
-import { lengthOf, mean, rounded } from './messages.ts';
+import { grouped, lengthOf, mean, rounded } from './messages.ts';
 import type { Setting } from './setting.ts';
 import { flowsOf, trafficIn } from './traffic.ts';
 
@@ -58,14 +58,12 @@ function simulatedCalls({ traced, nodeOf }: Setting, scenario: Scenario, registr
     return typeof part === 'string' ? (behind.get(part) ?? part) : node;
   };
   const ids = new Map(scenario.topology.nodes.map(({ id }, at) => [idOf(ipOf(at + 1)), partOf(id)]));
-  const timed = (traced ? timeCalls(scenario, registry) : []).map(({ node, part, took }) => ({
-    from: partOf(node),
-    to: behind.get(part) ?? part,
-    latency: took * MILLISECOND,
-  }));
+  const timed = grouped(traced ? timeCalls(scenario, registry) : [], ({ node, part }) =>
+    JSON.stringify([partOf(node), behind.get(part) ?? part]),
+  );
   return trafficIn(capture).calls.map((call) => {
     const [from, to] = [ids.get(call.from) ?? '', ids.get(call.to) ?? ''];
-    const latency = mean(timed.flatMap((each) => (each.from === from && each.to === to ? each.latency : [])));
+    const latency = mean((timed.get(JSON.stringify([from, to])) ?? []).map(({ took }) => took * MILLISECOND));
     return { ...call, from, to, ...(latency !== null && { latency }) };
   });
 }

@@ -34,9 +34,7 @@ export function slicesAt<Slice>(
 }
 
 function coarser<Slice>({ step, past, current }: Slices<Slice>, { merged }: Slicing<Slice>): Slices<Slice> {
-  const pairs = past.flatMap((slice, index) =>
-    index % 2 === 0 && index + 1 < past.length ? [merged(slice, past[index + 1]!)] : [],
-  );
+  const pairs = past.slice(0, past.length >> 1).map((_slice, at) => merged(past[2 * at]!, past[2 * at + 1]!));
   return { step: step * 2, past: pairs, current: past.length % 2 === 0 ? current : merged(past.at(-1)!, current) };
 }
 
