@@ -11,7 +11,9 @@ const chosen = suites.filter(({ listsMisses }) => !isSample || !listsMisses);
 
 const results = chosen.map((suite) => {
   const { system, observations } = readFixture(suite.name);
-  return { suite, system, verdicts: observations.map((observation) => judge(suite, observation)) };
+  // That job replays every case. The sample has all listed cases, and every fourth of those that were drawn.
+  const replayed = observations.filter((_each, at) => !isSample || 'countCases' in suite || at % 4 === 0);
+  return { suite, system, verdicts: replayed.map((observation) => judge(suite, observation)) };
 });
 
 // The misses of the others are in the page, which the last test compares.
