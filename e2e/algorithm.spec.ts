@@ -186,9 +186,7 @@ test('netsplit serve FILE runs the file again when it is saved, and keeps a cras
 
 test('code that is pasted over all of the editor opens no dialog', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openGallery(page);
-  await page.getByRole('link', { name: 'Write an algorithm' }).click();
-  await untilOpened(page);
+  await openScenario(page, 'my-algorithm-1');
   await page.evaluate((code) => navigator.clipboard.writeText(code), mended);
   await editor(page).press('ControlOrMeta+a');
   await page.keyboard.press('ControlOrMeta+v');

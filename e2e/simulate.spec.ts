@@ -1,21 +1,11 @@
 // From a capture to a system that can be changed.
-import type { FileChooser, Locator, Page } from 'playwright/test';
+import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, openGallery, WORK } from './support/person.ts';
+import { button, offerFile, openGallery, WORK, type Files } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-type Files = Parameters<FileChooser['setFiles']>[0];
-
-async function open(page: Page, recording: Files): Promise<void> {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
-  await (await chooser).setFiles(recording);
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-}
-
 async function simulate(page: Page, recording: Files): Promise<void> {
-  await open(page, recording);
+  await offerFile(page, recording);
   await button(page, 'Simulate this setting').click();
 }
 
@@ -57,7 +47,11 @@ function zipkinFile(name: string, first: number): { name: string; mimeType: stri
 test('two files of traces show their requests, and their model asks for the limits that they do not show', async ({
   page,
 }) => {
-  await open(page, [zipkinFile('early.json', 0), zipkinFile('late.json', 20)]);
+  await openGallery(page);
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a file').click();
+  await (await chooser).setFiles([zipkinFile('early.json', 0), zipkinFile('late.json', 20)]);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByText('40 requests in 15.7 s, of which 1 failed. Delay: p50 100 ms')).toBeVisible(WORK);
   await expect(page.getByRole('tab', { name: 'Timeline' })).toBeVisible();
   await expect(page.getByRole('tab', { name: 'Packets' })).toBeHidden();

@@ -1,8 +1,7 @@
 // The built command and the page load only the protocols that a system needs, while unit tests have them all.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Page } from 'playwright/test';
-import { button, openGallery, WORK } from './support/person.ts';
+import { button, offerFile, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 /** A system with every key that looks protocols up. */
@@ -15,14 +14,6 @@ function systemWith(store: object, arrow: string, more: object = {}): string {
     until: '2s',
     ...more,
   });
-}
-
-async function openFile(page: Page, file: string): Promise<void> {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
-  await (await chooser).setFiles(file);
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
 }
 
 const systems = {
@@ -42,7 +33,7 @@ for (const [name, text] of Object.entries(systems)) {
     expect(stdout, stderr).toContain('"expectations"');
     expect(JSON.parse(stdout).headline.done).toBeGreaterThan(0);
 
-    await openFile(page, file);
+    await offerFile(page, file);
     await expect(button(page, /^visitors\b.*Clients/)).toBeVisible(WORK);
   });
 }
@@ -51,7 +42,7 @@ test('the button of a suggested fault with `for` also ends the fault', async ({ 
   const file = info.outputPath('brief.yaml');
   const suggestion = { at: '2s', do: { crash: 'store', for: '2s' } };
   writeFileSync(file, systemWith({ is: 'service' }, 'calls', { suggestion, until: '8s' }));
-  await openFile(page, file);
+  await offerFile(page, file);
   await button(page, /Crash store · Restart store after 2/).click();
   await expect(page.locator('.answercard')).toContainText(/The outage lasts/, WORK);
 });

@@ -1,16 +1,12 @@
 // A design of one's own, and its list of weak spots.
 import type { Locator, Page } from 'playwright/test';
-import { button, openGallery, untilOpened, WORK } from './person.ts';
+import { button, openFile, WORK } from './person.ts';
 import { expect } from './test.ts';
 
 export const weakSpots = (page: Page): Locator => page.getByRole('region', { name: 'Weak spots' });
 
 export async function openDesign(page: Page, text: string): Promise<void> {
-  await openGallery(page);
-  const file = { name: 'shop.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) };
-  await page.locator('input[type=file]').setInputFiles(file);
-  await button(page, 'Open').click();
-  await untilOpened(page);
+  await openFile(page, { name: 'shop.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) });
 }
 
 /** Expands the first row of a part, once all failures are ranked, and waits for its fixes. */

@@ -53,6 +53,21 @@ export async function openGallery(page: Page): Promise<void> {
   await visit(page, '?paused#/');
 }
 
+export type Files = Parameters<Locator['setInputFiles']>[0];
+
+/** Opens files, paused, from a page that shows no run: the gallery would first simulate its pictures. */
+export async function offerFile(page: Page, files: Files): Promise<void> {
+  await page.goto('?paused#/file/none');
+  await page.locator('input[type=file]').setInputFiles(files);
+  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+}
+
+/** Like `offerFile`, and waits for the run. */
+export async function openFile(page: Page, files: Files): Promise<void> {
+  await offerFile(page, files);
+  await untilOpened(page);
+}
+
 /** Leaves what was done to a run behind. */
 export async function startAfresh(page: Page): Promise<void> {
   await button(page, 'More').click();
@@ -244,6 +259,7 @@ export async function drawer(page: Page, name: DrawerPage): Promise<Locator> {
  * events without it.
  */
 export async function stepUntil(page: Page, sentence: RegExp, forward: () => Promise<void>): Promise<void> {
+  const wasStill = await page.evaluate(() => matchMedia('(prefers-reduced-motion: reduce)').matches);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (let steps = 0; ; steps++) {
     if (steps === 80) throw new Error(`${steps} events, and none of them says ${String(sentence)}`);
@@ -252,7 +268,7 @@ export async function stepUntil(page: Page, sentence: RegExp, forward: () => Pro
     await standsAt(page, event + 1);
     if (sentence.test(await caption(page).innerText())) break;
   }
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  if (!wasStill) await page.emulateMedia({ reducedMotion: 'no-preference' });
 }
 
 /** The digests of all branches to their ends, by the branch's name, computed by the button that is there for it. */
