@@ -5,16 +5,16 @@ import { expect, test } from './support/test.ts';
 const SECOND = 1e9;
 
 test('a run plays by itself, unless its address pauses it', async ({ page }) => {
-  await visit(page, '#/routing-ring');
+  await visit(page, '#/routing-two-ways');
   await expect(button(page, 'Pause')).toBeVisible();
-  await visit(page, '#/routing-ring?at=12.5s');
+  await visit(page, '#/routing-two-ways?at=12.5s');
   expect((await now(page)).time).toBe(12.5 * SECOND);
   await expect(button(page, 'Play')).toBeVisible();
 });
 
 for (const address of [
   '?at=4.5s#/raft-election',
-  '#/balance-two-choices?paused&at=4500ms',
+  '#/balance-plain-or-weighted?paused&at=4500ms',
   '#/routing-textbook?lesson=shortest-paths&at=4.5s',
   '?embed&at=4.5s#/raft-election',
 ]) {
@@ -26,27 +26,27 @@ for (const address of [
 }
 
 test('a reload and a link go on where the reader was, and a link takes a time of its own', async ({ page }) => {
-  await visit(page, '?at=12s#/routing-ring');
-  await cutByScissors(page, 'R2–R3', 0.5);
+  await visit(page, '?at=12s#/routing-two-ways');
+  await cutByScissors(page, 'A–C', 0.5);
   await goTo(page, '14 s');
   await reload(page);
   expect((await now(page)).time).toBe(14 * SECOND);
   await button(page, 'Share').click();
   const field = page.getByRole('dialog').getByRole('textbox', { name: /link/i }).first();
-  await expect(field).toHaveValue(/\/#\/routing-ring\?r=[\w-]+$/, WORK);
+  await expect(field).toHaveValue(/\/#\/routing-two-ways\?r=[\w-]+$/, WORK);
   await visit(page, `${await field.inputValue()}&at=13s`);
   expect((await now(page)).time).toBe(13 * SECOND);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/, cut/);
 });
 
 test('a time that cannot be read is named, and the run waits', async ({ page }) => {
-  await visit(page, '#/routing-ring?at=soon');
+  await visit(page, '#/routing-two-ways?at=soon');
   await expect(alertSaying(page, 'at=soon')).toBeVisible();
   await expect(button(page, 'Play')).toBeVisible();
 });
 
 test('the page is not idle while a panel is being loaded', async ({ page }) => {
-  await visit(page, '#/routing-ring?paused');
+  await visit(page, '#/routing-two-ways?paused');
   const asked = new Promise<() => Promise<void>>((resolve) => {
     void page.route('**/ShareDialog*.js', (route) => resolve(() => route.continue()));
   });

@@ -11,19 +11,19 @@ import {
   network,
   node,
   now,
-  openScenario,
   placeOfNode,
   settle,
   standsAt,
   stepUntil,
   WORK,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
 
 test.beforeEach(async ({ page }) => {
-  await openScenario(page, 'routing-abilene', '10.3 s');
+  await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
 });
 
 async function hasFocus(element: Locator): Promise<boolean> {

@@ -11,6 +11,7 @@ import {
   standsAt,
   WORK,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test } from './support/test.ts';
 
 /** Two English words one after the other. Names of messages, nodes and fields stay Latin, so one alone is none. */
@@ -19,7 +20,7 @@ const ENGLISH = /\b[a-z]{2,} [a-z]{2,} [a-z]{2,}\b/;
 test('a scenario speaks Chinese: every region, the caption at every step, the inspector, a cut and its undo', async ({
   page,
 }) => {
-  await openScenario(page, 'routing-abilene', '10.3 s');
+  await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
   await button(page, '中文').click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans', WORK);
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -16,6 +16,7 @@ import {
   WORK,
   type WindowPoint,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -65,7 +66,7 @@ for (const [address, ends, label] of [
 }
 
 test('the arrow into a dead database is red, and ten seeds say what the crash costs', async ({ page }) => {
-  await openScenario(page, 'system-connection-pool', '1 s');
+  await openShortened(page, 'system-connection-pool', '1 s', { seconds: 7 });
   await button(page, 'Nodes').click();
   await node(page, 'db').press('k');
   await settle(page);

@@ -24,8 +24,8 @@ async function frameOf(page: Page, index = 0): Promise<FrameLocator> {
 }
 
 test('the embed code shows the run paused, as its host looks, and opens it in Netsplit', async ({ page, context }) => {
-  await openScenario(page, 'routing-ring', '12 s');
-  await cutByScissors(page, 'R2–R3', 0.5);
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await cutByScissors(page, 'A–C', 0.5);
   const { event } = await now(page);
   await button(page, 'Share').click();
   await button(page, 'Copy embed code').click();
@@ -46,7 +46,7 @@ test('the embed code shows the run paused, as its host looks, and opens it in Ne
     frame.getByRole('link', { name: 'Open in Netsplit' }).click(),
   ]);
   await standsAt(tab, event + 1);
-  await expect(tab.getByRole('button', { name: /^Link R2–R3, .*cut/ })).toBeAttached();
+  await expect(tab.getByRole('button', { name: /^Link A–C, .*cut/ })).toBeAttached();
 });
 
 test('of ten frames without storage only those in view work, and wheel and keys stay with the host', async ({

@@ -12,6 +12,7 @@ import {
   link,
   node,
   now,
+  offerFile,
   openScenario,
   pause,
   placeOfNode,
@@ -24,21 +25,21 @@ import {
 import { expect, test } from './support/test.ts';
 
 test('after a reload the cut, the moved router and the step are there, and can be gone on with', async ({ page }) => {
-  await openScenario(page, 'routing-ring', '12 s');
-  await cutByScissors(page, 'R2–R3', 0.5);
-  const from = await placeOfNode(node(page, 'R5'));
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await cutByScissors(page, 'A–C', 0.5);
+  const from = await placeOfNode(node(page, 'D'));
   await drag(page, from, { x: from.x + 40, y: from.y - 50 });
-  const [before, at] = [await now(page), await relativePlace(page, 'R5', 'R1', 'R3')];
+  const [before, at] = [await now(page), await relativePlace(page, 'D', 'A', 'B')];
   await page.reload();
   await settle(page);
   expect(await now(page)).toEqual(before);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
-  await expect(caption(page)).toContainText('You cut R2–R3');
-  const after = await relativePlace(page, 'R5', 'R1', 'R3');
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/, cut/);
+  await expect(caption(page)).toContainText('You cut A–C');
+  const after = await relativePlace(page, 'D', 'A', 'B');
   expect(after).toEqual({ x: expect.closeTo(at.x, 2), y: expect.closeTo(at.y, 2) });
   await button(page, /^Undo: /).click();
   await settle(page);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, up/);
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/, up/);
 });
 
 test('a run that was left is gone on with from the gallery, and can be started afresh', async ({ page }) => {
@@ -72,15 +73,15 @@ test('where the browser refuses to keep anything, that is said again with each c
       },
     }),
   );
-  await openScenario(page, 'routing-ring', '12 s');
-  await cutByScissors(page, 'R4–R5', 0.5);
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await cutByScissors(page, 'A–D', 0.5);
   const trouble = page.getByRole('alert').filter({ hasText: 'cannot store runs' });
   const download = page.waitForEvent('download');
   await trouble.getByRole('button', { name: 'Save as a file' }).click();
-  expect((await download).suggestedFilename()).toBe('routing-ring.recording.json');
+  expect((await download).suggestedFilename()).toBe('routing-two-ways.recording.json');
   await trouble.getByRole('button', { name: 'Close' }).click();
   await expect(trouble).toBeHidden();
-  await cutByScissors(page, 'R2–R3', 0.5);
+  await cutByScissors(page, 'A–C', 0.5);
   await expect(trouble).toBeVisible();
 });
 
@@ -91,13 +92,18 @@ function capture(name: string, packets: number, payload = 1_400): string {
   return file;
 }
 
-/** Opens a file from the gallery. */
-async function openFile(page: Page, file: string): Promise<void> {
+async function openFromGallery(page: Page, file: string): Promise<void> {
   await page.goto('#/');
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a file').click();
   await (await chooser).setFiles(file);
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await expect(page.getByRole('dialog')).toBeHidden(WORK);
+}
+
+/** Returns as soon as the file is accepted, before its first picture. */
+async function openAlone(page: Page, file: string): Promise<void> {
+  await offerFile(page, file);
   await expect(page.getByRole('dialog')).toBeHidden(WORK);
 }
 
@@ -117,10 +123,10 @@ const keptRuns = (page: Page): Locator => page.getByRole('region', { name: 'Rece
 test('each file has an address of its own; a capture of 9 MB survives a reload, and what is saved of it opens', async ({
   page,
 }) => {
-  await openFile(page, capture('small.pcap', 2));
+  await openAlone(page, capture('small.pcap', 2));
   await expectOpen(page, 'small.pcap');
   const small = page.url();
-  await openFile(page, capture('big.pcap', 6_500));
+  await openAlone(page, capture('big.pcap', 6_500));
   // Before its first picture, and after it.
   await page.reload();
   await expectOpen(page, 'big.pcap');
@@ -133,14 +139,14 @@ test('each file has an address of its own; a capture of 9 MB survives a reload, 
   await page.keyboard.press('Escape');
   await page.goto(small);
   await expectOpen(page, 'small.pcap');
-  await openFile(page, saved);
+  await openAlone(page, saved);
   await expectOpen(page, 'big.pcap');
 });
 
 test('a capture that is too large for JSON survives a reload, and opens from what is saved and exported', async ({
   page,
 }) => {
-  await openFile(page, capture('many.pcap', 100_001, 0));
+  await openAlone(page, capture('many.pcap', 100_001, 0));
   await expectOpen(page, 'many.pcap');
   await page.reload();
   await expectOpen(page, 'many.pcap');
@@ -151,10 +157,10 @@ test('a capture that is too large for JSON survives a reload, and opens from wha
   const exported = await downloaded(page, 'Export all');
   await button(page, /^Remove many.pcap/).click();
   await expect(keptRuns(page)).toHaveCount(0);
-  await openFile(page, exported);
+  await openFromGallery(page, exported);
   await keptRuns(page).click();
   await expectOpen(page, 'many.pcap');
-  await openFile(page, saved);
+  await openAlone(page, saved);
   await expectOpen(page, 'many.pcap');
 });
 
@@ -179,19 +185,19 @@ async function fillStorage(page: Page): Promise<() => Promise<void>> {
 }
 
 test('what could not be stored is said, and no older state passes for it', async ({ page }) => {
-  await openScenario(page, 'routing-ring', '12 s');
-  await cutByScissors(page, 'R2–R3', 0.5);
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await cutByScissors(page, 'A–C', 0.5);
   await page.goto('#/');
   await keptRuns(page).click();
   await settle(page);
   await fillStorage(page);
-  await cutByScissors(page, 'R4–R5', 0.5);
+  await cutByScissors(page, 'A–D', 0.5);
   await expect(alertSaying(page, 'cannot store runs')).toBeVisible();
   await page.reload();
   await expect(alertSaying(page, 'This is an earlier state of the run')).toBeVisible(WORK);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/, cut/);
 
-  await openFile(page, capture('lost.pcap', 400));
+  await openFromGallery(page, capture('lost.pcap', 400));
   await expect(alertSaying(page, 'cannot store runs')).toBeVisible(WORK);
   await page.reload();
   await expect(alertSaying(page, 'does not keep the file at this address')).toBeVisible(WORK);
@@ -205,13 +211,13 @@ test('runs are renamed, removed and brought back, and exported into another brow
   await page.addInitScript(
     () => (navigator.storage.persist = async () => Boolean((document.documentElement.dataset['persisted'] = 'asked'))),
   );
-  await openFile(page, capture('large.pcap', 400));
+  await openFromGallery(page, capture('large.pcap', 400));
   await expect(page.locator('html')).toHaveAttribute('data-persisted', 'asked', WORK);
   await expectOpen(page, 'large.pcap');
-  await page.goto('#/routing-ring?paused');
-  await expect(link(page, 'R2–R3')).toBeAttached(WORK);
+  await page.goto('#/routing-two-ways?paused');
+  await expect(link(page, 'A–C')).toBeAttached(WORK);
   await button(page, 'Share').click();
-  await page.getByLabel('Comment', { exact: true }).fill('Watch R2.');
+  await page.getByLabel('Comment', { exact: true }).fill('Watch C.');
   await page.keyboard.press('Escape');
   await page.goto('#/');
   await button(page, 'Rename large.pcap').press('Enter');
@@ -226,19 +232,19 @@ test('runs are renamed, removed and brought back, and exported into another brow
   const exported = await downloaded(page, 'Export all');
 
   const other = await browser.newPage({ baseURL: baseURL!, serviceWorkers: 'block' });
-  await openFile(other, exported);
+  await openFromGallery(other, exported);
   await expect(keptRuns(other)).toHaveCount(2, WORK);
   await keptRuns(other).filter({ hasText: 'Monday’s outage' }).click();
   await expectOpen(other, 'Monday’s outage');
-  await other.goto('#/routing-ring');
-  await expect(other.getByRole('note').filter({ hasText: 'Watch R2.' })).toBeVisible(WORK);
+  await other.goto('#/routing-two-ways');
+  await expect(other.getByRole('note').filter({ hasText: 'Watch C.' })).toBeVisible(WORK);
   await other.close();
 });
 
 test('a file is there again from the gallery and after a reload, as one run that is never evicted', async ({
   page,
 }) => {
-  await openFile(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
+  await openFromGallery(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
   await settle(page);
   await page.goto('#/');
   await page.reload();
@@ -254,7 +260,7 @@ test('a file is there again from the gallery and after a reload, as one run that
 });
 
 test('starting a file afresh adds a kept run only where something was done in the one before', async ({ page }) => {
-  await openFile(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
+  await openAlone(page, path.join(import.meta.dirname, 'fixtures/kite.graphml'));
   await settle(page);
   await startAfresh(page);
   await pause(page);
@@ -468,7 +474,7 @@ test('a task that was solved at a story’s address in a tab closed at once is s
 
 test('the results of an experiment outlast a reload, and say when they cannot be stored', async ({ page }) => {
   const dialog = page.getByRole('dialog', { name: /^Experiment/ });
-  await openScenario(page, 'routing-ring', '0');
+  await openScenario(page, 'routing-two-ways', '0');
   await choose(page, 'Experiment…');
   await dialog.getByLabel('Seeds').fill('1');
   await dialog.getByLabel('Length of a run').fill('100ms');

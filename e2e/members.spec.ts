@@ -1,5 +1,6 @@
 // One server more or fewer, by the buttons that a newcomer sees.
 import type { Page } from 'playwright/test';
+import { openDesign } from './support/design.ts';
 import {
   alertSaying,
   answerCard,
@@ -18,6 +19,7 @@ import {
   visit,
   WORK,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test } from './support/test.ts';
 
 async function press(page: Page, name: string): Promise<void> {
@@ -74,10 +76,10 @@ test('a fourth server relieves an overloaded balancer, and one undo takes it bac
 });
 
 test('a server joins both of two runs side by side', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '1s');
+  await openScenario(page, 'balance-plain-or-weighted', '1s');
   await press(page, 'Add a server');
-  await expect(node(page, 'S5')).toHaveCount(2);
-  await expect(answerCard(page).getByText('5 of 5 servers in rotation')).toHaveCount(2);
+  await expect(node(page, 'S4')).toHaveCount(2);
+  await expect(answerCard(page).getByText('4 of 4 servers in rotation')).toHaveCount(2);
 });
 
 test('the leader is removed from the voters, and a node drawn by double-click is linked', async ({ page }) => {
@@ -108,10 +110,23 @@ test('with fixed members the run begins again, says so, and keeps a crash throug
   await expect(page.locator('.sheetview [data-node]')).toHaveCount(count);
 });
 
+const checkout = `parts:
+  users: { is: clients, rate: 5/s, calls: lb }
+  lb: { is: balancer, policy: least-connections, calls: api }
+  api: { is: service, count: 3, calls: cache, publishes: orders }
+  cache: { is: cache, calls: db }
+  db: { is: database }
+  orders: { is: kafka, brokers: 1, partitions: 2 }
+  billing: { is: service, count: 2, consumes: orders }
+until: 8s
+`;
+
 test('in a system, instances join and leave at the playhead, and stay so when a cache begins the run again', async ({
   page,
 }) => {
-  await openScenario(page, 'system-checkout', '1s');
+  await openDesign(page, checkout);
+  await press(page, 'Nodes');
+  await goTo(page, '1s');
   await pressFor(page, 'billing-1', 'Add a server');
   await expect(node(page, 'billing-3')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -122,6 +137,7 @@ test('in a system, instances join and leave at the playhead, and stay so when a 
   await pressFor(page, 'cache', 'Add a server');
   await expect(alertSaying(page, 'begins again')).toBeVisible(WORK);
   await reload(page);
+  await press(page, 'Nodes');
   await goTo(page, '500ms');
   await expect(node(page, 'api-2')).toBeVisible();
   await expect(node(page, 'billing-3')).toHaveCount(0);
@@ -133,7 +149,7 @@ test('in a system, instances join and leave at the playhead, and stay so when a 
 test('beside the run without a join, only the new instance is removed, and the next joins both runs', async ({
   page,
 }) => {
-  await openScenario(page, 'system-connection-pool', '1s');
+  await openShortened(page, 'system-connection-pool', '1s', { seconds: 6 });
   await press(page, 'Add a server');
   await press(page, 'See both side by side');
   await goTo(page, '2s');

@@ -97,10 +97,10 @@ test('a fault whose target an edit removes is named, and leaves both runs', asyn
 });
 
 test('a crash in two runs is answered for A and for B', async ({ page }) => {
-  await openScenario(page, 'balance-unequal');
+  await openScenario(page, 'balance-plain-or-weighted');
   await nodeIn(page, 'A', 'LB').press('k');
   await expect(sentences(page)).toHaveText(
-    [/2,\d{3} of 2,\d{3} requests fail/, /2,\d{3} of 2,\d{3} requests fail/],
+    [/\b[78]\d\d of [78]\d\d requests fail/, /\b[78]\d\d of [78]\d\d requests fail/],
     WORK,
   );
   await expect(label(page)).toHaveText(/^Crash/);

@@ -31,7 +31,7 @@ test.describe('without a network', () => {
   test.use({ expectedComplaint: /Failed to load resource/ });
 
   test('a scenario that was opened once opens again, and a link can be cut', async ({ page, context }) => {
-    await openScenario(page, 'routing-ring');
+    await openScenario(page, 'routing-two-ways');
     await untilKept(page);
     await context.setOffline(true);
     await reload(page);
@@ -57,7 +57,7 @@ test('a new version is offered; until the page is loaded again, it goes on with 
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
   try {
-    await visit(page, `http://127.0.0.1:${portOf(server)}/any/folder/#/routing-ring?paused`);
+    await visit(page, `http://127.0.0.1:${portOf(server)}/any/folder/#/routing-two-ways?paused`);
     await untilKept(page);
     publishAnother(site);
     await untilNewerKept(page);
@@ -68,7 +68,7 @@ test('a new version is offered; until the page is loaded again, it goes on with 
     await offer.click();
     await expect(page.locator('script[src*="another-index"]')).toBeAttached(WORK);
     await settle(page);
-    await expect(link(page, 'R2–R3')).toBeVisible();
+    await expect(link(page, 'A–C')).toBeVisible();
     await expect(offer).toBeHidden();
   } finally {
     server.close();

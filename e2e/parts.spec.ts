@@ -22,7 +22,7 @@ test('a part that cannot be had says so in its own place and is had at the next 
   // The stage's tools would be loaded ahead, as soon as the network has the focus.
   const tools = /\/tools-/;
   await page.route(tools, (route) => route.abort());
-  await openScenario(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-two-ways', '12 s');
   const { event } = await now(page);
   const missing = page.getByRole('alert').filter({ hasText: 'A part of the page could not be loaded' });
 
@@ -40,12 +40,12 @@ test('a part that cannot be had says so in its own place and is had at the next 
   // What has no place of its own is said above the transport, and then done.
   await context.setOffline(true);
   await takeTool(page, 'Cut');
-  await clickAt(page, await placeOnLink(link(page, 'R2–R3'), 0.5));
+  await clickAt(page, await placeOnLink(link(page, 'A–C'), 0.5));
   await expect(missing).toContainText('the server does not answer');
   await context.setOffline(false);
   await page.unroute(tools);
   await missing.getByRole('button', { name: 'Try again' }).click();
   await settle(page);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/, cut/);
-  await expect(caption(page)).toContainText('You cut R2–R3');
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/, cut/);
+  await expect(caption(page)).toContainText('You cut A–C');
 });

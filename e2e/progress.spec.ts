@@ -13,7 +13,7 @@ import {
   drawerView,
   network,
   now,
-  openGallery,
+  offerFile,
   openScenario,
   untilIdle,
   visit,
@@ -117,7 +117,7 @@ test('one Stop ends the opening of two runs', async ({ page }) => {
 test('leaving a link that is being opened frees the worker for the next run', async ({ page }) => {
   await open(page, lateBranch);
   await expect(page.getByRole('progressbar')).toBeVisible(WORK);
-  await openScenario(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-two-ways', '12 s');
   // The digest is less urgent than the opening: it would never get its turn.
   await button(page, 'Share').click();
   await expect(page.getByText('The link is on the clipboard.')).toBeVisible(WORK);
@@ -170,12 +170,8 @@ test('Stop in Save gives a file without a digest, with the whole run', async ({ 
 });
 
 async function openAsFile(page: Page, recording: Recording): Promise<void> {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
   const buffer = Buffer.from(JSON.stringify(recording));
-  await (await chooser).setFiles({ name: 'late.json', mimeType: 'application/json', buffer });
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
+  await offerFile(page, { name: 'late.json', mimeType: 'application/json', buffer });
 }
 
 test('a file that is reloaded while it is computed, and again after Stop, keeps its late branch', async ({ page }) => {
@@ -190,7 +186,7 @@ test('a file that is reloaded while it is computed, and again after Stop, keeps 
 });
 
 test('an export that is stopped gives no file', async ({ page }) => {
-  await openScenario(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-two-ways', '12 s');
   const packets = await drawer(page, 'Packets');
   const files: string[] = [];
   page.on('download', (file) => files.push(file.suggestedFilename()));
@@ -201,7 +197,7 @@ test('an export that is stopped gives no file', async ({ page }) => {
   await expect(page.getByRole('progressbar', { name: 'Writing the file' })).toBeVisible();
   await button(page, 'Stop').click();
   await Promise.all([page.waitForEvent('download'), csv.click()]);
-  expect(files).toEqual(['routing-ring.csv']);
+  expect(files).toEqual(['routing-two-ways.csv']);
 });
 
 test('a network too large for its protocol says so, and runs', async ({ page }) => {

@@ -65,7 +65,7 @@ test('what is rarely needed is folded away; what does not fit is said by its nam
 });
 
 test('of two runs, each keeps the policy that was chosen in it', async ({ page }) => {
-  await openScenario(page, 'balance-unequal');
+  await openScenario(page, 'balance-plain-or-weighted');
   const run = (letter: 'A' | 'B'): Locator => page.getByRole('group', { name: `Run ${letter}`, exact: true });
   await expect(run('B').getByRole('group', { name: 'Network' })).toBeVisible();
   await choosePolicy(page, run('B'), /^Maglev/);

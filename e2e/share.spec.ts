@@ -92,8 +92,8 @@ test('a damaged link of nothing that there is says so', async ({ page }) => {
 });
 
 test('the run as a file comes back with its branches and its step', async ({ page }) => {
-  await openScenario(page, 'routing-ring', '12 s');
-  await cut(page, 'R2–R3');
+  await openScenario(page, 'routing-two-ways', '12 s');
+  await cut(page, 'A–C');
   const before = await now(page);
   const dialog = await share(page);
   const download = page.waitForEvent('download');
@@ -110,7 +110,7 @@ test('the run as a file comes back with its branches and its step', async ({ pag
   await untilOpened(page);
   await expect(page).toHaveURL(/#\/file/);
   expect(await now(page)).toEqual(before);
-  await expect(link(page, 'R2–R3')).toHaveAccessibleName(/cut/);
+  await expect(link(page, 'A–C')).toHaveAccessibleName(/cut/);
 });
 
 test('a link of an earlier release says what has changed since, and what has become of its violations', async ({

@@ -24,9 +24,7 @@ const editor = (page: Page): Locator => page.getByRole('textbox', { name: 'The s
 const metrics = (page: Page): Locator => page.getByRole('region', { name: 'Live metrics' });
 
 async function begin(page: Page): Promise<void> {
-  await openGallery(page);
-  await page.getByRole('link', { name: 'Build a system' }).click();
-  await untilOpened(page);
+  await visit(page, '?paused#/my-system-1');
   await expect(button(page, 'Add: Clients')).toBeVisible();
 }
 
@@ -50,11 +48,20 @@ async function set(page: Page, name: string, value: string): Promise<void> {
   await untilIdle(page);
 }
 
+/** Each edit runs the system again to its end. The duration is a setting of the whole, shown with nothing selected. */
+async function setDuration(page: Page, duration: string): Promise<void> {
+  await part(page, 'clients').press('Escape');
+  await set(page, 'Duration', duration);
+  await part(page, 'clients').click();
+}
+
 test(
   'two clients, a balancer and three servers give their p99, and travel in a link',
   { tag: '@journey' },
   async ({ page, browser }) => {
-    await begin(page);
+    await openGallery(page);
+    await page.getByRole('link', { name: 'Build a system' }).click();
+    await untilOpened(page);
     await add(page, 'Clients', 'clients');
     await set(page, 'Instances', '2');
     await add(page, 'Load balancer', 'balancer');
@@ -97,6 +104,7 @@ test('a system plays as soon as it has something to run', async ({ page }) => {
 test('Kafka gets two topics and two groups by mouse, and the text follows', async ({ page }) => {
   await begin(page);
   await add(page, 'Clients', 'clients');
+  await setDuration(page, '5s');
   await add(page, 'Kafka', 'kafka');
   await add(page, 'Service', 'service');
   await set(page, 'Consumes from: topic or queue 1', 'orders');
@@ -113,7 +121,7 @@ test('Kafka gets two topics and two groups by mouse, and the text follows', asyn
   await settle(page);
   await expect(editor(page)).toContainText('clients: { is: clients, publishes: [kafka/orders, kafka/clicks] }');
   await expect(editor(page)).toContainText('service2: { is: service, consumes: kafka/clicks }');
-  await readAt(page, '5 s');
+  await readAt(page, '4.5 s');
   for (const group of ['service', 'service2']) await expect(part(page, group)).toContainText(/[1-9]\d?% busy/);
 });
 
@@ -139,7 +147,7 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
   page,
 }) => {
   const text = `parts:
-  users: { is: clients, count: 2, rate: 200/s, calls: lb } # the shop's
+  users: { is: clients, count: 2, rate: 20/s, calls: lb } # the shop's
   lb: { is: balancer, calls: api }
   api: { is: service, count: 3, work: 10ms }
 `;
@@ -149,7 +157,7 @@ test('text with errors names each at its line and outlasts a reload; mended, it 
   await editor(page).fill(text.replace('rate', 'rat').replace('10ms', '10'));
   await reload(page);
   await expect(page.getByRole('region', { name: 'Text' }).getByRole('listitem')).toHaveText([
-    /^Line 2, column 35: Write “rate: 200\/s”/,
+    /^Line 2, column 35: Write “rate: 20\/s”/,
     /^Line 4, column 33: Write “work: 10ms”/,
   ]);
   await editor(page).fill(text);
@@ -168,6 +176,7 @@ test('clicks give a balancer three backends and two groups of clients, and Compa
 }) => {
   await begin(page);
   await add(page, 'Clients', 'clients');
+  await setDuration(page, '2s');
   await add(page, 'Load balancer', 'balancer');
   for (const name of ['service', 'service2', 'service3']) await add(page, 'Service', name);
   await add(page, 'Clients', 'clients2');
@@ -186,6 +195,7 @@ test('a service gets two endpoints by mouse, each with its figures, and one butt
 }) => {
   await begin(page);
   await add(page, 'Clients', 'clients');
+  await setDuration(page, '3s');
   await add(page, 'Service', 'service');
   await add(page, 'Database', 'database');
   await part(page, 'service').click();
@@ -201,11 +211,10 @@ test('a service gets two endpoints by mouse, each with its figures, and one butt
   await settle(page);
   await expect(editor(page)).toContainText(/service\/main: 75%.*service\/slow: 25%/s);
   await expect(editor(page)).toContainText(/p50: 10ms.*p99: 200ms/s);
-  await readAt(page, '5 s');
+  await readAt(page, '2.5 s');
   await expect(part(page, 'service')).toContainText(/main p99 \d.*slow p99 \d/s);
 
   await part(page, 'clients').press('Escape');
-  await set(page, 'Duration', '3s');
   await button(page, 'How much can it take?').click();
   await expect(page.getByText(/It handles about [\d,.]+ requests a second; service is the limit\./)).toBeVisible(WORK);
 });

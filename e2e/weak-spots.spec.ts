@@ -115,6 +115,11 @@ test('by mouse alone, the first design of the README becomes one that passes its
   await expect(page.locator('.textpane')).toContainText(/# managed.*timeout: \d+ms.*accept:.*lb.*api-db/);
 });
 
+const lightDesign = `parts:
+  users: { is: clients, rate: 8/s, calls: api, timeout: 1s }
+  api: { is: service, workers: 1, work: 10ms }
+`;
+
 test('the failure of an open row is gone after Undo, an edit and a reload, and a deploy is named', async ({ page }) => {
   const strip = page.getByRole('region', { name: 'Live metrics' });
   const showFailure = async (): Promise<void> => {
@@ -128,7 +133,7 @@ test('the failure of an open row is gone after Undo, an edit and a reload, and a
     await goTo(page, '7 s');
     await expect(strip).toContainText(/State.*Healthy/, WORK);
   };
-  await openDesign(page, design.replace(/ {2}spare.*/s, '').replace('work: 10ms', 'deregisterAfter: 5s'));
+  await openDesign(page, lightDesign.replace('work: 10ms', 'deregisterAfter: 5s'));
   await button(page, 'Find weak spots').click();
   await showFailure();
   await button(page, /^Undo/).click();
@@ -172,7 +177,7 @@ test('with a row open, a saved scenario, a new server and a crash belong to the 
     await page.keyboard.press('Escape');
     return JSON.parse(readFileSync(await file.path(), 'utf8'));
   };
-  await openDesign(page, design.replace(/ {2}spare.*/s, ''));
+  await openDesign(page, lightDesign);
   await button(page, 'Find weak spots').click();
   await showFailure();
   await button(page, 'Fork here').click();

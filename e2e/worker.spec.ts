@@ -12,6 +12,7 @@ import {
   standsAt,
   WORK,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test } from './support/test.ts';
 
 const WORKER = '**/simulator.worker*.js';
@@ -22,7 +23,7 @@ test.describe('a worker that dies', () => {
   test('leaves the stage, says at which step it was, and starts again there with the branch that was open', async ({
     page,
   }) => {
-    await openScenario(page, 'routing-abilene', '10.3 s');
+    await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
     await cutByScissors(page, 'DNVR–KSCY', 0.4);
     const { event } = await now(page);
     const [worker] = page.workers();
@@ -50,7 +51,7 @@ test.describe('a worker that dies', () => {
 });
 
 test('a worker that ends without a word is noticed, and the run goes on from its step', async ({ page }) => {
-  await openScenario(page, 'routing-ring', '12 s');
+  await openScenario(page, 'routing-two-ways', '12 s');
   const { event } = await now(page);
   await page.workers()[0]?.evaluate(() => {
     setTimeout(() => self.close());
