@@ -2,6 +2,7 @@
 import type { Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
 import { openGallery, openScenario, settle, WORK } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -26,7 +27,7 @@ test('the gallery', async ({ page }) => {
 for (const language of ['en', 'zh'] as const) {
   test(`a scenario, with inspector, drawer and menu open, ${language}`, async ({ page }) => {
     const { network, drawer } = words[language];
-    await openScenario(page, 'routing-abilene', '10.305 s');
+    await openShortened(page, 'routing-abilene', '10.305 s', { seconds: 12 });
     if (language === 'zh') await speakChinese(page);
     await page.getByRole('button', { name: drawer, exact: true }).click();
     await settle(page);
@@ -34,6 +35,8 @@ for (const language of ['en', 'zh'] as const) {
       await tab.click();
       await isAccessible(page, '.drawer');
       for (const view of await page.locator('.drawer .views [aria-pressed]').all()) {
+        // The tab has opened at this one.
+        if ((await view.getAttribute('aria-pressed')) === 'true') continue;
         await view.click();
         await isAccessible(page, '.drawer');
       }

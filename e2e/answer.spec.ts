@@ -15,16 +15,16 @@ import {
   link,
   node,
   now,
-  openGallery,
+  openFile,
   openScenario,
   pause,
   placeOnLink,
   reload,
   settle,
-  untilOpened,
   visit,
   WORK,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -158,7 +158,7 @@ test('both runs are seen side by side, and then the changed one alone again', as
 });
 
 test('the button beside another branch shows that branch beside this one', async ({ page }) => {
-  await openScenario(page, 'routing-abilene', '10.3 s');
+  await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
   await cutByScissors(page, 'DNVR–KSCY', 0.4);
   await button(page, 'Step back').click();
   await cutByScissors(page, 'HSTN–LOSA', 0.6);
@@ -186,6 +186,7 @@ test('by keyboard alone: the question is asked, stepped through from its action,
   await expect(inCard(page, CUT)).toBeVisible();
   for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
   await expect(sentence(page)).toHaveText(REROUTED, WORK);
+  await expect(answerCard(page).getByRole('table')).toBeVisible(WORK);
   await expect(keySteps(page).locator('[aria-current]')).toBeVisible(WORK);
   await tabTo(inCard(page, 'Back'));
   await backToAction(page, () => page.keyboard.press('Enter'));
@@ -200,6 +201,7 @@ test('a button turns a rule off, and the badge names what has happened', async (
   await openScenario(page, 'algorithm-pbft');
   await inCard(page, 'Use a quorum of two').click();
   await expect(sentence(page)).toContainText('honest nodes commit 2 different values', WORK);
+  await page.keyboard.press('End');
   await expect(page.locator('.chip.bad')).toHaveText('Honest nodes committed different values', WORK);
 });
 
@@ -215,11 +217,8 @@ test('a result that is far away is answered before it is reached, and the button
 });
 
 async function openOwn(page: Page, own: object): Promise<void> {
-  await openGallery(page);
   const buffer = Buffer.from(JSON.stringify(own));
-  await page.locator('input[type=file]').setInputFiles({ name: 'own.json', mimeType: 'application/json', buffer });
-  await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-  await untilOpened(page);
+  await openFile(page, { name: 'own.json', mimeType: 'application/json', buffer });
 }
 
 test('of two runs a button changes only the one that it names', async ({ page }) => {

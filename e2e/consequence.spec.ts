@@ -52,6 +52,8 @@ test('a changed cost ends the route that an earlier repair has drawn', async ({ 
   await drawRing(page);
   await cut(page, 'a–b');
   await button(page, 'Measure the loss with Link-State').click();
+  await expect(answerCard(page)).toContainText(REROUTED, WORK);
+  await button(page, 'Go to the result').click(WORK);
   await expect(link(page, 'a–b')).toHaveAttribute('data-fate', 'old', WORK);
   await link(page, 'a–b').press('h');
   await settle(page);

@@ -41,13 +41,6 @@ for (const size of [
   });
 }
 
-test('three keys cut a link, and the result follows', async ({ page }) => {
-  await visit(page, '?paused');
-  await expect(button(page, 'Cut Denver–Kansas City')).toBeVisible();
-  for (const key of ['Tab', 'Enter', 'Enter']) await page.keyboard.press(key);
-  await expect(answerCard(page).getByRole('table')).toBeVisible(WORK);
-});
-
 test('on a phone the whole result can be read', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await visit(page, '?paused');

@@ -27,6 +27,7 @@ async function crashLeader(page: Page): Promise<void> {
 test('Next alone leads from a crash to the new leader without moving, and Back returns to the crash', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await crashLeader(page);
   const [crash, place] = [await now(page), await button(page, 'Next').boundingBox()];
   const named: string[] = [];
@@ -63,6 +64,9 @@ test('a number on the rail goes to its step, which is lit until an arrow key lea
 
 test('a run with nothing more to show rests at the answer, and a further action plays on', async ({ page }) => {
   await crashLeader(page);
+  // Playing stands at each step for as long as it takes to read it.
+  await page.locator('.m-step').last().click();
+  await settle(page);
   await button(page, 'Play').click();
   await expect(items(page).last()).toHaveAttribute('aria-current', 'step', WORK);
   await expect(button(page, 'Play')).toBeVisible(WORK);
