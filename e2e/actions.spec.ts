@@ -11,13 +11,13 @@ import {
   link,
   network,
   node,
-  openScenario,
   placeOfNode,
   placeOnLink,
   settle,
   takeTool,
   type WindowPoint,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -26,7 +26,7 @@ test.use(withoutMotion);
 const PROBE_ON_ITS_WAY = '10.305 s';
 
 test.beforeEach(async ({ page }) => {
-  await openScenario(page, 'routing-abilene', PROBE_ON_ITS_WAY);
+  await openShortened(page, 'routing-abilene', PROBE_ON_ITS_WAY, { seconds: 12 });
 });
 
 /** Chooses from the menu that a press of the right button opens at a place. */
@@ -103,17 +103,17 @@ test('a router crashes and is restarted by its menu', async ({ page }) => {
   await expect(node(page, 'CHIN')).toHaveAccessibleName(/, down/);
 });
 
-test('K crashes and restarts the selected router', async ({ page }) => {
+test('K crashes and restarts the selected router, P stops its clock and lets it run again, and its inspector sets it', async ({
+  page,
+}) => {
   await clickAt(page, await placeOfNode(node(page, 'CHIN')));
   await page.keyboard.press('k');
   await expect(node(page, 'CHIN')).toHaveAccessibleName(/, down/);
   await settle(page);
   await page.keyboard.press('k');
   await expect(node(page, 'CHIN')).not.toHaveAccessibleName(/, down/);
-});
+  await settle(page);
 
-test('P stops the clock of the selected router and lets it run again; its inspector sets it', async ({ page }) => {
-  await clickAt(page, await placeOfNode(node(page, 'CHIN')));
   await page.keyboard.press('p');
   await expect(caption(page)).toContainText('You stopped the clock of CHIN');
   await settle(page);
@@ -154,14 +154,6 @@ test('X cuts the selected link and H heals it', { tag: '@journey' }, async ({ pa
   await expect(button(page, 'Undo: Restore Atlanta–Houston')).toBeEnabled();
 });
 
-test('a link is cut and restored by its menu', async ({ page }) => {
-  await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.3), 'Cut');
-  await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, cut/);
-  await isRecorded(page, /You cut Atlanta–Houston/, 'Cut Atlanta–Houston');
-  await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.1), 'Restore');
-  await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, up/);
-});
-
 test('the pill at a crack heals it, and so does a click on the crack with the scissors', async ({ page }) => {
   await cutByScissors(page, 'ATLA–HSTN', 0.5);
   await button(page, /^Restore (?!the link)/).click();
@@ -176,107 +168,127 @@ test('the pill at a crack heals it, and so does a click on the crack with the sc
   await expect(cutLinks(page)).toHaveCount(0);
 });
 
-test('a link is cut one way: the nearer end is no longer heard', async ({ page }) => {
-  await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.3), 'Cut one way');
-  await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, cut from (Atlanta|ATLA) to (Houston|HSTN)/);
-  await isRecorded(page, /You cut Atlanta–Houston in one direction, from ATLA/, 'Cut Atlanta–Houston, from ATLA only');
+test('the menu of a link cuts it one way or both ways, and restores it', async ({ page }) => {
+  await test.step('a link is cut one way: the nearer end is no longer heard', async () => {
+    await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.3), 'Cut one way');
+    await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, cut from (Atlanta|ATLA) to (Houston|HSTN)/);
+    await isRecorded(
+      page,
+      /You cut Atlanta–Houston in one direction, from ATLA/,
+      'Cut Atlanta–Houston, from ATLA only',
+    );
+    await isUndone(page);
+  });
+
+  await test.step('a link is cut and restored by its menu', async () => {
+    await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.3), 'Cut');
+    await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, cut/);
+    await isRecorded(page, /You cut Atlanta–Houston/, 'Cut Atlanta–Houston');
+    await choose(page, await placeOnLink(link(page, 'ATLA–HSTN'), 0.1), 'Restore');
+    await expect(link(page, 'ATLA–HSTN')).toHaveAccessibleName(/, up/);
+  });
 });
 
-test('Shift and a stroke across the sheet part the network in one step', async ({ page }) => {
-  // Down between west and east, past the words.
-  const west = await placeOfNode(node(page, 'DNVR'));
-  const east = await placeOfNode(node(page, 'KSCY'));
-  const south = await placeOfNode(node(page, 'HSTN'));
-  const x = (west.x + east.x) / 2;
-  await page.keyboard.down('Shift');
-  await page.mouse.move(x, west.y - 90);
-  await page.mouse.down();
-  await page.mouse.move(x, (west.y + south.y) / 2, { steps: 8 });
-  await expect(network(page)).toContainText('Cuts 1 link so far');
-  await page.mouse.move(x, south.y + 60, { steps: 8 });
-  await expect(network(page)).toContainText('Cuts 2 links so far');
-  await page.mouse.up();
-  await page.keyboard.up('Shift');
-  await expect(cutLinks(page)).toHaveCount(2);
-  await isRecorded(page, /You cut 2 links at once/, 'Cut 2 links');
-  await isUndone(page);
-  await expect(cutLinks(page)).toHaveCount(0);
-});
-
-test('Esc gives up a stroke', async ({ page }) => {
-  const west = await placeOfNode(node(page, 'DNVR'));
-  const east = await placeOfNode(node(page, 'KSCY'));
-  await takeTool(page, 'Cut');
-  await page.mouse.move((west.x + east.x) / 2, west.y - 90);
-  await page.mouse.down();
-  await page.mouse.move((west.x + east.x) / 2, west.y + 90, { steps: 8 });
-  await expect(network(page)).toContainText('Cuts 1 link so far');
-  await page.keyboard.press('Escape');
-  await page.mouse.up();
-  await settle(page);
-  await expect(cutLinks(page)).toHaveCount(0);
-  await expect(button(page, 'Undo')).toBeDisabled();
-});
-
-test('the Partition button parts chosen nodes from the others', async ({ page }) => {
-  await button(page, 'Partition').click();
-  const dialog = page.getByRole('dialog', { name: 'Partition' });
-  for (const name of ['STTL', 'SNVA', 'LOSA', 'DNVR']) {
-    const box = dialog.getByRole('checkbox', { name: new RegExp(name) });
-    if (!(await box.isChecked())) await box.check();
-  }
-  // What was selected before is not on this side.
-  const selected = dialog.getByRole('checkbox', { name: /IPLS/ });
-  if (await selected.isChecked()) await selected.uncheck();
-  await dialog.getByRole('button', { name: 'Cut 2 links' }).click();
-  await expect(cutLinks(page)).toHaveCount(2);
-  await isRecorded(page, /You cut 2 links at once/, 'Cut 2 links');
-  await button(page, 'Restore all 2 links of this cut').click();
-  await expect(cutLinks(page)).toHaveCount(0);
-});
-
-test('a packet is dropped, delayed, held and duplicated by its menu', async ({ page }) => {
-  const events = await drawer(page, 'Events');
-  for (const { item, sentence, action } of [
-    { item: 'Drop', sentence: /You dropped “Probe” \(packet/, action: /^Undo: Drop / },
-    { item: 'Delay', sentence: /You delayed “Probe” \(packet .*\) by/, action: /^Undo: Delay / },
-    { item: 'Hold', sentence: /You took hold of “Probe” \(packet/, action: /^Undo: Hold / },
-    { item: 'Duplicate', sentence: /You duplicated “Probe” \(packet/, action: /^Undo: Duplicate / },
-  ]) {
-    await choose(page, await placeOfProbe(page), item);
-    await expect(caption(page)).toContainText(sentence);
+test('the network is parted by a stroke, or by choosing nodes', async ({ page }) => {
+  await test.step('Esc gives up a stroke', async () => {
+    const west = await placeOfNode(node(page, 'DNVR'));
+    const east = await placeOfNode(node(page, 'KSCY'));
+    await takeTool(page, 'Cut');
+    await page.mouse.move((west.x + east.x) / 2, west.y - 90);
+    await page.mouse.down();
+    await page.mouse.move((west.x + east.x) / 2, west.y + 90, { steps: 8 });
+    await expect(network(page)).toContainText('Cuts 1 link so far');
+    await page.keyboard.press('Escape');
+    await page.mouse.up();
     await settle(page);
-    await expect(events.locator('[aria-current="step"]')).toContainText(sentence);
-    await button(page, action).click();
+    await expect(cutLinks(page)).toHaveCount(0);
+    await expect(button(page, 'Undo')).toBeDisabled();
+    await takeTool(page, 'Select and move');
+  });
+
+  await test.step('Shift and a stroke across the sheet part the network in one step', async () => {
+    // Down between west and east, past the words.
+    const west = await placeOfNode(node(page, 'DNVR'));
+    const east = await placeOfNode(node(page, 'KSCY'));
+    const south = await placeOfNode(node(page, 'HSTN'));
+    const x = (west.x + east.x) / 2;
+    await page.keyboard.down('Shift');
+    await page.mouse.move(x, west.y - 90);
+    await page.mouse.down();
+    await page.mouse.move(x, (west.y + south.y) / 2, { steps: 8 });
+    await expect(network(page)).toContainText('Cuts 1 link so far');
+    await page.mouse.move(x, south.y + 60, { steps: 8 });
+    await expect(network(page)).toContainText('Cuts 2 links so far');
+    await page.mouse.up();
+    await page.keyboard.up('Shift');
+    await expect(cutLinks(page)).toHaveCount(2);
+    await isRecorded(page, /You cut 2 links at once/, 'Cut 2 links');
+    await isUndone(page);
+    await expect(cutLinks(page)).toHaveCount(0);
+  });
+
+  await test.step('the Partition button parts chosen nodes from the others', async () => {
+    await button(page, 'Partition').click();
+    const dialog = page.getByRole('dialog', { name: 'Partition' });
+    for (const name of ['STTL', 'SNVA', 'LOSA', 'DNVR']) {
+      const box = dialog.getByRole('checkbox', { name: new RegExp(name) });
+      if (!(await box.isChecked())) await box.check();
+    }
+    // What was selected before is not on this side.
+    const selected = dialog.getByRole('checkbox', { name: /IPLS/ });
+    if (await selected.isChecked()) await selected.uncheck();
+    await dialog.getByRole('button', { name: 'Cut 2 links' }).click();
+    await expect(cutLinks(page)).toHaveCount(2);
+    await isRecorded(page, /You cut 2 links at once/, 'Cut 2 links');
+    await button(page, 'Restore all 2 links of this cut').click();
+    await expect(cutLinks(page)).toHaveCount(0);
+  });
+});
+
+test('a packet on its link is acted on by hand, by its menu and by keys', async ({ page }) => {
+  await test.step('a packet that is pulled off its link is lost, one that is let go nearer springs back', async () => {
+    const at = await placeOfProbe(page);
+    await drag(page, at, { x: at.x + 8, y: at.y + 8 });
     await settle(page);
     await expect(button(page, 'Undo')).toBeDisabled();
-    // Taken back, the probe is where it was.
-    await placeOfProbe(page);
-  }
-});
-
-test('a packet is dropped, delayed and duplicated by its keys', async ({ page }) => {
-  for (const { key, sentence } of [
-    { key: 'Backspace', sentence: /You dropped “Probe” \(packet/ },
-    { key: 'd', sentence: /You delayed “Probe” \(packet .*\) by/ },
-    { key: 'Shift+C', sentence: /You duplicated “Probe” \(packet/ },
-  ]) {
-    await node(page, 'STTL').focus();
-    await focusProbe(page);
-    await page.keyboard.press(key);
-    await expect(caption(page)).toContainText(sentence);
+    await drag(page, at, { x: at.x + 60, y: at.y - 60 });
+    await expect(caption(page)).toContainText('You dropped “Probe” (packet');
     await isUndone(page);
-  }
-});
+  });
 
-test('a packet that is pulled off its link is lost, one that is let go nearer springs back', async ({ page }) => {
-  const at = await placeOfProbe(page);
-  await drag(page, at, { x: at.x + 8, y: at.y + 8 });
-  await settle(page);
-  await expect(button(page, 'Undo')).toBeDisabled();
-  await drag(page, at, { x: at.x + 60, y: at.y - 60 });
-  await expect(caption(page)).toContainText('You dropped “Probe” (packet');
-  await isUndone(page);
+  await test.step('a packet is dropped, delayed and duplicated by its keys', async () => {
+    for (const { key, sentence } of [
+      { key: 'Backspace', sentence: /You dropped “Probe” \(packet/ },
+      { key: 'd', sentence: /You delayed “Probe” \(packet .*\) by/ },
+      { key: 'Shift+C', sentence: /You duplicated “Probe” \(packet/ },
+    ]) {
+      await node(page, 'STTL').focus();
+      await focusProbe(page);
+      await page.keyboard.press(key);
+      await expect(caption(page)).toContainText(sentence);
+      await isUndone(page);
+    }
+  });
+
+  await test.step('a packet is dropped, delayed, held and duplicated by its menu', async () => {
+    const events = await drawer(page, 'Events');
+    for (const { item, sentence, action } of [
+      { item: 'Drop', sentence: /You dropped “Probe” \(packet/, action: /^Undo: Drop / },
+      { item: 'Delay', sentence: /You delayed “Probe” \(packet .*\) by/, action: /^Undo: Delay / },
+      { item: 'Hold', sentence: /You took hold of “Probe” \(packet/, action: /^Undo: Hold / },
+      { item: 'Duplicate', sentence: /You duplicated “Probe” \(packet/, action: /^Undo: Duplicate / },
+    ]) {
+      await choose(page, await placeOfProbe(page), item);
+      await expect(caption(page)).toContainText(sentence);
+      await settle(page);
+      await expect(events.locator('[aria-current="step"]')).toContainText(sentence);
+      await button(page, action).click();
+      await settle(page);
+      await expect(button(page, 'Undo')).toBeDisabled();
+      // Taken back, the probe is where it was.
+      await placeOfProbe(page);
+    }
+  });
 });
 
 test('a link gets another cost in its inspector, and the routers answer', async ({ page }) => {

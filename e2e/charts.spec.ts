@@ -55,7 +55,7 @@ test(
 );
 
 test('what is measured follows the playhead, and is the same on the way back', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '3 s');
+  await openScenario(page, 'balance-plain-or-weighted', '3 s');
   const charts = await drawer(page, 'Compare');
   const latency = await tableOf(charts, 'Delay by percentile');
   const count = charts.locator('figcaption em').filter({ hasText: 'requests' }).first();
@@ -69,7 +69,7 @@ test('what is measured follows the playhead, and is the same on the way back', a
 });
 
 test('numbers are those up to the playhead, of both runs', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '2 s');
+  await openScenario(page, 'balance-plain-or-weighted', '2 s');
   const metrics = await drawer(page, 'Metrics');
   const arrived = metrics
     .getByRole('row')
@@ -101,15 +101,27 @@ test('while it plays, axes stand still or grow', async ({ page }) => {
   }
 });
 
-test('who points at a server’s share sees its line in both runs', async ({ page }) => {
+test('the charts of two runs can be read by pointing, and by everybody', async ({ page }) => {
   await openScenario(page, 'balance-unequal', '3 s');
   const charts = await drawer(page, 'Compare');
-  const waiting = charts.locator('figure').first();
-  await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
-  await charts.locator('.rowname').filter({ hasText: 'S2' }).hover();
-  await expect(waiting.locator('.endname')).toHaveText(['Round-robin S2', 'Power of two… S2']);
-  await page.mouse.move(5, 5);
-  await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
+
+  await test.step('who points at a server’s share sees its line in both runs', async () => {
+    const waiting = charts.locator('figure').first();
+    await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
+    await charts.locator('.rowname').filter({ hasText: 'S2' }).hover();
+    await expect(waiting.locator('.endname')).toHaveText(['Round-robin S2', 'Power of two… S2']);
+    await page.mouse.move(5, 5);
+    await expect(waiting.locator('.endname').filter({ hasText: 'Round-robin S4' })).toHaveCount(1);
+  });
+
+  await test.step('charts and tables are accessible', async () => {
+    await tableOf(charts, 'Delay by percentile');
+    await isAccessible(page, '.drawer');
+    // What a drawing shows is also said.
+    await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(
+      /Round-robin: The line with the highest peak is S4: \d+ at its last point, \d+ at its peak\. Power of two…: /,
+    );
+  });
 });
 
 test('one run alone has its charts, without letters', async ({ page }) => {
@@ -135,20 +147,9 @@ test('every run has the charts of its network: delay, throughput, share delivere
   await expect(charts.getByRole('row', { name: 'share delivered 100%' })).toBeVisible();
 });
 
-test('charts and tables can be read by everybody', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '2 s');
-  const charts = await drawer(page, 'Compare');
-  await tableOf(charts, 'Delay by percentile');
-  await isAccessible(page, '.drawer');
-  // What a drawing shows is also said.
-  await expect(charts.locator('figure').first().locator('.unseen')).toHaveText(
-    /Round-robin: The line with the highest peak is S4: \d+ at its last point, \d+ at its peak\. Power of two…: /,
-  );
-});
-
 test('on a phone each chart has a view of its own', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openScenario(page, 'balance-unequal');
+  await openScenario(page, 'balance-plain-or-weighted');
   for (const [tab, title] of [
     ['Delay', 'Delay by percentile'],
     ['Queues', 'Waiting at each server'],

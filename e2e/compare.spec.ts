@@ -21,8 +21,8 @@ import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
 
-/** Round-robin (A) beside two random choices (B), over four servers of different speed. */
-const SCENARIO = 'balance-unequal';
+/** Round-robin (A) beside weighted round-robin (B), over three servers of different speed. */
+const SCENARIO = 'balance-plain-or-weighted';
 
 function run(page: Page, letter: 'A' | 'B'): Locator {
   return page.getByRole('group', { name: `Run ${letter}`, exact: true });
@@ -83,11 +83,12 @@ test('both stand at the same time, whichever is focused; playing and scrubbing m
   const before = await both(page);
   await clickAt(page, await placeOfNode(node(page, 'B', 'LB')));
   expect((await now(page)).time).toBe(time);
-  await goTo(page, '3 s');
+  // Run B repeats itself every five requests.
+  await goTo(page, '3.01 s');
   const later = await both(page);
   for (const at of [0, 1]) expect(later[at]).not.toBe(before[at]);
   await button(page, 'Play').click();
-  await expect.poll(async () => (await now(page)).time, WORK).toBeGreaterThan(3_000_000_000);
+  await expect.poll(async () => (await now(page)).time, WORK).toBeGreaterThan(3_010_000_000);
   await pause(page);
   await goTo(page, '2.5 s');
   expect(await both(page)).toEqual(before);
@@ -113,7 +114,7 @@ test('what is done to a server is done in both, what is set at a balancer in one
   await clickAt(page, await placeOfNode(node(page, 'A', 'LB')));
   await button(page, /^Undo: .*policy/).click();
   await settle(page);
-  await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
+  await expect(policy(page, 'B')).toHaveAccessibleName('policy: Smooth weighted round-robin (nginx)');
   for (const letter of ['A', 'B'] as const) {
     await expect(node(page, letter, 'S1')).toHaveAccessibleName(/, down/);
   }
@@ -130,7 +131,7 @@ test('what is done to a server is done in both, what is set at a balancer in one
 });
 
 test('the caption says what both made of the same request', async ({ page }) => {
-  await openPair(page);
+  await openScenario(page, 'balance-unequal', '2.5 s');
   for (let steps = 0; steps < 40; steps++) {
     if (/takes S\d, which is next in turn\..*samples S\d/s.test(await caption(page).innerText())) return;
     const { event } = await now(page);
@@ -205,11 +206,11 @@ test('by keyboard: the run in which the focus is is the one that is looked at, a
   const { event } = await now(page);
   await page.keyboard.press('ArrowLeft');
   await standsAt(page, event - 1);
-  await expect(policy(page, 'B')).toHaveAccessibleName('policy: Power of two choices');
+  await expect(policy(page, 'B')).toHaveAccessibleName('policy: Smooth weighted round-robin (nginx)');
 });
 
 test('two runs break no rule of accessibility, and say whether they get the same requests', async ({ page }) => {
-  await openPair(page);
+  await openScenario(page, 'balance-unequal', '2.5 s');
   await isAccessible(page);
 
   await expect(page.getByText('Both runs get the same requests.')).toBeVisible();
@@ -223,7 +224,7 @@ test('a link holds both runs, with what was done in both and in one alone, and i
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPair(page);
-  await clickAt(page, await placeOfNode(node(page, 'A', 'S4')));
+  await clickAt(page, await placeOfNode(node(page, 'A', 'S3')));
   await page.keyboard.press('k');
   await settle(page);
   const { time } = await now(page);
@@ -233,15 +234,15 @@ test('a link holds both runs, with what was done in both and in one alone, and i
   await expect(dialog).toContainText('The link is on the clipboard.', WORK);
   await visit(page, await dialog.getByRole('textbox').first().inputValue());
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S4')).toHaveAccessibleName(/, down/);
+    await expect(node(page, letter, 'S3')).toHaveAccessibleName(/, down/);
   }
   await expect(policy(page, 'A')).toHaveAccessibleName(/Round-robin/);
-  await expect(policy(page, 'B')).toHaveAccessibleName(/Power of two choices/);
+  await expect(policy(page, 'B')).toHaveAccessibleName(/Smooth weighted round-robin/);
   expect(await now(page)).toMatchObject({ time });
   await page.keyboard.press('Control+z');
   await settle(page);
   for (const letter of ['A', 'B'] as const) {
-    await expect(node(page, letter, 'S4')).not.toHaveAccessibleName(/, down/);
+    await expect(node(page, letter, 'S3')).not.toHaveAccessibleName(/, down/);
   }
 });
 
@@ -249,7 +250,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
   test('one run is on the stage at a time, and a switch turns to the other', async ({ page }) => {
-    await openScenario(page, 'balance-unequal');
+    await openScenario(page, SCENARIO);
     await expect(policy(page, 'A')).toBeVisible();
     await expect(run(page, 'B')).toBeHidden();
     await page.getByRole('button', { name: /^B /, pressed: false }).first().tap();
@@ -262,15 +263,6 @@ test.describe('on a phone', () => {
     await button(page, 'Step forward').click();
     await standsAt(page, event + 1);
   });
-});
-
-test('a weight that is changed in one run has its own answer, and no step of the other run', async ({ page }) => {
-  await openScenario(page, 'balance-weighted');
-  await node(page, 'A', 'S2').press('Enter');
-  await button(page, /^More: weight/i).click();
-  await expect(answerCard(page)).toContainText('Set the weight of S2 to 2', WORK);
-  await expect(keySteps(page)).toContainText('S2’s weight is now 2.', WORK);
-  await expect(keySteps(page).getByText('B', { exact: true })).toHaveCount(0);
 });
 
 test('an action in run B alone stays in the list after one in both runs, and a click leads back', async ({ page }) => {
@@ -289,16 +281,19 @@ test('an action in run B alone stays in the list after one in both runs, and a c
   await expect(button(page, '2. Crash S3')).toBeVisible();
 });
 
-test('a click on an action in run A also takes back a later one in run B', async ({ page }) => {
+test('a weight that is changed in run A has its own answer, and a click on it takes back a later one in run B', async ({
+  page,
+}) => {
   await openScenario(page, 'balance-weighted');
-  for (const [letter, server] of [
-    ['A', 'S2'],
-    ['B', 'S3'],
-  ] as const) {
-    await node(page, letter, server).press('Enter');
-    await button(page, /^More: weight/i).click();
-    await expect(keySteps(page)).toContainText(`${server}’s weight is now 2.`, WORK);
-  }
+  await node(page, 'A', 'S2').press('Enter');
+  await button(page, /^More: weight/i).click();
+  await expect(answerCard(page)).toContainText('Set the weight of S2 to 2', WORK);
+  await expect(keySteps(page)).toContainText('S2’s weight is now 2.', WORK);
+  await expect(keySteps(page).getByText('B', { exact: true })).toHaveCount(0);
+
+  await node(page, 'B', 'S3').press('Enter');
+  await button(page, /^More: weight/i).click();
+  await expect(keySteps(page)).toContainText('S3’s weight is now 2.', WORK);
   await button(page, '1. Set the weight of S2 to 2').click();
   await expect(keySteps(page)).toContainText('S2’s weight is now 2.', WORK);
   await expect(button(page, '2. Set the weight of S3 to 2')).toBeVisible();

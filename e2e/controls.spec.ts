@@ -15,6 +15,7 @@ import {
   settle,
   standsAt,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -47,7 +48,7 @@ async function inspect(page: Page, label: string): Promise<Locator> {
 
 test.describe('in one run', () => {
   test.beforeEach(async ({ page }) => {
-    await openScenario(page, 'balance-round-robin', '0.3 s');
+    await openShortened(page, 'balance-round-robin', '0.3 s', { seconds: 1 });
   });
 
   test('the policy is changed, stepped back over, undone and done again', async ({ page }) => {
@@ -96,41 +97,43 @@ test.describe('in one run', () => {
     await expect(policy(page)).toBeFocused();
   });
 
-  test('a server fails, is slowed down and drained by its inspector', async ({ page }) => {
-    const panel = await inspect(page, 'S2');
-    await panel.getByRole('switch', { name: 'fails every request' }).click();
-    await expect(caption(page)).toContainText('You made S2 answer every request with an error.');
-    await settle(page);
-    // Three presses at once are three halves, though each takes a moment.
-    const less = panel.getByRole('button', { name: 'Less: speed' });
-    for (let presses = 0; presses < 3; presses++) await less.click();
-    await expect(caption(page)).toContainText('You set the speed of S2 to 0.125.');
-    await expect(panel.getByRole('textbox', { name: 'speed' })).toHaveValue('0.125');
-    await settle(page);
-    await panel.getByRole('switch', { name: /^draining/ }).click();
-    await expect(caption(page)).toContainText('You drained S2');
-    await expect(panel.getByRole('switch', { name: /^draining/ })).toBeChecked();
-    await settle(page);
-    await page.keyboard.press('ArrowRight');
-    await expect(caption(page)).toContainText('S2 is given new settings.');
-  });
+  test('the inspector sets the weights of the balancer, and the state of a server', async ({ page }) => {
+    await test.step('weights are typed at the balancer; what does not fit is said and changes nothing', async () => {
+      const panel = await inspect(page, 'LB');
+      const weight = panel.getByRole('textbox', { name: 'weights, S1' });
+      await weight.fill('many');
+      await weight.press('Enter');
+      await expect(panel.getByRole('alert')).toContainText('is many; a number is expected');
+      await weight.press('Escape');
+      await expect(weight).toHaveValue('1');
+      await expect(button(page, 'Undo')).toBeDisabled();
+      await weight.fill('5');
+      await weight.press('Enter');
+      await expect(caption(page)).toContainText('You set the weight of S1 to 5.');
+      await settle(page);
+      await button(page, 'Undo: Set the weight of S1 to 5').click();
+      await settle(page);
+      await expect(weight).toHaveValue('1');
+    });
 
-  test('weights are typed at the balancer; what does not fit is said and changes nothing', async ({ page }) => {
-    const panel = await inspect(page, 'LB');
-    const weight = panel.getByRole('textbox', { name: 'weights, S1' });
-    await weight.fill('many');
-    await weight.press('Enter');
-    await expect(panel.getByRole('alert')).toContainText('is many; a number is expected');
-    await weight.press('Escape');
-    await expect(weight).toHaveValue('1');
-    await expect(button(page, 'Undo')).toBeDisabled();
-    await weight.fill('5');
-    await weight.press('Enter');
-    await expect(caption(page)).toContainText('You set the weight of S1 to 5.');
-    await settle(page);
-    await button(page, 'Undo: Set the weight of S1 to 5').click();
-    await settle(page);
-    await expect(weight).toHaveValue('1');
+    await test.step('a server fails, is slowed down and drained by its inspector', async () => {
+      const panel = await inspect(page, 'S2');
+      await panel.getByRole('switch', { name: 'fails every request' }).click();
+      await expect(caption(page)).toContainText('You made S2 answer every request with an error.');
+      await settle(page);
+      // Three presses at once are three halves, though each takes a moment.
+      const less = panel.getByRole('button', { name: 'Less: speed' });
+      for (let presses = 0; presses < 3; presses++) await less.click();
+      await expect(caption(page)).toContainText('You set the speed of S2 to 0.125.');
+      await expect(panel.getByRole('textbox', { name: 'speed' })).toHaveValue('0.125');
+      await settle(page);
+      await panel.getByRole('switch', { name: /^draining/ }).click();
+      await expect(caption(page)).toContainText('You drained S2');
+      await expect(panel.getByRole('switch', { name: /^draining/ })).toBeChecked();
+      await settle(page);
+      await page.keyboard.press('ArrowRight');
+      await expect(caption(page)).toContainText('S2 is given new settings.');
+    });
   });
 
   test('the arrival rate of the clients is raised, and more of them come in the same time', async ({ page }) => {
@@ -150,10 +153,23 @@ test.describe('in one run', () => {
   });
 });
 
-test('a hash ring tells which keys have moved since a server went; the table says the same', async ({ page }) => {
-  await openScenario(page, 'balance-losing-a-server', '1.5 s');
+async function stepToHashTable(page: Page): Promise<void> {
+  for (let steps = 0; steps < 60 && !(await inspector(page).locator('.hashtable').isVisible()); steps++) {
+    await page.keyboard.press('ArrowRight');
+    await settle(page);
+  }
+}
+
+test('a hash ring tells which keys have moved since a server went; the table says the same, and axe finds nothing', async ({
+  page,
+}) => {
+  await openShortened(page, 'balance-losing-a-server', '1.5 s', { seconds: 2 });
   const panel = inspector(page);
   await expect(panel.getByRole('figure', { name: 'A ring with 400 points and 40 keys' })).toBeVisible();
+  await expect(panel.locator('.hashring')).toBeVisible();
+  await panel.locator('details > summary').first().click();
+  await isAccessible(page, '.inspector');
+
   const [, moved = ''] =
     /(\d+) of 40 keys shown moved; modulo would have moved (\d+)/.exec(await panel.innerText()) ?? [];
   expect(Number(moved)).toBeGreaterThan(0);
@@ -165,16 +181,24 @@ test('a hash ring tells which keys have moved since a server went; the table say
   expect(
     await rows.evaluateAll((list) => [...new Set(list.map((row) => row.querySelector('s')?.textContent ?? ''))]),
   ).toEqual(['S3']);
+
   await choosePolicy(page, /^Maglev/);
-  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
-    await page.keyboard.press('ArrowRight');
-    await settle(page);
-  }
+  await stepToHashTable(page);
   await expect(panel.getByRole('figure', { name: 'A table of 1009 entries with 40 keys' })).toBeVisible();
+
+  await button(page, /^Undo: /).click();
+  await settle(page);
+  await expect(panel.locator('.hashring')).toBeVisible();
+  await policy(page).click();
+  await isAccessible(page, '.menu');
+  await page.getByRole('menuitemradio', { name: /^Source hash/ }).click();
+  await settle(page);
+  await stepToHashTable(page);
+  await isAccessible(page, '.inspector');
 });
 
 test('policies and settings speak Chinese', async ({ page }) => {
-  await openScenario(page, 'balance-round-robin', '0.3 s');
+  await openShortened(page, 'balance-round-robin', '0.3 s', { seconds: 1 });
   await button(page, '中文').click();
   await page.locator('.runhead').getByRole('button', { name: '策略：轮询' }).click();
   const menu = page.getByRole('menu', { name: '策略' });
@@ -182,23 +206,6 @@ test('policies and settings speak Chinese', async ({ page }) => {
   for (const about of await menu.locator('small').allInnerTexts()) expect(about).toMatch(/[\u4e00-\u9fff]/);
   await menu.getByRole('menuitemradio', { name: /^最少连接/ }).click();
   await expect(page.locator('.caption')).toContainText('你把策略设为 最少连接');
-});
-
-test('axe finds nothing in the list of policies, the settings, and what a hash is drawn as', async ({ page }) => {
-  await openScenario(page, 'balance-losing-a-server', '1.5 s');
-  const panel = inspector(page);
-  await expect(panel.locator('.hashring')).toBeVisible();
-  await panel.locator('details > summary').first().click();
-  await isAccessible(page, '.inspector');
-  await policy(page).click();
-  await isAccessible(page, '.menu');
-  await page.getByRole('menuitemradio', { name: /^Source hash/ }).click();
-  await settle(page);
-  for (let steps = 0; steps < 60 && !(await panel.locator('.hashtable').isVisible()); steps++) {
-    await page.keyboard.press('ArrowRight');
-    await settle(page);
-  }
-  await isAccessible(page, '.inspector');
 });
 
 test('a double click on the name of a policy opens the list, and chooses nothing', async ({ page }) => {
@@ -217,7 +224,7 @@ test('a double click on the name of a policy opens the list, and chooses nothing
 });
 
 test('of two runs side by side, one gets another policy, and both a server that fails', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '1 s');
+  await openScenario(page, 'balance-plain-or-weighted', '1 s');
   const policies = page.locator('.runhead').getByRole('button', { name: /^policy: / });
   await expect(policies).toHaveCount(2);
   await policies.nth(1).click();
@@ -235,7 +242,7 @@ test('of two runs side by side, one gets another policy, and both a server that 
   await expect(policies.nth(1)).toHaveAccessibleName('policy: Least connections');
   await button(page, /^Undo: /).click();
   await settle(page);
-  await expect(policies.nth(1)).toHaveAccessibleName('policy: Power of two choices');
+  await expect(policies.nth(1)).toHaveAccessibleName('policy: Smooth weighted round-robin (nginx)');
 });
 
 test('the inspector of a worker offers the power failure that its scenario names', async ({ page }) => {

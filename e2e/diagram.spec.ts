@@ -9,7 +9,6 @@ import {
   goTo,
   node,
   now,
-  openGallery,
   pause,
   reload,
   settle,
@@ -119,19 +118,66 @@ test('a dragged part leaves the run as it is, and stays through a reload, a link
   await other.close();
 });
 
-test('adding, renaming and connecting a part moves no other', async ({ page }) => {
-  await open(page, design);
-  const before = await placesIn(page);
-  await part(page, 'api').click();
-  await button(page, 'Add: Service').click();
-  await part(page, 'service').press('ArrowRight');
-  const after = await placesIn(page);
-  expect(after.slice(0, 4)).toEqual(before);
-  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('mail');
-  await page.keyboard.press('Enter');
-  await part(page, 'mail').dragTo(part(page, 'db'));
-  await expect(button(page, /^Arrow from mail to db/)).toBeAttached(WORK);
-  expect(await placesIn(page)).toEqual(after);
+test('an edit puts a part where it is meant to be, and moves no other', async ({ page }) => {
+  await test.step('adding, renaming and connecting a part moves no other', async () => {
+    await open(page, design);
+    const before = await placesIn(page);
+    await part(page, 'api').click();
+    await button(page, 'Add: Service').click();
+    await part(page, 'service').press('ArrowRight');
+    const after = await placesIn(page);
+    expect(after.slice(0, 4)).toEqual(before);
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill('mail');
+    await page.keyboard.press('Enter');
+    await part(page, 'mail').dragTo(part(page, 'db'));
+    await expect(button(page, /^Arrow from mail to db/)).toBeAttached(WORK);
+    expect(await placesIn(page)).toEqual(after);
+  });
+
+  await test.step('a dropped or pasted part lands at the pointer, and the drawing stays still', async () => {
+    await open(page, design);
+    const [sheet, before] = [page.locator('.partsheet'), await part(page, 'api').boundingBox()];
+    const [dropped, pasted] = [
+      { x: 40, y: 100 },
+      { x: 200, y: 480 },
+    ];
+    await button(page, 'Add: Cache').dragTo(sheet, { targetPosition: dropped });
+    await part(page, 'cache').press('ControlOrMeta+c');
+    await sheet.click({ button: 'right', position: pasted });
+    await page.getByRole('menuitem', { name: 'Paste' }).click();
+    await expect(part(page, 'cache2')).toBeVisible(WORK);
+    for (const [name, position] of [
+      ['cache', dropped],
+      ['cache2', pasted],
+    ] as const) {
+      await sheet.hover({ position });
+      await expect(page.locator('.partcard:hover b')).toHaveText(name);
+    }
+    await page.keyboard.press('Delete');
+    await expect(part(page, 'cache2')).toHaveCount(0, WORK);
+    expect(await part(page, 'api').boundingBox()).toEqual(before);
+  });
+
+  await test.step('parts that are added faster than they are drawn go behind what was selected at each click', async () => {
+    await open(page, design);
+    const clicked = [
+      part(page, 'ads'),
+      button(page, 'Add: Cache'),
+      button(page, 'Add: Database'),
+      part(page, 'api'),
+      button(page, 'Add: Service'),
+      part(page, 'db'),
+    ];
+    await page.evaluate(
+      (all) => all.forEach((each) => each.dispatchEvent(new MouseEvent('click', { bubbles: true }))),
+      await Promise.all(clicked.map(async (each) => each.elementHandle())),
+    );
+    await expect(part(page, 'service')).toBeVisible(WORK);
+    for (const ends of ['ads to cache', 'cache to database', 'api to service']) {
+      await expect(button(page, new RegExp(`^Arrow from ${ends}`))).toBeAttached();
+    }
+    await expect(part(page, 'db')).toHaveAttribute('aria-pressed', 'true');
+  });
 });
 
 test('a part is crashed and restarted, and an arrow cut and restored, in the diagram', async ({ page }) => {
@@ -162,30 +208,6 @@ test('a part is crashed and restarted, and an arrow cut and restored, in the dia
   await expect(arrow).toContainText('Cut', WORK);
 });
 
-test('a dropped or pasted part lands at the pointer, and the drawing stays still', async ({ page }) => {
-  await open(page, design);
-  const [sheet, before] = [page.locator('.partsheet'), await part(page, 'api').boundingBox()];
-  const [dropped, pasted] = [
-    { x: 40, y: 100 },
-    { x: 200, y: 480 },
-  ];
-  await button(page, 'Add: Cache').dragTo(sheet, { targetPosition: dropped });
-  await part(page, 'cache').press('ControlOrMeta+c');
-  await sheet.click({ button: 'right', position: pasted });
-  await page.getByRole('menuitem', { name: 'Paste' }).click();
-  await expect(part(page, 'cache2')).toBeVisible(WORK);
-  for (const [name, position] of [
-    ['cache', dropped],
-    ['cache2', pasted],
-  ] as const) {
-    await sheet.hover({ position });
-    await expect(page.locator('.partcard:hover b')).toHaveText(name);
-  }
-  await page.keyboard.press('Delete');
-  await expect(part(page, 'cache2')).toHaveCount(0, WORK);
-  expect(await part(page, 'api').boundingBox()).toEqual(before);
-});
-
 test('a setting in which the selected parts differ is blank, and can be set for all', async ({ page }) => {
   await open(page, design);
   await part(page, 'api').click();
@@ -210,50 +232,50 @@ test('the answer’s buttons are about its cut, not an earlier crash or a later 
   expect(await placesIn(page)).toEqual(arranged);
 });
 
-test('a Raft store grows from three to five, and serves after two of them are crashed on its card', async ({
-  page,
-}) => {
-  await open(page, design.replace('is: database', 'is: raft'));
-  await part(page, 'db').click();
-  await button(page, 'Add a server').dblclick();
-  await expect(part(page, 'db')).toContainText('×5', WORK);
-  await goTo(page, '4 s');
-  for (const name of [/^Crash .?db-1/, /^Crash .?db-2/]) {
-    await page.locator('.partsheet').getByRole('button', { name }).click();
-  }
-  await expect(part(page, 'db')).toContainText('2 crashed', WORK);
-  await expect(answerCard(page)).toContainText('reaches a majority: 3 of 5 servers', WORK);
-});
+test('instances join and leave on a card', async ({ page }) => {
+  await test.step('one instance is added and removed in the card’s menu and in the inspector', async () => {
+    await open(page, design);
+    await part(page, 'api').click();
+    await button(page, /^Add an instance/).click();
+    await expect(part(page, 'api')).toContainText('×3', WORK);
+    await expect(page.getByText('at the start of the run')).toBeVisible();
+    await button(page, /^Remove instance .?api-1/).click();
+    await settle(page);
+    await goTo(page, '6 s');
+    await expect(part(page, 'api')).toContainText('×2', WORK);
+    await part(page, 'api').click({ button: 'right' });
+    await expect(page.getByRole('menuitem', { name: 'Remove the whole part' })).toBeVisible();
+    await page.getByRole('menuitem', { name: /^Remove instance .?api-3/ }).click();
+    await settle(page);
+    await goTo(page, '9 s');
+    await expect(part(page, 'api')).not.toContainText('×', WORK);
+  });
 
-test('one instance is added and removed in the card’s menu and in the inspector', async ({ page }) => {
-  await open(page, design);
-  await part(page, 'api').click();
-  await button(page, /^Add an instance/).click();
-  await expect(part(page, 'api')).toContainText('×3', WORK);
-  await expect(page.getByText('at the start of the run')).toBeVisible();
-  await button(page, /^Remove instance .?api-1/).click();
-  await settle(page);
-  await goTo(page, '6 s');
-  await expect(part(page, 'api')).toContainText('×2', WORK);
-  await part(page, 'api').click({ button: 'right' });
-  await expect(page.getByRole('menuitem', { name: 'Remove the whole part' })).toBeVisible();
-  await page.getByRole('menuitem', { name: /^Remove instance .?api-3/ }).click();
-  await settle(page);
-  await goTo(page, '9 s');
-  await expect(part(page, 'api')).not.toContainText('×', WORK);
-});
+  await test.step('a Raft store grows from three to five, and serves after two of them are crashed on its card', async () => {
+    await open(page, design.replace('is: database', 'is: raft'));
+    await part(page, 'db').click();
+    await button(page, 'Add a server').dblclick();
+    await expect(part(page, 'db')).toContainText('×5', WORK);
+    await goTo(page, '4 s');
+    for (const name of [/^Crash .?db-1/, /^Crash .?db-2/]) {
+      await page.locator('.partsheet').getByRole('button', { name }).click();
+    }
+    await expect(part(page, 'db')).toContainText('2 crashed', WORK);
+    await expect(answerCard(page)).toContainText('reaches a majority: 3 of 5 servers', WORK);
+  });
 
-test('a broker’s menu adds a consumer, whose card has room for the count', async ({ page }) => {
-  await open(
-    page,
-    `${design}  bus: rabbitmq\n  mailer: { is: service, consumes: bus }\n  more: { is: clients, publishes: bus }`,
-  );
-  await part(page, 'bus').click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Add a consumer/ }).click();
-  await expect(button(page, 'Add a server')).toContainText('bus');
-  await expect(part(page, 'mailer')).toContainText('×2', WORK);
-  for (let times = 0; times < 3; times++) await button(page, 'Zoom out').click();
-  await expect(part(page, 'mailer').getByText('×2')).toBeInViewport({ ratio: 0.99 });
+  await test.step('a broker’s menu adds a consumer, whose card has room for the count', async () => {
+    await open(
+      page,
+      `${design}  bus: rabbitmq\n  mailer: { is: service, consumes: bus }\n  more: { is: clients, publishes: bus }`,
+    );
+    await part(page, 'bus').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: /^Add a consumer/ }).click();
+    await expect(button(page, 'Add a server')).toContainText('bus');
+    await expect(part(page, 'mailer')).toContainText('×2', WORK);
+    for (let times = 0; times < 3; times++) await button(page, 'Zoom out').click();
+    await expect(part(page, 'mailer').getByText('×2')).toBeInViewport({ ratio: 0.99 });
+  });
 });
 
 test('an answer leaves room for the settings of the selected part in a low window', async ({ page }) => {
@@ -265,18 +287,43 @@ test('an answer leaves room for the settings of the selected part in a low windo
   await expect(page.getByRole('textbox', { name: 'Instances' })).toBeInViewport({ ratio: 1 });
 });
 
-test('a card offers no crash of an instance that has not started', async ({ page }) => {
-  await open(page, autoscaled.replace('min: 2', 'min: 1'));
-  await part(page, 'api').click();
-  const crashOne = page.locator('.partsheet').getByRole('button', { name: /^Crash .?api-/ });
-  await crashOne.click();
-  await expect(part(page, 'api')).toContainText('1 crashed', WORK);
-  await expect(crashOne).toHaveCount(0);
+test('a card shows what a crash has done', async ({ page }) => {
+  await test.step('a card offers no crash of an instance that has not started', async () => {
+    await open(page, autoscaled.replace('min: 2', 'min: 1'));
+    await part(page, 'api').click();
+    const crashOne = page.locator('.partsheet').getByRole('button', { name: /^Crash .?api-/ });
+    await crashOne.click();
+    await expect(part(page, 'api')).toContainText('1 crashed', WORK);
+    await expect(crashOne).toHaveCount(0);
+  });
+
+  await test.step('the card of a crashed consumer shows its backlog', async () => {
+    await openDesign(
+      page,
+      `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  billing: { is: service, consumes: bus }
+events: [{ at: 1s, crash: billing }]
+until: 5s`,
+    );
+    await goTo(page, '4s');
+    await expect(page.locator('[data-part="billing"]')).toContainText(/1 crashed\s*backlog \d+/);
+  });
+
+  await test.step('only the region of a crashed instance is marked as the cause, and only its arrow fails', async () => {
+    const regions = 'regions: { eu: [api-1], us: [users, api-2, db, ads] }';
+    await open(page, `${design}${regions}\nevents: [{ at: 1s, crash: api-1 }]`);
+    await goTo(page, '4 s');
+    await expect(button(page, /^api\b.*\bcause\b/)).toHaveText(/1 crashed/, WORK);
+    await expect(page.locator('.arrow[data-to=api]')).toHaveCount(2);
+    await expect(page.locator('.arrow[data-to=api]', { hasText: 'failed' })).toHaveCount(1);
+  });
 });
 
 test('parts that are dropped before the first one is drawn all land at the pointer', async ({ page }) => {
-  await openGallery(page);
-  await page.getByRole('link', { name: 'Build a system' }).click();
+  await visit(page, '?paused#/my-system-1');
   await button(page, 'Add: Cache').waitFor();
   await settle(page);
   const drops = [
@@ -298,27 +345,6 @@ test('parts that are dropped before the first one is drawn all land at the point
   }
 });
 
-test('parts that are added faster than they are drawn go behind what was selected at each click', async ({ page }) => {
-  await open(page, design);
-  const clicked = [
-    part(page, 'ads'),
-    button(page, 'Add: Cache'),
-    button(page, 'Add: Database'),
-    part(page, 'api'),
-    button(page, 'Add: Service'),
-    part(page, 'db'),
-  ];
-  await page.evaluate(
-    (all) => all.forEach((each) => each.dispatchEvent(new MouseEvent('click', { bubbles: true }))),
-    await Promise.all(clicked.map(async (each) => each.elementHandle())),
-  );
-  await expect(part(page, 'service')).toBeVisible(WORK);
-  for (const ends of ['ads to cache', 'cache to database', 'api to service']) {
-    await expect(button(page, new RegExp(`^Arrow from ${ends}`))).toBeAttached();
-  }
-  await expect(part(page, 'db')).toHaveAttribute('aria-pressed', 'true');
-});
-
 test('a paused run stays paused through several edits', async ({ page }) => {
   await visit(page, '#/my-system-1');
   await button(page, 'Add: Raft cluster').click();
@@ -334,24 +360,27 @@ test('a paused run stays paused through several edits', async ({ page }) => {
   }
 });
 
-test('an autoscaled part shows only its limit until its instances run', async ({ page }) => {
+test('an autoscaled part shows its limit among the parts, and its control plane among the nodes', async ({ page }) => {
   await open(page, autoscaled);
-  await expect(part(page, 'api')).toContainText('×2/3');
-  await button(page, 'Add: Cache').click();
-  await expect(part(page, 'cache')).toBeVisible(WORK);
-  await settle(page);
-  await expect(part(page, 'api')).toContainText('≤3');
-});
 
-test('the links of a control plane differ from calls, and pointing at a node lights its own', async ({ page }) => {
-  await open(page, autoscaled);
-  await button(page, 'Nodes').click();
-  await settle(page);
-  await expect(button(page, /api-control.*control traffic/)).toHaveCount(4);
-  await expect(page.locator('[data-link].control')).toHaveCount(4);
-  await node(page, 'db').hover();
-  await expect(page.locator('.traced')).toHaveCount(3);
-  await expect(page.locator('.traced[data-link*=db]')).toHaveCount(3);
+  await test.step('the links of a control plane differ from calls, and pointing at a node lights its own', async () => {
+    await button(page, 'Nodes').click();
+    await settle(page);
+    await expect(button(page, /api-control.*control traffic/)).toHaveCount(4);
+    await expect(page.locator('[data-link].control')).toHaveCount(4);
+    await node(page, 'db').hover();
+    await expect(page.locator('.traced')).toHaveCount(3);
+    await expect(page.locator('.traced[data-link*=db]')).toHaveCount(3);
+  });
+
+  await test.step('the part shows only its limit until its instances run', async () => {
+    await button(page, 'Parts').click();
+    await expect(part(page, 'api')).toContainText('×2/3');
+    await button(page, 'Add: Cache').click();
+    await expect(part(page, 'cache')).toBeVisible(WORK);
+    await settle(page);
+    await expect(part(page, 'api')).toContainText('≤3');
+  });
 });
 
 test('in Chinese, the rate of failures fits between two cards, and the layer has a Chinese name', async ({ page }) => {
@@ -368,21 +397,6 @@ test('in Chinese, the rate of failures fits between two cards, and the layer has
   await expect(page.getByText(/服务.?第 [\d,]+ 步/)).toBeVisible();
 });
 
-test('the card of a crashed consumer shows its backlog', async ({ page }) => {
-  await openDesign(
-    page,
-    `parts:
-  users: { is: clients, rate: 20/s, calls: api }
-  api: { is: service, publishes: bus }
-  bus: { is: rabbitmq }
-  billing: { is: service, consumes: bus }
-events: [{ at: 1s, crash: billing }]
-until: 5s`,
-  );
-  await goTo(page, '4s');
-  await expect(page.locator('[data-part="billing"]')).toContainText(/1 crashed\s*backlog \d+/);
-});
-
 test('a card on a phone counts crashed and paused instances together', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await openDesign(
@@ -394,13 +408,4 @@ events: [{ at: 1ms, crash: api-1 }, { at: 1ms, pause: api-2 }]
 opening: { time: 1s }`,
   );
   await expect(part(page, 'api').getByText('2 not running')).toBeInViewport({ ratio: 1, ...WORK });
-});
-
-test('only the region of a crashed instance is marked as the cause, and only its arrow fails', async ({ page }) => {
-  const regions = 'regions: { eu: [api-1], us: [users, api-2, db, ads] }';
-  await open(page, `${design}${regions}\nevents: [{ at: 1s, crash: api-1 }]`);
-  await goTo(page, '4 s');
-  await expect(button(page, /^api\b.*\bcause\b/)).toHaveText(/1 crashed/, WORK);
-  await expect(page.locator('.arrow[data-to=api]')).toHaveCount(2);
-  await expect(page.locator('.arrow[data-to=api]', { hasText: 'failed' })).toHaveCount(1);
 });

@@ -66,25 +66,27 @@ test('the reliability leads to a confirmed write that was lost', async ({ page }
   await expect(answerCard(page)).toContainText('Lost, although it was confirmed', WORK);
 });
 
-test('a published message is marked in the broker’s queue and at its consumer', async ({ page }) => {
-  await openScenario(page, 'broker-work-queue', '1.9 s');
-  await button(page, 'Publish').click(WORK);
-  // The scenario's own steps have the same sentence.
-  await expect(answerCard(page)).toContainText('Done after', WORK);
-  await keySteps(page)
-    .getByRole('button', { name: /has reached w1/ })
-    .click(WORK);
-  await expect(page.locator('.cell.followed')).toHaveCount(2, WORK);
-});
+test('what is published is marked where the broker holds it', async ({ page }) => {
+  await test.step('a published message is marked in the broker’s queue and at its consumer', async () => {
+    await openScenario(page, 'broker-work-queue', '1.9 s');
+    await button(page, 'Publish').click(WORK);
+    // The scenario's own steps have the same sentence.
+    await expect(answerCard(page)).toContainText('Done after', WORK);
+    await keySteps(page)
+      .getByRole('button', { name: /has reached w1/ })
+      .click(WORK);
+    await expect(page.locator('.cell.followed')).toHaveCount(2, WORK);
+  });
 
-test('a published record is marked in its partition’s log', async ({ page }) => {
-  await openScenario(page, 'broker-partitions', '2 s');
-  await button(page, 'Publish').click(WORK);
-  await expect(answerCard(page)).toContainText('Done after', WORK);
-  await keySteps(page)
-    .getByRole('button', { name: /appends/ })
-    .click(WORK);
-  await expect(page.locator('.record.followed rect')).toHaveCSS('stroke-width', '3.5px', WORK);
+  await test.step('a published record is marked in its partition’s log', async () => {
+    await openScenario(page, 'broker-partitions', '2 s');
+    await button(page, 'Publish').click(WORK);
+    await expect(answerCard(page)).toContainText('Done after', WORK);
+    await keySteps(page)
+      .getByRole('button', { name: /appends/ })
+      .click(WORK);
+    await expect(page.locator('.record.followed rect')).toHaveCSS('stroke-width', '3.5px', WORK);
+  });
 });
 
 test('a message to both runs is answered when the slower one has handled it too', async ({ page }) => {

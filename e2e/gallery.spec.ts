@@ -20,16 +20,6 @@ test('the brand leads from a scenario to the gallery, and a card from there to i
 /** The cards, and the variants under them. */
 const titles = (page: Page): Locator => page.getByRole('region', { name: 'All scenarios' }).getByRole('link');
 
-test('each scenario is one link, named by its title', async ({ page }) => {
-  await visit(page, '#/');
-  await expect(titles(page)).toHaveCount(builtinScenarios.length);
-  const found = await titles(page).evaluateAll((list) =>
-    list.map((link) => ({ name: link.ariaLabel ?? link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
-  );
-  expect(found.map(({ href }) => href).toSorted()).toEqual(builtinScenarios.map(({ id }) => `#/${id}`).toSorted());
-  expect(new Set(found.map(({ name }) => name)).size).toBe(found.length);
-});
-
 for (const { name, scenarios } of kinds) {
   test(`each kind of scenario of ${name.en} opens from its address`, async ({ page }) => {
     for (const scenario of scenarios) {
@@ -61,28 +51,39 @@ test('a topic shows its scenarios when it is chosen, with their pictures; so do 
   await expect(page.getByRole('navigation', { name: 'Topics' })).toBeHidden();
 });
 
-test('the topics are in view at once, and a card asks its scenario’s question', async ({ page }) => {
+test('the gallery shows its topics, and a card for each scenario', async ({ page }) => {
   await visit(page, '#/');
-  await expect(page.getByRole('navigation', { name: 'Topics' })).toBeInViewport({ ratio: 1 });
-  const { title, try: question } = builtinScenarios.find(({ id }) => id === 'routing-abilene')!.text.en;
-  await expect(page.getByRole('link', { name: title, exact: true })).toContainText(question);
-});
 
-test('a card gets its picture when it is scrolled into view', async ({ page }) => {
-  await visit(page, '#/');
-  await expect(page.locator('.course .thumb svg').first()).toBeVisible(WORK);
-  const last = page.locator('.cards .thumb').last();
-  await expect(last.locator('svg')).toHaveCount(0);
-  await last.scrollIntoViewIfNeeded();
-  await expect(last.locator('svg')).toBeVisible(WORK);
+  await test.step('the topics are in view at once, and a card asks its scenario’s question', async () => {
+    await expect(page.getByRole('navigation', { name: 'Topics' })).toBeInViewport({ ratio: 1 });
+    const { title, try: question } = builtinScenarios.find(({ id }) => id === 'routing-abilene')!.text.en;
+    await expect(page.getByRole('link', { name: title, exact: true })).toContainText(question);
+  });
+
+  await test.step('each scenario is one link, named by its title', async () => {
+    await expect(titles(page)).toHaveCount(builtinScenarios.length);
+    const found = await titles(page).evaluateAll((list) =>
+      list.map((link) => ({ name: link.ariaLabel ?? link.textContent ?? '', href: link.getAttribute('href') ?? '' })),
+    );
+    expect(found.map(({ href }) => href).toSorted()).toEqual(builtinScenarios.map(({ id }) => `#/${id}`).toSorted());
+    expect(new Set(found.map(({ name }) => name)).size).toBe(found.length);
+  });
+
+  await test.step('a card gets its picture when it is scrolled into view', async () => {
+    await expect(page.locator('.course .thumb svg').first()).toBeVisible(WORK);
+    const last = page.locator('.cards .thumb').last();
+    await expect(last.locator('svg')).toHaveCount(0);
+    await last.scrollIntoViewIfNeeded();
+    await expect(last.locator('svg')).toBeVisible(WORK);
+  });
 });
 
 test('the gallery offers to go on where the last run was left', async ({ page }) => {
-  await openScenario(page, 'routing-ring');
-  await node(page, 'R1').click();
+  await openScenario(page, 'routing-two-ways');
+  await node(page, 'A').click();
   await page.getByRole('link', { name: /^Netsplit/ }).click();
   await page.getByRole('region', { name: 'Recent' }).getByRole('link').click();
-  await expect(page).toHaveURL(/#\/routing-ring$/);
+  await expect(page).toHaveURL(/#\/routing-two-ways$/);
   await settle(page);
 });
 

@@ -12,18 +12,17 @@ import {
   link,
   network,
   node,
-  openGallery,
   openScenario,
   pause,
   placeOfNode,
   reload,
   settle,
   untilIdle,
-  untilOpened,
   visit,
   WORK,
   type WindowPoint,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -86,7 +85,7 @@ test('two duplicated Raft servers become voters, and two selected ones crash or 
 });
 
 test('routers in a box are moved, pasted and deleted, each as one undo step', async ({ page }) => {
-  await openScenario(page, 'routing-abilene', '1s');
+  await openShortened(page, 'routing-abilene', '1s', { seconds: 12 });
   const [denver, kansas, nodes] = [node(page, 'DNVR'), node(page, 'KSCY'), page.locator('.sheetview [data-node]')];
   await dragBoxAround(page, denver, kansas);
   await expect(selectedNodes(page)).toHaveCount(2);
@@ -115,7 +114,7 @@ test('routers in a box are moved, pasted and deleted, each as one undo step', as
 });
 
 test('two selected servers crash in both of two runs, and one undo brings all back', async ({ page }) => {
-  await openScenario(page, 'balance-unequal', '1s');
+  await openScenario(page, 'balance-plain-or-weighted', '1s');
   await selectNodes(page, node(page, 'S1').last(), node(page, 'S2').last());
   await page.keyboard.press('k');
   await expect(crashedNodes(page)).toHaveCount(4, WORK);
@@ -142,9 +141,7 @@ test('a system of twelve parts is built from copies, rearranged, and opens so fr
   page,
   browser,
 }) => {
-  await openGallery(page);
-  await page.getByRole('link', { name: 'Build a system' }).click();
-  await untilOpened(page);
+  await visit(page, '?paused#/my-system-1');
   await page.locator('.partsheet').dblclick();
   await menuItem(page, 'Add: Clients').click();
   for (const kind of ['Load balancer', 'Service', 'Database']) await button(page, `Add: ${kind}`).click();
@@ -200,7 +197,7 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
     await command(page, 'v');
   };
   for (const [id, name, linked] of [
-    ['routing-abilene', 'DNVR', 'DNVR2–KSCY'],
+    ['routing-two-cuts', 'DNVR', 'DNVR2–KSCY'],
     ['paxos-round', 'S3', 'S1–S3'],
   ] as const) {
     await openScenario(page, id, '100ms');
@@ -217,33 +214,34 @@ test('Ctrl+X takes away a router, a server or a part, and Ctrl+V brings it back 
   await expect.poll(async () => placesIn(page)).toEqual(places);
 });
 
-test('a cut part that is pasted at the pointer returns to its place by Undo', async ({ page }) => {
-  await openShop(page);
-  await part(page, 'db').click();
-  const places = await placesIn(page);
-  await command(page, 'x');
-  await expect(part(page, 'db')).toHaveCount(0, WORK);
-  await page.locator('.partsheet').click({ button: 'right', position: { x: 200, y: 480 } });
-  await menuItem(page, 'Paste').click();
-  await expect(part(page, 'db')).toBeVisible(WORK);
-  expect(await placesIn(page)).not.toEqual(places);
-  await command(page, 'z');
-  await expect(part(page, 'db')).toHaveCount(0, WORK);
-  // The move is a step of its own, between the cut and the paste.
-  for (const key of ['z', 'z']) await command(page, key);
-  await expect.poll(async () => placesIn(page)).toEqual(places);
-});
+test('parts are cut, pasted and renamed as in a drawing program', async ({ page }) => {
+  await test.step('a cut part that is pasted at the pointer returns to its place by Undo', async () => {
+    await openShop(page);
+    await part(page, 'db').click();
+    const places = await placesIn(page);
+    await command(page, 'x');
+    await expect(part(page, 'db')).toHaveCount(0, WORK);
+    await page.locator('.partsheet').click({ button: 'right', position: { x: 200, y: 480 } });
+    await menuItem(page, 'Paste').click();
+    await expect(part(page, 'db')).toBeVisible(WORK);
+    expect(await placesIn(page)).not.toEqual(places);
+    await command(page, 'z');
+    await expect(part(page, 'db')).toHaveCount(0, WORK);
+    // The move is a step of its own, between the cut and the paste.
+    for (const key of ['z', 'z']) await command(page, key);
+    await expect.poll(async () => placesIn(page)).toEqual(places);
+  });
 
-test('a double-click on an instance renames its part', async ({ page }) => {
-  await openShop(page);
-  await button(page, 'Nodes').click();
-  await settle(page);
-  await node(page, 'api').dblclick();
-  await page.locator('.sheetfield').fill('web');
-  await page.keyboard.press('Enter');
-  await expect(node(page, 'web')).toBeVisible(WORK);
-  await button(page, 'Parts').click();
-  await expect(arrow(page, 'web', 'db')).toBeAttached();
+  await test.step('a double-click on an instance renames its part', async () => {
+    await button(page, 'Nodes').click();
+    await settle(page);
+    await node(page, 'api').dblclick();
+    await page.locator('.sheetfield').fill('web');
+    await page.keyboard.press('Enter');
+    await expect(node(page, 'web')).toBeVisible(WORK);
+    await button(page, 'Parts').click();
+    await expect(arrow(page, 'web', 'db')).toBeAttached();
+  });
 });
 
 test('two parts are cut off and crashed at once, an arrow is deleted, and the middle button pans', async ({ page }) => {
@@ -301,7 +299,9 @@ test.describe('with a finger', () => {
     await expect(button(page, 'Crash')).toBeInViewport({ ratio: 1 });
   });
 
-  test('buttons zoom the parts in and out', async ({ page }) => {
+  test('buttons zoom the parts in and out, the menu of a part stays open, and the background pans', async ({
+    page,
+  }) => {
     await openShop(page);
     const width = async () => (await part(page, 'api').boundingBox())!.width;
     const fitted = await width();
@@ -309,10 +309,6 @@ test.describe('with a finger', () => {
     await expect.poll(width).toBeGreaterThan(1.3 * fitted);
     await button(page, 'Zoom out').tap();
     await expect.poll(width).toBeCloseTo(fitted, 0);
-  });
-
-  test('the menu of a part stays open, and the background pans', async ({ page }) => {
-    await openShop(page);
     await holdAndPan(page, part(page, 'api'));
   });
 });

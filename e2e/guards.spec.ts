@@ -1,6 +1,6 @@
 // Runaway code is stopped and can be mended, and a capture says what it holds before it is shared.
 import type { Locator, Page } from 'playwright/test';
-import { button, openGallery, untilOpened, WORK } from './support/person.ts';
+import { button, offerFile, openScenario, WORK } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
 const ENDLESS = "const text = 'a'.repeat(2e7); for (let i = 0; i < 9e5; i++) text.indexOf('b');";
@@ -23,12 +23,6 @@ async function write(page: Page, code: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+s');
 }
 
-async function openEditor(page: Page): Promise<void> {
-  await openGallery(page);
-  await page.getByRole('link', { name: 'Write an algorithm' }).click();
-  await untilOpened(page);
-}
-
 async function mend(page: Page): Promise<void> {
   await expect(status(page)).toContainText(STOPPED, WORK);
   await expect(editor(page)).toContainText('indexOf');
@@ -39,7 +33,7 @@ async function mend(page: Page): Promise<void> {
 }
 
 test('Stop ends a step that never ends, and mended code runs', async ({ page }) => {
-  await openEditor(page);
+  await openScenario(page, 'my-algorithm-1');
   await expect(status(page)).toContainText('No errors', WORK);
   // With a clock that jumps back and forth the watchdog counts no time, so only Stop can end the step.
   for (const worker of page.workers()) {
@@ -54,16 +48,13 @@ test('Stop ends a step that never ends, and mended code runs', async ({ page }) 
   await mend(page);
 });
 
-for (const [where, code] of [
-  ['at the top level', algorithm('slow', { top: ENDLESS })],
-  ['late in the run', algorithm('slow', { expire: `if (ticks === 55) { ${ENDLESS} }` })],
-] as const) {
-  test(`the watchdog stops code ${where}, and mended code runs`, async ({ page }) => {
-    await openEditor(page);
-    await write(page, code);
-    await mend(page);
-  });
-}
+test('the watchdog stops code at the top level and late in the run, and mended code runs', async ({ page }) => {
+  await openScenario(page, 'my-algorithm-1');
+  await write(page, algorithm('slow', { top: ENDLESS }));
+  await mend(page);
+  await write(page, algorithm('slow', { expire: `if (ticks === 55) { ${ENDLESS} }` }));
+  await mend(page);
+});
 
 test('sharing a HAR file says what the link holds', async ({ page }) => {
   const entry = {
@@ -72,17 +63,8 @@ test('sharing a HAR file says what the link holds', async ({ page }) => {
     request: { method: 'GET', url: 'https://shop.example/cart?token=CANARY' },
     response: { status: 200, bodySize: 10 },
   };
-  await openGallery(page);
-  const choosing = page.waitForEvent('filechooser');
-  await button(page, /^Open a file/).click();
-  await (
-    await choosing
-  ).setFiles({
-    name: 'shop.har',
-    mimeType: 'application/json',
-    buffer: Buffer.from(JSON.stringify({ log: { entries: [entry] } })),
-  });
-  await button(page, 'Open').click();
+  const buffer = Buffer.from(JSON.stringify({ log: { entries: [entry] } }));
+  await offerFile(page, { name: 'shop.har', mimeType: 'application/json', buffer });
   await button(page, 'Share').click();
   await expect(page.getByRole('dialog')).toContainText('hold its addresses, names and paths', WORK);
 });

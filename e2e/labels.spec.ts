@@ -14,35 +14,39 @@ async function showStep(page: Page, id: string, step: number): Promise<void> {
   await settle(page);
 }
 
-test('Raft’s servers show their term and the entry in question, and leave their logs to the view', async ({ page }) => {
-  await showStep(page, 'raft-leader-crash', 2);
-  await expect(node(page, 'S1')).toContainText('down');
-  await expect(node(page, 'S2')).toContainText(/term \d/);
-  await expect(page.locator('.clients .entry').first()).toHaveText('x ← 7');
-  await expect(page.locator('.roleblock .cell')).toHaveCount(0);
+test('at a key step, the servers of an agreement show what they hold', async ({ page }) => {
+  await test.step('Raft’s servers show their term and the entry in question, and leave their logs to the view', async () => {
+    await showStep(page, 'raft-leader-crash', 2);
+    await expect(node(page, 'S1')).toContainText('down');
+    await expect(node(page, 'S2')).toContainText(/term \d/);
+    await expect(page.locator('.clients .entry').first()).toHaveText('x ← 7');
+    await expect(page.locator('.roleblock .cell')).toHaveCount(0);
+  });
+
+  await test.step('an acceptor shows its promise and value, and a count says its period', async () => {
+    await showStep(page, 'paxos-two-proposers', 1);
+    await expect(node(page, 'S3')).toContainText(/promised ?\d+accepted ?\d+: tea/);
+    await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/Messages \d+ since/);
+    await expect(page.locator('.answerfigures')).toContainText(/Whole run.*Ballots.*From .*s on.*Messages/);
+  });
+
+  await test.step('a participant still shows its vote after the outcome', async () => {
+    await showStep(page, 'commit-blocked', -1);
+    await expect(node(page, 'R1')).toContainText('Abortedvoted yes');
+  });
 });
 
-test('an acceptor shows its promise and value, and a count says its period', async ({ page }) => {
-  await showStep(page, 'paxos-two-proposers', 1);
-  await expect(node(page, 'S3')).toContainText(/promised ?\d+accepted ?\d+: tea/);
-  await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(/Messages \d+ since/);
-  await expect(page.locator('.answerfigures')).toContainText(/Whole run.*Ballots.*From .*s on.*Messages/);
-});
+test('at a key step, the stage names its cause and its messages', async ({ page }) => {
+  await test.step('a step labels the cause at its node, and names a message that came inside TCP', async () => {
+    await showStep(page, 'coordination-lock', 2);
+    await expect(page.locator('.stepmessages text')).toHaveText(['woken by its watch', 'Watch fires']);
+  });
 
-test('a step labels the cause at its node, and names a message that came inside TCP', async ({ page }) => {
-  await showStep(page, 'coordination-lock', 2);
-  await expect(page.locator('.stepmessages text')).toHaveText(['woken by its watch', 'Watch fires']);
-});
-
-test('a service shows its open breaker, and the error that has opened it', async ({ page }) => {
-  await showStep(page, 'system-retry-amplification', 2);
-  await expect(page.locator('.stepmessages .refusal text')).toHaveText('Error');
-  await expect(page.getByText('breaker open', { exact: true })).toBeVisible();
-});
-
-test('a participant still shows its vote after the outcome', async ({ page }) => {
-  await showStep(page, 'commit-blocked', -1);
-  await expect(node(page, 'R1')).toContainText('Abortedvoted yes');
+  await test.step('a service shows its open breaker, and the error that has opened it', async () => {
+    await showStep(page, 'system-retry-amplification', 2);
+    await expect(page.locator('.stepmessages .refusal text')).toHaveText('Error');
+    await expect(page.getByText('breaker open', { exact: true })).toBeVisible();
+  });
 });
 
 test('at the answer, the strip has the figures of the answer', async ({ page }) => {

@@ -11,11 +11,11 @@ import {
   network,
   node,
   now,
-  openScenario,
   placeOfNode,
   settle,
   standsAt,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -25,7 +25,7 @@ const SCENARIO = 'balance-black-hole';
 const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 
 test.beforeEach(async ({ page }) => {
-  await openScenario(page, SCENARIO, '0.9 s');
+  await openShortened(page, SCENARIO, '0.9 s', { seconds: 3 });
 });
 
 /** How many slots are drawn before a server. */
@@ -54,26 +54,44 @@ async function picture(page: Page): Promise<string> {
   return JSON.stringify([names, drawn]);
 }
 
-test('clients, balancer and servers stand from left to right, each column from above, and Tab reads them so', async ({
-  page,
-}) => {
-  const [client, balancer, ...servers] = await Promise.all(
-    ['C1', 'LB', ...SERVERS].map((label) => placeOfNode(node(page, label))),
-  );
-  expect(client?.x).toBeLessThan(balancer?.x ?? NaN);
-  for (const [at, server] of servers.entries()) {
-    expect(server.x).toBeGreaterThan(balancer?.x ?? NaN);
-    expect(server.x).toBe(servers[0]?.x);
-    expect(server.y).toBeGreaterThan(servers[at - 1]?.y ?? 0);
-  }
+test('lanes lead from the clients to the servers, in whatever room there is', async ({ page }) => {
+  await test.step('clients, balancer and servers stand from left to right, each column from above, and Tab reads them so', async () => {
+    const [client, balancer, ...servers] = await Promise.all(
+      ['C1', 'LB', ...SERVERS].map((label) => placeOfNode(node(page, label))),
+    );
+    expect(client?.x).toBeLessThan(balancer?.x ?? NaN);
+    for (const [at, server] of servers.entries()) {
+      expect(server.x).toBeGreaterThan(balancer?.x ?? NaN);
+      expect(server.x).toBe(servers[0]?.x);
+      expect(server.y).toBeGreaterThan(servers[at - 1]?.y ?? 0);
+    }
 
-  await node(page, 'C1').focus();
-  const read: string[] = [];
-  for (let at = 0; at < 8; at += 1) {
-    read.push(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')?.split(',')[0] ?? ''));
-    await page.keyboard.press('Tab');
-  }
-  expect(read).toEqual(['C1', 'C2', 'C3', 'LB', 'S1', 'S2', 'S3', 'S4']);
+    await node(page, 'C1').focus();
+    const read: string[] = [];
+    for (let at = 0; at < 8; at += 1) {
+      read.push(await page.evaluate(() => document.activeElement?.getAttribute('aria-label')?.split(',')[0] ?? ''));
+      await page.keyboard.press('Tab');
+    }
+    expect(read).toEqual(['C1', 'C2', 'C3', 'LB', 'S1', 'S2', 'S3', 'S4']);
+  });
+
+  await test.step('they fit a smaller window', async () => {
+    await page.setViewportSize({ width: 1100, height: 700 });
+    for (const label of ['C1', 'LB', ...SERVERS]) {
+      await expect
+        .poll(async () => {
+          const stage = await network(page).boundingBox();
+          const box = await node(page, label).boundingBox();
+          return stage && box
+            ? box.x >= stage.x &&
+                box.x + box.width <= stage.x + stage.width &&
+                box.y >= stage.y &&
+                box.y + box.height <= stage.y + stage.height
+            : false;
+        }, label)
+        .toBe(true);
+    }
+  });
 });
 
 test('each who waits has a slot, at every step there and back', async ({ page }) => {
@@ -130,36 +148,20 @@ test('a server is dragged without a change of the run', async ({ page }) => {
   expect((await placeOfNode(node(page, 'S1'))).x).toBeLessThan(Math.min(...others.map(({ x }) => x)) - 40);
 });
 
-test('lanes take what room there is', async ({ page }) => {
-  await page.setViewportSize({ width: 1100, height: 700 });
-  for (const label of ['C1', 'LB', ...SERVERS]) {
-    await expect
-      .poll(async () => {
-        const stage = await network(page).boundingBox();
-        const box = await node(page, label).boundingBox();
-        return stage && box
-          ? box.x >= stage.x &&
-              box.x + box.width <= stage.x + stage.width &&
-              box.y >= stage.y &&
-              box.y + box.height <= stage.y + stage.height
-          : false;
-      }, label)
-      .toBe(true);
-  }
-});
+test('a lane is cut and healed, and its server crashes', async ({ page }) => {
+  await test.step('a lane is cut with the scissors and healed', async () => {
+    await cutByScissors(page, 'LB–S2', 0.5);
+    await expect(node(page, 'LB')).toHaveAccessibleName(/, 1 cut$/);
+    await button(page, 'Restore LB–S2').click();
+    await settle(page);
+    await expect(link(page, 'LB–S2')).toHaveAccessibleName(/^Link LB–S2, up/);
+  });
 
-test('a lane is cut with the scissors and healed', async ({ page }) => {
-  await cutByScissors(page, 'LB–S2', 0.5);
-  await expect(node(page, 'LB')).toHaveAccessibleName(/, 1 cut$/);
-  await button(page, 'Restore LB–S2').click();
-  await settle(page);
-  await expect(link(page, 'LB–S2')).toHaveAccessibleName(/^Link LB–S2, up/);
-});
-
-test('a server that crashes has no line any more', async ({ page }) => {
-  await clickAt(page, await placeOfNode(node(page, 'S4')), { button: 'right' });
-  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
-  await settle(page);
-  await expect(node(page, 'S4')).toHaveAccessibleName(/^S4, down/);
-  expect(await slots(page, 'S4')).toBe(0);
+  await test.step('a server that crashes has no line any more', async () => {
+    await clickAt(page, await placeOfNode(node(page, 'S4')), { button: 'right' });
+    await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
+    await settle(page);
+    await expect(node(page, 'S4')).toHaveAccessibleName(/^S4, down/);
+    expect(await slots(page, 'S4')).toBe(0);
+  });
 });

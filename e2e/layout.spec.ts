@@ -15,6 +15,7 @@ import {
   visit,
   type WindowPoint,
 } from './support/person.ts';
+import { openShortened } from './support/shortened.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -47,20 +48,27 @@ async function overflowing(page: Page): Promise<readonly string[]> {
   });
 }
 
-for (const size of [
+const sizes = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
   { width: 820, height: 1180 },
   { width: 390, height: 844 },
-]) {
-  test(`the gallery fits, and so does a scenario with the inspector, a cut and two branches: ${size.width} × ${size.height}`, async ({
+];
+
+test('the gallery fits at every size', async ({ page }) => {
+  await visit(page, '#/');
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    expect(await overflowing(page), `${size.width} × ${size.height}`).toEqual([]);
+  }
+});
+
+for (const size of sizes) {
+  test(`a scenario fits, with the inspector, a cut and two branches: ${size.width} × ${size.height}`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
-    await visit(page, '#/');
-    expect(await overflowing(page)).toEqual([]);
-
-    await openScenario(page, 'routing-abilene', '10.3 s');
+    await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
     expect(await overflowing(page)).toEqual([]);
     await clickAt(page, await placeOnLink(link(page, 'DNVR–STTL'), 0.4));
     await page.keyboard.press('x');

@@ -29,7 +29,7 @@ const CROWDED = [
 const ABRIDGED = /lanebuttons.*cut off$|stepmessages.*shortened$/;
 
 /** Loading the page costs as much as reading a scenario. */
-const SCENARIOS_A_PAGE = 10;
+const SCENARIOS_A_PAGE = 12;
 
 const sizes = [
   { width: 1440, height: 900 },

@@ -57,17 +57,17 @@ test('both ends of an outage are lines of what happened', async ({ page }) => {
   expect((await now(page)).time / 1e9).toBeCloseTo(11, 1);
 });
 
-for (const [scenario, at, says] of [
-  ['system-metastable', '12s', /none done.*Stalled\s*outage since 3/s],
-  ['paxos-two-proposers', '5s', /Outcome\s*not agreed/],
-  ['raft-election', '2s', /State.*Idle/],
-  ['routing-textbook', '1s', /Nodes settled in all\s*\d/],
-] as const) {
-  test(`the strip of ${scenario} says what its users get`, async ({ page }) => {
+test('the strip of each kind of run says what its users get', async ({ page }) => {
+  for (const [scenario, at, says] of [
+    ['system-metastable', '12s', /none done.*Stalled\s*outage since 3/s],
+    ['paxos-two-proposers', '5s', /Outcome\s*not agreed/],
+    ['raft-election', '2s', /State.*Idle/],
+    ['routing-textbook', '1s', /Nodes settled in all\s*\d/],
+  ] as const) {
     await openScenario(page, scenario, at);
-    await expect(page.getByRole('region', { name: 'Live metrics' })).toContainText(says);
-  });
-}
+    await expect(page.getByRole('region', { name: 'Live metrics' }), scenario).toContainText(says);
+  }
+});
 
 test('long after the last message, the caption says how old its step is, and Activity still has bars', async ({
   page,

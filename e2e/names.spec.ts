@@ -1,9 +1,10 @@
 // Names are only names: in the inspector, on every page of the drawer, and in the files that the page saves.
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
+import type { Scenario } from '../workers/core/model/scenario.ts';
 import { builtinScenarios, registry, renamed } from './support/bundle.ts';
 import { takesAllScenarios } from './support/kinds.ts';
-import { button, caption, drawer, network, openGallery, settle, untilOpened } from './support/person.ts';
+import { button, caption, drawer, network, openFile, settle } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -31,15 +32,7 @@ async function saved(page: Page, control: Locator): Promise<string> {
 }
 
 test('a network with awkward names is shown and saved like any other', async ({ page }) => {
-  await openGallery(page);
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Open a file').click();
-  await (
-    await chooser
-  ).setFiles({ name: 'ring.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ring)) });
-  const dialog = page.getByRole('dialog', { name: 'ring.json' });
-  await dialog.getByRole('button', { name: 'Open', exact: true }).click();
-  await untilOpened(page);
+  await openFile(page, { name: 'ring.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ring)) });
   await expect(page).toHaveURL(/#\/file/);
   await page.keyboard.press('End');
   await settle(page);
@@ -79,42 +72,54 @@ const nodeNames = ['__proto__', 'constructor', 'New York', 'toString', '"{node}"
 const ofEachFamily = [...new Map(builtinScenarios.toReversed().map((one) => [one.family, one])).values()];
 const overTcp = builtinScenarios.find(({ id }) => id === 'message-socket')!;
 
-for (const scenario of takesAllScenarios ? builtinScenarios : new Set([...ofEachFamily, overTcp])) {
-  test(`${scenario.id} with awkward names shows the inspector and every page of the drawer`, async ({ page }) => {
-    const ids = scenario.topology.nodes.map(({ id }) => id);
-    // The number in a node's name is its place on Chord's ring, which no two may share.
-    const keepsNumber = scenario.processes.some(({ protocol }) => protocol === 'chord');
-    const newNames = nodeNames.map((name, at) => (keepsNumber ? `${name} ${ids[at]}` : name));
-    const awkward = renamed(scenario, registry, (name, named) =>
-      named === 'node' ? (newNames[ids.indexOf(name)] ?? name) : name,
-    );
-    await openGallery(page);
-    const chooser = page.waitForEvent('filechooser');
-    await button(page, 'Open a file').click();
-    const buffer = Buffer.from(JSON.stringify(awkward));
-    await (await chooser).setFiles({ name: 'awkward.json', mimeType: 'application/json', buffer });
-    await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
-    await untilOpened(page);
-    await expect(page).toHaveURL(/#\/file/);
-    await page.keyboard.press('End');
-    await settle(page);
-    for (const name of nodeNames.slice(0, 2)) {
-      await network(page)
-        .getByRole('button', { name: new RegExp(`^${name}`) })
-        .first()
-        .press('Enter');
-      await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(name);
+async function expectPlainText(page: Page): Promise<void> {
+  await settle(page);
+  await expect(page.locator('main')).not.toContainText(/native code|\[object /);
+}
+
+async function expectShownWithAwkwardNames(page: Page, scenario: Scenario): Promise<void> {
+  const ids = scenario.topology.nodes.map(({ id }) => id);
+  // The number in a node's name is its place on Chord's ring, which no two may share.
+  const keepsNumber = scenario.processes.some(({ protocol }) => protocol === 'chord');
+  const newNames = nodeNames.map((name, at) => (keepsNumber ? `${name} ${ids[at]}` : name));
+  const awkward = renamed(scenario, registry, (name, named) =>
+    named === 'node' ? (newNames[ids.indexOf(name)] ?? name) : name,
+  );
+  const buffer = Buffer.from(JSON.stringify(awkward));
+  await openFile(page, { name: 'awkward.json', mimeType: 'application/json', buffer });
+  await expect(page).toHaveURL(/#\/file/);
+  await page.keyboard.press('End');
+  await settle(page);
+  for (const name of nodeNames.slice(0, 2)) {
+    await network(page)
+      .getByRole('button', { name: new RegExp(`^${name}`) })
+      .first()
+      .press('Enter');
+    await expect(page.getByRole('region', { name: 'Inspector' })).toContainText(name);
+  }
+  await drawer(page, 'Events');
+  for (const tab of await page.getByRole('tab').all()) {
+    await tab.click();
+    await expectPlainText(page);
+    for (const view of await page.locator('.drawer .views [aria-pressed]').all()) {
+      if ((await view.getAttribute('aria-pressed')) === 'true') continue;
+      await view.click();
+      await expectPlainText(page);
     }
-    await drawer(page, 'Events');
-    for (const tab of await page.getByRole('tab').all()) {
-      await tab.click();
-      const views = await page.locator('.drawer .views [aria-pressed]').all();
-      for (const view of views.length > 0 ? views : [tab]) {
-        await view.click();
-        await settle(page);
-        await expect(page.locator('main')).not.toContainText(/native code|\[object /);
-      }
-    }
-    await expect(page.getByRole('alert')).toHaveCount(0);
+  }
+  await expect(page.getByRole('alert')).toHaveCount(0);
+}
+
+/** Loading the page and its drawer costs as much as looking through a scenario. */
+const SCENARIOS_A_PAGE = 7;
+
+const scenarios = takesAllScenarios ? builtinScenarios : [...new Set([...ofEachFamily, overTcp])];
+for (let first = 0; first < scenarios.length; first += SCENARIOS_A_PAGE) {
+  const batch = scenarios.slice(first, first + SCENARIOS_A_PAGE);
+  test(`with awkward names, the inspector and every page of the drawer show: ${batch.map(({ id }) => id).join(', ')}`, async ({
+    page,
+  }) => {
+    test.slow();
+    for (const scenario of batch) await test.step(scenario.id, () => expectShownWithAwkwardNames(page, scenario));
   });
 }

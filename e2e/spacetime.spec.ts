@@ -57,31 +57,49 @@ test('S opens and closes it, and it is the first page of the drawer', async ({ p
   expect(await brackets(page)).toEqual([]);
 });
 
-test('a click on an event goes to it', async ({ page }) => {
+test('the diagram leads from event to event, by keys and by clicks', async ({ page }) => {
   await opened(page, 'raft-wrong-side', '2.4 s');
-  const before = await now(page);
-  const place = await atPlayhead(page, 'S1');
-  // The way back along the leader's lifeline: there, some event of S1 happened.
-  let found = before.event;
-  for (let away = 20; away < 200 && found === before.event; away += 8) {
-    await clickAt(page, { x: place.x - away, y: place.y });
-    await settle(page);
-    found = (await now(page)).event;
-  }
-  expect(found).toBeLessThan(before.event);
-  await expect(page.locator('.caption')).toContainText('S1');
-});
 
-test('comma goes to the cause, full stop back to the effect', async ({ page }) => {
-  await opened(page, 'raft-wrong-side', '2.4 s');
-  const { event } = await now(page);
-  await page.keyboard.press(',');
-  await expect(page.locator('main')).not.toHaveAttribute('data-event', String(event));
-  await settle(page);
-  const cause = await now(page);
-  expect(cause.event).toBeLessThan(event);
-  await page.keyboard.press('.');
-  await standsAt(page, event);
+  await test.step('comma goes to the cause, full stop back to the effect', async () => {
+    const { event } = await now(page);
+    await page.keyboard.press(',');
+    await expect(page.locator('main')).not.toHaveAttribute('data-event', String(event));
+    await settle(page);
+    const cause = await now(page);
+    expect(cause.event).toBeLessThan(event);
+    await page.keyboard.press('.');
+    await standsAt(page, event);
+  });
+
+  await test.step('a click on an event goes to it', async () => {
+    const before = await now(page);
+    const place = await atPlayhead(page, 'S1');
+    // The way back along the leader's lifeline: there, some event of S1 happened.
+    let found = before.event;
+    for (let away = 20; away < 200 && found === before.event; away += 8) {
+      await clickAt(page, { x: place.x - away, y: place.y });
+      await settle(page);
+      found = (await now(page)).event;
+    }
+    expect(found).toBeLessThan(before.event);
+    await expect(page.locator('.caption')).toContainText('S1');
+  });
+
+  await test.step('arrows walk the lifelines, and Enter follows one', async () => {
+    await lifeline(page, 'S1').focus();
+    await page.keyboard.press('ArrowDown');
+    await expect(lifeline(page, 'S2')).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(lifeline(page, 'S2')).toHaveAttribute('aria-pressed', 'true');
+    const { event } = await now(page);
+    // Still time, whatever has the focus; with ⇧ the lifeline's own.
+    await page.keyboard.press('Shift+ArrowRight');
+    await expect(page.locator('main')).not.toHaveAttribute('data-event', String(event));
+    await settle(page);
+    await expect(page.locator('.caption')).toContainText('S2');
+    await page.keyboard.press('Escape');
+    await expect(lifeline(page, 'S2')).toHaveAttribute('aria-pressed', 'false');
+  });
 });
 
 test('zooming by buttons, keys and wheel shows more and less, and the rail says how much', async ({ page }) => {
@@ -106,23 +124,6 @@ test('zooming by buttons, keys and wheel shows more and less, and the rail says 
   const before = await width();
   await page.keyboard.press('z');
   await expect.poll(width).toBeLessThan(before);
-});
-
-test('arrows walk the lifelines, and Enter follows one', async ({ page }) => {
-  await opened(page, 'raft-wrong-side', '2.4 s');
-  await lifeline(page, 'S1').focus();
-  await page.keyboard.press('ArrowDown');
-  await expect(lifeline(page, 'S2')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(lifeline(page, 'S2')).toHaveAttribute('aria-pressed', 'true');
-  const { event } = await now(page);
-  // Still time, whatever has the focus; with ⇧ the lifeline's own.
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(page.locator('main')).not.toHaveAttribute('data-event', String(event));
-  await settle(page);
-  await expect(page.locator('.caption')).toContainText('S2');
-  await page.keyboard.press('Escape');
-  await expect(lifeline(page, 'S2')).toHaveAttribute('aria-pressed', 'false');
 });
 
 test('dragging moves the paper, not the playhead; dragging at the foot scrubs', async ({ page }) => {

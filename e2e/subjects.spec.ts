@@ -3,22 +3,24 @@ import type { Page } from 'playwright/test';
 import { button, drawer, goTo, network, openScenario, settle } from './support/person.ts';
 import { expect, test } from './support/test.ts';
 
-test('weighted servers show their weights', async ({ page }) => {
-  await openScenario(page, 'balance-weighted');
-  await expect(network(page).first().locator('[data-weight]')).toHaveText(['6', '1', '1', '1', '1', '1', '1']);
-  await expect(
-    network(page)
-      .first()
-      .getByRole('button', { name: /^S1, .*weight 6/ }),
-  ).toBeVisible();
-});
+test('the stage shows the settings that a scenario is about', async ({ page }) => {
+  await test.step('weighted servers show their weights', async () => {
+    await openScenario(page, 'balance-weighted');
+    await expect(network(page).first().locator('[data-weight]')).toHaveText(['6', '1', '1', '1', '1', '1', '1']);
+    await expect(
+      network(page)
+        .first()
+        .getByRole('button', { name: /^S1, .*weight 6/ }),
+    ).toBeVisible();
+  });
 
-test('the links of BGP say who is whose customer', async ({ page }) => {
-  await openScenario(page, 'routing-leak');
-  const stage = network(page).first();
-  await expect(stage.getByText(/^customer of .?West/)).toHaveCount(2);
-  await expect(stage.getByText('peers')).toHaveCount(1);
-  await expect(stage.getByRole('button', { name: /^Link .*customer of .?West/ })).toHaveCount(2);
+  await test.step('the links of BGP say who is whose customer', async () => {
+    await openScenario(page, 'routing-leak');
+    const stage = network(page).first();
+    await expect(stage.getByText(/^customer of .?West/)).toHaveCount(2);
+    await expect(stage.getByText('peers')).toHaveCount(1);
+    await expect(stage.getByRole('button', { name: /^Link .*customer of .?West/ })).toHaveCount(2);
+  });
 });
 
 test('Kafka marks the committed offset and the lag in each partition that has records', async ({ page }) => {
@@ -40,28 +42,30 @@ test('a broadcast shows who has the latest message, and the tree by which it cam
   await expect(network(page).first().locator('.gossip path')).toHaveCount(7);
 });
 
-test('the clients that write to Raft stand at their servers, from their first write on', async ({ page }) => {
-  await openScenario(page, 'raft-wrong-side', '2.6 s');
-  const clients = network(page).locator('.clients text');
-  await expect(clients).toHaveText([/x ← 4/]);
-  await goTo(page, '7.1 s');
-  await expect(clients).toHaveCount(4);
-});
+test('the clients of Raft are on the stage while they write', async ({ page }) => {
+  await test.step('they stand at their servers, from their first write on', async () => {
+    await openScenario(page, 'raft-wrong-side', '2.6 s');
+    const clients = network(page).locator('.clients text');
+    await expect(clients).toHaveText([/x ← 4/]);
+    await goTo(page, '7.1 s');
+    await expect(clients).toHaveCount(4);
+  });
 
-test('a client leaves the stage after its last write', async ({ page }) => {
-  await openScenario(page, 'raft-leader-crash', '2.015 s');
-  const clients = network(page).locator('.clients g:not(.entry) text');
-  await expect(clients).toHaveText([/x ← 8/]);
-  await goTo(page, '5 s');
-  await expect(clients).toHaveCount(0);
-});
+  await test.step('a client leaves the stage after its last write', async () => {
+    await openScenario(page, 'raft-leader-crash', '2.015 s');
+    const clients = network(page).locator('.clients g:not(.entry) text');
+    await expect(clients).toHaveText([/x ← 8/]);
+    await goTo(page, '5 s');
+    await expect(clients).toHaveCount(0);
+  });
 
-test('a write that its server refuses is not quoted', async ({ page }) => {
-  await openScenario(page, 'raft-disruptive', '2.95 s');
-  const clients = network(page).locator('.clients text');
-  await expect(clients).toHaveText([/x ← 7/]);
-  await goTo(page, '5 s');
-  await expect(clients).toHaveText(['client']);
+  await test.step('a write that its server refuses is not quoted', async () => {
+    await openScenario(page, 'raft-disruptive', '2.95 s');
+    const clients = network(page).locator('.clients text');
+    await expect(clients).toHaveText([/x ← 7/]);
+    await goTo(page, '5 s');
+    await expect(clients).toHaveText(['client']);
+  });
 });
 
 /** The pairs of elements of two kinds that lie on each other, by their texts. */
@@ -95,17 +99,17 @@ function findLinksUnderSum(): string[] {
 test.describe('in a window of 1440 × 900', () => {
   test.use({ viewport: { width: 1440, height: 900 } });
 
-  for (const [id, ...kinds] of [
-    ['broker-exactly-once', '.queues .cell', '.sheetview text:not(.queues *)'],
-    ['message-storm', '.chip', '.sheetview text'],
-    ['raft-prevote', '.islandnote > *', '.mapkey > span'],
-  ] as const) {
-    test(`${id}: no ${kinds[0]} covers a text`, async ({ page }) => {
+  test('no cell, chip or note covers a text', async ({ page }) => {
+    for (const [id, ...kinds] of [
+      ['broker-exactly-once', '.queues .cell', '.sheetview text:not(.queues *)'],
+      ['message-storm', '.chip', '.sheetview text'],
+      ['raft-prevote', '.islandnote > *', '.mapkey > span'],
+    ] as const) {
       await openScenario(page, id);
       await expect(page.locator(kinds[0]).first()).toBeVisible();
-      await expect.poll(() => findOverlaps(page, kinds)).toEqual([]);
-    });
-  }
+      await expect.poll(() => findOverlaps(page, kinds), id).toEqual([]);
+    }
+  });
 
   test('the sum of a link that Dijkstra tries lies on no other link', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
