@@ -103,6 +103,28 @@ function meetsTarget(followed: Followed | null, targets: readonly string[]): boo
   return [...nodes, ...links].some((id) => targets.includes(id));
 }
 
+/** Follows the examples in turn, until one meets the change. It may also drive work into an earlier fault. */
+function* followExample(
+  [unchanged, tape]: readonly [Tape, Tape],
+  { units, role }: ReturnType<typeof findExamples>,
+  { from, until }: RunDifference,
+  wording: FamilySteps,
+): Pausable<Followed | null> {
+  const targets = findTargets(unchanged, tape);
+  // A wait for a fault that both runs have is no harm of the change.
+  const suspects = role === 'remaining' ? undefined : targets;
+  const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= from);
+  let followed: Followed | null = null;
+  for (const unit of units) {
+    followed = yield* follow(role === 'spared' ? unchanged : tape, { unit, hasActed: false, suspects }, wording, until);
+    if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
+    // What another fault does to a unit is nothing that this repair spares it.
+    const hitEarlier = earlier.flatMap((each) => listHit(each.do));
+    if (role === 'spared' && meetsTarget(followed, hitEarlier)) followed = null;
+  }
+  return followed;
+}
+
 /** Whether one of a unit's reasons is a step before the change at `time`, and so is not the change's doing. */
 function wasHarmedBefore({ steps, reasons }: Followed, time: Nanoseconds): boolean {
   return steps.some(({ first, sentence }) => first.time < time && reasons.some((each) => isSameJson(each, sentence)));
@@ -138,22 +160,11 @@ export function* findCause(
   answer: RunDifference,
   wording: FamilySteps,
 ): Pausable<HarmCause> {
-  const { sentences, until } = answer;
-  const { units, role } = findExamples(fates, answer);
+  const { sentences } = answer;
+  const examples = findExamples(fates, answer);
+  const { role } = examples;
   const source = role === 'spared' ? unchanged : tape;
-  const targets = findTargets(unchanged, tape);
-  // A wait for a fault that both runs have is no harm of the change.
-  const suspects = role === 'remaining' ? undefined : targets;
-  const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= answer.from);
-  const hitEarlier = earlier.flatMap((each) => listHit(each.do));
-  let followed: Followed | null = null;
-  // The change may also drive work into an earlier fault, which would then pass for the cause.
-  for (const unit of units) {
-    followed = yield* follow(source, { unit, hasActed: false, suspects }, wording, until);
-    if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
-    // A repair spares no work another fault.
-    if (role === 'spared' && meetsTarget(followed, hitEarlier)) followed = null;
-  }
+  const followed = yield* followExample([unchanged, tape], examples, answer, wording);
   const example = source === tape && followed?.steps.length ? followed.unit : undefined;
   // The harm that both runs have is not that result's doing.
   if (answer.harm !== 'remains' && tellsCause(sentences)) return { example };
