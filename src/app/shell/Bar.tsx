@@ -1,4 +1,4 @@
-import { use, type ReactNode } from 'react';
+import { use, type Dispatch, type ReactNode, type SetStateAction } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useText } from '../../base/i18n/text.ts';
 import { modelsOf } from '../../base/protocols/appearance.ts';
@@ -25,7 +25,7 @@ const MoreMenu = lazyComponent(() => import('./MoreMenu.tsx'), 'MoreMenu');
 type Props = {
   readonly actions: CommandActions;
   readonly opened: OpenedMenu;
-  readonly open: (menu: OpenedMenu) => void;
+  readonly open: Dispatch<SetStateAction<OpenedMenu>>;
 };
 
 /** The bar above the stage: the title, navigation, and undo history. */

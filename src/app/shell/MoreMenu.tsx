@@ -1,4 +1,4 @@
-import { use, type ReactNode } from 'react';
+import { use, type Dispatch, type ReactNode, type SetStateAction } from 'react';
 import { useStore } from 'zustand';
 import type { OpenRequest } from '../../../workers/service/contract.ts';
 import type { TextKey } from '../../base/i18n/keys.ts';
@@ -41,7 +41,7 @@ const SettingsDialog = lazyComponent(() => import('../../panels/settings/Setting
 type Props = {
   readonly actions: CommandActions;
   readonly opened: NonNullable<OpenedMenu>;
-  readonly open: (menu: OpenedMenu) => void;
+  readonly open: Dispatch<SetStateAction<OpenedMenu>>;
   /** The text typed while the palette was loading. */
   readonly typed: BufferedInput;
 };
@@ -81,7 +81,8 @@ export function MoreMenu({ actions, opened, open, typed }: Props): ReactNode {
   const charts = useStore(session.store, (state) => state.info.charts === true);
   const hasSettings = useStore(session.store, (state) => state.info.scenario.parameters.length > 0);
   const drawable = useStore(session.store, ({ info }) => !info.fixed && !info.scenario.runs);
-  const close = (): void => open(null);
+  // A dialog may finish its work after the user has opened another.
+  const close = (): void => open((now) => (now === opened ? null : now));
   const dialogItem = (id: typeof opened, name: TextKey, icon: IconName): MenuItem => ({
     id,
     name: text(name),

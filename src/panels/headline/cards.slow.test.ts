@@ -284,3 +284,13 @@ test('no cause is named while all requests are on time, however slow an instance
   const { recent, system } = measureAt(tape, 10_200);
   expect([recent.onTime, system.cause, system.limit?.name]).toEqual([1, null, 'api']);
 });
+
+test('a frozen instance stays the cause while a few requests are overdue there', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: lb, timeout: 30s }
+  lb: { is: balancer, policy: least-connections, calls: api }
+  api: { is: service, count: 2, work: 1ms }
+events: [{ at: 1s, pause: api-1 }]`;
+  const { recent, system } = measureAt(tapeOf(text), 5500);
+  expect([recent.onTime, system.cause?.instance]).toEqual([1, 'api-1']);
+});

@@ -20,14 +20,27 @@ until: 20s`,
 const start = (interventions: readonly AddressedIntervention[]) =>
   Tape.start({ scenario, registry, seed: scenario.seed, interventions }, new KeyframeStore());
 
-test('the request that a repair spares is not one that another fault has hit', async () => {
-  const all = actions(
-    [2 * SECOND, { kind: 'pause', node: 'api-1' }],
-    [5 * SECOND, { kind: 'crash', node: 'api-2' }],
-    [12 * SECOND, { kind: 'resume', node: 'api-1' }],
-  );
+/** The answer to the last of these actions. */
+async function answerLast(all: readonly AddressedIntervention[]) {
   const wording = await catalog.keySteps({ families: [], protocols: ['service', 'balance'] });
-  const { harm, afterword = [] } = finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
+  return finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
+}
+
+test('a repair names a request that it spares the repaired fault', async () => {
+  const { afterword } = await answerLast(
+    actions([2 * SECOND, { kind: 'crash', node: 'lb' }], [5 * SECOND, { kind: 'restart', node: 'lb' }]),
+  );
+  expect(JSON.stringify(afterword)).toMatch(/Without the change.*lb is down/);
+});
+
+test('the request that a repair spares is not one that another fault has hit', async () => {
+  const { harm, afterword = [] } = await answerLast(
+    actions(
+      [2 * SECOND, { kind: 'pause', node: 'api-1' }],
+      [5 * SECOND, { kind: 'crash', node: 'api-2' }],
+      [12 * SECOND, { kind: 'resume', node: 'api-1' }],
+    ),
+  );
   expect(harm).toBe('improves');
   expect(JSON.stringify(afterword)).not.toContain('api-2');
 });

@@ -146,7 +146,8 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
 /** The worst hold-up that has done harm. A queue without failures or an outage has not: it only shows the limit. */
 export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
+  const { recent, overdue } = query.report.headline;
   // The recent cause stands beside the strip, which is healthy while all work is on time.
-  if (query.period === 'recent' && !hasOutage && query.report.headline.recent.onTime === 1) return null;
+  if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return null;
   return holdUps.find((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp)) ?? null;
 }

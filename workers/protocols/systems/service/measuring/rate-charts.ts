@@ -82,12 +82,13 @@ export const rateCharts: ChartFold<Table<Series>> = {
   step: followed,
   read(all, time) {
     if (all.size === 0) return {};
-    const chartOf = (id: string, unit: ChartUnit, ...measures: readonly Measure[]) => {
+    const chartOf = (id: string, key: string, unit: ChartUnit, ...measures: readonly Measure[]) => {
       const shown = tableValues(all).filter(({ measure }) => measures.includes(measure));
       const lines = shown.map((series) => lineOf(series, Math.floor(time / SECOND)));
-      return { kind: 'lines', id, title: { key: `service.chart.${id}` }, unit, lines } as const;
+      return { kind: 'lines', id, title: { key }, unit, lines } as const;
     };
-    const outcomes = chartOf('outcomes', 'rate', 'done', 'failed');
-    return { charts: [outcomes, chartOf('delays', 'time', 'delay'), chartOf('calls', 'rate', 'calls')] };
+    const outcomes = chartOf('outcomes', 'service.chart.outcomes', 'rate', 'done', 'failed');
+    const delays = chartOf('delays', 'service.chart.delays', 'time', 'delay');
+    return { charts: [outcomes, delays, chartOf('calls', 'service.chart.calls', 'rate', 'calls')] };
   },
 };
