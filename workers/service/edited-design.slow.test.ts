@@ -227,13 +227,13 @@ test.each<[string, JsonObject, JsonObject]>([
   expect(await answer()).toMatchObject({ isSuggested: true, without: 0 });
 });
 
-test('the steps of an edit tell what it changes, and not the earlier crash', async () => {
+test('the steps of an edit tell what it changes, and label the earlier crash before that', async () => {
   const { act, edit, simulator, run } = await open(shop({ count: 2, workers: 1, work: '10ms' }));
   await act(crash('api-1'));
   const { branch } = await edit(shop({ count: 2, workers: 1, work: '400ms' }));
   const told = JSON.stringify((await simulator.keySteps(run, branch))!.steps.map(({ sentence }) => sentence));
   expect(told).toMatch(/queue/);
-  expect(told).not.toMatch(/crashes/);
+  expect(told.match(/[^"]*crashes/g)).toEqual(['Your earlier action: api-1 crashes']);
 });
 
 test('the steps of a run that a setting has reopened begin with that change, and label the scripted faults', async () => {
@@ -288,4 +288,15 @@ test('the steps of a new instance tell no loss at an earlier crash', async () =>
   const { steps } = (await simulator.keySteps(run, branch))!;
   expect(steps.length).toBeGreaterThan(1);
   expect(JSON.stringify(steps)).not.toContain('is down, so a packet');
+});
+
+test('a full list of steps after a changed setting keeps the earlier cut that causes its election', async () => {
+  const simulator = createSimulator(catalog);
+  const { run } = valueOf(await simulator.open({ scenario: 'paxos-multi' }));
+  const cut = partition('S1-S2', 'S1-S3', 'S1-S4', 'S1-S5');
+  await simulator.branch(run, 0, { kind: 'add', at: { time: SECOND / 5, done: 0, order: 0 }, do: cut });
+  await simulator.branch(run, 1, { kind: 'draw', do: { kind: 'settings', set: { heartbeatInterval: SECOND / 5 } } });
+  const { steps } = (await simulator.keySteps(run, 2))!;
+  expect(steps).toHaveLength(7);
+  expect(steps[1]!.sentence).toMatchObject({ en: 'Your earlier action: S1 is cut off from the others.' });
 });

@@ -311,6 +311,6 @@ test('a new source for Dijkstra is told by the search that follows the last of t
   const { steps } = (await simulator.keySteps(run, 3))!;
   const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en'));
   expect(told.at(-1)).toMatch(/from z is complete/);
-  expect(told.join()).not.toMatch(/\by\b/);
+  expect(told.filter((each) => /\by\b/.test(each))).toEqual(['Your earlier action: y crashes.']);
   await simulator.close(run);
 });

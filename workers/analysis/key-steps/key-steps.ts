@@ -99,7 +99,7 @@ function withEditStep(steps: readonly KeyStep[], { added = [], peers = [] }: Par
   const start = { event: 0, time: 0 };
   const lit = { nodes: added.length > 0 ? added : peers, links: [], packets: [], labels: [] };
   const edit = { run: null, first: start, last: start, ...lit, sentence: startsAgain(added), reason: null };
-  return [edit, ...steps.slice(1 - KEY_STEPS_MAX)];
+  return [edit, ...steps];
 }
 
 /** Whether a written answer quotes a count, rate or share, which is final only at the end of the run. */
@@ -134,10 +134,11 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   function* byRule(): Pausable<KeySteps> {
     // Without a run before its action, a run with other members has begun again.
     const beginsAgain = members && !request.before?.[0];
-    const { steps, hasEnded } = yield* beginsAgain
-      ? findByRule(tapes, { from: 0, to }, undefined, request)
-      : findByRule(tapes, { from, to }, actions, request);
     const isEdit = beginsAgain || hasNewSettings || actions?.[0]?.unedited;
+    const stepsMax = isEdit ? KEY_STEPS_MAX - 1 : KEY_STEPS_MAX;
+    const { steps, hasEnded } = yield* beginsAgain
+      ? findByRule(tapes, { from: 0, to }, undefined, request, stepsMax)
+      : findByRule(tapes, { from, to }, actions, request, stepsMax);
     // The answer about a run that has ended is about its final state.
     return inTimeOrder(isEdit ? withEditStep(steps, members) : steps, hasEnded || answerAt === 'end');
   }

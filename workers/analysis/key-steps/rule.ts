@@ -51,9 +51,11 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
 function keepEffects({ candidates, run }: RankedRun, action: Action, isFinite: boolean) {
   // The scenario may have an event at the action's own address.
   const start = candidates.find((each) => isOwnAction(each, action))?.event.event ?? 0;
-  // After an edit, the run repeats the earlier faults.
+  // After an edit, the run repeats the earlier faults. They are told where news follows, which may be their doing too.
+  const hasNewsAfter = ({ event }: Candidate): boolean =>
+    candidates.some((other) => other.isNews && other.source !== 'action' && other.event.event > event.event);
   const effects = action.unedited
-    ? candidates.filter((each) => each.source !== 'action' || isOwnAction(each, action))
+    ? candidates.filter((each) => each.source !== 'action' || isOwnAction(each, action) || hasNewsAfter(each))
     : candidates.filter(({ event }) => event.event >= start);
   if (run.hasEnded && isFinite) return effects.filter(({ source, isNews }) => isNews || source !== 'lost');
   return withLastRepetition(withoutRoutine(effects, action.without.length === 0), run);
@@ -136,6 +138,7 @@ export function* findByRule(
   period: Period,
   actions: readonly Action[] | undefined,
   context: StepsContext,
+  stepsMax: number,
 ): Pausable<{ readonly steps: KeyStep[]; readonly hasEnded: boolean }> {
   const { wording, members } = context;
   const hasAction = actions !== undefined;
@@ -155,13 +158,13 @@ export function* findByRule(
   // A run that begins again with other members repeats the earlier actions.
   const isTold = ({ source }: Candidate): boolean => !members || source !== 'action';
   // Two runs together may have too many steps, and then each tells fewer.
-  for (let most = KEY_STEPS_MAX; ; most--) {
+  for (let most = stepsMax; ; most--) {
     const least = Math.min(most, Math.ceil(STEPS_FEW / runs.length));
     const lists = runs.map((each) => {
       const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates.filter(isTold);
       return tellRun(chooseBest(kept, least, most), each, changesNoStep, context);
     });
     const steps = joinRuns(lists, hasAction);
-    if (steps.length <= KEY_STEPS_MAX) return { steps, hasEnded: runs.every(({ run }) => run.hasEnded) };
+    if (steps.length <= stepsMax) return { steps, hasEnded: runs.every(({ run }) => run.hasEnded) };
   }
 }
