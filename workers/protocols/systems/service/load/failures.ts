@@ -128,7 +128,7 @@ export class FailureTracer {
     const [locator, node, { input, time }] = [this.#locator, this.#node, this.#event];
     const target = configOf(service, locator.worldView, node)!.calls.find(({ part }) => part === args.part);
     const nodes = target?.nodes ?? [String(args.target)];
-    if (target?.route === 'kv') return { ...locator.place(nodes[0]!, 'slow'), part: target.part };
+    if (target?.route === 'kv') return { ...locator.atStore(node, nodes, 'slow', time), part: target.part };
     if (key === 'service.pool') return this.#cached('pool', () => locator.behindPool(node, nodes, time));
     if (input.kind === 'timer' && args.form === 'connection') return this.#causeOfUnsent(nodes);
     if (input.kind === 'timer') return this.#cached(`timeout ${nodes[0]!}`, () => this.#causeOfTimeout(nodes, args));

@@ -98,6 +98,17 @@ export class Locator {
     return places.map((place) => ({ ...place, part }));
   }
 
+  /**
+   * A replicated store as a whole, or the way to it if the client is cut off from all its servers.
+   * @param turn chooses the link, so that many requests are spread evenly over the links
+   */
+  atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
+    const running = servers.filter((node) => this.worldView.isUp(node));
+    const cut = running.flatMap((node) => this.#cutLinks(node)).filter(({ caller }) => caller === client);
+    const isCutOff = reason === 'slow' && cut.length > 0 && cut.length === running.length;
+    return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
+  }
+
   #cutLinks(node: NodeId): readonly RequestSite[] {
     const { worldView } = this;
     const isCut = ({ id, ends }: LinkSpec): boolean =>
@@ -153,10 +164,8 @@ export class Locator {
   ofCall(from: NodeId, { id, target, node, at }: Call): RequestSite {
     const { route, part, nodes } = configOf(service, this.worldView, from)!.calls[target]!;
     if (route === 'kv') {
-      return reachedFrom(from, {
-        ...this.place(nodes[0]!, this.#slowOrUsual(from, this.time - (at ?? this.time))),
-        part,
-      });
+      const reason = this.#slowOrUsual(from, this.time - (at ?? this.time));
+      return reachedFrom(from, { ...this.atStore(from, nodes, reason, id), part });
     }
     if (at !== null) return this.ofRequest(from, node!, { client: from, request: id, at });
     const { waiting } = poolFor(stateOf(service, this.worldView, from) as InstanceState, node ?? '');
