@@ -21,10 +21,10 @@ export const texts = {
   'rabbitmq.message.Deliver': 'Deliver',
   'rabbitmq.message.Ack': 'Ack',
   'rabbitmq.gone.sentence':
-    'The channel of <n>{from}</n> is closed. Its unacknowledged messages (no. <b>{numbers}</b>) go back to the queue.',
+    'The channel of <n>{from}</n> is closed. Its unacknowledged messages (no. <b>{numbers}</b>) are to be requeued.',
   'rabbitmq.gone.sentence_elsewhere':
     'The channel of <n>{from}</n> is closed, with <b>{messages}</b> {messages:message|messages} unacknowledged.',
-  'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they are marked as redelivered',
+  'rabbitmq.gone.why': '<v>unacknowledged</v>= <b>{messages}</b>; they will be marked as redelivered',
   'rabbitmq.gone.why_elsewhere':
     '<v>unacknowledged</v>= <b>{messages}</b>; only the node of their queue can requeue them',
   'rabbitmq.silent.sentence':
