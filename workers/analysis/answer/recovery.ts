@@ -4,7 +4,7 @@ import type { AnswerSentence } from '../../core/model/presentation/answer.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
 import { countBad, isUnserved } from '../runs/effect/effect.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
+import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import type { TwoRuns } from './two-runs.ts';
 
 /** Whether work still waits, fails or stays away at the end. That denies a recovery, even without an outage. */
@@ -39,7 +39,8 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   if (!isNew && !endsOutage(runs) && !findings.some(isUnserved)) return [];
   if (isLasting) return [{ key: 'answer.outage.lasts', args: { time: formatDelay(until) } }];
   const outages = outagesSince(report, from);
-  if (at === from || at === Infinity || leavesHarm(runs, findings)) return [];
+  // An outage that has only just ended may be one of many.
+  if (at === from || at > until - CALM || leavesHarm(runs, findings)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
   const hadBegun = outagesSince(usualReport, outages[0]!.from).some((outage) => outage.from < from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];

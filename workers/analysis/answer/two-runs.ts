@@ -12,6 +12,8 @@ import { PAUSE_EVENTS, type Pausable } from '../../core/tape/tape.ts';
 import { InputError } from '../../io/text/input-error.ts';
 import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { listStreams } from '../paths.ts';
+import { findGroup } from '../runs/effect/effect.ts';
+import { addUnits, noUnits } from '../runs/effect/units.ts';
 import { deadlineAfter, runTo } from '../runs/run.ts';
 import { RunWatch, type Wanted } from './run-watch.ts';
 
@@ -40,7 +42,18 @@ export function readWork(runs: TwoRuns): [without: RunRecord, changed: RunRecord
   const designs = [runs.without.kernel.setup.scenario, runs.with.kernel.setup.scenario] as const;
   const without = runs.without.work.read(runs.until);
   const groups = without.groups.map((group) => ({ ...group, name: retargetGroup(group.name, designs) }));
-  return [{ ...without, groups }, runs.with.work.read(runs.until)];
+  const renamed = { ...without, groups };
+  const changed = runs.with.work.read(runs.until);
+  return [withStillLost(renamed, changed), withStillLost(changed, renamed)];
+}
+
+/** Earlier losses that turn up only in the `other` run are that run's work, so they count as failed in this one. */
+function withStillLost(run: RunRecord, other: RunRecord): RunRecord {
+  const groups = run.groups.map((group) => {
+    const lost = Math.max(0, (findGroup(other, group)?.turnedUp ?? 0) - (group.turnedUp ?? 0));
+    return { ...group, units: addUnits(group.units, { ...noUnits, offered: lost, failed: lost }) };
+  });
+  return { ...run, groups };
 }
 
 const nextTimeOf = ({ kernel }: RunWatch): Nanoseconds => (kernel.halt ? null : kernel.nextTime) ?? Infinity;

@@ -179,14 +179,21 @@ function listOthers(told: Finding, findings: readonly Finding[]): Finding[] {
     .filter((each) => !isSameGroup(each.group, told.group) || (told.kind === 'missing' && each.kind === 'slower'));
 }
 
+/** The wait of a unit that is still open is only a lower bound. */
+function formatLongest({ longest, waiting }: UnitsRecord): string {
+  const time = formatTime(longest / MILLISECOND);
+  return (percentile(waiting, 100) ?? 0) >= longest ? `≥ ${time}` : time;
+}
+
 /** Tells the longest wait if the runs differ in it widely. A client that waits has too few units for a finding. */
 function tellLongestWait(findings: readonly Finding[], unitsOf: UnitsOf) {
-  const longestOf = ({ delays, waiting }: UnitsRecord): number => Math.max(delays.max, percentile(waiting, 100) ?? 0);
   const waits = findings.flatMap(({ group }) => {
-    const [before = 0, now = 0] = unitsOf(group).map(longestOf);
+    const [usual, changed] = unitsOf(group);
+    const before = usual.longest;
+    const now = changed.longest;
     const shorter = Math.min(before, now);
     if (shorter === 0 || Math.max(before, now) <= Math.max(DEADLINE_MIN, 2 * shorter)) return [];
-    const args = { now: formatTime(now / MILLISECOND), before: formatTime(before / MILLISECOND) };
+    const args = { now: formatLongest(changed), before: formatLongest(usual) };
     const sentence: AnswerSentence = { key: 'answer.work.longest', args, words: { work: nameWork(group, findings) } };
     return { sentence, group, harm: now > before ? 'waits' : 'improves' } as const;
   });

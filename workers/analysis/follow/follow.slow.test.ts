@@ -764,3 +764,13 @@ test('a probe that is under way when the run ends is no example of harm', async 
   await act(50_000, { kind: 'set-link', link: 'DNVR-KSCY', set: { cost: 9000 } });
   expect(await cause()).toContain('Propagation');
 });
+
+test('a repair that recovers lost writes is told so, and no end of an outage is claimed between two elections', async () => {
+  const { act, answer } = await open('paxos-multi', { heartbeatInterval: 200 * MILLISECOND });
+  await act(200, isolate('paxos-multi', 'S1'));
+  await act(2000, { kind: 'crash', node: 'S2' });
+  await act(12_000, { kind: 'restore', link: 'S1-S3' });
+  const { sentences, figures } = await answer();
+  expect(figures).toContainEqual({ name: 'failed', without: 17, with: 0 });
+  expect(sentences.filter(({ key }) => key.startsWith('answer.outage.ends'))).toEqual([]);
+});

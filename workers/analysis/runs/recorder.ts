@@ -19,7 +19,7 @@ function startCounting({ from, to }: Period) {
     if (!counters.has(fate.group)) counters.set(fate.group, new UnitsCounter());
     counters.get(fate.group)!.add(fate);
   };
-  return { listener, unitsOf: (group: string): UnitsRecord => counters.get(group)?.record ?? noUnits };
+  return { listener, counters, unitsOf: (group: string): UnitsRecord => counters.get(group)?.record ?? noUnits };
 }
 
 /** The checks that have failed, or that a lasting fault keeps from holding. */
@@ -65,6 +65,7 @@ export class WorkRecorder {
         const { detail, tally } = parts.find((each) => each.name === name) ?? parts[0] ?? {};
         if (!tally || detail === 'inner') return [];
         const isBehind = detail === 'async' || unit !== folds.subject.unit;
+        const turnedUp = parts.reduce((sum, { key }) => sum + (this.#ended[at]!.counters.get(key)?.turnedUp ?? 0), 0);
         return {
           name,
           unit,
@@ -72,6 +73,7 @@ export class WorkRecorder {
           isCallee: account.headline.isCallee?.(setup.scenario, name) ?? detail !== null,
           ...(account.headline.hasDeadLetters?.(setup.scenario, name) && { hasDeadLetters: true }),
           units: parts.flatMap(({ key }) => [this.#ended[at]!.unitsOf(key), unitsOf(key)]).reduce(addUnits),
+          ...(turnedUp > 0 && { turnedUp }),
           overdueAfter: deadlineOf(tally.history.terms),
           isInOutage: lasting.some(({ group }) => (group ?? '') === name),
         };

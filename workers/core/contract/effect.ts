@@ -23,6 +23,8 @@ export type UnitsRecord = Outcomes & {
   /** How long each open unit has waited so far. */
   readonly waiting: Histogram;
   readonly waitingSum: Nanoseconds;
+  /** The longest time that any unit has taken, whether it is done, has failed or still waits. */
+  readonly longest: Nanoseconds;
   /** The sum of the squared delays. */
   readonly squares: number;
   readonly batches: Batches;
@@ -38,6 +40,8 @@ export type Batches = {
 
 export type GroupRecord = WorkGroup & {
   readonly units: UnitsRecord;
+  /** How many units that were lost before the period have turned up in it. */
+  readonly turnedUp?: number;
   readonly overdueAfter: Nanoseconds;
   /** Whether the group has an outage at the end of the run. */
   readonly isInOutage: boolean;

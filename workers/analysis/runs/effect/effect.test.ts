@@ -142,3 +142,10 @@ test('the record of 100 times as many units is hardly larger', () => {
   const sizeOf = (count: number) => JSON.stringify(group({ done: times(count, 10) })).length;
   expect(sizeOf(10_000)).toBeLessThan(1.1 * sizeOf(100));
 });
+
+test('a request that times out counts in the longest wait', () => {
+  const counter = new UnitsCounter();
+  counter.add({ group: '', how: 'done', since: 0, time: 1e6, count: 1, isLate: false });
+  counter.add({ group: '', how: 'failed', since: 0, time: 30e9, count: 1, isLate: true });
+  expect(counter.record.longest).toBe(30e9);
+});

@@ -14,12 +14,15 @@ export const noUnits: UnitsRecord = {
   ...sumOutcomes([]),
   waiting: emptyHistogram,
   waitingSum: 0,
+  longest: 0,
   squares: 0,
   batches: { count: 0, sum: 0, squares: 0, steps: 0 },
 };
 
 export class UnitsCounter {
   readonly record: Mutable<UnitsRecord> = { ...noUnits };
+  /** The units that were lost before the counting began, and have turned up since. */
+  turnedUp = 0;
   #batch: Nanoseconds[] = [];
   #lastMean: Nanoseconds | null = null;
 
@@ -27,10 +30,11 @@ export class UnitsCounter {
     const { record } = this;
     const delay = time - since;
     const outcome = how !== 'waiting' ? how : isLate ? 'overdue' : 'pending';
-    // A unit that turns up may have been lost before the counting began.
     const added = Math.max(count, -record[outcome]);
+    this.turnedUp += added - count;
     record[outcome] += added;
     record.offered += added;
+    record.longest = Math.max(record.longest, delay);
     if (how === 'waiting') {
       record.waiting = withSample(record.waiting, delay, count);
       record.waitingSum += count * delay;
@@ -60,6 +64,7 @@ export function addUnits(a: UnitsRecord, b: UnitsRecord): UnitsRecord {
     ...sumOutcomes([a, b]),
     waiting: mergedHistograms(a.waiting, b.waiting),
     waitingSum: a.waitingSum + b.waitingSum,
+    longest: Math.max(a.longest, b.longest),
     squares: a.squares + b.squares,
     batches: addBatches(a.batches, b.batches),
   };
