@@ -68,10 +68,16 @@ function numbersOf(measured: readonly Measured[], text: Translate): readonly Lin
     { name: text('drawer.metrics.events'), read: ({ event }) => formatCount(Math.max(0, event)) },
     { name: text('drawer.metrics.time'), read: ({ time }) => formatDuration(time) },
     ...metrics.map((metric): Line => ({
-      name: translateOr(`metric.${metric}`, metric),
+      name: nameWithScope(metric, text),
       read: ({ metrics: values }) => formatMetric(values[metric] ?? null),
     })),
   ];
+}
+
+/** The scope tells a metric from a similar one in the same table, as in "Consumer lag, by committed offsets". */
+function nameWithScope(metric: string, text: Translate): string {
+  const parts = [translateOr(`metric.${metric}`, metric), translateOr(`metric.${metric}.scope`, '')];
+  return parts.filter(Boolean).join(text('stage.separator'));
 }
 
 function dropsOf(measured: readonly Measured[], text: Translate): readonly Line[] {

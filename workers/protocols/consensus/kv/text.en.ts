@@ -125,9 +125,11 @@ export const texts = {
   'metric.operationsFailed': 'Operations without effect, such as a CAS mismatch',
   'metric.operationsUnknown': 'Operations of unknown outcome',
   'metric.operationLatencyMeanMs': 'Mean latency of operations (ms)',
+  'metric.operationLatencyMeanMs.scope': 'once sent',
   'metric.operationGapMaxMs': 'Max. answer gap (ms)',
   'metric.operationGapMaxMs.how': 'Answers to any client, from the first one on. ',
   'metric.operationLatencyP99Ms': 'p99 latency of operations (ms)',
+  'metric.operationLatencyP99Ms.scope': 'once sent',
   'metric.operationRetries': 'Retries after a timeout',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',
 } as const satisfies Captions<'client' | 'kv'>;

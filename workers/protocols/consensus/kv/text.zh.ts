@@ -107,9 +107,11 @@ export const texts = {
   'metric.operationsFailed': '未生效的操作（如 CAS 不匹配）',
   'metric.operationsUnknown': '结果不明的操作',
   'metric.operationLatencyMeanMs': '操作的平均时延（ms）',
+  'metric.operationLatencyMeanMs.scope': '从发出算起',
   'metric.operationGapMaxMs': '最长答复间隔（ms）',
   'metric.operationGapMaxMs.how': '所有客户端的答复合在一起算，从第一次答复起。',
   'metric.operationLatencyP99Ms': '操作的 p99 时延（ms）',
+  'metric.operationLatencyP99Ms.scope': '从发出算起',
   'metric.operationRetries': '超时后的重试',
   'metric.linearizabilityUnknown': '线性一致性检查放弃的键',
 } as const satisfies Translation<typeof english>;
