@@ -63,6 +63,17 @@ describe('any action has an answer', () => {
     expect(sentences.map(({ key }) => key)).toContain('answer.work.counts');
   });
 
+  test('no more failures among fewer requests are not told as a change for the worse', () => {
+    const file = `${SHOP.replace('50/s', '200/s')}events: [{ at: 0s, crash: db, for: 1s }]\n`;
+    const quieter = file.replace('}]\n', '}, { at: 900ms, configure: users, set: { rate: 120/s } }]\n');
+    const kernels = [file, quieter].map((text) => {
+      const { scenario } = expandShort(parse(text), registry);
+      return kernelOf({ scenario, registry }, scenario.interventions);
+    });
+    const { sentences } = finish(answerChange([kernels[0]!, kernels[1]!], BEGINNING));
+    expect(sentences.map(({ key }) => key)).not.toContain('answer.work.worse');
+  });
+
   test('a stall of clients that send one request at a time is told by its longest wait', () => {
     const { sentences } = answerBuiltin('application-semi-synchronous', {
       at: 1e9,
@@ -76,7 +87,7 @@ describe('any action has an answer', () => {
       'parts: { users: { is: clients, rate: 10/s, calls: api, timeout: 30s }, api: { is: service, work: 5ms } }';
     const { sentences } = answerFile(`${slow}\noverdueAfter: 20s\nuntil: 4s\n`, '{ at: 1s, do: { pause: api } }');
     expect(sentences.map(({ key }) => key)).toEqual(['answer.instances.none', 'answer.work.longest']);
-    expect(parseFloat(String(sentences[1]!.args['now']))).toBeCloseTo(3, 0);
+    expect(sentences[1]!.args['now']).toMatch(/^≥ (2\.[5-9]|3) s$/);
   });
 
   test('a balancer in panic mode says so, and not that all servers are in rotation', () => {

@@ -67,7 +67,7 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
   const { kind, size, without, with: changed } = finding;
   const [before, now] = [countHarmed(finding, 'without'), countHarmed(finding, 'with')];
   const args = { now: formatCount(now), all: formatCount(changed.judged), before: formatCount(before) };
-  if (now === before && now > 0 && !isClear(finding)) return { key: 'answer.work.same', args };
+  if (now === before && now > 0) return { key: 'answer.work.same', args };
   const isNew = countBad(without) === 0 && countBad(changed) > 0;
   const differ = (a: number, b: number): boolean => Math.abs(a - b) >= Math.min(a, b, FEW_UNITS) && isNotable(a, b);
   const countsDiffer = differ(without.failed, changed.failed) || differ(without.late, changed.late);
@@ -75,7 +75,9 @@ function tellCounts(finding: Finding, isStalled: boolean): AnswerSentence {
     return { key: 'answer.work.none', args };
   }
   if (countBad(without) + countBad(changed) === 0) return { key: 'answer.work.unharmed', args };
-  if (!isClear(finding) || without.judged === 0 || changed.judged === 0) return { key: 'answer.work.counts', args };
+  // A share that moves against its count has changed by its total alone.
+  const hasVerdict = size * (now - before) > 0 && without.judged > 0 && changed.judged > 0;
+  if (!hasVerdict) return { key: 'answer.work.counts', args };
   // The runs' totals differ, if only by the work that is pending at the end, so shares are compared.
   const shares = { share: formatShare(now / changed.judged), shareBefore: formatShare(before / without.judged) };
   return { key: size > 0 ? 'answer.work.worse' : 'answer.work.better', args: { ...args, ...shares } };

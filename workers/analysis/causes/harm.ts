@@ -125,8 +125,9 @@ function* followExample(
   return followed;
 }
 
-/** Whether one of a unit's reasons is a step before the change at `time`, and so is not the change's doing. */
-function wasHarmedBefore({ steps, reasons }: Followed, time: Nanoseconds): boolean {
+/** Whether a unit met one of its reasons before the change at `time`. Without steps, it met them at its start. */
+function wasHarmedBefore({ unit, steps, reasons }: Followed, time: Nanoseconds): boolean {
+  if (steps.length === 0) return unit.since < time;
   return steps.some(({ first, sentence }) => first.time < time && reasons.some((each) => isSameJson(each, sentence)));
 }
 

@@ -418,6 +418,15 @@ describe('an answer says why', () => {
     expect(await cause()).toMatch(/^One of the affected requests: .*lb–api-3/);
   });
 
+  test('a write that a pause has held is no example of what the resume does', async () => {
+    const { act, answer, cause } = await open('paxos-multi');
+    await act(200, { kind: 'pause', node: 'S1' });
+    await act(1400, { kind: 'crash', node: 'S3' });
+    await act(1850, { kind: 'resume', node: 'S1' });
+    expect((await answer()).harm).toBe('fails');
+    expect(await cause()).toBeUndefined();
+  });
+
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });
