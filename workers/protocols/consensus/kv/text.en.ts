@@ -130,7 +130,7 @@ export const texts = {
   'metric.operationGapMaxMs.how': 'Answers to any client, from the first one on. ',
   'metric.operationLatencyP99Ms': 'p99 latency of operations (ms)',
   'metric.operationLatencyP99Ms.scope': 'once sent',
-  'metric.operationRetries': 'Retries after a timeout',
+  'metric.operationRetries': 'Operations sent to the store again while they wait',
   'metric.linearizabilityUnknown': 'Keys that the linearizability check could not decide',
 } as const satisfies Captions<'client' | 'kv'>;
 

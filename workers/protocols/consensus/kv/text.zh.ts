@@ -112,6 +112,6 @@ export const texts = {
   'metric.operationGapMaxMs.how': '所有客户端的答复合在一起算，从第一次答复起。',
   'metric.operationLatencyP99Ms': '操作的 p99 时延（ms）',
   'metric.operationLatencyP99Ms.scope': '从发出算起',
-  'metric.operationRetries': '超时后的重试',
+  'metric.operationRetries': '等待期间向存储重发的操作',
   'metric.linearizabilityUnknown': '线性一致性检查放弃的键',
 } as const satisfies Translation<typeof english>;
