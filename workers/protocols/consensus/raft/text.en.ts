@@ -453,7 +453,7 @@ export const texts = {
 
   'metric.leaderElections': 'Leaders elected',
   'metric.electionTimeMeanMs': 'Election time (ms)',
-  'metric.electionTimeMeanMs.scope': 'mean of won elections',
+  'metric.electionTimeMeanMs.scope': 'mean of wins',
   'metric.electionTimeMeanMs.how': 'The mean time from candidate to leader. ',
   'metric.entriesCommitted': 'Log entries committed',
   'metric.commitsPerSecond': 'Raft commits per second',
