@@ -368,7 +368,7 @@ export const texts = {
 
   'metric.leaderElections': '当选次数',
   'metric.electionTimeMeanMs': '选举用时（ms）',
-  'metric.electionTimeMeanMs.scope': '仅计胜选，取平均',
+  'metric.electionTimeMeanMs.scope': '胜选的平均值',
   'metric.electionTimeMeanMs.how': '从参选到当选的平均用时。',
   'metric.entriesCommitted': '已提交日志条目',
   'metric.commitsPerSecond': 'Raft 每秒提交',
