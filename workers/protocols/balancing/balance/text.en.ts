@@ -236,7 +236,7 @@ export const texts = {
   'metric.droppedRateLimit': 'Dropped: rate limit',
   'metric.requestRetries': 'Retries of failed calls',
   'metric.throughputPerS': 'Throughput (requests per second)',
-  'metric.requestsInSystemMean': 'Unanswered requests, lost ones included, on average up to the last request',
+  'metric.requestsInSystemMean': 'Unanswered requests, on average up to the last request',
   'metric.latencyMeanMs': 'Mean latency (ms)',
   'metric.latencyP50Ms': 'Median latency (ms)',
   'metric.latencyP90Ms': '90th percentile of latency (ms)',

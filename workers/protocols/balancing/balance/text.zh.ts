@@ -215,7 +215,7 @@ export const texts = {
   'metric.droppedRateLimit': '丢弃：限流',
   'metric.requestRetries': '调用失败后的重试',
   'metric.throughputPerS': '吞吐量（每秒请求数）',
-  'metric.requestsInSystemMean': '未获应答的平均请求数（含丢失的，算到最后一个请求为止）',
+  'metric.requestsInSystemMean': '未获应答的平均请求数（算到最后一个请求为止）',
   'metric.latencyMeanMs': '平均时延（ms）',
   'metric.latencyP50Ms': '时延中位数（ms）',
   'metric.latencyP90Ms': '时延的第 90 百分位（ms）',
