@@ -121,7 +121,7 @@ function awaitRecovery(
     // Slow reactions, such as restarts by a probe, leave lulls. So a slow recovery has to hold for as long as it took.
     const mustHoldFor = Math.min(wellSince - repair, duration - baseline.forMs * MILLISECOND);
     const hasHeld = until >= Math.min(wellSince + mustHoldFor, repair + PATIENCE_MAX);
-    if (hasHeld && until >= Math.max(disturbedUntil + CALM, wellSince)) {
+    if (hasHeld && until >= Math.max(disturbedUntil, wellSince) + CALM) {
       return { until, outages, recovery: wellSince - repair };
     }
     const backlog = Math.max(...[report.headline, ...report.groups].map(({ pending, overdue }) => pending + overdue));

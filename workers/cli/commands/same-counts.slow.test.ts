@@ -1,6 +1,7 @@
 // Every command, and the page, gives the same counts for the same group and period.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { readWork, runBoth } from '../../analysis/answer/two-runs.ts';
 import { findEffect } from '../../analysis/runs/effect/effect.ts';
 import { Kernel } from '../../core/kernel/kernel.ts';
@@ -159,4 +160,18 @@ test('the steps of a fault end with the recovery, and not with a queue that chan
   const crash = temporaryFile('crash.json', '[{ "at": "5s", "do": { "kind": "crash", "node": "db-1" } }]');
   const { keySteps } = await ask('try', { parts, until: '90s' }, '--with', crash);
   expect(keySteps.at(-1).text).toMatch(/^db-2 becomes the primary/);
+});
+
+test('a lull while a backlog drains does not end the outage of a weak spot', async () => {
+  const parts = {
+    users: { is: 'clients', rate: '80/s', calls: 'lb', timeout: '30s', keys: 100 },
+    lb: { is: 'balancer', calls: 'web' },
+    web: { is: 'service', count: 2, timeout: '30s', steps: [{ work: '8ms' }, { call: 'redis', otherwise: 'db' }] },
+    redis: { is: 'cache', keys: 100 },
+    db: { is: 'database', connections: 3, work: '50ms' },
+  };
+  const { spots } = await ask('weak-spots', { parts }, '--faults', 'crash');
+  const spot = spots.find(({ target }: { target: string }) => target === 'redis');
+  const { outages } = await ask('run', { parts, ...parse(spot.events), until: '40s' });
+  expect(spot.outageMs).toBeCloseTo((outages[0].to - outages[0].from) / 1e6);
 });

@@ -260,3 +260,14 @@ test('an outage begins at the crash that stops all work, and not at an earlier o
   const units = steady(500, (number) => (number > 250 ? HANGS : number >= 100 && { takes: 1500 }));
   expect(judged(units, 20_000, { unloadedMean: 400 * MILLISECOND }, [1000, 4000]).spans).toEqual([[4000, null]]);
 });
+
+test('an outage lasts while half of the work still waits for a repair, also within its deadline', () => {
+  // From 1 s on, every other unit waits until 4 s.
+  const units = steady(
+    800,
+    (number) => number >= 100 && number < 400 && number % 2 === 0 && { takes: 4000 - 10 * number },
+  );
+  const [[, end] = []] = judged(units, 8000).spans;
+  expect(end).toBeGreaterThan(3950);
+  expect(end).toBeLessThanOrEqual(4000);
+});

@@ -176,7 +176,10 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
-  if (how === 'done' && !isLate) return withGood(withSilence(score, doneBefore, end), end, count);
+  if (how === 'done' && !isLate) {
+    const heldFor = ageOf(history, units, end) - history.terms.unloaded;
+    return withGood(withSilence(score, doneBefore, end), { end, heldFor, count });
+  }
   const from = how === 'lost' ? end : findDue(history, units, end);
   const before = closeIfNewFault(history, score, from);
   const next = withBad(before, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });

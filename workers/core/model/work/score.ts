@@ -56,6 +56,9 @@ export type BadUnits = {
   readonly hasHung: boolean;
 };
 
+/** `heldFor`: how much longer they took than units without any load do. */
+type GoodUnits = { readonly end: Nanoseconds; readonly heldFor: Nanoseconds; readonly count: number };
+
 export function withBad(score: Score, { at, from, count, how, hasHung }: BadUnits): Score {
   const before = score.stretch ?? { from, until: from, firstAt: at, lastAt: at, all: 0, bad: 0, failed: 0, late: 0 };
   const stretch = {
@@ -73,15 +76,24 @@ export function withBad(score: Score, { at, from, count, how, hasHung }: BadUnit
   return { ...score, points, stretch, outage: points === FULL ? extended(stretch, { to: null }) : score.outage };
 }
 
-export function withGood(score: Score, end: Nanoseconds, count: number): Score {
+/**
+ * An outage ends with its first good unit. But that one may have overtaken others, so the outage also lasts as long as
+ * the units that prove its end are held up.
+ */
+function endOf(outage: Outage, { end, heldFor }: GoodUnits): Nanoseconds {
+  return Math.max(outage.to ?? end, outage.until, outage.lastAt + heldFor);
+}
+
+export function withGood(score: Score, units: GoodUnits): Score {
   const { points, stretch, outage } = score;
+  const { end, count } = units;
   if (!stretch) return score;
   if (points <= count) return closed(score, end);
   return {
     ...score,
     points: points - count,
     stretch: { ...stretch, all: stretch.all + count },
-    outage: outage?.to === null ? { ...outage, to: Math.max(outage.until, end) } : outage,
+    outage: outage && !isOver(score) ? { ...outage, to: endOf(outage, units) } : outage,
   };
 }
 
