@@ -64,6 +64,14 @@ test('a period that is too short for a throughput has no rates and no limit', ()
   expect([recent.throughputPerS, system.hasRates, system.limit]).toEqual([null, false, null]);
 });
 
+test('a full link is the limit while all requests are on time', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, work: 1ms, responseBytes: 20000 }
+links: { bandwidth: 3Mb/s }`;
+  expect(measureAt(tapeOf(text), 4000).system).toMatchObject({ cause: null, limit: { kind: 'link', reason: 'busy' } });
+});
+
 test('a part is not called down while one of its instances runs', () => {
   const text = `parts:
   users: { is: clients, rate: 50/s, calls: lb }
@@ -91,6 +99,15 @@ const consuming = (events: string) =>
   bus: { is: rabbitmq }
   worker: { is: service, consumes: bus, workers: 1, work: 100ms }
 events: ${events}`);
+
+test.each([2500, 3500, 4500, 5500])('at %i ms the errors of a consumer are the cause, and no backlog is', (ms) => {
+  const erring = tapeOf(`parts:
+  users: { is: clients, rate: 50/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  worker: { is: service, consumes: bus, work: 5ms, errors: 30% }`);
+  expect(measureAt(erring, ms).system.cause).toMatchObject({ name: 'worker', reason: 'erring' });
+});
 
 test('a restarted consumer with a backlog is fully busy', () => {
   const { system } = measureAt(consuming('[{ at: 1s, crash: worker, for: 2s }]'), 5500);

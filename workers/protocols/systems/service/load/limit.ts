@@ -48,7 +48,8 @@ const isFull = ({ reason }: Bottleneck): boolean => ['waiting', 'pool', 'refusin
 export function findLimit(saturations: readonly Saturation[], holdUps: readonly Bottleneck[]): Bottleneck | null {
   const saturated = saturations.filter(({ load, utilisation }) => Math.min(load, utilisation) >= SATURATED);
   const isSaturated = ({ name }: Bottleneck): boolean => saturated.some((each) => each.name === name);
-  const full = holdUps.find(saturated.length > 0 ? isSaturated : isFull);
-  const busiest = saturations.find(({ utilisation }) => utilisation >= BUSY);
-  return full ?? (busiest ? { ...busiest, reason: 'busy', failed: 0 } : null);
+  const held = holdUps.find(saturated.length > 0 ? isSaturated : isFull);
+  if (held && isFull(held)) return held;
+  const busiest = saturations.find(({ name, utilisation }) => utilisation >= BUSY && name === (held?.name ?? name));
+  return busiest ? { ...busiest, reason: 'busy', failed: 0 } : null;
 }

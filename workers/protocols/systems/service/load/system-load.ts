@@ -23,7 +23,7 @@ function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, que
   const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
   const omitsPercent = reason === 'busy' && query.period === 'recent';
-  const key = omitsPercent ? 'service.limit.closest' : `service.${role}.${kind}.${reason}`;
+  const key = `service.${role}.${kind}.${omitsPercent ? 'closest' : reason}`;
   const args = {
     part: instance ?? name,
     ...(kind === 'link' && { link: name }),
