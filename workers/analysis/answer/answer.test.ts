@@ -79,7 +79,7 @@ describe('any action has an answer', () => {
       at: 1e9,
       do: [{ kind: 'crash', node: 'monitor' }],
     });
-    expect(sentences.map(({ key }) => key)).toEqual(['answer.primary.new', 'answer.work.longest']);
+    expect(sentences.map(({ key }) => key)).toEqual(['answer.primary.one', 'answer.work.longest']);
   });
 
   test('a stall that has not reached the deadline is told by its longest wait', () => {
@@ -152,7 +152,8 @@ describe('any action has an answer', () => {
   test('a finite job that only takes longer is answered with the time of its last message', () => {
     const pause: Suggestion = { at: 1e6, do: [{ kind: 'pause', node: 'n3', for: 3e9 }] };
     expect(answerBuiltin('algorithm-ring-election', pause).sentences).toMatchObject([
-      { key: 'answer.leader.same' },
+      { key: 'answer.leader.one' },
+      { key: 'answer.unchanged' },
       { key: 'answer.lastArrivalMs' },
     ]);
   });
@@ -264,7 +265,7 @@ describe('the answer begins with what the protocol did', () => {
 
   test.each<[string, Suggestion, string, object]>([
     ['routing-textbook', cuts('x-y'), 'distance.path', { to: 'z', now: 7, before: 4 }],
-    ['raft-election', crash(1e9, 'S2'), 'majority.same', { node: 'S4', count: 4, all: 5 }],
+    ['raft-election', crash(1e9, 'S2'), 'majority.leads', { node: 'S4', count: 4, all: 5 }],
     ['balance-turns', crash(1e9, 'S3'), 'balancer.servers', { count: 2, all: 3 }],
     ['paxos-round', crash(0, 'S3'), 'outcome.same', {}],
     ['coordination-leader', crash(0, 'B', 'C'), 'leader.none', {}],

@@ -136,7 +136,7 @@ export function listResults(changed: Kernel, unchanged: Kernel, until: Nanosecon
 }
 
 /**
- * The results that have changed, or else the unchanged one of the highest protocol.
+ * The results that have changed, or else the unchanged one of the highest protocol, which is said to be unchanged.
  * @param onlyNews leaves an unchanged result out, where it would be taken for this change's doing
  */
 export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
@@ -149,5 +149,6 @@ export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
   if (node) return [{ key: 'answer.joined', args: { node } }];
   const unchanged = results[0]?.sentence;
   if (!unchanged) return tellRoutes(runs);
-  return onlyNews ? [] : [unchanged];
+  if (onlyNews) return [];
+  return unchanged.key.endsWith('.same') ? [unchanged] : [unchanged, { key: 'answer.unchanged', args: {} }];
 }

@@ -16,7 +16,7 @@ export function tellHolder(
 ): AnswerSentence | null {
   if (nodes.length > 1) return { key: `answer.${position}.several`, args: { nodes } };
   if (nodes.length === 0) return before.length === 0 ? null : { key: `answer.${position}.none`, args: {} };
-  return { key: `answer.${position}.${nodes.join() === before.join() ? 'same' : 'new'}`, args: { node: nodes[0]! } };
+  return { key: `answer.${position}.one`, args: { node: nodes[0]! } };
 }
 
 /** Tells the first of these metrics that differs, in the sentence `answer.metric.NAME`. */

@@ -9,7 +9,7 @@ export const multiPrimaryResult: ResultTeller<State> = ({ running, worldView }) 
   // In a whole network, the carts differ only by the writes that are under way.
   if (carts.length < 2 || (new Set(carts).size > 1 && isWhole)) return null;
   return {
-    key: new Set(carts).size === 1 ? 'answer.replicas.same' : 'answer.replicas.differ',
+    key: new Set(carts).size === 1 ? 'answer.replicas.equal' : 'answer.replicas.differ',
     args: { count: carts.length },
   };
 };

@@ -5,11 +5,12 @@ import { metricResult, nodesInRole, tellHolder } from '../../shared/results.ts';
 export const zookeeperResult: ResultTeller = (changed, without) => {
   const holder = (position: 'leader' | 'lock', ...roles: string[]) =>
     tellHolder(position, nodesInRole(changed, ...roles), nodesInRole(without, ...roles));
-  const [leaders, before] = [nodesInRole(changed, 'leader'), nodesInRole(without, 'leader')];
-  if (leaders.join() !== before.join()) return holder('leader', 'leader');
+  const hasChanged = (...roles: string[]): boolean =>
+    nodesInRole(changed, ...roles).join() !== nodesInRole(without, ...roles).join();
+  if (hasChanged('leader')) return holder('leader', 'leader');
   if (changed.agreement?.value === null) return { key: 'answer.lock.waiting', args: {} };
   const lock = holder('lock', 'has-lock', 'assumes-lock');
-  if (lock && lock.key !== 'answer.lock.same') return lock;
+  if (hasChanged('has-lock', 'assumes-lock') || lock?.key === 'answer.lock.several') return lock;
   return (
     holder('leader', 'elected', 'assumes-lead') ??
     metricResult('sessionsExpired')(changed, without) ??

@@ -47,7 +47,7 @@ export const paxosResult: ResultTeller<State> = (changed, without) => {
   if (missing) return { key: `answer.outcome.${missing.why}`, args: missing };
   const rivals = listRivals(changed);
   if (outcome === null && rivals.length > 1) return { key: 'answer.outcome.duel', args: { nodes: rivals } };
-  if (outcome === null) return { key: before === null ? 'answer.outcome.never' : 'answer.outcome.none', args: {} };
+  if (outcome === null) return { key: 'answer.outcome.none', args: {} };
   const former = before === null ? listRivals(without) : [];
   if (former.length > 1) return { key: 'answer.outcome.unopposed', args: { outcome, nodes: former } };
   const nodes = listUninformed(changed);

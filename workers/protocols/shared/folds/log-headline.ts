@@ -273,7 +273,7 @@ function logResult(cluster: Cluster): ResultTeller {
     if (before !== null && voters.join() !== usual.join()) {
       return { key: 'answer.majority.voters', args: { node, nodes: voters, before: usual } };
     }
-    const form = before === null ? 'first' : node === before ? 'same' : 'new';
+    const form = before === null || node === before ? 'leads' : 'new';
     return {
       key: `answer.majority.${form}`,
       args: { node, before, ...countSupport(cluster, changed.worldView, node)[0] },
