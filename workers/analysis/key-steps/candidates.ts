@@ -5,8 +5,8 @@ import { KEY_STEPS_MAX } from '../../core/model/presentation/key-steps.ts';
 import { hasLeadersAbove } from '../../core/model/presentation/layers.ts';
 import type { NodeId } from '../../core/model/topology.ts';
 import { covers } from '../../core/model/work/state.ts';
-import { counterpartIn, isNewsAgainst } from './news.ts';
-import type { HappeningsRead } from './reading.ts';
+import { counterpartIn, isNewsAgainst, occursIn } from './news.ts';
+import type { ComparedRun, HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
 /** On the scale of the notes' weights. */
@@ -69,9 +69,11 @@ function weigh({ source, args, wording }: Worded, note: NoteRank | undefined): n
 }
 
 /** How many of the nodes and values of a run's result a note's sentence names. */
-function countInResult({ result }: HappeningsRead, { source, slots, args }: Worded): number {
-  if (!result || source !== 'note') return 0;
-  return [...new Set(slots.same)].filter((slot) => Object.values(result).some((value) => value === args[slot])).length;
+function countInResult({ result, hasEnded }: HappeningsRead, { source, slots, args }: Worded, isNews: boolean): number {
+  // Ongoing work names those nodes as a matter of routine, and has any number by chance.
+  if (!result || source !== 'note' || !(hasEnded || isNews)) return 0;
+  const values: unknown[] = Object.values(result).filter((value) => hasEnded || typeof value === 'string');
+  return [...new Set(slots.same)].filter((slot) => values.includes(args[slot])).length;
 }
 
 /** Whether a happening comes from a timer that was set before an action and fires at its instant, so is no effect. */
@@ -124,7 +126,7 @@ export function listCandidates(
     const news = isAlwaysNews ? 1 : newsTests.filter((isNews) => weight >= NEWS_WEIGHT && isNews(happening)).length;
     // A healthy run has handshakes too.
     if (news === 0 && note?.isTransport) continue;
-    const inResult = countInResult(run, happening);
+    const inResult = countInResult(run, happening, news > 0);
     const rank = rankInKind(happening, action, news, inResult);
     // A later action of the same kind is a step of its own.
     const group = source === 'action' && event.time === action?.event.time ? `first ${kind}` : kind;
@@ -148,18 +150,20 @@ export function withoutRoutine(candidates: readonly Candidate[], isAlone: boolea
   return candidates.filter((each) => each.isNews || (isAlone && sendsLost(each)));
 }
 
-/** If the weightiest news comes a few times and ends at other nodes, as a change of leader may, its end is told too. */
-export function withLastRepetition(candidates: readonly Candidate[], run: HappeningsRead): readonly Candidate[] {
+/** If the weightiest news comes a few times and moves to other nodes, as a leader may, its first and last are told. */
+export function withRepetition(candidates: readonly Candidate[], { run, without }: ComparedRun): readonly Candidate[] {
   const notes = candidates.filter(({ source, isNews }) => isNews && source === 'note');
   const [top] = notes.sort((a, b) => b.score - a.score);
   // A caption need not name its node, so its repetition might differ only in a number.
   if (!top?.wording || top.isBelow) return candidates;
-  const repetitions = run.happenings.filter(({ kind }) => kind === top.kind);
-  const last = repetitions.at(-1);
-  if (!last || repetitions.length > KEY_STEPS_MAX) return candidates;
-  const lists = last.slots.same.filter((slot) => Array.isArray(last.args[slot]));
-  const isElsewhere = last.topic !== top.topic || valuesIn(last, lists) !== valuesIn(top, lists);
-  return isElsewhere ? [...candidates, { ...top, ...last, counterpart: undefined }] : candidates;
+  const isUsual = without ? occursIn(without) : () => false;
+  const repetitions = run.happenings.filter((each) => each.kind === top.kind && !isUsual(each));
+  const lists = top.slots.same.filter((slot) => Array.isArray(top.args[slot]));
+  const isElsewhere = (each: Worded | undefined) =>
+    each && (each.topic !== top.topic || valuesIn(each, lists) !== valuesIn(top, lists));
+  const other = [repetitions.at(-1), repetitions[0]].find(isElsewhere);
+  if (!other || repetitions.length > KEY_STEPS_MAX) return candidates;
+  return [...candidates, { ...top, ...other, counterpart: undefined }];
 }
 
 const byEvent = (a: Candidate, b: Candidate): number => a.event.event - b.event.event;

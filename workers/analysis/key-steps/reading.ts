@@ -33,7 +33,7 @@ export type HappeningsRead = {
   readonly hasEnded: boolean;
   /** The notes of this period are no effects of the action. */
   readonly calm?: Period | undefined;
-  /** The nodes and values in the result of a run that has ended, if an action has changed it. */
+  /** The nodes and values in the run's result, if an action has changed it. */
   readonly result?: NoteArgs | undefined;
 };
 
@@ -111,7 +111,7 @@ export function* readWithAndWithout(
   const earlier = action?.without ?? setup.interventions.filter((each) => each.at.time < from);
   const unchanged = yield* start(action?.unedited ?? tape, earlier);
   const without = yield* read(unchanged, sentences, run.until);
-  const results = action && run.hasEnded ? listResults(changed, unchanged, run.until) : [];
+  const results = action ? listResults(changed, unchanged, run.until) : [];
   const result = results.find(({ isUnchanged }) => !isUnchanged)?.sentence?.args;
   return { setup, action, run: { ...run, result }, without };
 }

@@ -8,7 +8,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { findUnmetNeed } from '../runs/changed-settings.ts';
 import type { Period } from '../runs/recorder.ts';
-import { chooseBest, listCandidates, withoutRoutine, withLastRepetition, type Candidate } from './candidates.ts';
+import { chooseBest, listCandidates, withoutRoutine, withRepetition, type Candidate } from './candidates.ts';
 import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
 import { happensAnyway, occursIn } from './news.ts';
@@ -48,7 +48,8 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
 }
 
 /** The candidates that follow from the action. A finite job that has ended keeps its routine too, but no old losses. */
-function keepEffects({ candidates, run }: RankedRun, action: Action, isFinite: boolean) {
+function keepEffects(ranked: RankedRun, action: Action, isFinite: boolean) {
+  const { candidates, run } = ranked;
   // The scenario may have an event at the action's own address.
   const start = candidates.find((each) => isOwnAction(each, action))?.event.event ?? 0;
   // After an edit, the run repeats the earlier faults. They are told where news follows, which may be their doing too.
@@ -58,13 +59,16 @@ function keepEffects({ candidates, run }: RankedRun, action: Action, isFinite: b
     ? candidates.filter((each) => each.source !== 'action' || isOwnAction(each, action) || hasNewsAfter(each))
     : candidates.filter(({ event }) => event.event >= start);
   if (run.hasEnded && isFinite) return effects.filter(({ source, isNews }) => isNews || source !== 'lost');
-  return withLastRepetition(withoutRoutine(effects, action.without.length === 0), run);
+  return withRepetition(withoutRoutine(effects, action.without.length === 0), ranked);
 }
 
 /** Whether the run without the action has all that would be told, and no news of its own. */
 function isSameWithoutAction({ candidates, run, without, setup }: RankedRun): boolean {
   const told = chooseBest(candidates, STEPS_FEW, KEY_STEPS_MAX).filter(({ source }) => source !== 'action');
-  if (!without || told.length === 0 || !told.every(occursIn(without))) return false;
+  const isAlike = (a: Worded, b: Worded): boolean =>
+    a.event.time === b.event.time && a.key === b.key && isSameJson(a.args, b.args);
+  const occursWithout = (each: Worded) => without?.happenings.some((other) => isAlike(each, other));
+  if (!without || told.length === 0 || !told.every(occursWithout)) return false;
   return listCandidates(without, [run], setup).every(({ source, isNews }) => !isNews || source === 'action');
 }
 

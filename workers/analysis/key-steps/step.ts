@@ -42,6 +42,12 @@ function joinLike<Each extends Happening>(chosen: Chosen<Each>, all: readonly Ea
   return [...joined.values()];
 }
 
+/** Whether one step causes a part of another, as the news of a dead link makes its receivers compute their routes. */
+function leadsTo(causes: readonly Happening[], effects: readonly Happening[]): boolean {
+  const events = new Set<unknown>(causes.map(({ event }) => event.event));
+  return effects.some(({ event }) => events.has(event.cause));
+}
+
 /** If the nodes of a step pass a message on among themselves: the message by which each has first heard. */
 function findFlood(members: readonly Happening[]): TapeEvent['input'][] | undefined {
   const receivers = new Set(members.map(({ event }) => event.node));
@@ -104,13 +110,15 @@ export function makeSteps<Each extends Happening>(
 ): KeyStep[] {
   const topology = wholeTopology(setup.scenario, setup.interventions);
   const steps: KeyStep[] = [];
-  let before = Infinity;
+  const later: (readonly Each[])[] = [];
   // Backwards, because a step has to end before the one that it leads to. A lost packet follows from none.
   for (const each of chosen.toReversed()) {
-    const members = joinLike(each, all, before);
+    const unlimited = joinLike(each, all, Infinity);
+    const ends = later.filter((step) => !leadsTo(step, unlimited)).map((step) => step.at(-1)!.event.event);
+    const members = joinLike(each, all, Math.min(...ends));
     const [first] = each.members;
     const last = members.at(-1) ?? first;
-    if (first.source !== 'lost') before = last.event.event;
+    if (first.source !== 'lost') later.push(members);
     const { says, why, label } = each.wording;
     steps.unshift({
       run: each.run,

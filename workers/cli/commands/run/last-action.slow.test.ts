@@ -3,10 +3,11 @@ import { expect, test } from 'vitest';
 import { newLink } from '../../../core/model/new-elements.ts';
 import { say, temporaryFile } from '../../testing/terminal.ts';
 
-/** @param actions each with its time, its kind, its node or link, and optionally the position of a cut */
+/** @param actions each with its time, its kind, its node or link, and optionally a cost or the position of a cut */
 async function tryActions(scenario: string, actions: readonly string[], ...options: string[]) {
   const listed = actions.map((action) => {
     const [at, kind, id, position] = action.split(' ');
+    if (kind === 'cost') return { at, do: { kind: 'set-link', link: id, set: { cost: Number(position) } } };
     if (kind === 'cut') return { at, do: { kind, link: id, position: Number(position ?? 0.5) } };
     return { at, do: kind === 'restore' ? { kind, link: id } : { kind, node: id } };
   });
@@ -82,7 +83,7 @@ test.each([
   ['broker-poison', '5s crash shop'],
   ['broker-topic-exchange', '9s pause w1'],
 ])('in %s, an action after the last message says that none is sent', async (id, action) => {
-  expect(await answerTo(id, [action])).toBe('No messages are sent from then on, with or without the change.');
+  expect(await answerTo(id, [action])).toBe('No new messages are sent from then on, with or without the change.');
 });
 
 test('a check that failed before an action is no part of its answer', async () => {
@@ -168,13 +169,13 @@ test.each([
     'a result that no request has tried says so',
     'balance',
     ['9ms cut LB-S1', '1s crash S2'],
-    /No requests are sent from then on/,
+    /No new requests are sent from then on/,
   ],
   [
     'an action after the last request does not repeat the result of an earlier one',
     'balance',
     ['9ms crash S2', '1s crash C1'],
-    /^No requests are sent from then on/,
+    /^No new requests are sent from then on/,
   ],
   ['a finished search is not called unfinished', 'routing-textbook', ['1ms pause u'], /^u is not running/],
   [
@@ -336,4 +337,30 @@ test('a resume is not called slower, where the other run only seems quick becaus
   const answer = await answerTo('balance-round-robin', ['2s pause S2', '15s resume S2']);
   expect(answer).toContain('wait too long');
   expect(answer).not.toContain('On average');
+});
+
+test('a result that an earlier action has caused is said to be so without this one too', async () => {
+  const isolate = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => `1s cut ${link}`);
+  const answer = await answerTo('paxos-multi', [...isolate, '1.5s crash S3']);
+  expect(answer).toMatch(/^There are two leaders: .* That is so without the change too\./);
+});
+
+test('a cost that changes distances is not said to change nothing, also at the instant of a cut', async () => {
+  const { keySteps } = await tryActions('routing-textbook', ['2s cut u-v', '2s cost x-y 7']);
+  expect(JSON.stringify(keySteps)).not.toContain('the same without');
+});
+
+test('the steps tell the votes for the leader that the answer names', async () => {
+  const actions = ['810ms cut S1-S2', '1510ms pause S3', '2268ms cut S2-S3', '2676ms crash S4'];
+  const { answer, keySteps } = await tryActions('raft-election', actions);
+  expect(answer).toContain('S5 leads in the end');
+  expect(JSON.stringify(keySteps)).toContain('vote for S5');
+});
+
+test('routers recompute after the news has reached them, and the step names all of them', async () => {
+  const steps = await stepsOf('routing-ring', ['20s restore R1-R2', '45s cost R5-R1 50']);
+  expect(steps.slice(-2)).toEqual([
+    'News of the changed cost reaches other routers.',
+    'R1, R2, R3, R4 and R5 recompute routes with Dijkstra.',
+  ]);
 });
