@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { BranchAnswer, KeyStep, KeySteps } from '../../../workers/service/contract.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
+import { shortInstant } from '../../base/i18n/format.ts';
 import { keepUnits } from '../../base/i18n/keep-units.tsx';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
@@ -64,7 +65,7 @@ export function KeyStepList({ session, isAlone, actedAt, answers, followed, chil
             >
               <button type="button" onClick={() => controls?.goTo(at)}>
                 <span className="number">{at + 1}</span>
-                <Sentence session={session} step={step} />
+                <Sentence session={session} step={step} isDated={at === current && !driving} />
               </button>
             </li>
           ))}
@@ -120,9 +121,11 @@ function Stepper({ controls, isFirst, isLast }: StepperProps): ReactNode {
   );
 }
 
-type SentenceProps = { readonly session: Session; readonly step: KeyStep };
+/** `isDated`: the stage shows a later moment than the step, which would otherwise be taken for the present. */
+type SentenceProps = { readonly session: Session; readonly step: KeyStep; readonly isDated?: boolean };
 
-function Sentence({ session, step: { run, sentence, reason } }: SentenceProps): ReactNode {
+function Sentence({ session, step: { run, sentence, reason, last }, isDated }: SentenceProps): ReactNode {
+  const text = useText();
   const names = longNames(useRuns(session).find(({ letter }) => letter === run)?.session ?? session);
   return (
     <span>
@@ -131,7 +134,11 @@ function Sentence({ session, step: { run, sentence, reason } }: SentenceProps): 
           <i>{run}</i>
         </b>
       ) : null}{' '}
-      {keepUnits(keyStepText(sentence, names))} <small>{keepUnits(keyStepText(reason, names))}</small>
+      {keepUnits(keyStepText(sentence, names))}{' '}
+      <small>
+        {isDated ? text('key-steps.at', { time: shortInstant(last.time) }) : null}
+        {keepUnits(keyStepText(reason, names))}
+      </small>
     </span>
   );
 }
