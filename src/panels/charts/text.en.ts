@@ -34,7 +34,7 @@ export const texts = {
   'charts.summary.run': '{run}: {sentence}',
   'charts.summary.both': '{one} {other}',
   'charts.summary.lines': 'The line with the highest peak is {top}: {now} at its last point, {most} at its peak.',
-  'charts.summary.percentiles': '{counted}: half took at most {median}, and 99% at most {p99}.',
+  'charts.summary.percentiles': '{counted}: p50 is {median}, and p99 is {p99}.',
   'charts.copy-on': '{name}, {node}’s copy',
   'charts.offset-unknown': 'committed offset unknown',
   'charts.summary.readers':

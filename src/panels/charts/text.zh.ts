@@ -34,7 +34,7 @@ export const texts = {
   'charts.summary.run': '{run}：{sentence}',
   'charts.summary.both': '{one}{other}',
   'charts.summary.lines': '峰值最高的曲线是 {top}：最后一点 {now}，峰值 {most}。',
-  'charts.summary.percentiles': '{counted}：一半的时延不超过 {median}，99% 不超过 {p99}。',
+  'charts.summary.percentiles': '{counted}：p50 为 {median}，p99 为 {p99}。',
   'charts.copy-on': '{name}（{node} 的副本）',
   'charts.offset-unknown': '已提交的偏移量未知',
   'charts.summary.readers': '已提交的偏移量中，{reader} 在 {log} 的那个离日志末尾最远：还差 {count} 条。',

@@ -1,12 +1,13 @@
-import { useRef, type ReactNode } from 'react';
-import { summaryFields } from '../../../workers/core/model/headline.ts';
+import type { ReactNode } from 'react';
+import type { HeadlineSubject } from '../../../workers/core/model/headline.ts';
+import { grouped } from '../../../workers/core/util/list.ts';
 import type { Measures } from '../../../workers/service/contract.ts';
 import { useMeasuresOf } from '../../run/state/measures.ts';
-import { formatCount, formatDuration, formatNumber } from '../../base/i18n/format.ts';
+import { formatCount, formatNumber } from '../../base/i18n/format.ts';
 import { useText, type Translate, translateOr } from '../../base/i18n/text.ts';
 import { useRuns, type RunOnPage } from '../../run/state/runs.ts';
 import type { Session } from '../../run/state/types.ts';
-import { useWidth } from '../../base/ui/useWidth.ts';
+import { layerName } from '../../base/i18n/protocol-names.ts';
 import { HeadlineCharts } from '../headline/HeadlineCharts.tsx';
 import { Page } from '../shared/Page.tsx';
 import { runtimeKey } from '../../base/i18n/keys.ts';
@@ -19,59 +20,36 @@ type Measured = RunOnPage & { readonly measures: Measures };
 /** A table row: the metric's name, and a function that reads its value from the measures. */
 type Line = { readonly name: string; readonly read: (measures: Measures) => string };
 
-/** Room for a name and two numbers (px). */
-const COLUMN = 340;
-
-/** The run's metrics up to the playhead, with their units, and its losses by reason. With two runs, shows both. */
+/** The run's metrics up to the playhead, a table for each protocol, and its losses. With two runs, shows both. */
 function Metrics({ session }: { readonly session: Session }): ReactNode {
   const text = useText();
-  const box = useRef<HTMLDivElement>(null);
-  const columns = Math.max(1, Math.floor(useWidth(box) / COLUMN));
   const runs = useRuns(session);
   const known = useMeasuresOf(runs.map((run) => run.session));
   const measured = runs.flatMap((run, index): Measured[] => {
     const measures = known[index];
     return measures ? [{ ...run, measures }] : [];
   });
-  const numbers = numbersOf(measured, text);
-  const drops = dropsOf(measured, text);
-  const high = Math.ceil(numbers.length / columns);
+  const listed = measured.flatMap((run) => run.session.store.getState().info.subject?.listedMetrics ?? []);
+  const layers = [...grouped(listed, ({ layer }) => layer)];
   return (
     <Page name={text('drawer.name.metrics')} className="metrics">
       <HeadlineCharts session={session} />
       <h2>{text('drawer.metrics.numbers')}</h2>
-      <div ref={box} className="numbers">
-        {Array.from({ length: columns }, (_column, index) => numbers.slice(index * high, (index + 1) * high))
-          .filter((lines) => lines.length > 0)
-          .map((lines) => (
-            <Numbers key={lines[0]!.name} lines={lines} measured={measured} />
-          ))}
+      <div className="numbers">
+        {layers.map(([layer, metrics]) => (
+          <Numbers key={layer} title={layerName(layer)} lines={linesOf(metrics, text)} measured={measured} />
+        ))}
+        <Numbers title={text('drawer.metrics.drops')} lines={dropsOf(measured, text)} measured={measured} />
       </div>
-      <h2>{text('drawer.metrics.drops')}</h2>
-      {drops.length === 0 ? (
-        <p className="muted">{text('drawer.metrics.no-drops')}</p>
-      ) : (
-        <div className="numbers">
-          <Numbers lines={drops} measured={measured} />
-        </div>
-      )}
     </Page>
   );
 }
 
-function numbersOf(measured: readonly Measured[], text: Translate): readonly Line[] {
-  const omitted = measured.flatMap(({ session }) => session.store.getState().info.subject?.unlistedMetrics ?? []);
-  const names = new Set(measured.flatMap(({ measures }) => Object.keys(measures.metrics)));
-  // The charts above have the headline's figures, over a period that they name.
-  const metrics = [...names].filter((name) => ![...summaryFields, ...omitted].includes(name));
-  return [
-    { name: text('drawer.metrics.events'), read: ({ event }) => formatCount(Math.max(0, event)) },
-    { name: text('drawer.metrics.time'), read: ({ time }) => formatDuration(time) },
-    ...metrics.map((metric): Line => ({
-      name: nameWithScope(metric, text),
-      read: ({ metrics: values }) => formatMetric(values[metric] ?? null),
-    })),
-  ];
+function linesOf(metrics: HeadlineSubject['listedMetrics'], text: Translate): readonly Line[] {
+  return [...new Set(metrics.map(({ name }) => name))].map((metric) => ({
+    name: nameWithScope(metric, text),
+    read: ({ metrics: values }) => formatMetric(values[metric] ?? null),
+  }));
 }
 
 /** The scope tells a metric from a similar one in the same table, as in "Consumer lag, by committed offsets". */
@@ -99,31 +77,26 @@ function formatMetric(value: number | null): string {
   return value === null ? '–' : formatNumber(value, 3);
 }
 
-function Numbers({
-  lines,
-  measured,
-}: {
-  readonly lines: readonly Line[];
-  readonly measured: readonly Measured[];
-}): ReactNode {
-  const text = useText();
-  const isPair = measured.length > 1;
+type NumbersProps = { readonly title: string; readonly lines: readonly Line[]; readonly measured: readonly Measured[] };
+
+function Numbers({ title, lines, measured }: NumbersProps): ReactNode {
+  if (lines.length === 0) return null;
   return (
     <table className="tbl">
-      {isPair ? (
-        <thead>
-          <tr>
-            <th scope="col">
-              <span className="unseen">{text('drawer.name.metrics')}</span>
-            </th>
-            {measured.map((run) => (
-              <th key={run.letter} scope="col" className="n">
-                <RunLabel session={run.session} />
+      <thead>
+        <tr>
+          <th scope="col" colSpan={measured.length > 1 ? 1 : 2}>
+            <b>{title}</b>
+          </th>
+          {measured.map(({ letter, session }) =>
+            letter ? (
+              <th key={letter} scope="col" className="n">
+                <RunLabel session={session} />
               </th>
-            ))}
-          </tr>
-        </thead>
-      ) : null}
+            ) : null,
+          )}
+        </tr>
+      </thead>
       <tbody>
         {lines.map(({ name, read }) => (
           <tr key={name}>

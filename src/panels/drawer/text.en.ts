@@ -44,10 +44,7 @@ export const texts = {
   'drawer.checks.more': '{count} more, up to {time}',
 
   'drawer.metrics.numbers': 'Up to this step, in virtual time',
-  'drawer.metrics.events': 'Steps',
-  'drawer.metrics.time': 'Time',
   'drawer.metrics.drops': 'Packets lost',
-  'drawer.metrics.no-drops': 'None.',
 
   'drop.loss': 'packet loss on a link',
   'drop.cut': 'lost at a cut',

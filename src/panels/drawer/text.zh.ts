@@ -44,10 +44,7 @@ export const texts = {
   'drawer.checks.more': '到 {time} 为止还有 {count} 处',
 
   'drawer.metrics.numbers': '截至当前步，按虚拟时间计算',
-  'drawer.metrics.events': '步数',
-  'drawer.metrics.time': '时间',
   'drawer.metrics.drops': '丢失的数据包',
-  'drawer.metrics.no-drops': '没有。',
 
   'drop.loss': '链路丢包',
   'drop.cut': '因链路切断而丢失',

@@ -37,7 +37,8 @@ export function WorkChart({ run, subject: { unit, window }, end }: Props): React
       <p className="fates">
         {FATES.map((fate) => (
           <span key={fate} data-fate={fate}>
-            {text(`headline.fate.${wordFor(fate, now)}`, { count: formatCount(now[fate]) })}{' '}
+            {text(`headline.fate.${wordFor(fate, now)}`, { count: formatCount(now[fate]) })}
+            {fate === 'done' && now.late > 0 ? text('headline.done-late', { count: formatCount(now.late) }) : null}{' '}
           </span>
         ))}
       </p>

@@ -15,7 +15,7 @@ export const texts = {
   'headline.delay.definition': '99% take no longer from {span}.',
   'headline.delay.plain': 'From {span}: {mean} on average so far. Percentiles are up to 1% high.',
   'headline.delay.formula':
-    'From {span}: {mean} on average so far, timeouts and long waits included. Work is late after {limit} at most. Percentiles are up to 1% high.',
+    'From {span}: {mean} on average so far, timeouts and long waits included. After {limit}, {unit} count as late. Percentiles are up to 1% high.',
   'headline.throughput': 'Throughput',
   'headline.throughput.definition': 'The work that is done per second.',
   'headline.throughput.formula': 'Since the start: {done} ÷ {seconds} s = {rate}',
@@ -85,6 +85,7 @@ export const texts = {
   'headline.unknown': '{condition}: no value so far',
   'headline.fates': 'Offered {unit} per {window}, and their outcomes',
   'headline.fate.done': '{count} done',
+  'headline.done-late': ' ({count} late)',
   'headline.fate.late': '{count} late',
   'headline.fate.failed': '{count} failed',
   'headline.fate.overdue': '{count} overdue',

@@ -14,7 +14,7 @@ export const texts = {
   'headline.delay.definition': '从{span}，99% 不超过这个时间。',
   'headline.delay.plain': '从{span}，累计平均 {mean}。百分位数至多偏高 1%。',
   'headline.delay.formula':
-    '从{span}，累计平均 {mean}，含超时和久等未完成的部分。时限最长为 {limit}，超过即为延误。百分位数至多偏高 1%。',
+    '从{span}，累计平均 {mean}，含超时和久等未完成的部分。{unit}超过 {limit} 即为延误。百分位数至多偏高 1%。',
   'headline.throughput': '吞吐量',
   'headline.throughput.definition': '每秒完成的数量。',
   'headline.throughput.formula': '从开始至今：{done} ÷ {seconds} s = {rate}',
@@ -83,6 +83,7 @@ export const texts = {
   'headline.unknown': '{condition}：暂无数值',
   'headline.fates': '每 {window} 产生的{unit}及其结果',
   'headline.fate.done': '完成 {count}',
+  'headline.done-late': '（其中延误 {count}）',
   'headline.fate.late': '延误 {count}',
   'headline.fate.failed': '失败 {count}',
   'headline.fate.overdue': '逾期 {count}',

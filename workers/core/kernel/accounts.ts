@@ -89,6 +89,12 @@ function topLayer(scenario: Scenario, entries: readonly ProtocolEntry[]): Protoc
   return entries.findLast(({ headline }) => headline?.concerns?.(scenario) ?? true);
 }
 
+/** A fallback only keeps a field in JSON, for a layer that the run lacks. */
+function listMetrics({ protocol, metrics, unlistedMetrics = [] }: ProtocolEntry): HeadlineSubject['listedMetrics'] {
+  const listed = metrics.filter(({ name, isFallback }) => !isFallback && !unlistedMetrics.includes(name));
+  return listed.map(({ name }) => ({ layer: protocol.name, name }));
+}
+
 export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEntry[]): HeadlineSubject {
   const { headline, idleMetrics = [], resultMetrics } = topLayer(scenario, entries) ?? {};
   const keyed = entries.findLast((entry) => entry.keyMetric && (entry.hasKeyMetric?.(scenario) ?? true));
@@ -96,7 +102,7 @@ export function headlineSubject(scenario: Scenario, entries: readonly ProtocolEn
     unit: headline?.fansOut?.(scenario) ? 'deliveries' : (headline?.unit ?? 'packets'),
     keyMetric: keyed?.keyMetric ?? null,
     ...(keyed?.system && { showsLoad: true }),
-    unlistedMetrics: entries.flatMap(({ unlistedMetrics = [] }) => unlistedMetrics),
+    listedMetrics: entries.toReversed().flatMap(listMetrics),
     idleMetrics,
     resultMetrics: resultMetrics?.(scenario) ?? null,
     window: windowOfScenario(scenario),

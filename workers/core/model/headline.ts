@@ -147,8 +147,8 @@ export type HeadlineSubject = {
   readonly keyMetric: string | null;
   /** Set if that metric is a long mean of a system's load. The strip shows the load of its own period instead. */
   readonly showsLoad?: true;
-  /** The metrics that the Metrics tab omits. */
-  readonly unlistedMetrics: readonly string[];
+  /** The metrics of the Metrics tab, each with its protocol, the highest layer first. */
+  readonly listedMetrics: readonly { readonly layer: string; readonly name: string }[];
   /**
    * The names of the metrics shown in place of delay, throughput and reliability until the first request or message.
    */

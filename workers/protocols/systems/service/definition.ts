@@ -24,7 +24,7 @@ export const serviceDefinition = defineEntry({
   headline: serviceHeadline,
   keyMetric: 'bottleneckPercent',
   hasKeyMetric: hasNodeWithWorkers,
-  unlistedMetrics: ['bottleneckPercent'],
+  unlistedMetrics: ['bottleneckPercent', 'requestsDropped', 'requestsInSystem', 'requestsWaiting'],
   system: systemLoad,
   warnings: serviceWarnings,
   trials: serviceTrials,
