@@ -7,6 +7,14 @@ import { facts } from './sentences.ts';
 /** A sentence with the values of its slots. */
 export type WordedFact = { readonly says: InEachLanguage; readonly args: NoteArgs };
 
+export const isFault = (reason: object): boolean =>
+  'says' in reason && [facts.down, facts.paused, facts.cut].some((says) => says === reason.says);
+
+export const namesAny = ({ args }: Pick<WordedFact, 'args'>, ids: readonly unknown[]): boolean =>
+  Object.values(args)
+    .flat()
+    .some((id) => ids.includes(id));
+
 type Links = Kernel['world']['links'];
 
 const linksOf = ({ world }: Kernel): Links => world.links.filter(({ removed }) => !removed);

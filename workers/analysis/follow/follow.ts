@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { listFaults, type WordedFact } from './faults.ts';
+import { isFault, listFaults, namesAny, type WordedFact } from './faults.ts';
 import {
   explainDone,
   explainFailure,
@@ -136,8 +136,14 @@ function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trai
 /** Of the faults at a unit's start, those of the suspects, or else those that end before it does. */
 function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting: readonly WordedFact[]): WordedFact[] {
   if (!suspects) return atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
-  const idsIn = ({ args }: WordedFact): unknown[] => Object.values(args).flat();
-  return atStart.filter((fault) => suspects.some((id) => idsIn(fault).includes(id)));
+  return atStart.filter((fault) => namesAny(fault, suspects));
+}
+
+/** Where a suspect's fault explains a fate, the other faults nearby would read as reasons too. */
+function withoutOtherFaults({ suspects = [] }: Run, reasons: readonly FateReason[]): readonly FateReason[] {
+  const faults = reasons.filter(isFault);
+  const others = faults.filter((fault) => !namesAny(fault, suspects));
+  return others.length < faults.length ? reasons.filter((reason) => !others.includes(reason)) : reasons;
 }
 
 /** The reason "no leader" for a unit that is not done. None of the client's single tries would show it. */
@@ -177,7 +183,8 @@ function* explainFate(
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;
   const timers = reasonsFromState || loss || !isHeldUp ? null : yield* findTimers(run, fate, trail, spans);
   const leaderless = yield* explainByLeader(run, fate);
-  return { verdict, reasons: [reasonsFromState ?? reasonsFromTrail, leaderless, timers ?? []].flat() };
+  const own = reasonsFromState ?? withoutOtherFaults(run, reasonsFromTrail);
+  return { verdict, reasons: [own, leaderless, timers ?? []].flat() };
 }
 
 function* followFate(run: Run, counted: Fate | undefined, sent?: AddressedIntervention): Pausable<Followed | null> {

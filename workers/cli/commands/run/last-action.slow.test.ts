@@ -364,3 +364,9 @@ test('routers recompute after the news has reached them, and the step names all 
     'R1, R2, R3, R4 and R5 recompute routes with Dijkstra.',
   ]);
 });
+
+test('the example of a repair names the repaired fault, and none that merely lies nearby', async () => {
+  const actions = ['4620ms pause api-2', '4620ms cut billing-2-orders', '5700ms restore billing-2-orders'];
+  const answer = await answerTo('system-checkout', actions);
+  expect(answer).toMatch(/in the queue at orders\. The link billing-2–orders is cut\.$/);
+});
