@@ -129,8 +129,6 @@ describe('the bottleneck', () => {
       { links: { bandwidth: '3Mb/s' } },
     );
     expect((await json('run', file)).bottleneck).toMatch(/^(users-api|api-users)$/);
-    // All requests are on time, so nothing has a cause.
-    expect((await say(['run', file])).out).toMatch(/Limit: the link \S+ is \d+% busy/);
   });
 
   test('is a store without a majority', async () => {

@@ -74,11 +74,11 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   return held.length > 0 ? held : locator.atBroker(part.nodes[0]!, 'waiting');
 }
 
-/** @param charged has the failures in the consumer's own handling, which are no part of its backlog */
 function chargeBacklog(part: Part, { query }: Period, locator: Locator, charged: readonly Charge[]): readonly Charge[] {
   const group = findConsumerGroup(part, query);
   if (!group || isWell(group.state)) return [];
   const places = locateBacklog(part, locator);
+  // Messages whose handling has failed are charged already. The other failures are the broker's drops.
   const own = charged.filter((charge) => charge.part === part.name);
   const dropped = Math.max(0, group.recent.failed - sum(own, ({ failed }) => failed));
   const time = ((dropped + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
@@ -146,12 +146,11 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
-/** The worst hold-up, if work has failed or is late. A queue without failures or an outage only shows the limit. */
+/** The worst hold-up that has done harm. A queue without failures or an outage has not: it only shows the limit. */
 export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
-  const hasBadUnits = [query.report.headline, ...query.report.groups].some((work) => {
-    const { failed, late } = query.period === 'whole' ? work : work.recent;
-    return failed + late + work.overdue > 0;
-  });
-  return holdUps.find((holdUp) => hasOutage || (hasBadUnits && (holdUp.failed > 0 || !isQueue(holdUp)))) ?? null;
+  const { recent, overdue } = query.report.headline;
+  // The recent cause stands beside the strip, which is healthy while all work is on time.
+  if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return null;
+  return holdUps.find((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp)) ?? null;
 }

@@ -50,6 +50,7 @@ export function findLimit(saturations: readonly Saturation[], holdUps: readonly 
   const isSaturated = ({ name }: Bottleneck): boolean => saturated.some((each) => each.name === name);
   const held = holdUps.find(saturated.length > 0 ? isSaturated : isFull);
   if (held && isFull(held)) return held;
-  const busiest = saturations.find(({ name, utilisation }) => utilisation >= BUSY && name === (held?.name ?? name));
+  // A saturated link or a slow part has no queue to name, only its utilisation.
+  const busiest = saturations.find(({ name, utilisation }) => (held ? name === held.name : utilisation >= BUSY));
   return busiest ? { ...busiest, reason: 'busy', failed: 0 } : null;
 }
