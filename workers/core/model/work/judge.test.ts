@@ -271,3 +271,8 @@ test('an outage lasts while half of the work still waits for a repair, also with
   expect(end).toBeGreaterThan(3950);
   expect(end).toBeLessThanOrEqual(4000);
 });
+
+test('a slow unit after the last failure does not move the end of an outage', () => {
+  const units = steady(600, (number) => burst(50, FAILS)(number) || (number === 152 && { takes: 900 }));
+  expect(judged(units, 6000).spans).toEqual(judged(steady(600, burst(50, FAILS)), 6000).spans);
+});

@@ -172,7 +172,14 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   if (!hasEnded(units)) {
     const due = findDue(history, units, now);
     const hasHung = isOverdue(history, units, now) && (history.lastDoneAt ?? 0) <= at;
-    return withBad(closeIfNewFault(history, score, due), { at, from: due, count, how: 'late', hasHung });
+    return withBad(closeIfNewFault(history, score, due), {
+      at,
+      from: due,
+      waitedUntil: now,
+      count,
+      how: 'late',
+      hasHung,
+    });
   }
   const { how, end, doneBefore } = units;
   if (how === 'gone') return score;
@@ -182,7 +189,14 @@ function scored(history: History, score: Score, units: Units | Ended, isLate: bo
   }
   const from = how === 'lost' ? end : findDue(history, units, end);
   const before = closeIfNewFault(history, score, from);
-  const next = withBad(before, { at, from, count, how: how === 'done' ? 'queued' : 'failed', hasHung: false });
+  const next = withBad(before, {
+    at,
+    from,
+    waitedUntil: end,
+    count,
+    how: how === 'done' ? 'queued' : 'failed',
+    hasHung: false,
+  });
   return how === 'done' ? withSilence(next, doneBefore, end) : next;
 }
 

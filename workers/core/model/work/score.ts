@@ -21,6 +21,8 @@ type Stretch = {
   /** When its first and its last bad unit were offered. */
   readonly firstAt: Nanoseconds;
   readonly lastAt: Nanoseconds;
+  /** Until when its bad units are known to have waited. */
+  readonly waitedUntil: Nanoseconds;
   readonly all: number;
   readonly bad: number;
   /** The bad units by outcome so far. A late one may still be pending. */
@@ -39,7 +41,7 @@ export type Score = {
   /** The units since the score was last 0, and their longest silence. */
   readonly stretch: Stretch | null;
   readonly silence: Span;
-  /** The stretch up to the last unit that filled the score. It ends with the first good unit after that one. */
+  /** The stretch up to the last unit that filled the score. */
   readonly outage: Outage | null;
   readonly past: readonly GroupOutage[];
 };
@@ -50,22 +52,34 @@ export const noScore: Score = { points: 0, stretch: null, silence: { from: 0, to
 export type BadUnits = {
   readonly at: Nanoseconds;
   readonly from: Nanoseconds;
+  readonly waitedUntil: Nanoseconds;
   readonly count: number;
   /** `queued`: done within their deadline, but held up by a backlog. */
   readonly how: 'failed' | 'late' | 'queued';
   readonly hasHung: boolean;
 };
 
-/** `heldFor`: how much longer they took than units without any load do. */
+/** `heldFor`: their delay minus the unloaded time. */
 type GoodUnits = { readonly end: Nanoseconds; readonly heldFor: Nanoseconds; readonly count: number };
 
-export function withBad(score: Score, { at, from, count, how, hasHung }: BadUnits): Score {
-  const before = score.stretch ?? { from, until: from, firstAt: at, lastAt: at, all: 0, bad: 0, failed: 0, late: 0 };
+export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHung }: BadUnits): Score {
+  const before = score.stretch ?? {
+    from,
+    until: from,
+    firstAt: at,
+    lastAt: at,
+    waitedUntil,
+    all: 0,
+    bad: 0,
+    failed: 0,
+    late: 0,
+  };
   const stretch = {
     from: before.from,
     until: Math.max(before.until, from),
     firstAt: Math.min(before.firstAt, at),
     lastAt: Math.max(before.lastAt, at),
+    waitedUntil: Math.max(before.waitedUntil, waitedUntil),
     all: before.all + count,
     bad: before.bad + count,
     failed: before.failed + (how === 'failed' ? count : 0),
@@ -77,11 +91,11 @@ export function withBad(score: Score, { at, from, count, how, hasHung }: BadUnit
 }
 
 /**
- * An outage ends with its first good unit. But that one may have overtaken others, so the outage also lasts as long as
- * the units that prove its end are held up.
+ * An outage ends with its first good unit. But that one may have overtaken the others, so the outage goes on while its
+ * bad units wait and the next good ones are held up with them.
  */
 function endOf(outage: Outage, { end, heldFor }: GoodUnits): Nanoseconds {
-  return Math.max(outage.to ?? end, outage.until, outage.lastAt + heldFor);
+  return Math.max(outage.to ?? end, outage.until, Math.min(outage.waitedUntil, outage.lastAt + heldFor));
 }
 
 export function withGood(score: Score, units: GoodUnits): Score {
