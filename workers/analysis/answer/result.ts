@@ -150,5 +150,6 @@ export function tellResults(runs: TwoRuns, onlyNews = false): AnswerSentence[] {
   const unchanged = results[0]?.sentence;
   if (!unchanged) return tellRoutes(runs);
   if (onlyNews) return [];
+  // A sentence whose key ends in `.same` makes that comparison itself.
   return unchanged.key.endsWith('.same') ? [unchanged] : [unchanged, { key: 'answer.unchanged', args: {} }];
 }

@@ -136,6 +136,6 @@ export const texts = {
   'answer.outage.lasts': 'At {time} the system has not recovered.',
   'answer.lastArrivalMs': 'The last of the {work} is done at <b>{now}</b> instead of {before}.',
   'answer.ends-early': 'The run falls silent early: <b>{now}</b> messages arrive instead of {before}.',
-  'answer.unchanged': 'That is so without the change too.',
+  'answer.unchanged': 'The same holds without the change.',
   'answer.nothing': 'No check and no result differs.',
 } as const;

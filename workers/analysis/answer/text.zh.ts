@@ -129,6 +129,6 @@ export const texts = {
   'answer.outage.lasts': '到 {time} 时仍未恢复。',
   'answer.lastArrivalMs': '{work}全部完成的时刻从 {before} 变为 <b>{now}</b>。',
   'answer.ends-early': '运行提前结束：送达的消息从 {before} 条减少到 <b>{now}</b> 条。',
-  'answer.unchanged': '不做这项改动也是如此。',
+  'answer.unchanged': '不做改动也是如此。',
   'answer.nothing': '各项检查和结果都没有变化。',
 } as const;

@@ -1,5 +1,6 @@
 /** Tests which happenings of a run another run lacks. Each function prepares a test for many happenings. */
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
+import { isSameJson } from '../../core/util/canonical.ts';
 import type { HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
@@ -8,6 +9,13 @@ export function occursIn({ happenings }: HappeningsRead): (happening: Worded) =>
   const nameOf = ({ key, args, event }: Worded): string => `${event.time} ${key} ${String(args['node'])}`;
   const names = new Set(happenings.map(nameOf));
   return (happening) => names.has(nameOf(happening));
+}
+
+/** Like `occursIn`, and with the same values: a search takes the same steps whatever the distances are. */
+export function hasEqual({ happenings }: HappeningsRead, { key, args, event }: Worded): boolean {
+  return happenings.some(
+    (other) => other.event.time === event.time && other.key === key && isSameJson(other.args, args),
+  );
 }
 
 /** What a happening spreads, such as a dead link: its kind with the values that it lists besides the nodes. */

@@ -11,7 +11,7 @@ import type { Period } from '../runs/recorder.ts';
 import { chooseBest, listCandidates, withoutRoutine, withRepetition, type Candidate } from './candidates.ts';
 import { narrowToMembers, type ChangedMembers } from './changed-members.ts';
 import { isLostToFault } from './happenings.ts';
-import { happensAnyway, occursIn } from './news.ts';
+import { happensAnyway, hasEqual, occursIn } from './news.ts';
 import { keepOnly, readWithAndWithout, type Action, type ComparedRun } from './reading.ts';
 import { asEarlierAction, asScripted, changesNothing, isIgnored, usuallyAt } from './sentences.ts';
 import { makeSteps, type Chosen } from './step.ts';
@@ -65,10 +65,7 @@ function keepEffects(ranked: RankedRun, action: Action, isFinite: boolean) {
 /** Whether the run without the action has all that would be told, and no news of its own. */
 function isSameWithoutAction({ candidates, run, without, setup }: RankedRun): boolean {
   const told = chooseBest(candidates, STEPS_FEW, KEY_STEPS_MAX).filter(({ source }) => source !== 'action');
-  const isAlike = (a: Worded, b: Worded): boolean =>
-    a.event.time === b.event.time && a.key === b.key && isSameJson(a.args, b.args);
-  const occursWithout = (each: Worded) => without?.happenings.some((other) => isAlike(each, other));
-  if (!without || told.length === 0 || !told.every(occursWithout)) return false;
+  if (!without || told.length === 0 || !told.every((each) => hasEqual(without, each))) return false;
   return listCandidates(without, [run], setup).every(({ source, isNews }) => !isNews || source === 'action');
 }
 

@@ -110,15 +110,15 @@ export function makeSteps<Each extends Happening>(
 ): KeyStep[] {
   const topology = wholeTopology(setup.scenario, setup.interventions);
   const steps: KeyStep[] = [];
-  const later: (readonly Each[])[] = [];
-  // Backwards, because a step has to end before the one that it leads to. A lost packet follows from none.
+  const laterSteps: (readonly Each[])[] = [];
+  // Backwards, because a step ends before the later ones, unless they lead to its rest. A lost packet follows from none.
   for (const each of chosen.toReversed()) {
-    const unlimited = joinLike(each, all, Infinity);
-    const ends = later.filter((step) => !leadsTo(step, unlimited)).map((step) => step.at(-1)!.event.event);
-    const members = joinLike(each, all, Math.min(...ends));
+    const allLike = joinLike(each, all, Infinity);
+    const followers = laterSteps.filter((step) => !leadsTo(step, allLike));
+    const members = joinLike(each, all, Math.min(...followers.map((step) => step.at(-1)!.event.event)));
     const [first] = each.members;
     const last = members.at(-1) ?? first;
-    if (first.source !== 'lost') later.push(members);
+    if (first.source !== 'lost') laterSteps.push(members);
     const { says, why, label } = each.wording;
     steps.unshift({
       run: each.run,

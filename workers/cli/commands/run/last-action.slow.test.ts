@@ -342,7 +342,7 @@ test('a resume is not called slower, where the other run only seems quick becaus
 test('a result that an earlier action has caused is said to be so without this one too', async () => {
   const isolate = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => `1s cut ${link}`);
   const answer = await answerTo('paxos-multi', [...isolate, '1.5s crash S3']);
-  expect(answer).toMatch(/^There are two leaders: .* That is so without the change too\./);
+  expect(answer).toMatch(/^There are two leaders: .* The same holds without the change\./);
 });
 
 test('a cost that changes distances is not said to change nothing, also at the instant of a cut', async () => {
