@@ -276,3 +276,9 @@ test('a slow unit after the last failure does not move the end of an outage', ()
   const units = steady(600, (number) => burst(50, FAILS)(number) || (number === 152 && { takes: 900 }));
   expect(judged(units, 6000).spans).toEqual(judged(steady(600, burst(50, FAILS)), 6000).spans);
 });
+
+test('an outage that lasts while the last units hang is not cut short once they time out', () => {
+  const units = steady(114, burst(10, { takes: 10_000, how: 'timeOut' }));
+  expect(judged(units, 9000).spans).toEqual([[1005, null]]);
+  expect(judged(units, 15_000).spans).toEqual([[1005, 11_090]]);
+});

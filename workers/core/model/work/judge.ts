@@ -67,7 +67,7 @@ export type History = {
   lastOfferedAt: Nanoseconds;
   lastEndAt: Nanoseconds;
   lastDoneAt: Nanoseconds | null;
-  lastDoneLateAt: Nanoseconds;
+  lastOverdueEndAt: Nanoseconds;
   /** No unit's time towards its deadline starts before this. */
   startedAt: Nanoseconds;
 };
@@ -85,7 +85,7 @@ export function emptyHistory(terms: Terms, now: Nanoseconds): History {
     lastOfferedAt: now,
     lastEndAt: now,
     lastDoneAt: null,
-    lastDoneLateAt: 0,
+    lastOverdueEndAt: 0,
     startedAt: terms.overdueAfter === null ? terms.startup : 0,
   };
 }
@@ -104,7 +104,7 @@ export function copyHistory(history: Readonly<History>): History {
     lastOfferedAt: history.lastOfferedAt,
     lastEndAt: history.lastEndAt,
     lastDoneAt: history.lastDoneAt,
-    lastDoneLateAt: history.lastDoneLateAt,
+    lastOverdueEndAt: history.lastOverdueEndAt,
     startedAt: history.startedAt,
   };
 }
@@ -140,8 +140,8 @@ function isQuiet({ open, offers, firstOfferedAt, lastOfferedAt, lastEndAt }: His
 }
 
 /** The score of a group that has stopped offering work: its outage ends with its last unit. */
-function scoreAtStop({ score, lastDoneAt, lastDoneLateAt, lastEndAt }: History): Score {
-  return closedAtStop(withSilence(score, lastDoneAt, lastEndAt), lastEndAt, lastDoneLateAt);
+function scoreAtStop({ score, lastDoneAt, lastOverdueEndAt, lastEndAt }: History): Score {
+  return closedAtStop(withSilence(score, lastDoneAt, lastEndAt), lastEndAt, lastOverdueEndAt);
 }
 
 /** Closes an outage that is over if a fault lies between its end and new harm at `from`: that is another outage. */
@@ -247,10 +247,10 @@ export function recordEnd(history: History, units: Units, count: number, ending:
     const ended = { place: left === 0 ? place : `${place} ${left}`, since, count, how, end: now, doneBefore };
     if (left > 0) history.line = tableSet(history.line, place, { place, since, count: left });
     history.line = tableSet(history.line, ended.place, ended);
-  } else if (hasFailed) recount(history, since, count, -count);
-  else if (ending === 'done') {
-    history.lastDoneLateAt = now;
-    changeScores(history, (score) => withSilence(score, doneBefore, now));
+  } else if (ending !== 'gone') {
+    history.lastOverdueEndAt = now;
+    if (hasFailed) recount(history, since, count, -count);
+    else changeScores(history, (score) => withSilence(score, doneBefore, now));
   }
   history.open -= count;
   history.lastEndAt = now;

@@ -128,14 +128,16 @@ export function closed({ outage, silence, past }: Score, end: Nanoseconds): Scor
 
 /**
  * Closes the score of work that has stopped at `end`. If too few good units have followed an outage to prove its end,
- * the outage lasts until the last late unit was done. If they are no more than lie between two bad ones, until `end`.
+ * the outage lasts until the last overdue unit ended. If they are no more than lie between two bad ones, until `end`.
  */
-export function closedAtStop(score: Score, end: Nanoseconds, lastDoneLateAt: Nanoseconds): Score {
+export function closedAtStop(score: Score, end: Nanoseconds, lastOverdueEndAt: Nanoseconds): Score {
   const { points, outage } = score;
   if (!outage || isOver(score)) return closed(score, end);
   const goodSince = FULL - points;
   const isGap = goodSince * outage.bad < outage.all;
-  const ending = isGap ? ({ to: null, hasStopped: true } as const) : { to: Math.max(outage.to ?? end, lastDoneLateAt) };
+  const ending = isGap
+    ? ({ to: null, hasStopped: true } as const)
+    : { to: Math.max(outage.to ?? end, lastOverdueEndAt) };
   return closed({ ...score, outage: { ...outage, ...ending } }, end);
 }
 
