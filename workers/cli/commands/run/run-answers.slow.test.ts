@@ -317,3 +317,16 @@ test('a value at a Paxos node that is no proposer gets a warning', async () => {
   const { out } = await say(['run', temporaryFile('paxos.yaml', file), '--json']);
   expect(JSON.parse(out).warnings).toMatchObject([{ code: 'paxos-no-proposer' }]);
 });
+
+test.each([
+  [49, { at: '2883ms', crash: 'bus' }],
+  [66, { at: '2601ms', stop: 'bus' }],
+])('a publish that is in flight when RabbitMQ goes down breaks no check: seed %i', async (seed, event) => {
+  const parts = {
+    u: { is: 'clients', rate: '150/s', calls: 'api' },
+    api: { is: 'service', count: 2, work: '3ms', publishes: 'bus/t' },
+    bus: { is: 'rabbitmq' },
+    w: { is: 'service', count: 2, consumes: 'bus/t', work: '8ms' },
+  };
+  expect((await json('run', system(parts, { seed, events: [event], until: '3s' }))).violations).toEqual([]);
+});

@@ -130,7 +130,9 @@ export const rabbitmqHoldings: Holdings<State, BrokerDisk | ClientDisk, Message>
   // An unconfirmed message in flight is lost with its connection, or with a log entry that was never committed. A
   // consumer that gives a message up may have had the last copy, after a power failure of the broker.
   removals: [
+    'drop',
     'tcp.reset',
+    'tcp.closed',
     'tcp.give-up',
     'raft.truncate',
     'rabbitmq.node-down',
