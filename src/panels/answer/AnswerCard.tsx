@@ -16,7 +16,7 @@ import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { ActionList } from './ActionList.tsx';
 import { AnswerButtons } from './AnswerButtons.tsx';
-import { AnswerFigures } from './AnswerFigures.tsx';
+import { AnswerFigures, AnswerTime } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
@@ -200,6 +200,7 @@ function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   if (!answer.value) return null;
   return (
     <>
+      <AnswerTime answer={answer.value} />
       {sentencesOf(answer.value.cause)}
       <AnswerText answer={answer.value} />
       {sentencesOf(answer.value.afterword)}

@@ -14,7 +14,7 @@ export const texts = {
   'effect.from': '{unit} from {group}',
   'effect.to': '{unit} to {group}',
   'effect.example.harmed': 'One of the affected {unit}:',
-  'effect.example.remaining': 'Some {unit} still go wrong, such as one begun at {time}:',
+  'effect.example.remaining': 'One of the {unit} that still go wrong began at {time}:',
   'effect.example.spared': 'Without the change, this would happen to one of the {unit}:',
   'effect.failed': 'fail',
   'effect.dropped': 'are dropped',

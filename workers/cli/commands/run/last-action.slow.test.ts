@@ -67,7 +67,7 @@ test('where a request fails, the example is that request, and none of the many t
 
 test('an action that changes nothing in an outage says why requests still fail', async () => {
   const answer = await answerTo('balance-round-robin', ['7s cut C1-LB', '8s crash S1']);
-  expect(answer).toMatch(/still go wrong, such as one begun at .*: Request for LB is lost at the cut link C1–LB\.$/);
+  expect(answer).toMatch(/still go wrong began at .*: Request for LB is lost at the cut link C1–LB\.$/);
 });
 
 test('a repair says what it spares the requests, and not a result that it has left as it was', async () => {

@@ -33,6 +33,7 @@ export const raftDefinition = defineEntry({
   }),
   keyMetric: 'leaderElections',
   idleMetrics: ['electionTimeMeanMs', 'entriesCommitted'],
+  unlistedMetrics: ['commitsPerSecond'],
   bugs: raftBugs,
   placements: [raftPlacement],
   warnings: raftWarnings,
