@@ -84,7 +84,7 @@ export function AnswerTime({ answer: { written, from, until, shownAt } }: Pick<P
   const text = useText();
   const end = shownAt?.at(-1)?.time ?? until;
   if (written || end <= from) return null;
-  return <span className="muted">{keepUnits(text('answer.as-of', { time: formatEdge(end) }))}</span>;
+  return <span className="hint">{keepUnits(text('answer.result-at', { time: formatEdge(end) }))}</span>;
 }
 
 /** Formats a period's start or end, rounded down as outages are, so that no outage seems to precede its fault. */
