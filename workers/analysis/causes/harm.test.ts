@@ -26,6 +26,29 @@ async function answerLast(all: readonly AddressedIntervention[]) {
   return finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
 }
 
+test('the example of an edit names no fault that both designs have', async () => {
+  const run = (connections: number) => {
+    const edited = readShort(
+      `parts:
+  users: { is: clients, rate: 40/s, calls: api, timeout: 2s }
+  api: { is: service, workers: 100, calls: db }
+  reports: { is: service, calls: db }
+  db: { is: database, connections: ${connections}, work: 70ms }
+events: [{ at: 1s, crash: reports }]
+until: 10s`,
+      registry,
+    ).scenario;
+    return Tape.start(
+      { scenario: edited, registry, seed: 1, interventions: edited.interventions },
+      new KeyframeStore(),
+    );
+  };
+  const wording = await catalog.keySteps({ families: [], protocols: ['service'] });
+  const cause = JSON.stringify(finish(answerTapes(run(10), run(1), null, wording)).cause);
+  expect(cause).toContain('queue at db');
+  expect(cause).not.toContain('reports');
+});
+
 test('a repair names a request that it spares the repaired fault', async () => {
   const { afterword } = await answerLast(
     actions([2 * SECOND, { kind: 'crash', node: 'lb' }], [5 * SECOND, { kind: 'restart', node: 'lb' }]),

@@ -112,7 +112,7 @@ function* followExample(
 ): Pausable<Followed | null> {
   const targets = findTargets(unchanged, tape);
   // A wait for a fault that both runs have is no harm of the change.
-  const suspects = role === 'remaining' ? undefined : targets;
+  const suspects = { harmed: targets ?? [], spared: targets, remaining: undefined }[role];
   const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= from);
   let followed: Followed | null = null;
   for (const unit of units) {

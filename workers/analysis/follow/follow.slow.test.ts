@@ -415,7 +415,7 @@ describe('an answer says why', () => {
     const { act, cause } = await open('system-checkout');
     await act(3066, isolate('system-checkout', 'orders'));
     await act(4302, { kind: 'cut', link: 'lb-api-3' });
-    expect(await cause()).toMatch(/^One of the affected requests: .*lb–api-3/);
+    expect(await cause()).toMatch(/^One of the affected requests began at .*lb–api-3/);
   });
 
   test('a write that a pause has held is no example of what the resume does', async () => {

@@ -139,11 +139,10 @@ function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting
   return atStart.filter((fault) => namesAny(fault, suspects));
 }
 
-/** Where a suspect's fault explains a fate, the other faults nearby would read as reasons too. */
-function withoutOtherFaults({ suspects = [] }: Run, reasons: readonly FateReason[]): readonly FateReason[] {
-  const faults = reasons.filter(isFault);
-  const others = faults.filter((fault) => !namesAny(fault, suspects));
-  return others.length < faults.length ? reasons.filter((reason) => !others.includes(reason)) : reasons;
+/** Leaves out the nearby faults that are no suspect's, unless they are the only reason. */
+function withoutOtherFaults({ suspects }: Run, reasons: readonly FateReason[]): readonly FateReason[] {
+  const own = reasons.filter((reason) => !suspects || !isFault(reason) || namesAny(reason, suspects));
+  return own.length > 0 ? own : reasons;
 }
 
 /** The reason "no leader" for a unit that is not done. None of the client's single tries would show it. */
@@ -176,7 +175,7 @@ function* explainFate(
   const reasonsFromState = explainNoConsumer(run, fate) ?? explainByState(run, trail, kernel, how === 'done');
   const atStart = yield* listFaultsAtStart(run, fate, trail);
   const faults = chooseFaults(run, atStart, listFaults(kernel, nodesOf(trail)));
-  const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay };
+  const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay, suspects: run.suspects ?? [] };
   const reasonsFromTrail = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.

@@ -3,7 +3,7 @@ import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
-import { listFaults, listFaultsNamed, type WordedFact } from './faults.ts';
+import { listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
 import { findBusy, type Trail, type UnitVisit } from './trail.ts';
 
@@ -16,6 +16,8 @@ export type UnitStory = {
   spans: readonly DelaySpan[];
   faults: FateReason[];
   isAboutDelay: boolean;
+  /** The nodes and links of the change that the unit is an example of. */
+  suspects: readonly string[];
 };
 
 const STOPS: readonly unknown[] = ['obstacle', 'end', 'refusal'];
@@ -31,8 +33,8 @@ export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, ki
 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
-/** Names the largest share of the delay, with the first obstacle, or else with the faults at the unit's start. */
-function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
+/** Names the largest share of the delay, with the first obstacle, a suspect's if any, or else with the faults at the unit's start. */
+function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): FateReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
     const id = span.kind === 'transmission' || span.kind === 'propagation' ? span.kind : span.kind + span.where;
@@ -43,7 +45,8 @@ function explainDelay({ spans, trail, path, faults }: UnitStory): FateReason[] {
   const { kind, where, duration } = largest;
   const visitsToEnd = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
   const searched = ['timer', 'retry', 'wait'].includes(kind) ? visitsToEnd : path;
-  const causes = listObstacles(searched, trail, [...STOPS, 'hold']).slice(0, 1);
+  const obstacles = listObstacles(searched, trail, [...STOPS, 'hold']);
+  const causes = [...obstacles.filter((each) => namesAny(each, suspects)), ...obstacles].slice(0, 1);
   const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
   const isUnexplained = causes.length === 0 && faults.length > 0 && (kind === 'wait' || kind === 'queue');
   if (isUnexplained) return [share, { says: facts.start, args: {} }, ...faults];

@@ -13,7 +13,7 @@ export const texts = {
   'effect.unit.batches': 'batches',
   'effect.from': '{unit} from {group}',
   'effect.to': '{unit} to {group}',
-  'effect.example.harmed': 'One of the affected {unit}:',
+  'effect.example.harmed': 'One of the affected {unit} began at {time}:',
   'effect.example.remaining': 'One of the {unit} that still go wrong began at {time}:',
   'effect.example.spared': 'Without the change, this would happen to one of the {unit}:',
   'effect.failed': 'fail',

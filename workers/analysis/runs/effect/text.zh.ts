@@ -12,7 +12,7 @@ export const texts = {
   'effect.unit.batches': '批次',
   'effect.from': '来自 {group} 的{unit}',
   'effect.to': '发往 {group} 的{unit}',
-  'effect.example.harmed': '以受影响的一个{unit}为例：',
+  'effect.example.harmed': '以 {time} 产生的一个受影响{unit}为例：',
   'effect.example.remaining': '即便如此，也有{unit}出问题，例如 {time} 产生的那个：',
   'effect.example.spared': '若不改动，{unit}会遇到这样的情况：',
   'effect.failed': '失败',

@@ -29,7 +29,7 @@ export function nameWork(group: WorkGroup, findings: readonly Finding[]): InEach
   });
 }
 
-/** `One of the affected requests:` */
+/** `One of the affected requests began at 3 s:` */
 export function introduceExample(
   unit: WorkGroup['unit'],
   role: 'harmed' | 'remaining' | 'spared',

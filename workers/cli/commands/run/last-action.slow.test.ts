@@ -42,7 +42,7 @@ test('a frozen broker is the cause, and the messages that it no longer loses are
 
 test('the example of a cut is a lost request, not the one response that was under way', async () => {
   const answer = await answerTo('balance-weighted', ['1s crash S2', '6s cut LB-S1'], '--set', 'policy=smooth-wrr');
-  expect(answer).toMatch(/^One of the affected requests: Request for S1 is lost at the cut link LB–S1\./);
+  expect(answer).toMatch(/^One of the affected requests began at .*: Request for S1 is lost at the cut link LB–S1\./);
 });
 
 test('a cut beside the route of the traffic says that this route stays', async () => {
@@ -369,4 +369,9 @@ test('the example of a repair names the repaired fault, and none that merely lie
   const actions = ['4620ms pause api-2', '4620ms cut billing-2-orders', '5700ms restore billing-2-orders'];
   const answer = await answerTo('system-checkout', actions);
   expect(answer).toMatch(/in the queue at orders\. The link billing-2–orders is cut\.$/);
+});
+
+test('the example of a cut is its own lost packet, although an earlier crash has lost one before', async () => {
+  const answer = await answerTo('paxos-round', ['5ms crash S4', '15ms cut S1-S5']);
+  expect(answer).toMatch(/At first: .* lost at the cut link S1–S5\./);
 });
