@@ -16,7 +16,7 @@ import { KeyStepList } from '../key-steps/KeyStepList.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
 import { ActionList } from './ActionList.tsx';
 import { AnswerButtons } from './AnswerButtons.tsx';
-import { AnswerFigures, AnswerTime } from './AnswerFigures.tsx';
+import { AnswerFigures } from './AnswerFigures.tsx';
 import { AnswerText } from './AnswerText.tsx';
 import { Change, DroppedFaults } from './Change.tsx';
 import { Hint } from './Hint.tsx';
@@ -198,9 +198,12 @@ function Sentence({ answer }: Pick<Asked, 'answer'>): ReactNode {
   const sentencesOf = (reasons: BranchAnswer['cause'] = []) =>
     keepUnits(reasons.map((reason) => keyStepText(reason, names) + (language === 'en' ? ' ' : '')).join(''));
   if (!answer.value) return null;
+  const { written, from, shownAt } = answer.value;
+  // Without its label, the end of the run would be taken for the moment on the stage.
+  const isAboutLater = !written && shownAt?.at(-1)?.time !== from;
   return (
     <>
-      <AnswerTime answer={answer.value} />
+      {isAboutLater ? <span className="hint">{text('answer.final')}</span> : null}
       {sentencesOf(answer.value.cause)}
       <AnswerText answer={answer.value} />
       {sentencesOf(answer.value.afterword)}

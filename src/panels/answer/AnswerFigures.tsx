@@ -79,14 +79,6 @@ export function AnswerFigures({ answer, runs }: Props): ReactNode {
   );
 }
 
-/** An answer tells the end of the runs, and would otherwise be taken for the moment on the stage. */
-export function AnswerTime({ answer: { written, from, until, shownAt } }: Pick<Props, 'answer'>): ReactNode {
-  const text = useText();
-  const end = shownAt?.at(-1)?.time ?? until;
-  if (written || end <= from) return null;
-  return <span className="hint">{keepUnits(text('answer.result-at', { time: formatEdge(end) }))}</span>;
-}
-
 /** Formats a period's start or end, rounded down as outages are, so that no outage seems to precede its fault. */
 function formatEdge(time: number): string {
   return time < SECOND ? formatDuration(time) : shortInstant(time);

@@ -29,7 +29,7 @@ export const texts = {
   'answer.none': 'none',
   'answer.whole-run': 'Whole run',
   'answer.since': 'From {from} on',
-  'answer.result-at': 'Result at {time}. ',
+  'answer.final': 'Final result. ',
   'answer.up-to': 'Up to {time}',
   'answer.period': '{from} to {until}',
   'answer.figure.failed': 'Failed',

@@ -28,7 +28,7 @@ export const texts = {
   'answer.none': '无',
   'answer.whole-run': '全程',
   'answer.since': '{from} 起',
-  'answer.result-at': '{time} 时的结果。',
+  'answer.final': '最终结果。',
   'answer.up-to': '截至 {time}',
   'answer.period': '{from} 至 {until}',
   'answer.figure.failed': '失败',

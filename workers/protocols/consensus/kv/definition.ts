@@ -17,6 +17,7 @@ export const kvDefinition = defineEntry({
   bytes: kvBytes,
   headline: kvHeadline,
   keyMetric: 'operationGapMaxMs',
+  unlistedMetrics: ['operationsOk', 'operationsFailed'],
   lowerLayers: ({ log, servers, reads }, nodes) => [
     {
       protocol: log,
