@@ -109,6 +109,17 @@ test.each([2500, 3500, 4500, 5500])('at %i ms the errors of a consumer are the c
   expect(measureAt(erring, ms).system.cause).toMatchObject({ name: 'worker', reason: 'erring' });
 });
 
+test.each([2500, 3500, 4500, 5500])('at %i ms the cause of a consumer’s failures is its dead database', (ms) => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 40/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  worker: { is: service, count: 2, work: 20ms, consumes: bus, calls: db }
+  db: { is: database }
+events: [{ at: 1s, crash: db }]`);
+  expect(measureAt(tape, ms).system.cause).toMatchObject({ name: 'db', reason: 'down' });
+});
+
 test('a restarted consumer with a backlog is fully busy', () => {
   const { system } = measureAt(consuming('[{ at: 1s, crash: worker, for: 2s }]'), 5500);
   expect(system.parts[0]).toMatchObject({ name: 'worker', utilisation: expect.closeTo(1, 1) });

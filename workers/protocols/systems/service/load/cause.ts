@@ -8,7 +8,7 @@ import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped } from '../../../../core/util/list.ts';
 import type { Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
-import { findConsumerGroup, type Part, type Period } from './parts.ts';
+import { countInPeriod, findConsumerGroup, type Part, type Period } from './parts.ts';
 
 /** A failed request weighs as much as a wait for the usual timeout. */
 const FAILURE_WEIGHT = 10 * SECOND;
@@ -74,13 +74,12 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   return held.length > 0 ? held : locator.atBroker(part.nodes[0]!, 'waiting');
 }
 
-function chargeBacklog(part: Part, { query }: Period, locator: Locator, charged: readonly Charge[]): readonly Charge[] {
-  const group = findConsumerGroup(part, query);
+function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
+  const group = findConsumerGroup(part, period.query);
   if (!group || isWell(group.state)) return [];
   const places = locateBacklog(part, locator);
-  // Messages whose handling has failed are charged already. The other failures are the broker's drops.
-  const own = charged.filter((charge) => charge.part === part.name);
-  const dropped = Math.max(0, group.recent.failed - sum(own, ({ failed }) => failed));
+  // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
+  const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));
   const time = ((dropped + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
   return places.map((place) => ({ ...place, time, failed: 0, failedAt: 0 }));
 }
@@ -138,7 +137,7 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   const outages = ownPeriods.filter((own) => covers(own, period.last.time));
   const isStalled = outages.some(({ state }) => state === 'stalled');
   const ofRequests = isStalled ? chargesInStall(period) : chargesInPeriod(period);
-  const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator, ofRequests));
+  const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
   const notable = [
     ...(outages.length > 0 && headline.recent.onTime !== 1 ? listNotable(ofRequests) : []),
     ...listNotable([...ofRequests, ...ofBacklogs]),
