@@ -42,7 +42,7 @@ test('a system without requests is not idle while its messages wait for a dead b
   users: { is: clients, rate: 20/s, requests: 60, calls: api }
   api: { is: service, steps: [{ publish: bus }] }
   bus: { is: rabbitmq }
-  mail: { is: service, consumes: bus }
+  mail: { is: service, consumes: bus, workers: 1, work: 100ms }
 events: [{ at: 1s, crash: bus }]`;
   expect(verdictAt(readShort(text, registry).scenario, 6, 8)).toMatch(/^mail is stalled/);
 });

@@ -163,7 +163,7 @@ test.each([
     'the example of a second crash meets that crash',
     'balance-black-hole',
     ['1042ms crash S2', '1193ms pause S4', '2204ms crash S1'],
-    /requests: S1 is down/,
+    /requests began at [^:]*: S1 is down/,
   ],
   [
     'a result that no request has tried says so',
@@ -188,13 +188,13 @@ test.each([
     'an answer that nobody reads outweighs a lost copy',
     'application-lost-write',
     ['2095ms pause shop'],
-    /writes: It waits unread at the frozen shop/,
+    /writes began at [^:]*: It waits unread at the frozen shop/,
   ],
   [
     'a proposal that takes its usual time is no example of harm',
     'paxos-round',
     ['70ms pause S1'],
-    /proposals: It waits unread at the frozen S1/,
+    /proposals began at [^:]*: It waits unread at the frozen S1/,
   ],
 ])('%s', async (_title, id, actions, answer) => {
   expect(await answerTo(id, actions)).toMatch(answer);
