@@ -135,10 +135,8 @@ function Sentence({ session, step: { run, sentence, reason, last }, isDated }: S
         </b>
       ) : null}{' '}
       {keepUnits(keyStepText(sentence, names))}{' '}
-      <small>
-        {isDated ? text('key-steps.at', { time: shortInstant(last.time) }) : null}
-        {keepUnits(keyStepText(reason, names))}
-      </small>
+      {isDated ? <span className="hint">{text('key-steps.at', { time: shortInstant(last.time) })}</span> : null}
+      <small>{keepUnits(keyStepText(reason, names))}</small>
     </span>
   );
 }

@@ -21,7 +21,7 @@ export const texts = {
   'network.time': 'time since the start',
   'network.rate': 'throughput',
   'metric.dataSegmentsSent': 'Data segments sent',
-  'metric.timeouts': 'Retransmission timeouts',
+  'metric.timeouts': 'Retransmission timeouts of data segments',
   'metric.windowsHalved': 'Window reductions',
   'metric.bytesReceivedInOrder': 'Bytes received in order',
   'metric.throughputMbps': 'Goodput (Mb/s)',

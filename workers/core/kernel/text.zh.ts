@@ -21,7 +21,7 @@ export const texts = {
   'network.time': '运行时间',
   'network.rate': '吞吐量',
   'metric.dataSegmentsSent': '发送的数据段',
-  'metric.timeouts': '重传超时次数',
+  'metric.timeouts': '数据报文段的重传超时次数',
   'metric.windowsHalved': '窗口缩减次数',
   'metric.bytesReceivedInOrder': '按序收到的字节',
   'metric.throughputMbps': '有效吞吐量（Mb/s）',

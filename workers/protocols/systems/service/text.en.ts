@@ -210,7 +210,7 @@ export const texts = {
   'rule.failure-unreported': 'A request that fails is counted as failed',
   'metric.callsSent': 'Calls between parts, retries included',
   'metric.writesRepeated': 'Writes made twice',
-  'metric.answersTooLate': 'Answers that came too late',
+  'metric.answersTooLate': 'Answers to calls that were given up',
   'metric.deadLetters': 'Messages dead-lettered after an error',
   'metric.messagesSkipped': 'Messages skipped after an error',
   'metric.cacheHitRatio': 'Cache hit ratio',

@@ -196,7 +196,7 @@ export const texts = {
   'rule.failure-unreported': '失败的请求要计入失败数',
   'metric.callsSent': '组件之间的调用数（含重试）',
   'metric.writesRepeated': '重复执行的写入',
-  'metric.answersTooLate': '来得太晚的响应',
+  'metric.answersTooLate': '调用放弃后才到的响应',
   'metric.deadLetters': '出错后转入死信队列的消息',
   'metric.messagesSkipped': '出错后跳过的消息',
   'metric.cacheHitRatio': '缓存命中率',
