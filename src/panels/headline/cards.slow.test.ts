@@ -120,6 +120,17 @@ events: [{ at: 1s, crash: db }]`);
   expect(measureAt(tape, ms).system.cause).toMatchObject({ name: 'db', reason: 'down' });
 });
 
+test('the cause of a backlog is the cut link to its broker, also while another consumer works', () => {
+  const tape = tapeOf(`parts:
+  users: { is: clients, rate: 30/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: { is: rabbitmq }
+  worker: { is: service, count: 2, work: 30ms, consumes: bus }
+events: [{ at: 1s, cut: [worker-1, bus] }]`);
+  const causes = [3000, 3500, 4000, 4500, 5000, 5500].map((ms) => measureAt(tape, ms).system.cause?.name);
+  expect(new Set(causes)).toEqual(new Set(['worker-1-bus']));
+});
+
 test('a restarted consumer with a backlog is fully busy', () => {
   const { system } = measureAt(consuming('[{ at: 1s, crash: worker, for: 2s }]'), 5500);
   expect(system.parts[0]).toMatchObject({ name: 'worker', utilisation: expect.closeTo(1, 1) });

@@ -71,7 +71,10 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
     locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
   const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
   const held = wanted.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
-  return held.length > 0 ? held : locator.atBroker(part.nodes[0]!, 'waiting');
+  const atBroker = locator.atBroker(part.nodes[0]!, 'waiting');
+  // Ordinary work beside an idle instance explains less than a fault at the broker.
+  const hasRoom = held.every(isQueue) && wanted.some((node) => locateWorkers(node).length === 0);
+  return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
 }
 
 function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
