@@ -33,7 +33,7 @@ export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, ki
 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
-/** Names the largest share of the delay, with the first obstacle, a suspect's if any, or else with the faults at the unit's start. */
+/** Names the largest share of the delay, with an obstacle (a suspect's first), or else the faults at the unit's start. */
 function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): FateReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
