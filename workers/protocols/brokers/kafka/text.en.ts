@@ -17,10 +17,10 @@ export const texts = {
   'kafka.give-up.why': '<v>messages</v>= <b>{records}</b>; attempts <b>{attempts}</b>; last error {error}',
   'kafka.append.sentence':
     '<n>{node}</n> appends messages from <n>{producer}</n> to <b>{partition}</b>, starting at offset <b>{offset}</b>.',
-  'kafka.append.why': '<v>messages</v>= <b>{records}</b>; replicas that it takes to be in sync <b>{inSync}</b>',
+  'kafka.append.why': '<v>messages</v>= <b>{records}</b>',
   'kafka.append.sentence_keyed':
     '<n>{node}</n> appends message <b>{number}</b> (key <b>{key}</b>) to the end of <b>{partition}</b>, behind all earlier ones.',
-  'kafka.append.why_keyed': '<v>offset</v>= <b>{offset}</b>; replicas that it takes to be in sync <b>{inSync}</b>',
+  'kafka.append.why_keyed': '<v>offset</v>= <b>{offset}</b>',
   'kafka.known.sentence': '<n>{node}</n> already has this batch for <b>{partition}</b>, and does not append it again.',
   'kafka.known.why': '<v>sequence number</v>= <b>{sequence}</b>, already at offset <b>{offset}</b>',
   'kafka.too-few.sentence': '<n>{node}</n> refuses to write to <b>{partition}</b>: too few replicas are in sync.',

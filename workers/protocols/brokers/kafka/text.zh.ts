@@ -17,10 +17,10 @@ export const texts = {
   'kafka.give-up.why': '<v>消息</v>= <b>{records}</b> 条；试过 <b>{attempts}</b> 次；最后的错误 {error}',
   'kafka.append.sentence':
     '<n>{node}</n> 把 <n>{producer}</n> 的消息追加到 <b>{partition}</b>，起始偏移量 <b>{offset}</b>。',
-  'kafka.append.why': '<v>消息</v>= <b>{records}</b> 条；它认为同步的副本 <b>{inSync}</b> 个',
+  'kafka.append.why': '<v>消息</v>= <b>{records}</b> 条',
   'kafka.append.sentence_keyed':
     '<n>{node}</n> 把消息 <b>{number}</b>（键 <b>{key}</b>）追加到 <b>{partition}</b> 末尾，排在先到的消息之后。',
-  'kafka.append.why_keyed': '<v>偏移量</v>= <b>{offset}</b>；它认为同步的副本 <b>{inSync}</b> 个',
+  'kafka.append.why_keyed': '<v>偏移量</v>= <b>{offset}</b>',
   'kafka.known.sentence': '<n>{node}</n> 的 <b>{partition}</b> 中已有这个批次，不再追加。',
   'kafka.known.why': '<v>序号</v>= <b>{sequence}</b>，已在偏移量 <b>{offset}</b> 处',
   'kafka.too-few.sentence': '<n>{node}</n> 拒绝写入 <b>{partition}</b>：同步副本太少。',
