@@ -81,20 +81,19 @@ type NumbersProps = { readonly title: string; readonly lines: readonly Line[]; r
 
 function Numbers({ title, lines, measured }: NumbersProps): ReactNode {
   if (lines.length === 0) return null;
+  const labelled = measured.length > 1 ? measured : [];
   return (
     <table className="tbl">
       <thead>
         <tr>
-          <th scope="col" colSpan={measured.length > 1 ? 1 : 2}>
+          <th scope="col" colSpan={labelled.length > 0 ? 1 : 2}>
             <b>{title}</b>
           </th>
-          {measured.map(({ letter, session }) =>
-            letter ? (
-              <th key={letter} scope="col" className="n">
-                <RunLabel session={session} />
-              </th>
-            ) : null,
-          )}
+          {labelled.map(({ letter, session }) => (
+            <th key={letter} scope="col" className="n">
+              <RunLabel session={session} />
+            </th>
+          ))}
         </tr>
       </thead>
       <tbody>

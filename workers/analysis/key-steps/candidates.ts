@@ -70,7 +70,7 @@ function weigh({ source, args, wording }: Worded, note: NoteRank | undefined): n
 
 /** How many of the nodes and values of a run's result a note's sentence names. */
 function countInResult({ result, hasEnded }: HappeningsRead, { source, slots, args }: Worded, isNews: boolean): number {
-  // Ongoing work names those nodes as a matter of routine, and has any number by chance.
+  // In ongoing work, routine notes name those nodes too, and numbers match by chance.
   if (!result || source !== 'note' || !(hasEnded || isNews)) return 0;
   const values: unknown[] = Object.values(result).filter((value) => hasEnded || typeof value === 'string');
   return [...new Set(slots.same)].filter((slot) => values.includes(args[slot])).length;
