@@ -1,6 +1,6 @@
 /**
- * A run's undo history: each action makes a branch, and undo returns to its parent. Methods return where the playhead
- * should go, and do not move it.
+ * A run's undo history: each action makes a branch, and undo returns to the one before. Methods return where the
+ * playhead should go, and do not move it.
  */
 import type { BranchEdit, BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import type { Action, Intervention } from '../../../workers/core/model/intervention.ts';
@@ -50,6 +50,8 @@ function drawingOf(action: Intervention, { runs, parameters, source }: Scenario)
 
 export class RunHistory {
   private readonly session: OpenSession;
+  /** For a branch that leaves out later actions: where the playhead stood in the branch that has them. */
+  private readonly replaced = new Map<BranchId, Stop>();
 
   constructor(session: OpenSession) {
     this.session = session;
@@ -96,14 +98,16 @@ export class RunHistory {
   }
 
   /**
-   * Switches to the parent branch.
+   * Switches to the branch in which the latest action was made.
    * @returns the playhead position just before the undone action; null if there is none
    */
   undo(): Stop | null {
     const { branches, branch, undone = [] } = this.state;
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
-    this.turnTo(info.parent, { undone: [...undone, branch], problem: null });
+    const replaced = this.replaced.get(branch);
+    this.turnTo(replaced?.branch ?? info.parent, { undone: [...undone, branch], problem: null });
+    if (replaced) return replaced;
     if (continuesAction(info)) return this.undo();
     return isRenaming(info)
       ? this.here()
@@ -148,6 +152,7 @@ export class RunHistory {
       return null;
     }
     const info = result.value;
+    if (parent !== this.state.branch) this.replaced.set(info.branch, this.here());
     if (info.facts) await options.loadProtocolsOf?.(info.facts);
     this.turnTo(info.branch, {
       branches: [...this.state.branches, info],

@@ -165,6 +165,32 @@ describe('two runs side by side', () => {
     expect([done(a), done(b)]).toEqual([[crash], [crash]]);
   });
 
+  test.each([
+    ['one', policy('smooth-wrr'), []],
+    ['both', { kind: 'crash', node: 'S2' }, [{ kind: 'crash', node: 'S2' }]],
+  ] as const)('get their later actions back when an action on %s in the past is undone', async (_runs, action, inB) => {
+    await a.act(crash);
+    await idle();
+    await standAt(a, 200);
+    await a.act(action);
+    await idle();
+    a.undo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[crash], [crash]]);
+    expect(a.player.playhead.time).toBe(b.player.playhead.time);
+    a.redo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[action], inB]);
+    a.undo();
+    a.undo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[], []]);
+    a.redo();
+    a.redo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[action], inB]);
+  });
+
   test('take back together what was done to both, by name', async () => {
     await a.act(crash);
     await idle();

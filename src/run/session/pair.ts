@@ -176,7 +176,11 @@ export class Pair {
   /** Undoes the latest action, or redoes the one that was undone last, in every run that has the action. */
   turn(way: 'undo' | 'redo'): void {
     const affected = way === 'undo' ? this.lastDone() : this.lastUndone();
-    this.go(this.runs.map((run) => [run, affected.includes(run) ? run.history[way]() : null]));
+    const [lead] = affected;
+    if (!lead) return;
+    const before = this.sharedHistory(lead);
+    const targets = this.runs.map((run): RunTarget => [run, affected.includes(run) ? run.history[way]() : null]);
+    this.goTogether(lead, before, targets);
   }
 
   /**
@@ -229,8 +233,15 @@ export class Pair {
     const targets = await Promise.all(this.runs.map((run) => this.track(run, work)));
     for (const [run, stop] of targets) if (!stop) run.store.setState({ undone: [] });
     this.store.setState({ actions: this.actions.length });
-    // When the user acts at an earlier time than before, the new branch leaves out the later actions. If the action was
-    // applied to only one run, the other run must switch to a branch without those later actions too.
+    this.goTogether(lead, before, targets);
+  }
+
+  /**
+   * An action in the past drops the later ones, and its Undo brings them back. If it applies only to `lead`, the other
+   * run has to drop or regain them too.
+   * @param before the shared history of `lead` before the action or its Undo
+   */
+  private goTogether(lead: OpenSession, before: string, targets: readonly RunTarget[]): void {
     this.go(targets.map((each) => (each[1] || this.sharedHistory(lead) === before ? each : this.follow(lead))));
   }
 

@@ -193,6 +193,18 @@ describe('a session', () => {
     ]);
   });
 
+  test('undo of an action in the past brings back the later actions that it has replaced', async () => {
+    const { session } = await sessionAt(40);
+    await session.act(cut('l2'));
+    session.player.seekEvent(20);
+    await idle(session);
+    await session.act(cut('l4'));
+    session.undo();
+    await idle(session);
+    expect(session.store.getState().branch).toBe(1);
+    expect(session.player.playhead.event).toBe(20);
+  });
+
   test('undo goes to the step that it touches in the parent, redo comes back', async () => {
     const { session } = await sessionAt(40);
     await session.act(cut('l2'));

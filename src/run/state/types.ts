@@ -345,7 +345,7 @@ export interface Session {
    * @param alone do not repeat the edit in a side-by-side run
    */
   edit(edit: BranchEdit, alone?: boolean): Promise<void>;
-  /** Undo switches to the parent branch, and redo switches back. The playhead moves to the action undone or redone. */
+  /** Undo switches to the branch before, and redo switches back. The playhead moves to the action undone or redone. */
   undo(): void;
   redo(): void;
   switchBranch(branch: BranchId): void;

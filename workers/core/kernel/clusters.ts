@@ -221,6 +221,7 @@ export function splitIntoClusters(
     nodes: cluster.nodes,
     invariants: entry.invariants.flatMap((check) => joinedAt(check, cluster)),
     metrics: entry.metrics.map((metric) => cluster.metric(metric)),
+    unlistedMetrics: (entry.unlistedMetrics ?? []).map((name) => `${cluster.name}.${name}`),
     charts: (entry.charts ?? []).map((chart) => cluster.chart(chart)),
     ...(entry.headline && { headline: cluster.headline(entry.headline) }),
     ...(entry.result && { result: (changed, without) => entry.result!(cluster.end(changed), cluster.end(without)) }),
