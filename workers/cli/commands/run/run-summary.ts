@@ -144,7 +144,7 @@ function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): s
 
 function bottleneckLines({ cause, warning }: SystemLoad): readonly string[] {
   const failed = cause && cause.reason !== 'down' ? cause.failed : 0;
-  const harm = failed > 0 ? `, and ${failed} ${failed === 1 ? 'request' : 'requests'} failed there` : '';
+  const harm = failed > 0 ? `, and ${failed} failed there` : '';
   return warning ? [`${warning.text.en}${harm}.`] : [];
 }
 

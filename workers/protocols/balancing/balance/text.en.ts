@@ -255,7 +255,7 @@ export const texts = {
   'balance.line.arrived': 'arrived',
   'balance.line.done': 'answered',
   'balance.line.dropped': 'dropped',
-  'balance.line.in-flight': 'in flight',
+  'balance.line.in-flight': 'unanswered',
   'balance.warning.overloaded': '<n>{node}</n> is overloaded',
   'balance.warning.others': '{count} more',
   'invariant.balance.littles-law': 'Little’s law holds on every window: L = λW',

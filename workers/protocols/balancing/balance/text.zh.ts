@@ -234,7 +234,7 @@ export const texts = {
   'balance.line.arrived': '到达',
   'balance.line.done': '已应答',
   'balance.line.dropped': '已丢弃',
-  'balance.line.in-flight': '进行中',
+  'balance.line.in-flight': '未获应答',
   'balance.warning.overloaded': '<n>{node}</n> 过载',
   'balance.warning.others': '另有 {count} 台',
   'invariant.balance.littles-law': '利特尔定律在每个时间窗口上都成立：L = λW',
