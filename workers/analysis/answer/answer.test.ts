@@ -103,7 +103,7 @@ describe('any action has an answer', () => {
 
   test('work is called done, without a word of its deadline, if none is late', () => {
     const { figures } = answerFile(SHOP, '{ at: 1s, do: { configure: db, set: { errors: 100% } } }');
-    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done']);
+    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done', 'pending']);
   });
 
   test('a dead database fails the requests that the run without it serves', () => {
@@ -165,10 +165,16 @@ describe('any action has an answer', () => {
     expect(keys).not.toContain('answer.work.better');
   });
 
+  test('both columns add up to the same requests, although a frozen database leaves more of them pending', () => {
+    const { figures } = answerFile(SHOP, '{ at: 1s, do: { pause: db } }');
+    const total = (run: 'without' | 'with') => figures.reduce((sum, figure) => sum + Number(figure[run]), 0);
+    expect(total('with')).toBe(total('without'));
+  });
+
   test('an overload has one sentence of figures, and no row with another total of its requests', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { configure: users, set: { rate: 2000/s } } }');
     expect(sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);
-    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done']);
+    expect(figures.map(({ name }) => name)).toEqual(['failed', 'done', 'pending']);
   });
 
   test('a broker’s first consumer ends the loss of messages, not the messages', () => {
@@ -248,7 +254,7 @@ until: 25s
   test('a comparison outlasts the failover of a broker, after which no message is lost', () => {
     const { sentences, figures } = answerBuiltin('broker-partitions', { at: 1e9, do: [{ kind: 'crash', node: 'b1' }] });
     expect(sentences.at(-1)!.key).toBe('answer.outage.ends');
-    expect(figures.map(({ name }) => name)).toEqual(['late', 'doneInTime']);
+    expect(figures.map(({ name }) => name)).toEqual(['late', 'doneInTime', 'pending']);
   });
 
   test('a check that fails comes before all else', () => {

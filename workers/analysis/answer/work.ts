@@ -2,7 +2,6 @@
 import { groupKinds, type Finding, type GroupCounts, type UnitsRecord } from '../../core/contract/effect.ts';
 import { percentile } from '../../core/model/histogram.ts';
 import {
-  FIGURES_SHOWN,
   formatFigure,
   type AnswerSentence,
   type ComparedFigure,
@@ -33,6 +32,8 @@ export type Told = Pick<RunDifference, 'sentences' | 'figures' | 'group' | 'harm
 const formatCount = (count: number): string => formatFigure('', count);
 
 const countInTime = (counts: GroupCounts): number => counts.judged - countBad(counts);
+
+const countPending = (counts: GroupCounts): number => counts.offered - counts.judged;
 
 /**
  * The sentence for a finding: about delay, about how much work is offered, or else about harmed units.
@@ -139,15 +140,17 @@ function listFigures(finding: Finding, findings: readonly Finding[], showsDelay:
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   // Only a sentence about late work names the deadline.
   const name = without.late + now.late > 0 ? 'doneInTime' : 'done';
+  const pending = { name: 'pending', without: countPending(without), with: countPending(now) };
+  const rest = [{ name, without: countInTime(without), with: countInTime(now) }, pending];
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
     { name: 'late', without: without.late, with: now.late },
-    kind === 'missing' ? figureOf(finding, findings) : { name, without: countInTime(without), with: countInTime(now) },
+    ...(kind === 'missing' ? [figureOf(finding, findings)] : rest),
   ];
   // Where no more and no fewer go wrong, the number that is done differs only by those under way at the end.
   const isAlike = kind !== 'missing' && without.failed === now.failed && without.late === now.late;
   const changed = counts.filter((figure) => !isAlike && (figure.without || figure.with));
-  return [...(showsDelay ? [delay] : []), ...changed].slice(0, FIGURES_SHOWN);
+  return [...(showsDelay ? [delay] : []), ...changed];
 }
 
 /** A row of the table that names its group. */
