@@ -109,7 +109,7 @@ export const texts = {
   'answer.sender.fixed': 'The scenario sends all its writes to <n>{node}</n>, whoever leads.',
   'answer.route.same': 'The running routers end with the same routes to each other.',
   'answer.route.frozen': 'Only the programs of <n>{node}</n> are frozen: it still forwards packets by its last table.',
-  'answer.route.kept': 'The route from <n>{from}</n> to <n>{to}</n> ends up the same.',
+  'answer.route.kept': 'The route from <n>{from}</n> to <n>{to}</n> ends up the same as without the change.',
   'answer.route.none': 'There is <b>no working route</b> from <n>{from}</n> to <n>{to}</n>.',
   'answer.route.back': '<n>{from}</n> can reach <n>{to}</n>.',
   'answer.route.via': 'The route from <n>{from}</n> to <n>{to}</n> ends up going through <n>{via}</n>.',

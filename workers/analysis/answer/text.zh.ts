@@ -102,7 +102,7 @@ export const texts = {
   'answer.sender.fixed': '无论谁是领导者，场景预设的写入都发给 <n>{node}</n>。',
   'answer.route.same': '在运行的路由器之间，最终的路由不变。',
   'answer.route.frozen': '<n>{node}</n> 暂停的只是程序，它仍按最后的转发表转发数据包。',
-  'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终不变。',
+  'answer.route.kept': '从 <n>{from}</n> 到 <n>{to}</n> 的最终路由与不做改动时相同。',
   'answer.route.none': '从 <n>{from}</n> 到 <n>{to}</n> <b>没有可用的路由</b>。',
   'answer.route.back': '<n>{from}</n> 可以到达 <n>{to}</n> 了。',
   'answer.route.via': '从 <n>{from}</n> 到 <n>{to}</n> 的路由最终改为经过 <n>{via}</n>。',

@@ -41,7 +41,10 @@ export const keySteps: FamilySteps = {
       '{node+} {node+:promises|promise}, but {node+:tells|tell} {from}: “I have accepted {value}.”',
       '{node+} 作出承诺，并告诉 {from} 已接受过 {value}。',
     ),
-    'paxos.ask': say('{node} has enough promises, and proposes {value}.', '{node} 得到足够的承诺，正式提议 {value}。'),
+    'paxos.ask': say(
+      '{node} has enough promises for ballot {ballot}, and proposes {value}.',
+      '{node} 在第 {ballot} 轮得到足够的承诺，正式提议 {value}。',
+    ),
     'paxos.adopt': say(
       '{node} must propose {value}: for all it knows, that may be chosen already.',
       '在 {node} 看来，{value} 可能已被选定，所以必须提议它。',

@@ -47,7 +47,7 @@ test('the example of a cut is a lost request, not the one response that was unde
 
 test('a cut beside the route of the traffic says that this route stays', async () => {
   expect(await answerTo('routing-abilene', ['10.3s cut HSTN-LOSA'])).toMatch(
-    /^The route from Seattle to New York ends up the same\. The route from .* ends up going through/,
+    /^The route from Seattle to New York ends up the same as without the change\. The route from .* ends up going through/,
   );
 });
 
