@@ -32,9 +32,7 @@ test('an outage shows from its start, before any of its work has failed or is ov
 test('a backlog within its deadline is neither called overdue, nor healthy because it is worked off later', () => {
   const text =
     'parts: { users: { is: clients, rate: 100/s, requests: 500, calls: api }, api: { is: service, work: 60ms } }';
-  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(
-    /^Falling behind, \d+ of \d+ newly backlogged/,
-  );
+  expect(verdictAt(readShort(text, registry).scenario, 4.5, 10)).toMatch(/^Falling behind, \d+ of \d+ newly delayed/);
 });
 
 test('a system without requests is not idle while its messages wait for a dead broker', () => {
@@ -233,11 +231,22 @@ test('clients that wait for a lock have no request open, so no silence is timed'
   expect(figuresOf(folds.subject, [reading], translate)[0]!.shown(reading)).toBeNull();
 });
 
-test('a run is not healthy while earlier work is backlogged', () => {
+test('a run is not healthy while earlier work is delayed', () => {
   const usual = builtinScenarios.find(({ id }) => id === 'broker-work-queue')!;
   const interventions = [...usual.interventions, happens('own', 2005e6, { kind: 'pause', node: 'w2' })];
   const inTime = interventions.toSorted((a, b) => a.at.time - b.at.time);
-  expect(verdictAt({ ...usual, interventions: inTime }, 9.12, 20)).toMatch(/^\d+ backlogged in all: $/);
+  expect(verdictAt({ ...usual, interventions: inTime }, 9.12, 20)).toMatch(/^\d+ delayed in all: $/);
+});
+
+test('the failures of an async callee stand below the state of its callers’ clients', () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, steps: [{ call: mail, async: true }] }
+  mail: { is: service }
+events: [{ at: 3s, crash: mail }]
+until: 8s`;
+  expect(verdictAt(readShort(system, registry).scenario, 6)).toMatch(/^Healthy: mail: \d+ failed$/);
 });
 
 test('responses that have left a balancer are not lost in its crash', () => {

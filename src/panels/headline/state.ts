@@ -34,7 +34,7 @@ export function periodName({ from, to }: MeasuredWork['period'], window: Nanosec
   return to < window ? text('headline.from-start') : text('headline.last', { window: formatDuration(window) });
 }
 
-/** The last part of a count's text key: the fate itself, except that `overdue` may become `backlogged`. */
+/** The last part of a count's text key: the fate itself, except that `overdue` may become `delayed`. */
 export function wordFor<Fate extends string>(fate: Fate, now: HeadlineReading) {
   return fate === 'overdue' ? overdueWord(now) : fate;
 }
@@ -131,6 +131,12 @@ function describeFact(report: WorkReport, text: Translate): string {
   }
   if (lastOutage?.to === null) return describeLasting(lastOutage, report, text);
   if (overdue > recent.overdue) return countOverdue(headline, text);
+  // The failures of an async callee make no outage, and are in none of the counts above.
+  const failing = report.groups.find((group) => group.recent.failed > 0);
+  if (failing && recent.failed === 0) {
+    const counts = text('headline.fate.failed', { count: formatCount(failing.recent.failed) });
+    return text('headline.in-groups', { groups: failing.name, counts });
+  }
   // An outage's last timeouts and late work come after its end, and would seem to deny that end.
   const hasRecentHarm = recent.failed + recent.late + recent.overdue > 0;
   if (lastOutage && !hasRecentHarm && findRecovery(report, lastOutage.from).at < Infinity) {

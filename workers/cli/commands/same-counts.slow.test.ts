@@ -118,7 +118,7 @@ test('the windows of an overloaded run show the work that its headline calls ove
 });
 
 test.each([
-  ['backlogged', {}],
+  ['delayed', {}],
   ['overdue', { overdueAfter: '1s' }],
 ])('run calls the requests in a growing queue %s, given %j', async (word, stated) => {
   const api = { is: 'service', workers: 1, work: '200ms' };
@@ -140,7 +140,7 @@ test('a hang outlasts the deadline of slow work, and so misses the expectation',
   expect(spots[0].missed).toEqual(['onTime >= 99%']);
 });
 
-test('messages for several queues are backlogged in the totals only if they are in those queues', async () => {
+test('messages for several queues are delayed in the totals only if they are in those queues', async () => {
   const crash = temporaryFile('crash.json', '[{ "at": "1340ms", "do": { "kind": "crash", "node": "broker" } }]');
   const { out } = await say(['run', 'broker-topic-exchange', '--with', crash, '--until', '3340ms', '--json']);
   const { headline, groups } = JSON.parse(out);

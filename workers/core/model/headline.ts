@@ -203,7 +203,7 @@ export type WorkReport = {
 };
 
 /** The word for the count `overdue`. Nothing is called overdue before its deadline. */
-export const overdueWord = ({ hasBacklog }: HeadlineReading) => (hasBacklog ? 'backlogged' : 'overdue');
+export const overdueWord = ({ hasBacklog }: HeadlineReading) => (hasBacklog ? 'delayed' : 'overdue');
 
 export function periodsOfGroup({ periods }: Pick<WorkReport, 'periods'>, name: string | null): readonly Period[] {
   return periods.filter(({ group }) => group === name);

@@ -245,6 +245,31 @@ test('the short form of a scenario that comes to rest is the same run', async ()
   expect((await json('run', file)).digest).toBe((await json('run', 'raft-election')).digest);
 });
 
+test('the first line names a stalled consumer, and does not call a run without failures failing', async () => {
+  const text = `
+parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: jobs }
+  jobs: { is: rabbitmq }
+  worker: { is: service, consumes: jobs }
+events: [{ at: 3s, crash: worker }]
+until: 8s`;
+  const { out } = await say(['run', temporaryFile('dead-consumer.yaml', text)]);
+  expect(out).toMatch(/^Stalled since 3\.\d+ s \(worker\)\.\n/);
+});
+
+test('a run whose async callee is dead has no outage, but is not called healthy', async () => {
+  const text = `
+parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, steps: [{ call: mail, async: true }] }
+  mail: { is: service }
+events: [{ at: 3s, crash: mail }]
+until: 8s`;
+  const { out } = await say(['run', temporaryFile('dead-callee.yaml', text)]);
+  expect(out).toMatch(/^No outage\.\n.*\nusers: healthy\..*\nmail: no outage\./);
+});
+
 test('the text begins with the answer', async () => {
   expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
     'Stalled since 5.043 s.',

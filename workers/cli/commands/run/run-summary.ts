@@ -7,6 +7,7 @@ import {
   overdueWord,
   type HeadlineSubject,
   type HeadlineUnit,
+  type MeasuredWork,
   type RunOutage,
   type WorkReport,
   type WorkSummary,
@@ -17,7 +18,7 @@ import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import type { PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { isWell } from '../../../core/model/work/state.ts';
+import { isWell, worstOf } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { formatReliability } from '../../../core/util/share.ts';
@@ -70,20 +71,37 @@ function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headlin
   return ` But ${pending} are pending, and none has been done since ${seconds(lastDoneAt ?? 0)}.`;
 }
 
-/** The state of a run that ends without an outage. As on the page, it is not “healthy” if recent work went wrong. */
-function wellLine({ headline: { state, recent }, outages }: WorkReport): string {
+/** As on the page, nothing is called “healthy” if its recent work went wrong. */
+const hasRecentHarm = ({ recent }: { readonly recent: MeasuredWork }): boolean => (recent.onTime ?? 1) < 1;
+
+function groupLine(group: WorkReport['groups'][number], report: WorkReport): string {
+  const state = isWell(group.state) && hasRecentHarm(group) ? 'no outage' : group.state;
+  return `${group.name}: ${state}. ${workLine(group, report)}`;
+}
+
+/** The state of a run that ends without an outage. */
+function wellLine({ headline, groups, outages }: WorkReport): string {
   const past = `${outages.length} ${outages.length === 1 ? 'outage' : 'outages'} before`;
-  if ((recent.onTime ?? 1) < 1) return outages.length === 0 ? 'No outage' : `No outage at the end, ${past}`;
-  return `${stateNames[state]} at the end, ${outages.length === 0 ? 'no outage' : past}`;
+  const isHarmed = [headline, ...groups].some(hasRecentHarm);
+  if (isHarmed) return outages.length === 0 ? 'No outage' : `No outage at the end, ${past}`;
+  return `${stateNames[headline.state]} at the end, ${outages.length === 0 ? 'no outage' : past}`;
+}
+
+/** The state of a run that ends in an outage: that of its worst groups, which are named unless they are all. */
+function troubleLine({ headline, groups }: WorkReport): string {
+  const worst = worstOf([headline, ...groups].map(({ state }) => state));
+  const names = groups.filter(({ state }) => state === worst).map(({ name }) => name);
+  const scope = names.length > 0 && names.length < groups.length ? ` (${names.join(', ')})` : '';
+  return `${stateNames[worst]} since ${seconds(headline.since ?? 0)}${scope}.`;
 }
 
 function stateLine(report: WorkReport, unit: HeadlineUnit, hasErrors: boolean): string {
   const { headline } = report;
-  const { state, since, agreement, offered } = headline;
+  const { state, agreement, offered } = headline;
   if (unit === 'packets') return "No user traffic is measured: the figures count the protocol's own packets.";
   const said = isWell(state)
     ? `${wellLine(report)}${hasErrors ? ', but a check has failed' : ''}.`
-    : `${stateNames[state]} since ${seconds(since ?? 0)}.`;
+    : troubleLine(report);
   if (!agreement) return offered === 0 ? 'No work was offered.' : said + silenceNote(headline);
   const at = seconds(agreement.since);
   if (agreement.on === 'lock') return agreement.value === null ? `${said} No running client holds the lock.` : said;
@@ -174,9 +192,7 @@ function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): read
     ...(headline.offered > 0 && !resultMetrics
       ? [`${unit[0]!.toUpperCase()}${unit.slice(1)}: ${workLine(headline, report)}`]
       : []),
-    ...(groups.length > 1 && !resultMetrics
-      ? groups.map((group) => `${group.name}: ${group.state}. ${workLine(group, report)}`)
-      : []),
+    ...(groups.length > 1 && !resultMetrics ? groups.map((group) => groupLine(group, report)) : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
     ...(system ? bottleneckLines(system) : []),

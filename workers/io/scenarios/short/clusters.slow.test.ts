@@ -25,6 +25,12 @@ test('brokers, Raft clusters and replicated databases stand side by side, withou
   for (const count of [mails!, audits!]) expect(Math.abs(count - 2 * orders!)).toBeLessThan(6);
 });
 
+test('the Metrics tab omits of each cluster what it omits of a single one', () => {
+  const names = runYaml(system()).kernel.folds.subject.listedMetrics.map(({ name }) => name);
+  expect(names).toContain('config.entriesCommitted');
+  expect(names.filter((name) => name.endsWith('commitsPerSecond'))).toEqual([]);
+});
+
 test('a failover is counted at its own database', () => {
   const { violations, metrics } = runYaml(system('{ at: 2s, crash: b-2-1 }'));
   expect([violations, metrics['a.failovers'], metrics['b-1.failovers'], metrics['b-2.failovers']]).toEqual([
