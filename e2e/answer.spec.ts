@@ -263,3 +263,16 @@ test('a weight under round-robin is named, and said to be ignored', async ({ pag
   await expect(keySteps(page)).toContainText('S3’s weight is now 2. This setting is ignored here.', WORK);
   await expect(answerCard(page)).toContainText('It takes effect with “Smooth weighted round-robin (nginx)”.', WORK);
 });
+
+test('under the answer to a later action, the repair of an earlier fault names its node', async ({ page }) => {
+  await openScenario(page, 'balance-round-robin', '2 s');
+  await node(page, 'S2').press('Shift+F10');
+  await page
+    .getByRole('menuitem', { name: /^Crash/ })
+    .first()
+    .click();
+  await expect(inCard(page, 'Restart the node')).toBeVisible(WORK);
+  await goTo(page, '3 s');
+  await button(page, 'Add a server').click();
+  await expect(inCard(page, 'Restart S2')).toBeVisible(WORK);
+});

@@ -110,7 +110,9 @@ test('a second cut has its own steps and result, and a click shows those of the 
     await page.waitForFunction((old) => !old?.isConnected, card);
     await settle(page);
   }
-  await page.getByRole('group', { name: 'Later actions' }).getByRole('button').press('Enter');
+  const later = page.getByRole('group', { name: 'Later actions' }).getByRole('button');
+  await expect(later).toHaveCSS('text-decoration-line', 'line-through');
+  await later.press('Enter');
   await expect(answerCard(page)).toContainText('z is now 10 away', WORK);
 });
 

@@ -71,6 +71,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
     for (const { store } of runs) store.setState(pauseFollowing);
     run.player.seekEvent(info.forkEvent, info.forkTime);
   };
+  const last = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
   const list = (label: string, listed: readonly Listed[]): ReactNode =>
     listed.length === 0 ? null : (
       <fieldset className="actionlist" aria-label={label}>
@@ -78,6 +79,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
           <button
             key={action.number}
             type="button"
+            data-undone={actions.indexOf(action) > last}
             onClick={({ currentTarget }) => {
               currentTarget.closest('section')?.focus();
               show(action);
@@ -88,7 +90,6 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
         ))}
       </fieldset>
     );
-  const last = actions.findLastIndex((each) => each.info.branch === each.session.store.getState().branch);
   // A request stays followed through the later actions that change its story.
   const isSending = ({ info: { edit } }: Listed) =>
     edit?.kind === 'add' && edit.do.kind === 'request' && sentAt && compareAddresses(edit.at, sentAt) === 0;

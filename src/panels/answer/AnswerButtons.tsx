@@ -5,9 +5,11 @@ import type { Intervention } from '../../../workers/core/model/intervention.ts';
 import { isSameJson } from '../../../workers/core/util/canonical.ts';
 import { useText } from '../../base/i18n/text.ts';
 import { Icon } from '../../base/ui/icons.tsx';
+import { actionText } from '../../run/interventions/sentences.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { listLastAction } from '../../run/state/last-action.ts';
 import { findBranch } from '../../run/state/branches.ts';
+import { sessionNames } from '../../run/state/session-names.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
 import { FollowButton } from '../follow/FollowButton.tsx';
@@ -52,6 +54,10 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
     .filter((each) => isNeeded(each, state, followed.fault.time));
   const [repair] = repairs;
   if (!repair) return null;
+  // The repair of an earlier fault names its target, which the card does not.
+  const label = isOfLastAction
+    ? text(`answer.repair.${repair.kind}`, { count: repairs.length })
+    : actionText(repair, sessionNames(session));
   return (
     <button
       type="button"
@@ -59,7 +65,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
       onClick={() => void session.actTogether(repairs.map((each) => ({ do: each }))).then(() => session.player.play())}
     >
       <Icon name="heal" />
-      {text(`answer.repair.${repair.kind}`, { count: repairs.length })}
+      {label}
     </button>
   );
 }
