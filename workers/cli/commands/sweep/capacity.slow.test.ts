@@ -122,6 +122,23 @@ test.each(fc.sample(chains, { seed: 1, numRuns: 5, unbiased: true }))(
   },
 );
 
+test.each([
+  [6, '3.3ms', 2, '15.4ms', '130/s'],
+  [6, '18.2ms', 1, '15.8ms', '70/s'],
+  [11, '20.3ms', 2, '11.5ms', '190/s'],
+])(
+  '%d threads (%s) that fill up in the queue of %d workers (%s) are not the limit',
+  (threads, own, workers, work, rate) => {
+    const parts = {
+      users: { is: 'clients', rate, calls: 'front' },
+      front: { is: 'service', workers: threads, work: own, calls: 'back', blocking: true },
+      back: { is: 'service', workers, work, calls: 'store' },
+      store: { is: 'service', workers: 1, work: '4.5ms' },
+    };
+    expect(runYaml(JSON.stringify({ parts, links: { latency: 0 }, until: '10s' })).limit?.name).toBe('back');
+  },
+);
+
 test('where no load holds there is a cause, and no limit', async () => {
   const system = `
 parts:

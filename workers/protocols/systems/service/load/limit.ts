@@ -8,6 +8,8 @@ import {
 } from '../../../../core/model/presentation/system.ts';
 import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { tableGet } from '../../../../core/util/table.ts';
+import { chargesInPeriod } from './cause.ts';
+import { partName } from './locate.ts';
 import { shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
 
 /** How near a part is to the capacity of its workers, its pools or its rate limit. `load` counts its queue too. */
@@ -37,18 +39,35 @@ export function saturationsOfLink(name: string, { first, last }: Period): readon
   });
 }
 
-const isFull = ({ reason }: Bottleneck): boolean => ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
+const isFull = ({ reason }: { readonly reason: string }): boolean =>
+  ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
+
+/** The parts whose workers or connections wait in a saturated part's queue. More of them would only wait there too. */
+function listBlocked(saturations: readonly Saturation[], period: Period): string[] {
+  const saturated = saturations.filter(({ utilisation }) => utilisation >= SATURATED).map(({ name }) => name);
+  return chargesInPeriod(period)
+    .filter((charge) => charge.time > 0 && isFull(charge) && saturated.includes(charge.part))
+    .flatMap(({ via, blocked }) => (blocked ? via.slice(0, via.indexOf(blocked.node) + 1) : []))
+    .map((node) => partName(period.query.worldView, node));
+}
 
 /**
  * The limit: the worst hold-up at a saturated place (without any, at a full one), or else the busiest place. Hold-ups
- * come first, as the caller of a saturated part is saturated too, and a balancer or broker has no load to measure.
- * @param saturations the highest load first
+ * come first, as a balancer or broker has no load to measure.
+ * @param places the highest load first
  * @param holdUps the places at which requests waited or failed, the worst first
  */
-export function findLimit(saturations: readonly Saturation[], holdUps: readonly Bottleneck[]): Bottleneck | null {
+export function findLimit(
+  places: readonly Saturation[],
+  holdUps: readonly Bottleneck[],
+  period: Period,
+): Bottleneck | null {
+  const blocked = listBlocked(places, period);
+  const isUnblocked = ({ name }: Saturation | Bottleneck): boolean => !blocked.includes(name);
+  const saturations = places.filter(isUnblocked);
   const saturated = saturations.filter(({ load, utilisation }) => Math.min(load, utilisation) >= SATURATED);
   const isSaturated = ({ name }: Bottleneck): boolean => saturated.some((each) => each.name === name);
-  const held = holdUps.find(saturated.length > 0 ? isSaturated : isFull);
+  const held = holdUps.filter(isUnblocked).find(saturated.length > 0 ? isSaturated : isFull);
   if (held && isFull(held)) return held;
   // A saturated link or a slow part has no queue to name, only its utilisation.
   const busiest = saturations.find(({ name, utilisation }) => (held ? name === held.name : utilisation >= BUSY));

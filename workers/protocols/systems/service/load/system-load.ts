@@ -59,7 +59,7 @@ export const systemLoad: SystemFold<Counters> = {
     const isLongEnough = query.period === 'whole' || !isCutShort(recent.period, window);
     // Rates, and so a limit, mean nothing in a short time with few requests.
     const hasRates = isLongEnough || hasEnoughForRate(recent);
-    const limit = hasRates ? findLimit(saturations, holdUps) : null;
+    const limit = hasRates ? findLimit(saturations, holdUps, snapshots) : null;
     const bottleneck = cause ?? limit;
     const isBottleneck = ({ name }: PartLoad): number => Number(name === bottleneck?.name);
     return {
