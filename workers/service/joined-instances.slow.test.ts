@@ -204,6 +204,12 @@ test('an instance that joins a region that the user has crashed is down', async 
   expect(world.isUp('api-5')).toBe(false);
 });
 
+test('an instance replaces a part that the user has crashed, also one that is alone in its region', async () => {
+  const crashes = ['api-1', 'api-2'].map((node) => ({ ...at(1, { kind: 'crash', node }), target: { part: 'api' } }));
+  const { world } = await play(shop({ region: 'eu' }, {}, { until: '3s' }), ...crashes, add('api'));
+  expect(world.isUp('api-3')).toBe(true);
+});
+
 test('instances that join a crashed region begin their work when it restarts', async () => {
   const events = [
     { at: '1s', crash: 'eu' },

@@ -9,7 +9,7 @@ import { actionText } from '../../run/interventions/sentences.ts';
 import { CompareContext } from '../../run/session/compare-context.ts';
 import { listLastAction } from '../../run/state/last-action.ts';
 import { findBranch } from '../../run/state/branches.ts';
-import { sessionNames } from '../../run/state/session-names.ts';
+import { longNames } from '../../run/state/session-names.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { MeasureButton, needsRouting } from './MeasureButton.tsx';
 import { FollowButton } from '../follow/FollowButton.tsx';
@@ -57,7 +57,7 @@ export function RepairButton({ session }: Pick<Props, 'session'>): ReactNode {
   // The repair of an earlier fault names its target, which the card does not.
   const label = isOfLastAction
     ? text(`answer.repair.${repair.kind}`, { count: repairs.length })
-    : actionText(repair, sessionNames(session));
+    : actionText(repair, longNames(session));
   return (
     <button
       type="button"

@@ -117,7 +117,8 @@ function listFaults(node: NodeSpec, links: readonly LinkSpec[], grown: Scenario,
   // A new instance can replace the crashed ones of its part, but only where its region still runs.
   const servers = listMembers({ region: node.region ?? '', withoutClients: true }, designAt(moment));
   const isRegionDown = servers.length > 0 && servers.every((id) => down.has(renameNode(id, [moment.scenario, grown])));
-  const lasting = new Map([...findUnrepaired('heal', past), ...(isRegionDown ? down : [])]);
+  const ofRegion = [...down].filter(([, { target }]) => isRegionDown && !(target && 'part' in target));
+  const lasting = new Map([...findUnrepaired('heal', past), ...ofRegion]);
   const own = [node, ...links].map(({ id }) => id);
   const drainings = listDrainings(node.id, all);
   const inRun = (_key: string, value: Json): Json =>
