@@ -11,6 +11,7 @@ import { lineChart, noCharts } from '../../shared/charts/readings.ts';
 import { stateOf } from '../../shared/folds/access.ts';
 import { offsetKey } from './broker/offsets.ts';
 import { brokerAt, committedOffset, lagsIn, leaderAmong } from './checks.ts';
+import { findWorkingLeader, listPartitions } from './leaders.ts';
 import { read } from './log.ts';
 import { isRegistered } from './metadata.ts';
 import { kafka } from './protocol.ts';
@@ -70,34 +71,24 @@ function offsetsOf(worldView: WorldView): Chart {
   };
 }
 
-/** The topics' partitions, from the newest metadata among the running brokers. */
-function partitionsOf(worldView: WorldView): readonly Partition[] {
-  const brokers = worldView.nodes.flatMap((node) => brokerAt(worldView, node) ?? []);
-  const names = brokers[0] ? tableKeys(brokers[0].metadata.partitions).filter((name) => !isInternal(name)) : [];
-  return names.map((name) =>
-    brokers
-      .flatMap(({ metadata }) => tableGet(metadata.partitions, name) ?? [])
-      .reduce((a, b) => (b.version > a.version ? b : a)),
-  );
-}
-
 /** A warning that counts partitions. Each is a fold of its own, so that the list of charts can say which is worse. */
 function warningOf(key: string, concerns: (partition: Partition, worldView: WorldView) => boolean): ChartFold {
   return {
     part: 'warnings',
     ...stateless,
     read(_value, _time, worldView) {
-      const count = partitionsOf(worldView).filter((partition) => concerns(partition, worldView)).length;
+      const count = [...listPartitions(worldView).values()].filter((partition) =>
+        concerns(partition, worldView),
+      ).length;
       return { warnings: count > 0 ? [{ key, args: { count } }] : [] };
     },
   };
 }
 
-/** Warns of partitions without a working leader. A restarted broker leads nothing until it is registered. */
-export const leaderless = warningOf('kafka.warning.leaderless', ({ leader }, worldView) => {
-  const broker = leader !== null && !worldView.isPaused(leader) && brokerAt(worldView, leader);
-  return !broker || !isRegistered(broker);
-});
+export const leaderless = warningOf(
+  'kafka.warning.leaderless',
+  (partition, worldView) => findWorkingLeader(partition, worldView) === null,
+);
 export const underReplicated = warningOf(
   'kafka.warning.under-replicated',
   ({ isr, replicas }) => isr.length < replicas.length,

@@ -1,25 +1,17 @@
 import type { ResultTeller, RunEnd } from '../../../core/model/result.ts';
 import { SECOND } from '../../../core/model/time.ts';
-import { tableGet, tableKeys, tableValues } from '../../../core/util/table.ts';
+import { tableValues } from '../../../core/util/table.ts';
 import { metricResult } from '../../shared/results.ts';
+import { findWorkingLeader, listPartitions } from './leaders.ts';
 import type { State } from './state.ts';
 
-/** The users' partitions, by the newest metadata that a broker has. */
-function listPartitions({ running }: RunEnd<State>) {
-  const known = running
-    .flatMap(({ state }) => (state.role === 'broker' ? [state.metadata.partitions] : []))
-    .flatMap((partitions) => tableKeys(partitions).map((name) => ({ name, ...tableGet(partitions, name)! })))
-    .filter(({ name }) => !name.startsWith('__'))
-    .sort((a, b) => a.version - b.version);
-  return [...new Map(known.map((partition) => [partition.name, partition])).values()];
+function listLeaders({ worldView }: RunEnd<State>): ReadonlyMap<string, string | null> {
+  return new Map([...listPartitions(worldView)].map(([name, each]) => [name, findWorkingLeader(each, worldView)]));
 }
 
-function listLeaders(end: RunEnd<State>): ReadonlyMap<string, string | null> {
-  const isRunning = (leader: string | null): boolean => end.running.some(({ node }) => node === leader);
-  return new Map(listPartitions(end).map(({ name, leader }) => [name, isRunning(leader) ? leader : null]));
+function countInSync({ worldView }: RunEnd<State>): number {
+  return [...listPartitions(worldView).values()].flatMap(({ isr }) => isr).length;
 }
-
-const countInSync = (end: RunEnd<State>): number => listPartitions(end).flatMap(({ isr }) => isr).length;
 
 const tellReplicas: ResultTeller<State> = (changed, without) => {
   const args = { now: countInSync(changed), before: countInSync(without) };
