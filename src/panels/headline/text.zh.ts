@@ -92,6 +92,7 @@ export const texts = {
   'headline.groups.overlap': '有些负载同时计入多个组，例如还没有经 broker 路由的消息。',
   'headline.groups': '各组累计',
   'headline.group': '组',
+  'headline.deadline': '时限',
   'headline.count.done': '完成',
   'headline.count.late': '其中延误',
   'headline.count.failed': '失败',

@@ -322,6 +322,10 @@ function judgeRun([own, ...below]: readonly Reading[], unavailable: readonly Run
 
 const highest = (values: readonly number[]): number | null => (values.length === 0 ? null : Math.max(...values));
 
+function longestDeadline(groups: readonly GroupReading[]): Nanoseconds | null {
+  return highest(groups.map(({ tally }) => deadlineOf(tally.history.terms)).filter((deadline) => deadline < TIME_MAX));
+}
+
 /**
  * Reports how a run's requests or messages have fared. Throughput and latency come from the top protocol, whose reading
  * is the first; the health state, the groups and the outages also include the others.
@@ -342,12 +346,12 @@ export function reportWork(
   };
   const unavailable = [own, ...needed].flatMap((reading) => reading.unavailable);
   const run = judgeRun(readings, unavailable);
-  const deadlines = own.groups.map(({ tally }) => deadlineOf(tally.history.terms));
   const { state, since } = stateAt(run.periods, { time, state: run.otherwise, lastDoneAt });
   const groups = [...namedGroups(readings)].map(([name, parts]) => {
     const periods = parts.flatMap((part) => part.periods);
     const otherwise = worstOf(parts.map((part) => part.otherwise));
-    return { periods, summary: { name, ...summarise(parts, stateAt(periods, { time, state: otherwise }).state) } };
+    const summary = summarise(parts, stateAt(periods, { time, state: otherwise }).state);
+    return { periods, summary: { name, ...summary, overdueAfter: longestDeadline(parts) } };
   });
   return {
     headline: {
@@ -356,7 +360,7 @@ export function reportWork(
       since,
       lastDoneAt,
       lastOfferedAt: highest(counted.map(({ tally }) => tally.history.lastOfferedAt)) ?? 0,
-      overdueAfter: highest(deadlines.filter((deadline) => deadline < TIME_MAX)),
+      overdueAfter: longestDeadline(own.groups),
       hasBacklog: readings.flatMap((each) => [...each.groups, ...each.details]).some((group) => group.hasBacklog),
       agreement: own.agreement,
       metrics,

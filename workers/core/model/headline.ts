@@ -192,7 +192,7 @@ export type HeadlineReading = LiveSummary & {
  */
 export type WorkReport = {
   readonly headline: HeadlineReading;
-  readonly groups: readonly (LiveSummary & { readonly name: string })[];
+  readonly groups: readonly (LiveSummary & Pick<HeadlineReading, 'overdueAfter'> & { readonly name: string })[];
   readonly outages: readonly RunOutage[];
   /** The periods in which the run (`group` is null) and each group were unhealthy. */
   readonly periods: readonly (Period & { readonly group: string | null })[];

@@ -270,6 +270,18 @@ until: 8s`;
   expect(out).toMatch(/^No outage\.\n.*\nusers: healthy\..*\nmail: no outage\./);
 });
 
+test('groups with late work name their deadlines, by which an endpoint may have more of it than its clients', async () => {
+  const text = `
+parts:
+  users: { is: clients, rate: 20/s, calls: { api/view: 90%, api/export: 10% } }
+  api: { is: service, distribution: constant, endpoints: { view: [{ work: 2ms }], export: [{ work: 200ms }] } }
+events: [{ at: 3s, pause: api }, { at: 9s, resume: api }]
+until: 12s`;
+  const { out } = await say(['run', temporaryFile('endpoints.yaml', text)]);
+  expect(out).toMatch(/^api\/view: .* Deadline 1 s\.$/m);
+  expect(out).toMatch(/^api\/export: .* Deadline 4[.\d]* s\.$/m);
+});
+
 test('the text begins with the answer', async () => {
   expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
     'Stalled since 5.043 s.',

@@ -76,7 +76,9 @@ const hasRecentHarm = ({ recent }: { readonly recent: MeasuredWork }): boolean =
 
 function groupLine(group: WorkReport['groups'][number], report: WorkReport): string {
   const state = isWell(group.state) && hasRecentHarm(group) ? 'no outage' : group.state;
-  return `${group.name}: ${state}. ${workLine(group, report)}`;
+  const isHarmed = group.late + group.overdue > 0;
+  const deadline = isHarmed && group.overdueAfter !== null ? ` Deadline ${seconds(group.overdueAfter)}.` : '';
+  return `${group.name}: ${state}. ${workLine(group, report)}${deadline}`;
 }
 
 /** The state of a run that ends without an outage. */
