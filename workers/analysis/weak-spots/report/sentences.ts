@@ -101,7 +101,7 @@ export class Sentences {
     return formatFigure('Ms', untilMs - this.#baseline.fromMs - forMs);
   }
 
-  /** `470 harmed, in an outage of 18 s` */
+  /** `470 harmed in all, in an outage of 18 s` */
   #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
     if (!count || failedShare === 0) return [];
     const [first, second] = listTold({ findings });
@@ -171,9 +171,10 @@ export class Sentences {
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
     const told = listTold(spot).find((finding) => costOf(finding) > 0);
-    const isLate = told && told.with.late > 0 && told.with.failed <= told.without.failed;
+    const hasLate = told && told.with.late > 0;
+    const fate = !hasLate ? 'failed' : told.with.failed <= told.without.failed ? 'late' : 'harmed';
     const share = formatShare(told ? costOf(told) : failedShare);
-    return failedShare > 0 ? this.#text(isLate ? 'spots.figure.late' : 'spots.figure', { share }) : '';
+    return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
   }
 
   /** `92% → 0%`, with the lost work and the recovery where those change. */
