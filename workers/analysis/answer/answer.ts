@@ -6,7 +6,7 @@ import type { ComparedFigure, RunDifference } from '../../core/model/presentatio
 import { answerLimit, type Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Pausable } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { outagesSince } from '../../core/model/work/recovery.ts';
+import { CALM, outagesSince } from '../../core/model/work/recovery.ts';
 import { listChangedFigures } from './changed-figures.ts';
 import { tellDifferences } from './differences.ts';
 import { findEnd, listResultPlaces, readResult, type ResultReading } from './result-places.ts';
@@ -64,7 +64,11 @@ export function* answerChange(
   return longer ? tell(longer) : atEnd;
 }
 
-const hasOutage = (runs: TwoRuns): boolean => outagesSince(runs.with.report(runs.until), runs.from).length > 0;
+/** An earlier fault's outage counts only while it lasts: it shows nothing of whether this change has been noticed. */
+function hasOutage({ with: changed, from, until }: TwoRuns): boolean {
+  const outages = outagesSince(changed.report(until), from);
+  return outages.some((outage) => outage.from >= from || (outage.to ?? until) > until - CALM);
+}
 
 /** @returns longer runs if the protocol's timers bring news, or else null */
 function* outlastTimers(runs: TwoRuns): Pausable<TwoRuns | null> {

@@ -69,11 +69,14 @@ function weigh({ source, args, wording }: Worded, note: NoteRank | undefined): n
 }
 
 /** How many of the nodes and values of a run's result a note's sentence names. */
-function countInResult({ result, hasEnded }: HappeningsRead, { source, slots, args }: Worded, isNews: boolean): number {
+function countInResult({ result, hasEnded }: HappeningsRead, happening: Worded, isNews: boolean): number {
+  const { source, wording, slots, args } = happening;
   // In ongoing work, routine notes name those nodes too, and numbers match by chance.
   if (!result || source !== 'note' || !(hasEnded || isNews)) return 0;
   const values: unknown[] = Object.values(result).filter((value) => hasEnded || typeof value === 'string');
-  return [...new Set(slots.same)].filter((slot) => values.includes(args[slot])).length;
+  // A caption declares no slots, so its names stand for them.
+  const named = isNews && !wording ? Object.keys(args).filter((slot) => typeof args[slot] === 'string') : slots.same;
+  return [...new Set(named)].filter((slot) => values.includes(args[slot])).length;
 }
 
 /** Whether a happening comes from a timer that was set before an action and fires at its instant, so is no effect. */

@@ -24,6 +24,20 @@ test('an answer waits for the dead interval also if the traffic is lost anyway',
   expect(answer).not.toContain('same routes');
 });
 
+test('an answer waits for the dead interval also if an earlier outage has ended after the action', async () => {
+  const answer = await answerTo('routing-two-ways', ['5s cut A-C', '6s pause D']);
+  expect(answer).toMatch(/^There is no working route from A to B\./);
+});
+
+test('a restarted broker that is not registered yet is not called a leader', async () => {
+  expect(await answerTo('broker-partitions', ['2s crash b1', '5s restart b1'])).not.toContain('b1 ends as the leader');
+});
+
+test('the steps of a broker’s crash follow the partition that it has led', async () => {
+  const steps = await stepsOf('broker-partitions', ['300ms crash c1', '59s crash b2']);
+  expect(steps.slice(-2)).toEqual(['b3 is now the leader of orders-1.', expect.stringContaining('to orders-1')]);
+});
+
 test('a step that is an earlier action of the user says so', async () => {
   const steps = await stepsOf('broker-work-queue', ['1900ms crash w2', '1s cut shop-broker']);
   expect(steps).toContain('Your earlier action: w2 crashes.');
