@@ -7,7 +7,7 @@ import type { AnswerSentence } from '../../../workers/core/model/presentation/an
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import { SECOND } from '../../../workers/core/model/time.ts';
 import { tableGet, type Table } from '../../../workers/core/util/table.ts';
-import { fewScenarios } from '../../../workers/dev/testing/scenarios.ts';
+import { sampleScenarios } from '../../../workers/dev/testing/scenarios.ts';
 import { builtinScenarios, catalog, registry } from '../../../workers/protocols/registry.ts';
 import { endAtAnswer } from '../../../workers/service/contract.ts';
 import { createSimulator } from '../../../workers/service/simulator.ts';
@@ -129,7 +129,7 @@ async function play(scenario: Scenario, seed: number): Promise<number> {
   return statements;
 }
 
-test.each(fewScenarios.map((scenario, seed) => [scenario.id, scenario, seed] as const))(
+test.each(sampleScenarios.map((scenario, seed) => [scenario.id, scenario, seed] as const))(
   'in %s, the steps of each action begin with it, and Next reaches the result',
   async (_id, scenario, seed) => {
     expect.hasAssertions();

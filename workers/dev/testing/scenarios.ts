@@ -10,7 +10,7 @@ function protocolSet({ processes }: Scenario): string {
 }
 
 /** The first scenario of each set of protocols. */
-const sampleScenarios = builtinScenarios.filter(
+export const sampleScenarios = builtinScenarios.filter(
   (scenario) => scenario === builtinScenarios.find((other) => protocolSet(other) === protocolSet(scenario)),
 );
 
