@@ -79,7 +79,7 @@ export function ActionList({ session, hidesEarlier, sentAt, children }: Props): 
           <button
             key={action.number}
             type="button"
-            data-undone={actions.indexOf(action) > last}
+            data-absent={actions.indexOf(action) > last}
             onClick={({ currentTarget }) => {
               currentTarget.closest('section')?.focus();
               show(action);

@@ -77,8 +77,9 @@ export function DroppedFaults({ session }: Pick<Props, 'session'>): ReactNode {
 
 /** Later drags stay: they pass to the branch before the action, where they are the next steps to undo. */
 function undoAction(session: Session): void {
-  const { branches, branch, moves = [] } = session.store.getState();
-  const before = branchWithAncestors(branches, branch).find((info) => !continuesAction(info))?.parent ?? branch;
+  const { branches, branch, moves = [], replaced = {} } = session.store.getState();
+  const first = branchWithAncestors(branches, branch).find((info) => !continuesAction(info))!;
+  const before = replaced[first.branch]?.branch ?? first.parent ?? branch;
   session.store.setState({
     moves: moves.map((move) => (move.branch === branch && !move.isUndone ? { ...move, branch: before } : move)),
   });

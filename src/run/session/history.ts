@@ -50,8 +50,6 @@ function drawingOf(action: Intervention, { runs, parameters, source }: Scenario)
 
 export class RunHistory {
   private readonly session: OpenSession;
-  /** For a branch that leaves out later actions: where the playhead stood in the branch that has them. */
-  private readonly replaced = new Map<BranchId, Stop>();
 
   constructor(session: OpenSession) {
     this.session = session;
@@ -105,7 +103,7 @@ export class RunHistory {
     const { branches, branch, undone = [] } = this.state;
     const info = findBranch(branches, branch);
     if (!info || info.parent === null) return null;
-    const replaced = this.replaced.get(branch);
+    const replaced = this.state.replaced?.[branch];
     this.turnTo(replaced?.branch ?? info.parent, { undone: [...undone, branch], problem: null });
     if (replaced) return replaced;
     if (continuesAction(info)) return this.undo();
@@ -152,11 +150,11 @@ export class RunHistory {
       return null;
     }
     const info = result.value;
-    if (parent !== this.state.branch) this.replaced.set(info.branch, this.here());
     if (info.facts) await options.loadProtocolsOf?.(info.facts);
     this.turnTo(info.branch, {
       branches: [...this.state.branches, info],
       undone: [],
+      ...(parent !== this.state.branch && { replaced: { ...this.state.replaced, [info.branch]: this.here() } }),
       problem: null,
       ...(this.state.isAuto && paceOf(info, this.state.info.scenario)),
     });
@@ -176,7 +174,7 @@ export class RunHistory {
     return { branch: info.branch, event: info.edit?.kind === 'draw' ? -1 : info.forkEvent, time: info.forkTime };
   }
 
-  private here(): Stop {
+  private here() {
     return { branch: this.state.branch, ...this.session.player.screen.playhead };
   }
 }

@@ -191,6 +191,31 @@ describe('two runs side by side', () => {
     expect([done(a), done(b)]).toEqual([[action], inB]);
   });
 
+  test('do not regain an action that was undone before the action in the past', async () => {
+    await a.act(crash);
+    await b.act(policy('maglev'));
+    b.undo();
+    await idle();
+    await standAt(a, 200);
+    await a.act(policy('smooth-wrr'));
+    a.undo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[crash], [crash]]);
+  });
+
+  test('keep the same faults when an action in the past from before the comparison is undone', async () => {
+    pair.end();
+    await a.act(crash);
+    a.player.seekEvent(200);
+    await a.act({ kind: 'crash', node: 'S2' });
+    const made = await createPair(a, { set: { policy: 'maglev' } });
+    if (!made.ok) throw new Error(made.problem.key);
+    b = made.value.runs[1];
+    a.undo();
+    await idle();
+    expect([done(a), done(b)]).toEqual([[], []]);
+  });
+
   test('take back together what was done to both, by name', async () => {
     await a.act(crash);
     await idle();

@@ -81,6 +81,8 @@ export class Pair {
   readonly store: StoreApi<{ readonly focused: OpenSession; readonly actions: number }>;
   /** The actions of both runs, the earliest first. Undo and Redo take one at a time. */
   private readonly actions: ActionBranches[] = [];
+  /** The branches that a run has left to follow the other, the latest last. */
+  private readonly left: ActionBranches = [];
   /** The instances that only one run has and that escape a fault, as far as the user has been told of them. */
   private spared: readonly string[] = [];
   /** The number of actions from before the comparison. */
@@ -133,6 +135,8 @@ export class Pair {
     const state = first.store.getState();
     const { speed, isAuto = false, drawer, tool, selection, hidden = [] } = state;
     second.store.setState({ speed, isAuto, drawer, tool, selection: counterpartSelection(selection, first, second) });
+    // The second run has none of the actions that were replaced before the comparison.
+    first.store.setState({ replaced: {} });
     if (haveSameLayers(state, second.store.getState())) second.store.setState({ hidden });
     this.stops = this.runs.map((run) => run.store.subscribe((now, before) => this.share(run, now, before)));
     for (const run of this.runs) run.pair = this;
@@ -296,8 +300,11 @@ export class Pair {
     const { branches, branch } = other.store.getState();
     const wanted = this.sharedHistory(lead);
     if (this.sharedHistory(other, branch) === wanted) return [other, null];
-    const ofDesign = branches.filter((info) => sourceBranch(branches, info.branch) === sourceBranch(branches, branch));
-    const counterpart = ofDesign.findLast((info) => this.sharedHistory(other, info.branch) === wanted);
+    const left = this.left.filter(({ run }) => run === other);
+    const counterpart = [...branches, ...left]
+      .filter((each) => sourceBranch(branches, each.branch) === sourceBranch(branches, branch))
+      .findLast((each) => this.sharedHistory(other, each.branch) === wanted);
+    this.left.push({ run: other, branch });
     return [other, counterpart ? other.history.switchTo(counterpart.branch) : null];
   }
 

@@ -135,6 +135,8 @@ type HistoryState = {
   readonly branch: BranchId;
   /** The redo stack: the branches that were undone, the latest last. */
   readonly undone?: readonly BranchId[];
+  /** For each branch that leaves out later actions: the place that Undo returns to, in the branch that has them. */
+  readonly replaced?: Readonly<Record<BranchId, Playhead & { readonly branch: BranchId }>>;
   readonly moves?: readonly Move[];
   readonly drafts: readonly Draft[];
   /** The branches that were made only to illustrate weak spots. */
