@@ -139,6 +139,20 @@ test.each([
   },
 );
 
+test.each([
+  ['a part that other clients saturate', 'db'],
+  ['itself', 'api/quick'],
+])('threads that are busy with their own work are the limit, although they sometimes wait for %s', (_what, call) => {
+  const endpoints = { slow: [{ work: '40ms' }, { call, share: '5%' }], quick: [{ work: '1ms' }] };
+  const parts = {
+    users: { is: 'clients', users: 20, think: '10ms', calls: 'api/slow' },
+    api: { is: 'service', count: 2, workers: 4, blocking: true, endpoints },
+    batch: { is: 'clients', rate: '85/s', calls: 'db' },
+    db: { is: 'service', workers: 1, work: '9.9ms', distribution: 'constant' },
+  };
+  expect(runYaml(JSON.stringify({ parts, links: { latency: 0 }, until: '10s' })).limit?.name).toBe('api');
+});
+
 test('where no load holds there is a cause, and no limit', async () => {
   const system = `
 parts:

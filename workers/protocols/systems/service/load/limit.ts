@@ -10,7 +10,7 @@ import { MILLISECOND, SECOND } from '../../../../core/model/time.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { chargesInPeriod } from './cause.ts';
 import { partName } from './locate.ts';
-import { shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
+import { measureFlows, shareOfPeriod, workingInstances, type Part, type Period } from './parts.ts';
 
 /** How near a part is to the capacity of its workers, its pools or its rate limit. `load` counts its queue too. */
 export function saturationOfPart({ name, nodes, config }: Part, counts: PartLoad, period: Period): Saturation {
@@ -42,13 +42,22 @@ export function saturationsOfLink(name: string, { first, last }: Period): readon
 const isFull = ({ reason }: { readonly reason: string }): boolean =>
   ['waiting', 'pool', 'refusing', 'connections'].includes(reason);
 
-/** The parts whose workers or connections wait in a saturated part's queue. More of them would only wait there too. */
+/**
+ * The parts whose workers or connections wait at a saturated part, which has most of its load from them. More of them
+ * would only wait there too.
+ */
 function listBlocked(saturations: readonly Saturation[], period: Period): string[] {
   const saturated = saturations.filter(({ utilisation }) => utilisation >= SATURATED).map(({ name }) => name);
-  return chargesInPeriod(period)
-    .filter((charge) => charge.time > 0 && isFull(charge) && saturated.includes(charge.part))
-    .flatMap(({ via, blocked }) => (blocked ? via.slice(0, via.indexOf(blocked.node) + 1) : []))
-    .map((node) => partName(period.query.worldView, node));
+  const queues = chargesInPeriod(period).filter(
+    (each) => each.time > 0 && isFull(each) && saturated.includes(each.part),
+  );
+  const flows = measureFlows(period).toSorted((a, b) => b.rate - a.rate);
+  const mainCallerOf = (part: string) => flows.find(({ to }) => to === part)?.from;
+  return queues.flatMap(({ part, via, blocked }) => {
+    const way = [...via.map((node) => partName(period.query.worldView, node)), part];
+    const mainFrom = way.findLastIndex((name, at) => at === 0 || mainCallerOf(name) !== way[at - 1]);
+    return way.slice(mainFrom, blocked ? via.indexOf(blocked.node) + 1 : 0).filter((name) => name !== part);
+  });
 }
 
 /**
