@@ -171,6 +171,18 @@ describe('any action has an answer', () => {
     expect(total('with')).toBe(total('without'));
   });
 
+  test('no count is negative where more work is offered, and some of it fails', () => {
+    const system = `
+parts:
+  users: { is: clients, rate: 40/s, calls: api }
+  api: { is: service, workers: 200, errors: 0.3%, work: 200ms }
+seed: 4
+until: 8s
+`;
+    const { figures } = answerFile(system, '{ at: 3s, do: { configure: users, set: { rate: 160/s } } }');
+    expect(figures.find(({ name }) => name === 'pending')!.without).toBeGreaterThanOrEqual(0);
+  });
+
   test('an overload has one sentence of figures, and no row with another total of its requests', () => {
     const { sentences, figures } = answerFile(SHOP, '{ at: 1s, do: { configure: users, set: { rate: 2000/s } } }');
     expect(sentences.map(({ key }) => key)).toEqual(['answer.work.worse', 'answer.outage.lasts']);

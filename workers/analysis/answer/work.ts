@@ -33,8 +33,6 @@ const formatCount = (count: number): string => formatFigure('', count);
 
 const countInTime = (counts: GroupCounts): number => counts.judged - countBad(counts);
 
-const countPending = (counts: GroupCounts): number => counts.offered - counts.judged;
-
 /**
  * The sentence for a finding: about delay, about how much work is offered, or else about harmed units.
  * @param isStalled an outage is told too, so the counts stand without a verdict
@@ -135,12 +133,18 @@ function hasUnclearDelay({ size, without: { delayMeanMs: before }, with: { delay
 }
 
 /** The rows for one finding: its mean delay if `showsDelay`, and its counts if the bad or the offered work differs. */
-function listFigures(finding: Finding, findings: readonly Finding[], showsDelay: boolean): ComparedFigure[] {
+function listFigures(
+  finding: Finding,
+  findings: readonly Finding[],
+  showsDelay: boolean,
+  unitsOf: UnitsOf,
+): ComparedFigure[] {
   const { kind, without, with: now } = finding;
   const delay = { name: 'delayMeanMs', without: without.delayMeanMs, with: now.delayMeanMs };
   // Only a sentence about late work names the deadline.
   const name = without.late + now.late > 0 ? 'doneInTime' : 'done';
-  const pending = { name: 'pending', without: countPending(without), with: countPending(now) };
+  const [usual, units] = unitsOf(finding.group);
+  const pending = { name: 'pending', without: usual.offered - without.judged, with: units.offered - now.judged };
   const rest = [{ name, without: countInTime(without), with: countInTime(now) }, pending];
   const counts = [
     { name: 'failed', without: without.failed, with: now.failed },
@@ -272,8 +276,8 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const doubt: AnswerSentence[] = mayBeChance ? [{ key: 'answer.work.chance', args: {} }] : [];
   const others = listOthers(told, findings).map((other) => figureOf(other, findings));
   // Beside the rows of other groups, a row has to name its own.
-  const own =
-    others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, told.kind === 'slower' || mayBeChance);
+  const showsDelay = told.kind === 'slower' || mayBeChance;
+  const own = others.length > 0 ? [figureOf(told, findings)] : listFigures(told, findings, showsDelay, unitsOf);
   const needsHeading = own.some(({ label }) => !label) && findings.some((each) => each.group.name !== told.group.name);
   return {
     sentences: [sentence, ...tellLate(told, sentence), ...doubt, ...recovery],
