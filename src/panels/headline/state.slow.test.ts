@@ -129,6 +129,14 @@ test('a stalled consumer is named beside the figures of clients that are served'
   expect(strip).toMatchObject({ state: 'billing is stalled', reliability: '100%', period: 'last 1 s' });
 });
 
+test('a silence late in an outage is no stall until it has lasted for half of it, as in `run`', () => {
+  const usual = builtinScenarios.find(({ id }) => id === 'system-checkout')!;
+  const interventions = [happens('own', 3 * SECOND, { kind: 'crash', node: 'db' })];
+  const tape = computeTape({ ...usual, interventions }, 10 * SECOND);
+  expect(readStrip(tape, 4.7 * SECOND)).toMatchObject({ state: expect.stringMatching(/^Failing/), period: 'last 1 s' });
+  expect(readStrip(tape, 8 * SECOND).state).toBe('Stalled');
+});
+
 test('a stall is not dated by the earlier outage of a consumer', () => {
   const text = `
     parts:

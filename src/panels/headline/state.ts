@@ -13,6 +13,7 @@ import { MILLISECOND, type Nanoseconds } from '../../../workers/core/model/time.
 import { isCutShort } from '../../../workers/core/model/work/measure.ts';
 import { findRecovery } from '../../../workers/core/model/work/recovery.ts';
 import { covers, isWell, type WorkState } from '../../../workers/core/model/work/state.ts';
+import { maxBy } from '../../../workers/core/util/list.ts';
 import { formatCount, formatDuration, shortInstant } from '../../base/i18n/format.ts';
 import { type Translate } from '../../base/i18n/text.ts';
 import type { IconName } from '../../base/ui/icons.tsx';
@@ -131,9 +132,9 @@ function describeFact(report: WorkReport, text: Translate): string {
   }
   if (lastOutage?.to === null) return describeLasting(lastOutage, report, text);
   if (overdue > recent.overdue) return countOverdue(headline, text);
-  // The failures of an async callee make no outage, and are in none of the counts above.
-  const failing = report.groups.find((group) => group.recent.failed > 0);
-  if (failing && recent.failed === 0) {
+  // The counts above are the clients'. Another group, such as an async callee, may fail without an outage.
+  const failing = maxBy(report.groups, (group) => group.recent.failed);
+  if (failing?.recent.failed && recent.failed === 0) {
     const counts = text('headline.fate.failed', { count: formatCount(failing.recent.failed) });
     return text('headline.in-groups', { groups: failing.name, counts });
   }

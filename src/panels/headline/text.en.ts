@@ -94,7 +94,7 @@ export const texts = {
   'headline.groups.overlap': 'Some work counts in several groups, such as a message that no broker has routed.',
   'headline.groups': 'Groups, so far',
   'headline.group': 'Group',
-  'headline.deadline': 'Late after',
+  'headline.deadline': 'Deadline',
   'headline.count.done': 'Done',
   'headline.count.late': 'Of these, late',
   'headline.count.failed': 'Failed',

@@ -77,7 +77,8 @@ export function* reportLive(tape: Tape, { world, folds }: Kernel, time: Nanoseco
   const stalls = present.filter(({ state }) => state === 'stalled');
   // A stall shows from the last answer on, unless other work is still being answered.
   const lastDoneAt = atPlayhead.headline.lastDoneAt ?? -1;
-  const silentFrom = stalls.some(({ from }) => lastDoneAt <= (from + time) / 2) ? lastDoneAt + 1 : 0;
+  const isSilent = stalls.some(({ from, countsFrom = 0 }) => time >= countsFrom && lastDoneAt <= (from + time) / 2);
+  const silentFrom = isSilent ? lastDoneAt + 1 : 0;
   const stateSince = Math.min(time, Math.max(findLastEdge(hindsight.outages, time), silentFrom));
   const recentFrom = Math.max(stateSince, windowBefore(time, folds.subject.window));
   // The packets of a large network are not worth a replay.

@@ -255,7 +255,7 @@ parts:
 events: [{ at: 3s, crash: worker }]
 until: 8s`;
   const { out } = await say(['run', temporaryFile('dead-consumer.yaml', text)]);
-  expect(out).toMatch(/^Stalled since 3\.\d+ s \(worker\)\.\n/);
+  expect(out).toMatch(/^Outage since 3\.\d+ s: worker is stalled\.\n/);
 });
 
 test('a run whose async callee is dead has no outage, but is not called healthy', async () => {
@@ -267,7 +267,7 @@ parts:
 events: [{ at: 3s, crash: mail }]
 until: 8s`;
   const { out } = await say(['run', temporaryFile('dead-callee.yaml', text)]);
-  expect(out).toMatch(/^No outage\.\n.*\nusers: healthy\..*\nmail: no outage\./);
+  expect(out).toMatch(/^No outage\.\n.*\nusers: healthy\..*\nmail: \d+ offered/);
 });
 
 test('groups with late work name their deadlines, by which an endpoint may have more of it than its clients', async () => {

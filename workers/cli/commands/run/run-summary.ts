@@ -18,7 +18,7 @@ import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import type { PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
-import { isWell, worstOf } from '../../../core/model/work/state.ts';
+import { isWell } from '../../../core/model/work/state.ts';
 import { table, linesText } from '../../system/terminal.ts';
 import type { Kernel } from '../../../core/kernel/kernel.ts';
 import { formatReliability } from '../../../core/util/share.ts';
@@ -75,10 +75,10 @@ function silenceNote({ state, pending, recent, lastDoneAt }: WorkReport['headlin
 const hasRecentHarm = ({ recent }: { readonly recent: MeasuredWork }): boolean => (recent.onTime ?? 1) < 1;
 
 function groupLine(group: WorkReport['groups'][number], report: WorkReport): string {
-  const state = isWell(group.state) && hasRecentHarm(group) ? 'no outage' : group.state;
+  const state = isWell(group.state) && hasRecentHarm(group) ? '' : ` ${group.state}.`;
   const isHarmed = group.late + group.overdue > 0;
   const deadline = isHarmed && group.overdueAfter !== null ? ` Deadline ${seconds(group.overdueAfter)}.` : '';
-  return `${group.name}: ${state}. ${workLine(group, report)}${deadline}`;
+  return `${group.name}:${state} ${workLine(group, report)}${deadline}`;
 }
 
 /** The state of a run that ends without an outage. */
@@ -89,12 +89,14 @@ function wellLine({ headline, groups, outages }: WorkReport): string {
   return `${stateNames[headline.state]} at the end, ${outages.length === 0 ? 'no outage' : past}`;
 }
 
-/** The state of a run that ends in an outage: that of its worst groups, which are named unless they are all. */
-function troubleLine({ headline, groups }: WorkReport): string {
-  const worst = worstOf([headline, ...groups].map(({ state }) => state));
-  const names = groups.filter(({ state }) => state === worst).map(({ name }) => name);
-  const scope = names.length > 0 && names.length < groups.length ? ` (${names.join(', ')})` : '';
-  return `${stateNames[worst]} since ${seconds(headline.since ?? 0)}${scope}.`;
+/** The state of a run that ends in an outage. No one word is true of groups that suffer in different ways. */
+function troubleLine({ headline, groups, outages }: WorkReport): string {
+  const unwell = groups.filter(({ state }) => !isWell(state));
+  if (unwell.every(({ state }) => state === headline.state)) {
+    return `${stateNames[headline.state]} since ${seconds(headline.since ?? 0)}.`;
+  }
+  const states = unwell.map(({ name, state }) => `${name} is ${stateNames[state].toLowerCase()}`);
+  return `Outage since ${seconds(outages.at(-1)!.from)}: ${states.join(', ')}.`;
 }
 
 function stateLine(report: WorkReport, unit: HeadlineUnit, hasErrors: boolean): string {
@@ -164,7 +166,7 @@ function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): s
 
 function bottleneckLines({ cause, warning }: SystemLoad): readonly string[] {
   const failed = cause && cause.reason !== 'down' ? cause.failed : 0;
-  const harm = failed > 0 ? `, and ${failed} failed there` : '';
+  const harm = failed > 0 ? `, with ${failed} ${failed === 1 ? 'failure' : 'failures'} there` : '';
   return warning ? [`${warning.text.en}${harm}.`] : [];
 }
 
