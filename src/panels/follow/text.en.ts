@@ -14,7 +14,7 @@ export const texts = {
   'follow.slowest': 'Follow the slowest',
   'follow.typical': 'Follow a typical one',
   'follow.failed': 'Follow one that failed',
-  'follow.overdue': 'Follow an overdue one',
+  'follow.overdue': 'Follow a waiting one',
   'follow.lost': 'Follow a lost write',
   'follow.none': 'No request or message of the workload was found for this.',
   'follow.question': 'What happens to it?',

@@ -28,7 +28,8 @@ export const texts = {
   'patterns.handle.sentence':
     '<n>{node}</n> receives message <b>{message}</b> from <n>{origin}</n>, and needs <b>{takes}</b> ms to handle it.',
   'patterns.next.sentence': '<n>{node}</n> takes message <b>{message}</b> from <n>{origin}</n> out of its queue.',
-  'patterns.next.why': '<v>waited</v>= <b>{waited}</b> ms, takes <b>{takes}</b> ms; still waiting <b>{waiting}</b>',
+  'patterns.next.why':
+    '<v>waited behind others</v>= <b>{waited}</b> ms, takes <b>{takes}</b> ms; still waiting <b>{waiting}</b>',
   'patterns.handled.sentence': '<n>{node}</n> has finished handling message <b>{message}</b> from <n>{origin}</n>.',
   'patterns.handled.why': '<v>waiting and handling</v>= <b>{took}</b> ms; left to handle <b>{waiting}</b>',
   'patterns.wait.sentence':

@@ -27,7 +27,8 @@ export const texts = {
   'patterns.handle.sentence':
     '<n>{node}</n> 收到 <n>{origin}</n> 的消息 <b>{message}</b>，处理需要 <b>{takes}</b> ms。',
   'patterns.next.sentence': '<n>{node}</n> 从队列里取出 <n>{origin}</n> 的消息 <b>{message}</b>。',
-  'patterns.next.why': '<v>排队</v>= <b>{waited}</b> ms，处理需 <b>{takes}</b> ms；还有 <b>{waiting}</b> 条在等',
+  'patterns.next.why':
+    '<v>等前面的消息</v>= <b>{waited}</b> ms，处理需 <b>{takes}</b> ms；还有 <b>{waiting}</b> 条在等',
   'patterns.handled.sentence': '<n>{node}</n> 处理完了 <n>{origin}</n> 的消息 <b>{message}</b>。',
   'patterns.handled.why': '<v>在此停留</v> <b>{took}</b> ms；还有 <b>{waiting}</b> 条待处理',
   'patterns.wait.sentence': '<n>{node}</n> 正忙，<n>{origin}</n> 的消息 <b>{message}</b> 只能排队。',

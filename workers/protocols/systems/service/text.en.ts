@@ -45,7 +45,7 @@ export const texts = {
   'service.queue.sentence': '<n>{node}</n> has no free worker or connection, so the request waits.',
   'service.queue.why': '<v>waiting</v>= <b>{waiting}</b>',
   'service.work.sentence': '<n>{node}</n> starts working on {trace}.',
-  'service.work.why': '<v>waited</v>= {waited} ms, <v>work</v>= <b>{takes}</b> ms',
+  'service.work.why': '<v>waited behind others</v>= {waited} ms, <v>work</v>= <b>{takes}</b> ms',
   'service.cache.sentence': '<n>{node}</n> looks for {key} in its entries.',
   'service.cache.sentence_hit': 'Cache hit: <n>{node}</n> has {key}, and answers at once.',
   'service.cache.sentence_miss': 'Cache miss: <n>{node}</n> has to fetch {key}.',

@@ -41,7 +41,7 @@ export const texts = {
   'service.queue.sentence': '<n>{node}</n> 没有空闲的工作线程或连接，请求开始排队。',
   'service.queue.why': '<v>排队数</v>= <b>{waiting}</b>',
   'service.work.sentence': '<n>{node}</n> 开始处理 {trace}。',
-  'service.work.why': '<v>排队</v>= {waited} ms，<v>处理</v>= <b>{takes}</b> ms',
+  'service.work.why': '<v>等前面的请求</v>= {waited} ms，<v>处理</v>= <b>{takes}</b> ms',
   'service.cache.sentence': '<n>{node}</n> 在缓存里查找 {key}。',
   'service.cache.sentence_hit': '缓存命中：<n>{node}</n> 存有 {key}，直接响应。',
   'service.cache.sentence_miss': '缓存未命中：<n>{node}</n> 需要回源取 {key}。',
