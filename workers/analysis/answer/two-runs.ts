@@ -148,11 +148,11 @@ const sendsProbes = (kernel: Kernel): boolean => listStreams(kernel).length > 0;
 /** Whether only a timer keeps a run from coming to rest: it has no work, or only the test packets of a routing run. */
 export const isIdle = (kernel: Kernel): boolean => kernel.world.foreground === 0 || sendsProbes(kernel);
 
-/** Extends the runs while a silent fault waits for a timer: the changed run is not at rest, and the other is idle. */
+/** Extends the runs while a silent fault waits for a timer: a run is not at rest, and the one without the change is idle. */
 export function outlastDetection(runs: TwoRuns): Pausable<TwoRuns> {
   const { kernel } = runs.with;
   const patience = isIdle(runs.without.kernel) ? DETECTION_SETTLINGS * kernel.settling : 0;
-  return extend(runs, (_report, elapsed) => !kernel.settled && elapsed < patience);
+  return extend(runs, (_report, elapsed) => !(kernel.settled && runs.without.kernel.settled) && elapsed < patience);
 }
 
 /** How long a sender may stay silent after a repair: as long as the outage has lasted, since it doubles each wait. */

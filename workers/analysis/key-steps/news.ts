@@ -58,7 +58,7 @@ export function isNewsAgainst(run: HappeningsRead, other: HappeningsRead): (happ
   for (const each of other.happenings) {
     if (queueOf(each) > (usualQueues.get(each.topic) ?? 0)) usualQueues.set(each.topic, queueOf(each));
   }
-  const isInOther = occursIn(other);
+  const isInOther = happensAnyway(run, other);
   return (happening) => {
     if (queueOf(happening)) return queueOf(happening) > 2 * (usualQueues.get(happening.topic) ?? 1);
     return countOf(happening) >= 2 * usualCountOf(happening) && !isInOther(happening);

@@ -29,6 +29,15 @@ test('an answer waits for the dead interval also if an earlier outage has ended 
   expect(answer).toMatch(/^There is no working route from A to B\./);
 });
 
+test('the answer to a resume waits for the dead interval in the run without it', async () => {
+  expect(await answerTo('routing-ring', ['12s pause R4', '16s resume R4'])).toMatch(/^R1 can reach R2\./);
+});
+
+test('the flood of an earlier pause is no step of a repair, although it crosses the repaired link', async () => {
+  const steps = await stepsOf('routing-ring', ['12s pause R4', '13s restore R1-R2']);
+  expect(steps.join()).not.toContain('lost a neighbour');
+});
+
 test('a restarted broker that is not registered yet is not called a leader', async () => {
   expect(await answerTo('broker-partitions', ['2s crash b1', '5s restart b1'])).not.toContain('b1 ends as the leader');
 });
