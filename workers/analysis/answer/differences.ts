@@ -16,12 +16,12 @@ const nothing: Told = { sentences: [], figures: [] };
 /** The sentences that compare how much work is offered. */
 const OF_AMOUNT: readonly unknown[] = ['answer.work.offered', 'answer.work.more', 'answer.work.fewer'];
 
-function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence | null {
-  if (broken !== undefined) return { key: 'answer.check.fails', args: { violation: broken } };
-  if (mended !== undefined) return { key: 'answer.check.mended', args: { violation: mended } };
+function tellChecks({ broken: [broken], mended: [mended] }: Effect, runs: TwoRuns): AnswerSentence[] {
+  if (broken !== undefined) return [{ key: 'answer.check.fails', args: { violation: broken } }];
   // A check that failed before the change belongs to an earlier action.
   const [failed] = listFailedChecks(runs.with.kernel, runs.from);
-  return failed === undefined ? null : { key: 'answer.check.same', args: { violation: failed } };
+  const tell = (key: AnswerSentence['key'], violation?: string) => (violation ? [{ key, args: { violation } }] : []);
+  return [...tell('answer.check.mended', mended), ...tell('answer.check.same', failed)];
 }
 
 /** Compares when a finite job's last message arrives in each run. Such a job has too few units for a mean delay. */
@@ -88,7 +88,7 @@ export function tellDifferences(runs: TwoRuns): Told {
   // A stopped sender explains another amount of work, so it comes first, in place of the result.
   const results = sender && isOfAmount ? [sender] : tellResults(runs, isUntried || isWorkChanged);
   const fixed = isWorkChanged || cost.harm ? tellFixedServer(runs) : null;
-  const told = [tellChecks(effect, runs), ...results, tellLostLeaders(runs), fixed, ...cost.sentences, sender];
+  const told = [...tellChecks(effect, runs), ...results, tellLostLeaders(runs), fixed, ...cost.sentences, sender];
   const found = [...new Set(told)].filter((each) => each !== null);
   if (isIdle && (found.length === 0 || isUntried)) {
     found.push({ key: 'answer.work.idle', args: {}, words: { work: nameWork(group, []) } });

@@ -60,7 +60,8 @@ function findRemaining(changed: readonly Fate[], { from, harm, sentences }: RunD
 function listOfGroup(fates: Fates, { harmed, until }: RunDifference): Fate[] {
   const { folds, world } = fates.kernel;
   const units = folds.accounts(world).map(({ account }, at) => (at === 0 ? folds.subject.unit : account.headline.unit));
-  const alike = fates.list(until).filter(({ account }) => !harmed || units[account] === harmed.unit);
+  const endpoint = harmed?.kind === 'endpoint' ? harmed.name : undefined;
+  const alike = fates.list(until, endpoint).filter(({ account }) => !harmed || units[account] === harmed.unit);
   const hasOwn = alike.some(({ group }) => group === harmed?.name);
   return alike.filter(({ group }) => !hasOwn || group === harmed?.name || !isNamed(group));
 }

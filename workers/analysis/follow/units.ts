@@ -87,12 +87,17 @@ export class Fates {
     return news;
   }
 
-  /** All work that has begun before a time, with its fate by then: the replay may have gone further. */
-  list(until: Nanoseconds): Fate[] {
+  /**
+   * All work that has begun before a time, with its fate by then: the replay may have gone further.
+   * @param endpoint only the clients' requests to this one, which counts each as a unit of its own from the same time
+   */
+  list(until: Nanoseconds, endpoint?: string): Fate[] {
     const isWork = countsAsWork(this.kernel);
-    this.take(null, isWork);
-    return [...this.ended.values(), ...judgeOpen(this.kernel, until).filter(isWork)]
-      .filter(({ since }) => since < until)
+    this.take(null, (fate) => isWork(fate) || fate.group === endpoint);
+    const all = [...this.ended.values(), ...judgeOpen(this.kernel, until)];
+    const starts = new Set(all.flatMap(({ group, since }) => (group === endpoint ? since : [])));
+    return all
+      .filter((fate) => isWork(fate) && fate.since < until && (!endpoint || starts.has(fate.since)))
       .map((fate) => (fate.time > until ? { ...fate, how: 'waiting', time: until, event: null } : fate));
   }
 }

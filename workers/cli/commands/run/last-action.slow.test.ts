@@ -38,6 +38,31 @@ test('the flood of an earlier pause is no step of a repair, although it crosses 
   expect(steps.join()).not.toContain('lost a neighbour');
 });
 
+test('the example for an endpoint is one of its own requests', async () => {
+  const text = `
+parts:
+  web: { is: clients, rate: 50/s, calls: { shop/browse: 80%, shop/buy: 20% } }
+  shop:
+    is: service
+    count: 2
+    workers: 6
+    endpoints:
+      browse: [{ work: 5ms }, { call: redis, otherwise: db }]
+      buy: [{ work: 8ms }, pay, { call: db, write: true }]
+  pay: { is: service, workers: 4, work: 80ms }
+  redis: { is: cache, ttl: 20s }
+  db: { is: database, work: 6ms }
+until: 60s`;
+  const answer = await answerTo(temporaryFile('shop.yaml', text), ['10s crash redis', '18s restart redis']);
+  expect(answer).toMatch(/requests to shop\/browse .* this would happen/);
+  expect(answer).not.toContain('pay');
+});
+
+test('an answer that a failed check is mended names the check that still fails', async () => {
+  const answer = await answerTo('maelstrom-broadcast', ['3s crash n1', '8s restart n1']);
+  expect(answer).toMatch(/^This no longer happens: .*\. .*, with or without the change\./);
+});
+
 test('a restarted broker that is not registered yet is not called a leader', async () => {
   expect(await answerTo('broker-partitions', ['2s crash b1', '5s restart b1'])).not.toContain('b1 ends as the leader');
 });

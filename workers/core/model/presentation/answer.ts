@@ -92,7 +92,7 @@ export type RunDifference = {
   /** What the sentences tell of the work: more of it `fails` or `waits`, it `improves`, or bad work `remains`. */
   readonly harm?: 'fails' | 'waits' | 'improves' | 'remains' | undefined;
   /** The group whose work that is. */
-  readonly harmed?: { readonly name: string; readonly unit: string };
+  readonly harmed?: { readonly name: string; readonly unit: string; readonly kind: string };
   /** For a written answer: one for each of the `figures`. */
   readonly tracks?: readonly FigureTrack[];
   /** The time of the action, or 0 for a change that begins the run again. */
