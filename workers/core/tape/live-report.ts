@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../model/time.ts';
 import { isClearUntil } from '../model/work/judge.ts';
 import { hasEnoughForRate, windowBefore } from '../model/work/measure.ts';
 import { joinOutages } from '../model/work/outages.ts';
-import { covers, type Period } from '../model/work/state.ts';
+import { covers } from '../model/work/state.ts';
 import { tableValues } from '../util/table.ts';
 import { PAUSE_EVENTS, type Pausable, type Tape } from './tape.ts';
 
@@ -35,9 +35,9 @@ function findLastEdge(outages: readonly RunOutage[], time: Nanoseconds): Nanosec
 
 /** An outage that the tape's end knows, as it stood at an earlier report: with those counts, and perhaps not over. */
 function outageSoFar(
-  { from, to, cause, hasStopped }: RunOutage,
+  { from, to, cause, hasStopped, groups: all }: RunOutage,
   { headline, outages }: WorkReport,
-  periods: readonly Period[],
+  periods: WorkReport['periods'],
 ): RunOutage {
   const lasts = periods.some((period) => period.from <= (to ?? Infinity) && covers(period, headline.time));
   const begun = {
@@ -47,7 +47,9 @@ function outageSoFar(
     ...(hasStopped && { hasStopped }),
   };
   const known = outages.filter((part) => part.from <= (to ?? Infinity) && from <= (part.to ?? Infinity));
-  return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups: [] }, ...known]), ...begun };
+  const own = periods.filter((period) => from <= period.from && period.from <= Math.min(headline.time, to ?? Infinity));
+  const groups = all.filter((name) => own.some(({ group }) => group === name));
+  return { ...joinOutages([{ ...begun, failed: 0, late: 0, overdue: 0, groups }, ...known]), ...begun, groups };
 }
 
 /**
