@@ -11,7 +11,7 @@ export const texts = {
   'messages.role.down': 'down',
   'messages.state.unsent': 'to send',
   'messages.state.unconfirmed': 'no ack yet',
-  'messages.state.expected': 'not received',
+  'messages.state.expected': 'not here',
   'messages.state.queued': 'waiting',
   'messages.state.arrived': 'arrived',
   'messages.share': '{name} has handled {count}',

@@ -11,7 +11,7 @@ export const texts = {
   'messages.role.down': '已宕机',
   'messages.state.unsent': '待发送',
   'messages.state.unconfirmed': '尚未确认',
-  'messages.state.expected': '未收到',
+  'messages.state.expected': '此处没有',
   'messages.state.queued': '等待中',
   'messages.state.arrived': '已送达',
   'messages.share': '{name} 已处理 {count} 条',

@@ -16,7 +16,7 @@ const cells = {
 } as const;
 const on = ['replication.ask', 'replication.done', 'replication.stale'] as const;
 
-/** @param isNewest whether it is the newest primary: a confirmed write that this one lacks is lost */
+/** @param isNewest whether it is the newest primary, and up: a confirmed write that this one lacks is lost */
 function showLog(
   rows: MessageRows,
   row: RowName,
@@ -63,7 +63,7 @@ export const replicationMessages: ChartFold<readonly MessageRow[]> = {
     for (const client of clients) {
       for (const server of servers) {
         const role = worldView.isUp(server.node) ? (server.role === 'primary' ? 'primary' : 'replica') : 'down';
-        showLog(rows, { ...client, holder: server.node, role }, client, server, server === newest);
+        showLog(rows, { ...client, holder: server.node, role }, client, server, server === newest && role !== 'down');
       }
     }
     return rows.reading;
