@@ -265,7 +265,7 @@ test('a weight under round-robin is named, and said to be ignored', async ({ pag
 });
 
 test('under the answer to a later action, the repair of an earlier fault names its node', async ({ page }) => {
-  await openScenario(page, 'balance-round-robin', '2 s');
+  await openScenario(page, 'balance-turns', '2 s');
   await node(page, 'S2').press('Shift+F10');
   await page
     .getByRole('menuitem', { name: /^Crash/ })
@@ -273,6 +273,7 @@ test('under the answer to a later action, the repair of an earlier fault names i
     .click();
   await expect(inCard(page, 'Restart the node')).toBeVisible(WORK);
   await goTo(page, '3 s');
-  await button(page, 'Add a server').click();
+  await node(page, 'S3').press('Enter');
+  await button(page, /^More: weight/i).click();
   await expect(inCard(page, 'Restart S2')).toBeVisible(WORK);
 });
