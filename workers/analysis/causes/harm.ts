@@ -8,7 +8,6 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { isNamed } from '../../core/model/work/account.ts';
 import { DEADLINE_MIN } from '../../core/model/work/judge.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
-import { isSameJson } from '../../core/util/canonical.ts';
 import { follow } from '../follow/follow.ts';
 import { delayOf, type Fate, type Fates } from '../follow/units.ts';
 import { findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
@@ -76,7 +75,12 @@ function findExamples([usual, changed]: readonly [Fates, Fates], answer: RunDiff
   if (harm === 'fails' || harm === 'waits') {
     // A unit that is on time when the run ends is only under way, and has no fate to tell.
     const judged = now.filter(({ how, isLate }) => how !== 'waiting' || isLate);
-    const alike = judged.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
+    // A unit that began before the change, and is not done in time without it either, would tell of an earlier fault.
+    const earlier = before.filter(({ since, how, isLate }) => since < from && (how !== 'done' || isLate));
+    // Such a unit may have another name in each run, but has the same start.
+    const harmedAnyway = new Set(earlier.map(({ since }) => since));
+    const own = judged.filter(({ since }) => !harmedAnyway.has(since));
+    const alike = own.filter(({ how }) => (how === 'failed') === (harm === 'fails'));
     // Beside units that miss their deadline, one that is only slower may be so by chance.
     const late = alike.filter(({ isLate }) => isLate);
     const units = findHarmed(before, harm === 'waits' ? late : alike, from);
@@ -115,21 +119,17 @@ function* followExample(
   // A wait for a fault that both runs have is no harm of the change.
   const suspects = { harmed: targets ?? [], spared: targets, remaining: undefined }[role];
   const earlier = unchanged.setup.interventions.filter(({ at }) => at.time <= from);
+  // The timers that the run without the change waits for would read as those of the run with it.
+  const [source, words] = role === 'spared' ? [unchanged, { ...wording, timers: {} }] : [tape, wording];
   let followed: Followed | null = null;
   for (const unit of units) {
-    followed = yield* follow(role === 'spared' ? unchanged : tape, { unit, hasActed: false, suspects }, wording, until);
+    followed = yield* follow(source, { unit, hasActed: false, suspects }, words, until);
     if (!targets || earlier.length === 0 || meetsTarget(followed, targets)) break;
     // What another fault does to a unit is nothing that this repair spares it.
     const hitEarlier = earlier.flatMap((each) => listHit(each.do));
     if (role === 'spared' && meetsTarget(followed, hitEarlier)) followed = null;
   }
   return followed;
-}
-
-/** Whether a unit met one of its reasons before the change at `time`. Without steps, it met them at its start. */
-function wasHarmedBefore({ unit, steps, reasons }: Followed, time: Nanoseconds): boolean {
-  if (steps.length === 0) return unit.since < time;
-  return steps.some(({ first, sentence }) => first.time < time && reasons.some((each) => isSameJson(each, sentence)));
 }
 
 /** A failed check, and a result that names what is missing, are causes themselves. */
@@ -174,7 +174,7 @@ export function* findCause(
   const outage = tellsOutage && findOutage(fates[0].kernel, fates[1].kernel, answer);
   const timers = outage && (yield* tellTimers(tape, outage, wording));
   if (timers) return { example, cause: [timers] };
-  if (!followed?.reasons.length || (role === 'harmed' && wasHarmedBefore(followed, answer.from))) return {};
+  if (!followed?.reasons.length) return {};
   const { account } = source.head.folds.accounts(source.head.world)[followed.unit.account]!;
   const told = [introduceExample(account.headline.unit, role, followed.unit.since), ...followed.reasons];
   return role === 'harmed' ? { example, cause: told } : { example, afterword: told };

@@ -427,6 +427,22 @@ describe('an answer says why', () => {
     expect(await cause()).toBeUndefined();
   });
 
+  test('a write that a cut has stranded is no example of what a later commit does', async () => {
+    const { act, send, answer, cause } = await open('raft-leader-crash');
+    await act(1000, isolate('raft-leader-crash', 'S1'));
+    await send(3000, 'S5');
+    expect((await answer()).harm).toBe('fails');
+    expect(await cause()).toBeUndefined();
+  });
+
+  test('a repair does not tell the timers that only the run without it waits for', async () => {
+    const { act, answer } = await open('routing-nsfnet');
+    await act(2000, { kind: 'cut', link: 'CA2-TX' });
+    await act(3000, { kind: 'crash', node: 'PA' });
+    await act(4000, { kind: 'restore', link: 'CA2-TX' });
+    expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/^Without the change(?!.*recovery waits)/);
+  });
+
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });
