@@ -314,3 +314,18 @@ test('a new source for Dijkstra is told by the search that follows the last of t
   expect(told.filter((each) => /\by\b/.test(each))).toEqual(['Your earlier action: y crashes.']);
   await simulator.close(run);
 });
+
+test('the steps of a run that begins again with a new member do not wait for an earlier fault', async () => {
+  const simulator = createSimulator(catalog);
+  const opened = await simulator.open({ scenario: 'message-slow-subscriber' });
+  if (!opened.ok) throw new Error(opened.problem.key);
+  const { run } = opened.value;
+  const at = { time: SECOND, done: 0, order: 0 };
+  await simulator.branch(run, 0, { kind: 'add', at, do: { kind: 'crash', node: 'print' } });
+  const node = { id: 'mail2', label: 'mail2' };
+  await simulator.branch(run, 1, { kind: 'draw', do: { kind: 'add-node', node, like: 'mail' } });
+  const { steps } = (await simulator.keySteps(run, 2))!;
+  expect(steps.length).toBeGreaterThan(1);
+  expect(steps.at(-1)!.last.time).toBeLessThan(at.time);
+  await simulator.close(run);
+});

@@ -47,6 +47,11 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
   return { ...compared, run: keepOnly(run, isKept), without: without && keepOnly(without, isKept) };
 }
 
+/** A run that begins again with other members repeats the earlier actions, whose effects are no news of those members. */
+function withoutActions({ setup, run }: ComparedRun): ComparedRun {
+  return { setup, action: undefined, run: keepOnly(run, ({ source }) => source !== 'action') };
+}
+
 /** The candidates that follow from the action. A finite job that has ended keeps its routine too, but no old losses. */
 function keepEffects(ranked: RankedRun, action: Action, isFinite: boolean) {
   const { candidates, run } = ranked;
@@ -147,7 +152,7 @@ export function* findByRule(
   for (const [at, tape] of tapes.entries()) {
     const read = yield* readWithAndWithout(tape, period, actions?.[at], wording.sentences ?? {});
     const whole = read.action ? withoutOldNews(read, read.action, wording) : read;
-    compared.push(members ? narrowToMembers(whole, members) : whole);
+    compared.push(members ? narrowToMembers(hasAction ? whole : withoutActions(whole), members) : whole);
   }
   const runs = compared.map((each, at): RankedRun => {
     const beside = hasAction ? undefined : compared[1 - at]?.run;
@@ -156,13 +161,11 @@ export function* findByRule(
   });
   const isFinite = tapes.every(({ head }) => !hasOngoingWork(head.folds.subject));
   const changesNoStep = hasAction && runs.every(isSameWithoutAction);
-  // A run that begins again with other members repeats the earlier actions.
-  const isTold = ({ source }: Candidate): boolean => !members || source !== 'action';
   // Two runs together may have too many steps, and then each tells fewer.
   for (let most = stepsMax; ; most--) {
     const least = Math.min(most, Math.ceil(STEPS_FEW / runs.length));
     const lists = runs.map((each) => {
-      const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates.filter(isTold);
+      const kept = each.action ? keepEffects(each, each.action, isFinite) : each.candidates;
       return tellRun(chooseBest(kept, least, most), each, changesNoStep, context);
     });
     const steps = joinRuns(lists, hasAction);
