@@ -1,5 +1,6 @@
 import type { MetricName } from '../../../core/model/presentation/texts.ts';
-import type { Invariant, Metric } from '../../../core/model/invariant.ts';
+import type { Invariant, Metric, WorldView } from '../../../core/model/invariant.ts';
+import type { NodeId } from '../../../core/model/topology.ts';
 import { lookUp } from '../../../core/util/names.ts';
 import type { BugSwitch } from '../../../core/model/protocol.ts';
 import { emptyTable, tableForEach, tableGet, tableSet, type Table } from '../../../core/util/table.ts';
@@ -67,8 +68,14 @@ export const grpcInvariants: readonly Invariant[] = [
   triedBy((event) => notesOf(event, 'grpc.stop').length > 0, stops),
 ];
 
+/** Whether a node's messages are a stream. The other side may send only a single request or answer. */
+export function sendsStream(worldView: WorldView, node: NodeId): boolean {
+  const config = configOf(grpc, worldView, node);
+  return config !== undefined && (config.streams === 'both' || config[config.streams] === node);
+}
+
 /**
- * Counts the messages of streams, without the single request or answer of the other side.
+ * Counts the messages of streams.
  * @param sender the slot of the note that names the message's sender
  */
 function streamed(name: MetricName, key: 'grpc.send' | 'grpc.handled', sender: 'node' | 'peer'): Metric<Table<number>> {
@@ -80,8 +87,7 @@ function streamed(name: MetricName, key: 'grpc.send' | 'grpc.handled', sender: '
     read(counts, worldView) {
       let sum = 0;
       tableForEach(counts, (count, node) => {
-        const config = configOf(grpc, worldView, node);
-        if (config && (config.streams === 'both' || config[config.streams] === node)) sum += count;
+        if (sendsStream(worldView, node)) sum += count;
       });
       return sum;
     },

@@ -101,7 +101,11 @@ test.each([
   ['server', 40],
   ['client', 40],
   ['both', 80],
-])('the metrics count the messages of the stream of the %s, and no single request or answer', (streams, count) => {
-  const done = streamed({ streams });
-  expect([metric(done, 'streamedMessages'), metric(done, 'handledMessages')]).toEqual([count, count]);
-});
+])(
+  'metrics and headline count the messages of the stream of the %s, and no single request or answer',
+  (streams, count) => {
+    const done = streamed({ streams });
+    expect([metric(done, 'streamedMessages'), metric(done, 'handledMessages')]).toEqual([count, count]);
+    expect(done.kernel.folds.headline(done.kernel.world)).toMatchObject({ offered: count, done: count });
+  },
+);

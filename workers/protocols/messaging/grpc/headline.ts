@@ -1,6 +1,7 @@
 import type { AccountDraft } from '../../../core/model/work/account.ts';
 import { isEventOf, stateOf } from '../../shared/folds/access.ts';
 import { keyOf, roundTripWith, timedByNotes } from '../../shared/folds/headline.ts';
+import { sendsStream } from './checks.ts';
 import { grpc } from './protocol.ts';
 import { grpcSettings } from './settings.ts';
 
@@ -16,7 +17,9 @@ export const grpcHeadline = timedByNotes({
   unit: 'messages',
   needs: roundTripWith('grpc', grpcSettings, 'handling'),
   notes: {
-    'grpc.send': (work, { node, number }) => work.send(keyOf(node, number)),
+    'grpc.send'(work, { node, number }, { worldView }) {
+      if (sendsStream(worldView, node)) work.send(keyOf(node, number));
+    },
     'grpc.handled': (work, { peer, number }) => work.deliver(keyOf(peer, number)),
     'grpc.end'(work, { status }) {
       if (status !== 'OK') endOpenMessages(work, status === 'CANCELLED');
@@ -28,6 +31,6 @@ export const grpcHeadline = timedByNotes({
   observe(work, { event, worldView }) {
     const state = isEventOf(grpc, event) ? stateOf(grpc, worldView, event.node) : undefined;
     if (state?.phase !== 'open' || state.outgoing.made === state.outgoing.sent) return;
-    work.send(keyOf(event.node, state.outgoing.made));
+    if (sendsStream(worldView, event.node!)) work.send(keyOf(event.node, state.outgoing.made));
   },
 });
