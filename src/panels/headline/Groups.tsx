@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
+import { nameUnit } from '../../../workers/analysis/runs/effect/words.ts';
+import type { HeadlineUnit } from '../../../workers/core/model/headline.ts';
 import { formatCount } from '../../base/i18n/format.ts';
-import { useText } from '../../base/i18n/text.ts';
+import { currentLanguage, useText } from '../../base/i18n/text.ts';
 import { formatAmount } from '../charts/amounts.ts';
 import { NumberTable } from '../charts/NumberTable.tsx';
 import { RunLabel } from '../settings/RunLabel.tsx';
@@ -11,11 +13,21 @@ import { formatReliability } from '../../../workers/core/util/share.ts';
 
 const COUNTS = ['done', 'late', 'failed', 'overdue', 'pending'] as const;
 
-/** The figures of each group of clients or consumers, over the run so far. One group alone is the headline. */
-export function Groups({ run }: { readonly run: RunHeadline }): ReactNode {
+type Props = { readonly run: RunHeadline; readonly unit: HeadlineUnit };
+
+/** The figures of one group alone are the headline's, which leaves only its deadline to tell. */
+function Deadline({ run: { now }, unit }: Props): ReactNode {
+  const text = useText();
+  if (!now?.overdueAfter) return null;
+  const slots = { limit: formatAmount(now.overdueAfter, 'time'), unit: nameUnit(unit)[currentLanguage()] };
+  return <p className="workgroups muted">{text('headline.deadline.only', slots)}</p>;
+}
+
+/** The figures of each group of clients or consumers, over the run so far. */
+export function Groups({ run, unit }: Props): ReactNode {
   const text = useText();
   const { report, session } = run;
-  if (!report || report.groups.length < 2) return null;
+  if (!report || report.groups.length < 2) return <Deadline run={run} unit={unit} />;
   const offered = report.groups.reduce((sum, group) => sum + group.offered, 0);
   const countNames = COUNTS.map((count) => text(`headline.count.${wordFor(count, report.headline)}`));
   const columns = [

@@ -28,7 +28,7 @@ export function HeadlineCharts({ session }: { readonly session: Session }): Reac
             <div key={run.letter ?? ''} className="workstory" data-asked={asked?.id === 'state'}>
               <WorkChart run={run} subject={subject} end={end} />
               <WhatHappened run={run} />
-              <Groups run={run} />
+              <Groups run={run} unit={subject.unit} />
             </div>
           ))
         : null}

@@ -62,8 +62,6 @@ function delay({ unit }: HeadlineSubject, period: string, text: Translate): Figu
         : text(unit === 'packets' || overdueAfter === null ? 'headline.delay.plain' : 'headline.delay.formula', {
             span: text(`headline.${unit}.delay`),
             mean: inMilliseconds(delayMeanMs),
-            unit: nameUnit(unit)[currentLanguage()],
-            limit: formatAmount(overdueAfter ?? 0, 'time'),
           }),
   };
 }

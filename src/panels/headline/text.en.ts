@@ -15,7 +15,8 @@ export const texts = {
   'headline.delay.definition': '99% take no longer from {span}.',
   'headline.delay.plain': 'From {span}: {mean} on average so far. Percentiles are up to 1% high.',
   'headline.delay.formula':
-    'From {span}: {mean} on average so far, timeouts and long waits included. After {limit}, {unit} count as late. Percentiles are up to 1% high.',
+    'From {span}: {mean} on average so far, timeouts and long waits included. Percentiles are up to 1% high.',
+  'headline.deadline.only': 'After {limit}, {unit} count as late.',
   'headline.throughput': 'Throughput',
   'headline.throughput.definition': 'The work that is done per second.',
   'headline.throughput.formula': 'Since the start: {done} ÷ {seconds} s = {rate}',

@@ -13,8 +13,8 @@ export const texts = {
   'headline.none-done': '无一完成',
   'headline.delay.definition': '从{span}，99% 不超过这个时间。',
   'headline.delay.plain': '从{span}，累计平均 {mean}。百分位数至多偏高 1%。',
-  'headline.delay.formula':
-    '从{span}，累计平均 {mean}，含超时和久等未完成的部分。{unit}耗时超过 {limit} 即为延误。百分位数至多偏高 1%。',
+  'headline.delay.formula': '从{span}，累计平均 {mean}，含超时和久等未完成的部分。百分位数至多偏高 1%。',
+  'headline.deadline.only': '{unit}耗时超过 {limit} 即为延误。',
   'headline.throughput': '吞吐量',
   'headline.throughput.definition': '每秒完成的数量。',
   'headline.throughput.formula': '从开始至今：{done} ÷ {seconds} s = {rate}',
