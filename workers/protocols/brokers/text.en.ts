@@ -169,7 +169,7 @@ export const texts = {
     'Message {number} from <n>{origin}</n> for {group} was confirmed, but <n>{node}</n> has lost it.',
   'metric.messagesPublished': 'Messages published',
   'metric.messagesConfirmed': 'Messages confirmed',
-  'metric.messagesHandled': 'Messages handled (once per receiver)',
+  'metric.messagesHandled': 'Messages consumed (once per receiver)',
   'metric.messagesHandledAgain': 'Handled again',
   'metric.messagesLost': 'Messages lost (once per receiver)',
   'metric.messagesRefused': 'Messages refused, returned, aborted or given up',

@@ -145,7 +145,7 @@ export const texts = {
   'invariant.broker.kept.broken': '<n>{origin}</n> 发往 {group} 的消息 {number} 已得到确认，<n>{node}</n> 却把它丢了。',
   'metric.messagesPublished': '已发布的消息',
   'metric.messagesConfirmed': '已确认的消息',
-  'metric.messagesHandled': '已处理的消息（每个接收方算一次）',
+  'metric.messagesHandled': '已消费的消息（每个接收方算一次）',
   'metric.messagesHandledAgain': '重复处理',
   'metric.messagesLost': '丢失的消息（每个接收方算一次）',
   'metric.messagesRefused': '被拒绝、退回、中止或放弃的消息',

@@ -101,13 +101,12 @@ export class Sentences {
     return formatFigure('Ms', untilMs - this.#baseline.fromMs - forMs);
   }
 
-  /** `470 harmed in all, in an outage of 18 s` */
+  /** `470 requests harmed in all, in an outage of 18 s` */
   #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
-    if (!count || failedShare === 0) return [];
-    const [first, second] = listTold({ findings });
-    const work = first && second ? nameWork(first.group, findings)[this.#language] : '';
+    const [first] = listTold({ findings });
+    if (!first || !count || failedShare === 0) return [];
     const slots = {
-      work: work && this.#text('spots.effect.of', { work }),
+      work: nameWork(first.group, findings)[this.#language],
       count: formatFigure('', count),
       time: formatTime(outageMs),
       length: formatTime(forMs),

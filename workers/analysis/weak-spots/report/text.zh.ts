@@ -47,7 +47,6 @@ export const texts = {
   'spots.effect.saturated': '{node} 已接近满载，时间一长可能出问题',
   'spots.effect.extent': '共影响 {count} 个{work}，服务中断 {time}',
   'spots.effect.scattered': '共影响 {count} 个{work}',
-  'spots.effect.of': '{work}',
   'spots.effect.length': '试验时长 {length}',
   'spots.effect.repeated': '{count} 次写入被重复执行',
   'spots.effect.none': '没有明显差别',

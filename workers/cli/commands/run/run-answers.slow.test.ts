@@ -284,7 +284,7 @@ until: 12s`;
 
 test('the text begins with the answer', async () => {
   expect((await say(['run', fixture('dead-part')])).out.split('\n').slice(0, 4)).toEqual([
-    'Stalled since 5.043 s.',
+    'Stalled at the end.',
     expect.stringContaining('Requests: 188 offered, 97 done, 91 failed'),
     'Outage from 5.043 s to the end, after crash db at 5 s: 91 failed, 0 late (users).',
     'Cause: db is down.',

@@ -93,7 +93,7 @@ function wellLine({ headline, groups, outages }: WorkReport): string {
 function troubleLine({ headline, groups, outages }: WorkReport): string {
   const unwell = groups.filter(({ state }) => !isWell(state));
   if (unwell.every(({ state }) => state === headline.state)) {
-    return `${stateNames[headline.state]} since ${seconds(headline.since ?? 0)}.`;
+    return `${stateNames[headline.state]} at the end.`;
   }
   const states = unwell.map(({ name, state }) => `${name} is ${stateNames[state].toLowerCase()}`);
   return `Outage since ${seconds(outages.at(-1)!.from)}: ${states.join(', ')}.`;

@@ -306,7 +306,7 @@ export const texts = {
   'metric.latencyLatelyP99Ms': 'Recent delay p99 (ms)',
   'metric.failedLatelyPercent': 'Recently failed or overdue (%)',
   'metric.requestsWaiting': 'Requests read and queued',
-  'metric.requestsWaitingMean': 'Requests read and queued, on average over time',
+  'metric.requestsWaitingMean': 'Requests read and queued, on average since the first one waited',
   'metric.requestsLostWithServer': 'In the system, but lost when a server crashed',
   'rule.errors-ignored': 'Errors in a row eject a server',
   'rule.no-retry-budget': 'Retries are limited to a share of the requests in flight',

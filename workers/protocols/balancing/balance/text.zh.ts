@@ -284,7 +284,7 @@ export const texts = {
   'metric.latencyLatelyP99Ms': '近期 p99 时延（ms）',
   'metric.failedLatelyPercent': '近期失败或逾期的比例（%）',
   'metric.requestsWaiting': '已读取并在排队的请求',
-  'metric.requestsWaitingMean': '已读取并在排队的请求数（按时间平均）',
+  'metric.requestsWaitingMean': '已读取并在排队的请求数（自首次排队起按时间平均）',
   'metric.requestsLostWithServer': '系统内的请求中，随服务器崩溃而丢失的',
   'rule.errors-ignored': '连续出错的服务器会被驱逐',
   'rule.no-retry-budget': '重试不超过进行中请求的一定比例',
