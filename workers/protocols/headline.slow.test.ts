@@ -5,7 +5,7 @@ import type { HeadlineFigures } from '../core/model/headline.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
 import { builtinScenarios, registry } from './registry.ts';
-import { run } from '../dev/testing/run.ts';
+import { at, run } from '../dev/testing/run.ts';
 
 type Pair = {
   readonly begins: string;
@@ -270,4 +270,10 @@ test('a response with the status 400 is a failure', () => {
   const post = builtinScenarios.find(({ id }) => id === 'message-post')!;
   const { kernel } = run(applySettings(post, { set: post.opening.beside! }, registry), 1e9);
   expect(kernel.folds.report(kernel.world, 1e9)!.headline).toMatchObject({ done: 1, failed: 1 });
+});
+
+test('a database needs no time to start, so a failover before its first write is an outage', () => {
+  const database = builtinScenarios.find(({ id }) => id === 'application-own-writes')!;
+  const { kernel } = run(database, 5e9, [at(0.19e9, { kind: 'crash', node: 'db1' })]);
+  expect(kernel.folds.report(kernel.world, 5e9)).toMatchObject({ headline: { late: 2 }, outages: [{ late: 2 }] });
 });
