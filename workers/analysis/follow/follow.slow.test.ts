@@ -443,6 +443,12 @@ describe('an answer says why', () => {
     expect((await answer()).afterword?.map(textOf).join(' ')).toMatch(/^Without the change(?!.*recovery waits)/);
   });
 
+  test('a message for a dead receiver is not said to fail by a random loss', async () => {
+    const { act, cause } = await open('message-delivery');
+    await act(100, { kind: 'crash', node: 'bank' });
+    expect(await cause()).toContain('bank is down');
+  });
+
   test('a repair that saves no probe gets no credit for one', async () => {
     const { act, answer } = await open('routing-ring');
     await act(11_011, { kind: 'restore', link: 'R1-R2' });

@@ -1,7 +1,7 @@
 /** Finds the facts that explain a unit's fate. */
 import type { DelaySpan } from '../../core/contract/follow.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
-import type { Happening } from '../key-steps/happenings.ts';
+import { isLostToFault, type Happening } from '../key-steps/happenings.ts';
 import { formatDelay } from '../runs/effect/words.ts';
 import { listFaults, listFaultsNamed, namesAny, type WordedFact } from './faults.ts';
 import { facts, shares } from './sentences.ts';
@@ -94,6 +94,11 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
+/** A random loss is not the reason where other copies meet a fault. */
+function withoutChance(obstacles: Happening[]): Happening[] {
+  return obstacles.some(isLostToFault) ? obstacles.filter(({ key }) => key !== 'lost.loss') : obstacles;
+}
+
 /**
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
  * good is no obstacle. The nearest faults are added unless the first obstacle explains the fate by itself.
@@ -115,7 +120,9 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       (input.kind === 'drop' ? input.to : input.kind === 'wait' && node) === visits[0]?.node,
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
-  const [obstacle, ...later] = listObstacles(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
+  const [obstacle, ...later] = withoutChance(
+    listObstacles(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail),
+  );
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;
   const end = later.findLast(
