@@ -41,9 +41,9 @@ export function WhatHappened({ run }: { readonly run: RunHeadline }): ReactNode 
   const marks = useStore(session.store, ({ index }) => index?.marks ?? noMarks);
   const names = longNames(session);
   const actions = marks.flatMap((mark): Line[] => {
-    const { event, time, do: action } = mark;
+    const { event, time, do: action, applied = true } = mark;
     const what = action ? actionText(action, names) : changeText(mark, names);
-    return what !== null && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
+    return what !== null && applied && event <= now ? [{ time, event, kind: action ? 'hand' : 'note', what }] : [];
   });
   // Omit the name of a single group: it adds nothing, and may appear nowhere else on the page.
   const outages = (report?.outages ?? []).map((each) => (report!.groups.length > 1 ? each : { ...each, groups: [] }));

@@ -46,7 +46,7 @@ test('a saved result without findings still tells its added delay', () => {
 test('a slow group does not lend its deadline to a quick one', () => {
   const neighbour = '  staff: { is: clients, rate: 1/s, calls: reports }\n  reports: { is: service, work: 200ms }';
   const { spot, sentences } = search(SHOP + neighbour, 'pause');
-  expect(sentences.effect(spot('db'))).toMatch(/^6\d% of requests from users wait over 1.6 s/);
+  expect(sentences.effect(spot('db'))).toMatch(/^6\d% of requests from users wait over 1.63 s/);
 });
 
 test('requests that fail anyway are not charged to the failure', () => {

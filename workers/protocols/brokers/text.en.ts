@@ -175,7 +175,7 @@ export const texts = {
   'metric.messagesRefused': 'Messages refused, returned, aborted or given up',
   'metric.messagesSuperseded': 'Superseded by compaction',
   'metric.messagesUnderWay': 'Messages in flight',
-  'metric.messagesUnderWay.scope': 'now',
+  'metric.messagesUnderWay.scope': 'per receiver',
   'metric.messagesStored': 'Unhandled in broker',
   'metric.messagesStored.scope': 'excl. duplicates',
   'metric.messagesStored.how': 'Stored, and not yet handled. ',

@@ -151,7 +151,7 @@ export const texts = {
   'metric.messagesRefused': '被拒绝、退回、中止或放弃的消息',
   'metric.messagesSuperseded': '压缩时被新值取代的消息',
   'metric.messagesUnderWay': '在途的消息',
-  'metric.messagesUnderWay.scope': '当前',
+  'metric.messagesUnderWay.scope': '按接收方计',
   'metric.messagesStored': '代理中未处理的消息',
   'metric.messagesStored.scope': '不含重复',
   'metric.messagesStored.how': '已存储，尚未处理。',

@@ -47,7 +47,7 @@ export function nameHarm({ kind, group, lateAfterMs, hasBacklog, without, with: 
   const hasLate = kind !== 'lost' && without.late + now.late > 0;
   return inEachLanguage((text) => {
     const fail = text(`effect.${group.unit === 'probes' ? 'lost' : failed}`);
-    const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time: formatTime(lateAfterMs) });
+    const wait = text(hasBacklog ? 'effect.wait.backlog' : 'effect.wait', { time: formatFigure('Ms', lateAfterMs) });
     if (!hasLate) return fail;
     return without.failed + now.failed > 0 ? text('effect.either', { fail, wait }) : wait;
   });

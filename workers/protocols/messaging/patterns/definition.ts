@@ -27,7 +27,7 @@ export const patternsDefinition = defineEntry({
   requests: patternsRequests,
   invariants: patternsInvariants,
   metrics: patternsMetrics,
-  unlistedMetrics: ['messagesWanted', 'messageThroughputKbps', 'messageReliability'],
+  unlistedMetrics: ['messagesWanted', 'messagesOnTheWay', 'messageThroughputKbps', 'messageReliability'],
   charts: [patternsActivity, patternsSums, patternsWaiting, deliveredAgain, patternsMessages],
   bytes: patternsBytes,
   headline: patternsHeadline,
