@@ -28,7 +28,7 @@ export const texts = {
   'answer.lock.waiting': 'Clients wait for a lock that <b>nobody running holds</b>.',
   'answer.outcome.first': '<b>{outcome}</b> is chosen: a quorum has accepted it.',
   'answer.outcome.unopposed': '<b>{outcome}</b> is chosen: <n>{nodes}</n> no longer outbid each other’s ballots.',
-  'answer.outcome.same': '<b>{outcome}</b> is still chosen: a quorum has accepted it.',
+  'answer.outcome.same': '<b>{outcome}</b> is chosen, as without the change: a quorum has accepted it.',
   'answer.outcome.new': '<b>{outcome}</b> is chosen instead of {before}: a quorum has accepted it first.',
   'answer.outcome.unknown': '<b>{outcome}</b> is chosen, but the news does not reach <n>{nodes}</n>.',
   'answer.outcome.unlearnt':

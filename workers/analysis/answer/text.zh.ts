@@ -26,7 +26,7 @@ export const texts = {
   'answer.lock.waiting': '客户端都在等锁，而<b>持锁者已不在运行</b>。',
   'answer.outcome.first': '足够多的接受者接受了 <b>{outcome}</b>，它被选定。',
   'answer.outcome.unopposed': '<n>{nodes}</n> 不再互相抢占提案编号，<b>{outcome}</b> 被选定。',
-  'answer.outcome.same': '选定的仍是 <b>{outcome}</b>：已有足够多的接受者接受了它。',
+  'answer.outcome.same': '选定的是 <b>{outcome}</b>，与改动前相同：已有足够多的接受者接受了它。',
   'answer.outcome.new': '选定的是 <b>{outcome}</b> 而不是 {before}：它先得到了足够多的接受。',
   'answer.outcome.unknown': '<b>{outcome}</b> 已被选定，但 <n>{nodes}</n> 始终不知道。',
   'answer.outcome.unlearnt':

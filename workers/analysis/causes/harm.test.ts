@@ -67,3 +67,27 @@ test('the request that a repair spares is not one that another fault has hit', a
   expect(harm).toBe('improves');
   expect(JSON.stringify(afterword)).not.toContain('api-2');
 });
+
+test.each(['{ call: redis, otherwise: db }', '{ call: redis, optional: true }, { call: db }'])(
+  'a dead part that a request gets past is not why it fails: %s',
+  async (steps) => {
+    const run = (timeout: string) => {
+      const edited = readShort(
+        `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 30s }
+  api: { is: service, workers: 100, timeout: ${timeout}, steps: [${steps}] }
+  redis: { is: cache }
+  db: { is: database }
+events: [{ at: 1s, crash: redis }, { at: 2s, pause: db }]
+until: 10s`,
+        registry,
+      ).scenario;
+      const { interventions } = edited;
+      return Tape.start({ scenario: edited, registry, seed: 1, interventions }, new KeyframeStore());
+    };
+    const wording = await catalog.keySteps({ families: [], protocols: ['service'] });
+    const cause = JSON.stringify(finish(answerTapes(run('30s'), run('1s'), null, wording)).cause);
+    expect(cause).toContain('frozen db');
+    expect(cause).not.toContain('redis');
+  },
+);

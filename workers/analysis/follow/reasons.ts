@@ -94,6 +94,12 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
+/** The visits from the unit's last fallback on. The obstacles before it have not stopped the unit. */
+function sinceFallback(visits: readonly UnitVisit[], { roles }: Trail): readonly UnitVisit[] {
+  const last = visits.findLastIndex(({ happenings }) => happenings.some(({ key }) => roles[key] === 'fallback'));
+  return visits.slice(Math.max(0, last));
+}
+
 /** A random loss is not the reason where other copies meet a fault. */
 function withoutChance(obstacles: Happening[]): Happening[] {
   return obstacles.some(isLostToFault) ? obstacles.filter(({ key }) => key !== 'lost.loss') : obstacles;
@@ -120,9 +126,8 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       (input.kind === 'drop' ? input.to : input.kind === 'wait' && node) === visits[0]?.node,
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
-  const [obstacle, ...later] = withoutChance(
-    listObstacles(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail),
-  );
+  const searched = sinceFallback(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
+  const [obstacle, ...later] = withoutChance(listObstacles(searched, trail));
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;
   const end = later.findLast(

@@ -57,7 +57,7 @@ export const keySteps: FamilySteps = {
       'A request of {node} is answered after {took} ms.',
       '{node} 的一个请求在 {took} ms 后得到应答。',
     ),
-    'service.fail_timeout': say('A request of {node} times out.', '{node} 的一个请求超时失败。'),
+    'service.fail_timeout': say('A request of {node} fails with a timeout.', '{node} 的一个请求超时失败。'),
     'service.fail_connection': say(
       'A request of {node} fails: a connection is refused or reset.',
       '连接被拒绝或重置，{node} 的一个请求失败。',

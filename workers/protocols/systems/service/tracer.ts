@@ -59,6 +59,8 @@ export const serviceTracer: Tracer = {
     'fan-out.answer': 'wait',
     'request.publishes': 'wait',
     'request.retries': 'retry',
+    'service.fallback': 'fallback',
+    'service.without': 'fallback',
     'service.connect': 'obstacle',
     'service.refuse': 'obstacle',
     'service.unpublished': 'obstacle',
