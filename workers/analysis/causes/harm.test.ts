@@ -8,7 +8,7 @@ import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
 import { answerTapes } from './explained-answer.ts';
 
-const { scenario } = readShort(
+const { scenario: balanced } = readShort(
   `parts:
   users: { is: clients, rate: 40/s, calls: lb, timeout: 30s }
   lb: { is: balancer, calls: api }
@@ -17,11 +17,10 @@ until: 20s`,
   registry,
 );
 
-const start = (interventions: readonly AddressedIntervention[]) =>
-  Tape.start({ scenario, registry, seed: scenario.seed, interventions }, new KeyframeStore());
-
 /** The answer to the last of these actions. */
-async function answerLast(all: readonly AddressedIntervention[]) {
+async function answerLast(all: readonly AddressedIntervention[], scenario = balanced) {
+  const start = (interventions: readonly AddressedIntervention[]) =>
+    Tape.start({ scenario, registry, seed: scenario.seed, interventions }, new KeyframeStore());
   const wording = await catalog.keySteps({ families: [], protocols: ['service', 'balance'] });
   return finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
 }
@@ -91,3 +90,55 @@ until: 10s`,
     expect(cause).not.toContain('redis');
   },
 );
+
+test.each([
+  ['waits', 2],
+  ['fails', 0],
+])('a request that %s at a cut is not told of a dead instance that its retry has avoided', async (fate, retries) => {
+  const system = readShort(
+    `parts:
+  users: { is: clients, rate: 10/s, calls: lb, timeout: 2s }
+  lb: { is: balancer, calls: api, retries: ${retries}, timeout: 1s }
+  api: { is: service, count: 2, workers: 50, retries: 2, timeout: 30s, calls: [auth, db] }
+  auth: { is: service, count: 2 }
+  db: { is: database }
+until: 6s`,
+    registry,
+  ).scenario;
+  const all = actions([SECOND, { kind: 'crash', node: 'auth-1' }], [2 * SECOND, { kind: 'cut', link: 'api-2-db' }]);
+  const { harm, cause } = await answerLast(all, system);
+  expect(harm).toBe(fate);
+  expect(JSON.stringify(cause)).toContain('api-2');
+  expect(JSON.stringify(cause)).not.toContain('auth-1');
+});
+
+test('the example of a cut does not list an earlier cut nearby', async () => {
+  const system = readShort(
+    `parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, workers: 50, timeout: 500ms, steps: [{ call: ads, optional: true, timeout: 50ms }, db] }
+  ads: { is: service }
+  db: { is: database }
+until: 6s`,
+    registry,
+  ).scenario;
+  const all = actions([SECOND, { kind: 'cut', link: 'api-ads' }], [2 * SECOND, { kind: 'cut', link: 'api-db' }]);
+  expect(JSON.stringify((await answerLast(all, system)).cause)).toContain('The link api–db is cut.');
+});
+
+test('a request that hangs at a cut is not told of the dead cache that it could not fill', async () => {
+  const system = readShort(
+    `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 30s }
+  api: { is: service, workers: 99, timeout: 30s, steps: [{ call: redis, otherwise: db }, stock] }
+  redis: { is: cache }
+  db: { is: database }
+  stock: { is: service }
+until: 6s`,
+    registry,
+  ).scenario;
+  const all = actions([SECOND, { kind: 'crash', node: 'redis' }], [2 * SECOND, { kind: 'cut', link: 'api-stock' }]);
+  const cause = JSON.stringify((await answerLast(all, system)).cause);
+  expect(cause).toContain('api–stock is cut');
+  expect(cause).not.toContain('redis');
+});

@@ -7,13 +7,21 @@ import { facts } from './sentences.ts';
 /** A sentence with the values of its slots. */
 export type WordedFact = { readonly says: InEachLanguage; readonly args: NoteArgs };
 
-export const isFault = (reason: object): boolean =>
+export const isFault = (reason: object): reason is WordedFact =>
   'says' in reason && [facts.down, facts.paused, facts.cut].some((says) => says === reason.says);
 
 export const namesAny = ({ args }: Pick<WordedFact, 'args'>, ids: readonly unknown[]): boolean =>
   Object.values(args)
     .flat()
     .some((id) => ids.includes(id));
+
+/** A fault of several nodes or links, narrowed to those of `ids`; nothing if it has none of them. */
+export function narrowFault({ says, args }: WordedFact, ids: readonly string[]): WordedFact[] {
+  return Object.entries(args).flatMap(([slot, named]) => {
+    const own = ids.filter((id) => [named].flat().includes(id));
+    return own.length > 0 ? { says, args: { [slot]: own } } : [];
+  });
+}
 
 type Links = Kernel['world']['links'];
 

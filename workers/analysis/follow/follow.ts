@@ -14,7 +14,7 @@ import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { happeningsOf } from '../key-steps/happenings.ts';
 import { fillIn, namesIn } from '../key-steps/wording.ts';
-import { isFault, listFaults, namesAny, type WordedFact } from './faults.ts';
+import { isFault, listFaults, narrowFault, type WordedFact } from './faults.ts';
 import {
   explainDone,
   explainFailure,
@@ -136,12 +136,14 @@ function* listFaultsAtStart({ tape, isAboutDelay }: Run, fate: Fate, trail: Trai
 /** Of the faults at a unit's start, those of the suspects, or else those that end before it does. */
 function chooseFaults({ suspects }: Run, atStart: readonly WordedFact[], lasting: readonly WordedFact[]): WordedFact[] {
   if (!suspects) return atStart.filter((fault) => !lasting.some((other) => isSameJson(fault, other)));
-  return atStart.filter((fault) => namesAny(fault, suspects));
+  return atStart.flatMap((fault) => narrowFault(fault, suspects));
 }
 
 /** Leaves out the nearby faults that are no suspect's, unless they are the only reason. */
 function withoutOtherFaults({ suspects }: Run, reasons: readonly FateReason[]): readonly FateReason[] {
-  const own = reasons.filter((reason) => !suspects || !isFault(reason) || namesAny(reason, suspects));
+  const own = reasons.flatMap<FateReason>((reason) =>
+    suspects && isFault(reason) ? narrowFault(reason, suspects) : reason,
+  );
   return own.length > 0 ? own : reasons;
 }
 

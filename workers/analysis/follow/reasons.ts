@@ -33,7 +33,7 @@ export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, ki
 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
-/** Names the largest share of the delay, with an obstacle (a suspect's first), or else the faults at the unit's start. */
+/** Names the largest share of the delay, with an obstacle (only a suspect's, if any are given), or else the faults at the unit's start. */
 function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): FateReason[] {
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
@@ -44,11 +44,12 @@ function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): Fate
   if (!largest) return [];
   const { kind, where, duration } = largest;
   const visitsToEnd = trail.visits.slice(0, trail.visits.findIndex((visit) => visit === path.at(-1)) + 1);
-  const searched = ['timer', 'retry', 'wait'].includes(kind) ? visitsToEnd : path;
+  const isWait = ['timer', 'retry', 'wait'].includes(kind);
+  const searched = isWait ? visitsToEnd : path;
   const obstacles = listObstacles(searched, trail, [...STOPS, 'hold']);
-  const causes = [...obstacles.filter((each) => namesAny(each, suspects)), ...obstacles].slice(0, 1);
+  const causes = obstacles.filter((each) => suspects.length === 0 || namesAny(each, suspects)).slice(0, 1);
   const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
-  const isUnexplained = causes.length === 0 && faults.length > 0 && (kind === 'wait' || kind === 'queue');
+  const isUnexplained = causes.length === 0 && faults.length > 0 && (isWait || kind === 'queue');
   if (isUnexplained) return [share, { says: facts.start, args: {} }, ...faults];
   return causes.length > 0 ? [{ says: facts.first, args: {} }, ...causes, share] : [share];
 }
@@ -94,9 +95,10 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
-/** The visits from the unit's last fallback on. The obstacles before it have not stopped the unit. */
-function sinceFallback(visits: readonly UnitVisit[], { roles }: Trail): readonly UnitVisit[] {
-  const last = visits.findLastIndex(({ happenings }) => happenings.some(({ key }) => roles[key] === 'fallback'));
+/** The visits from the unit's last fallback or retry on. The obstacles before that have not stopped the unit. */
+function sinceLastTry(visits: readonly UnitVisit[], { roles }: Trail): readonly UnitVisit[] {
+  const triesAgain = ({ key }: Happening): boolean => roles[key] === 'fallback' || roles[key] === 'retry';
+  const last = visits.findLastIndex(({ happenings }) => happenings.some(triesAgain));
   return visits.slice(Math.max(0, last));
 }
 
@@ -126,7 +128,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       (input.kind === 'drop' ? input.to : input.kind === 'wait' && node) === visits[0]?.node,
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
-  const searched = sinceFallback(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
+  const searched = sinceLastTry(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
   const [obstacle, ...later] = withoutChance(listObstacles(searched, trail));
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;

@@ -20,6 +20,13 @@ function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>)
   });
 }
 
+/** Adds a note where a node goes on to its next call after one has failed, as after a vain try to fill a cache. */
+function markGoingOn(notes: readonly TracedNote[]): readonly TracedNote[] {
+  const failed = notes.find(({ key, args }) => key === 'service.return' && args['form']);
+  const callsOn = notes.some(({ key }) => key === 'service.call');
+  return failed && callsOn ? [{ key: 'request.goes-on', args: failed.args }, ...notes] : notes;
+}
+
 /** Follows the request with the trace id `key`. Notes and calls name that id, but a response names only its call. */
 function trace(key: string): UnitTrace {
   const calls = new Set<string | null>();
@@ -34,7 +41,7 @@ function trace(key: string): UnitTrace {
       const named = notes.filter(({ args }) => namesIt(args) || calls.has(callOf(args))).map(markRetry);
       const made = named.filter((note) => note.key === 'service.call');
       if (made.length > 1) for (const { args } of made) calledTogether.add(args['to']);
-      const own = markFanOut(named, calledTogether);
+      const own = markFanOut(markGoingOn(named), calledTogether);
       const publishes = effects.some((effect) => effect.kind === 'tell' && namesIt(effect.data));
       return publishes ? [...own, { key: 'request.publishes', args: { node } }] : own;
     },
@@ -59,6 +66,7 @@ export const serviceTracer: Tracer = {
     'fan-out.answer': 'wait',
     'request.publishes': 'wait',
     'request.retries': 'retry',
+    'request.goes-on': 'fallback',
     'service.fallback': 'fallback',
     'service.without': 'fallback',
     'service.connect': 'obstacle',
@@ -75,6 +83,7 @@ export const serviceTracer: Tracer = {
     'service.done': { en: 'The answer reaches {node}.', zh: '响应回到 {node}。' },
     'request.publishes': { en: '{node} publishes a message.', zh: '{node} 发布一条消息。' },
     'request.retries': { en: '{node} retries its call to {to+}.', zh: '{node} 重试对 {to+} 的调用。' },
+    'request.goes-on': null,
     'service.request': null,
     'service.return': null,
     'service.pool': null,
