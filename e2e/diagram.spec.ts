@@ -409,3 +409,22 @@ opening: { time: 1s }`,
   );
   await expect(part(page, 'api').getByText('2 not running')).toBeInViewport({ ratio: 1, ...WORK });
 });
+
+test('the count of failed calls stands on its own arrow, and not on the one above', async ({ page }) => {
+  await open(
+    page,
+    `parts:
+  buyers: { is: clients, rate: 20/s, calls: shop/buy }
+  readers: { is: clients, rate: 20/s, calls: shop/browse }
+  shop: { is: service, endpoints: { browse: [{ work: 5ms }], buy: [pay] } }
+  pay: { is: service, errors: 100% }
+`,
+  );
+  const arrow = page.locator('.arrow[data-from=buyers]');
+  await expect(arrow).toContainText('calls failed');
+  const label = (await arrow.locator('.arrowlabel').boundingBox())!;
+  const line = (await arrow.locator('.stroke').boundingBox())!;
+  const middle = label.y + label.height / 2;
+  expect(middle).toBeGreaterThan(line.y - 2);
+  expect(middle).toBeLessThan(line.y + line.height + 2);
+});
