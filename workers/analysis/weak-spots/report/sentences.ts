@@ -20,6 +20,15 @@ export const wordsIn = (language: Language) => translator<keyof typeof en>({ en,
 /** A quicker recovery is not worth a mention. */
 const AT_ONCE_MS = 500;
 
+/** What the share of `costOf` consists of: failed, late or missing work, or a mix of these. */
+function nameCost(finding: Finding) {
+  const { without, with: changed } = finding;
+  if (riseOf(finding) === 0) return 'missing';
+  if (formatShare(riseOf(finding)) !== formatShare(costOf(finding))) return 'harmed';
+  if (changed.late === 0) return 'failed';
+  return changed.failed <= without.failed ? 'late' : 'harmed';
+}
+
 export class Sentences {
   readonly #text;
   readonly #language: Language;
@@ -170,8 +179,7 @@ export class Sentences {
     if (unit === 'time' && failedShare > 0) return formatTime(failedShare * forMs);
     if (addedDelayMs > 0 && failedShare < 0.01) return `p99 +${formatTime(addedDelayMs)}`;
     const told = listTold(spot).find((finding) => costOf(finding) > 0);
-    const hasLate = told && told.with.late > 0;
-    const fate = !hasLate ? 'failed' : told.with.failed <= told.without.failed ? 'late' : 'harmed';
+    const fate = told ? nameCost(told) : 'failed';
     const share = formatShare(told ? costOf(told) : failedShare);
     return failedShare > 0 ? this.#text(`spots.figure.${fate}`, { share }) : '';
   }

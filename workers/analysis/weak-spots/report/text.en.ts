@@ -29,6 +29,7 @@ export const texts = {
   'spots.long': 'These {runs} runs may take many minutes. "netsplit weak-spots --shard" divides them among machines.',
   'spots.figure.failed': '{share} fail',
   'spots.figure.harmed': '{share} harmed',
+  'spots.figure.missing': '{share} fewer sent',
   'spots.figure.late': '{share} late',
   'spots.effect.time': 'writes stall for {time}',
   'spots.effect.delay': '{work} take {now} on average instead of {before}',

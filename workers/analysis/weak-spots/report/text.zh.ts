@@ -28,6 +28,7 @@ export const texts = {
   'spots.long': '共需运行 {runs} 次，可能要等几分钟甚至更久。用“netsplit weak-spots --shard”可以分给多台机器去跑。',
   'spots.figure.failed': '{share} 失败',
   'spots.figure.harmed': '{share} 受影响',
+  'spots.figure.missing': '少发 {share}',
   'spots.figure.late': '{share} 过慢',
   'spots.effect.time': '写入停顿 {time}',
   'spots.effect.delay': '{work}平均耗时从 {before} 增至 {now}',
