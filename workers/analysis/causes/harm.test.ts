@@ -6,6 +6,7 @@ import { Tape } from '../../core/tape/tape.ts';
 import { actions, finish } from '../../dev/testing/small.ts';
 import { readShort } from '../../io/scenarios/short/yaml.ts';
 import { catalog, registry } from '../../protocols/registry.ts';
+import { follow } from '../follow/follow.ts';
 import { answerTapes } from './explained-answer.ts';
 
 const { scenario: balanced } = readShort(
@@ -141,4 +142,36 @@ until: 6s`,
   const cause = JSON.stringify((await answerLast(all, system)).cause);
   expect(cause).toContain('api–stock is cut');
   expect(cause).not.toContain('redis');
+});
+
+test.each([
+  [
+    'beside an optional call that fails later',
+    `api: { is: service, workers: 99, timeout: 1s, steps: [{ parallel: [pay, { call: ads, optional: true, timeout: 100ms }] }] }
+  ads: { is: service, work: 500ms, workers: 99 }
+  pay: { is: service, workers: 99, calls: db }`,
+  ],
+  [
+    'if its fallback comes too late',
+    `api: { is: service, workers: 99, steps: [{ call: db, timeout: 1.9s, otherwise: backup }] }
+  backup: { is: service, work: 2s, workers: 99 }`,
+  ],
+])('a frozen database is why a request fails, also %s', async (_case, parts) => {
+  const system = readShort(
+    `parts:
+  users: { is: clients, rate: 10/s, calls: api, timeout: 2s }
+  ${parts}
+  db: { is: database }
+until: 8s`,
+    registry,
+  ).scenario;
+  const tape = Tape.start(
+    { scenario: system, registry, seed: 1, interventions: actions([SECOND, { kind: 'pause', node: 'db' }]) },
+    new KeyframeStore(),
+  );
+  const wording = await catalog.keySteps({ families: [], protocols: ['service'] });
+  const query = { example: 'failed', from: 4 * SECOND, to: 8 * SECOND } as const;
+  const { reasons, steps } = finish(follow(tape, query, wording, query.to))!;
+  expect(JSON.stringify(reasons)).toContain('frozen db');
+  expect(JSON.stringify(steps)).not.toContain('request.goes-on');
 });

@@ -178,7 +178,7 @@ function* explainFate(
   const atStart = yield* listFaultsAtStart(run, fate, trail);
   const faults = chooseFaults(run, atStart, listFaults(kernel, nodesOf(trail)));
   const story = { trail, path, spans, faults, isAboutDelay: run.isAboutDelay, suspects: run.suspects ?? [] };
-  const reasonsFromTrail = how === 'done' ? explainDone(story, loss) : explainFailure(trail, kernel, how === 'failed');
+  const reasonsFromTrail = how === 'done' ? explainDone(story, loss) : explainFailure(story, kernel, how === 'failed');
   const verdict = loss ? verdicts.lost : chooseVerdict(fate, trail);
   // Timers that merely ran meanwhile say nothing about a unit that nothing has held up.
   const isHeldUp = atStart.length + listObstacles(trail.visits, trail).length > 0;

@@ -95,11 +95,23 @@ function findHeld({ visits, roles }: Trail) {
   return last?.node && to ? { node: last.node, to } : undefined;
 }
 
-/** The visits from the unit's last fallback or retry on. The obstacles before that have not stopped the unit. */
-function sinceLastTry(visits: readonly UnitVisit[], { roles }: Trail): readonly UnitVisit[] {
-  const triesAgain = ({ key }: Happening): boolean => roles[key] === 'fallback' || roles[key] === 'retry';
-  const last = visits.findLastIndex(({ happenings }) => happenings.some(triesAgain));
-  return visits.slice(Math.max(0, last));
+function leadsThrough(visit: UnitVisit | undefined, node: unknown): boolean {
+  return visit !== undefined && ((visit.arrival?.to ?? visit.node) === node || leadsThrough(visit.previous, node));
+}
+
+/**
+ * Leaves out the visits of the calls that a unit has gone on without. A call stays if it has taken half of the unit's
+ * time, or if it has met a suspect.
+ */
+function withoutPassed(visits: readonly UnitVisit[], { trail, spans, suspects }: UnitStory): readonly UnitVisit[] {
+  const delay = spans.reduce((sum, { duration }) => sum + duration, 0);
+  const fallbacks = happeningsIn(trail.visits).filter(({ key }) => trail.roles[key] === 'fallback');
+  const isPassed = (visit: UnitVisit): boolean =>
+    fallbacks.some(({ event, args }) => {
+      const waited = event.time - visit.event.time;
+      return waited >= 0 && waited < delay / 2 && leadsThrough(visit, args['to']);
+    });
+  return visits.filter((visit) => visit.happenings.some((each) => namesAny(each, suspects)) || !isPassed(visit));
 }
 
 /** A random loss is not the reason where other copies meet a fault. */
@@ -111,7 +123,8 @@ function withoutChance(obstacles: Happening[]): Happening[] {
  * The first obstacle, since later ones pass it on, and where the unit is held. A loss that a later copy has made
  * good is no obstacle. The nearest faults are added unless the first obstacle explains the fate by itself.
  */
-export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean): FateReason[] {
+export function explainFailure(story: UnitStory, kernel: Kernel, hasEnded: boolean): FateReason[] {
+  const { trail } = story;
   const { visits } = trail;
   const received = visits.filter(
     ({ arrival, event, happenings, departures }) =>
@@ -128,7 +141,7 @@ export function explainFailure(trail: Trail, kernel: Kernel, hasEnded: boolean):
       (input.kind === 'drop' ? input.to : input.kind === 'wait' && node) === visits[0]?.node,
   );
   const isAnswered = answerLostAt >= 0 && trail.trace.endsAtSender;
-  const searched = sinceLastTry(isAnswered ? visits.slice(answerLostAt) : notMadeGood, trail);
+  const searched = withoutPassed(isAnswered ? visits.slice(answerLostAt) : notMadeGood, story);
   const [obstacle, ...later] = withoutChance(listObstacles(searched, trail));
   const isFinal = ({ source, event }: Happening): boolean =>
     hasEnded && source === 'note' && event === visits.at(-1)?.event;

@@ -35,7 +35,7 @@ export type UnitTrace = {
 /**
  * What a note means to its unit: from then on it is in a `queue`, is at `work`, or has to `wait` for something else at
  * that node, as after a `retry`. A `hold` is a reason why it waits, an `obstacle` also why it fails, and at an `end` it
- * is given up. With a `fallback` it gets past the obstacles so far. After a `refusal` a request has not even become a
+ * is given up. With a `fallback` it goes on without the node `to`. After a `refusal` a request has not even become a
  * unit.
  */
 export type NoteRole = 'queue' | 'work' | 'wait' | 'retry' | 'hold' | 'obstacle' | 'fallback' | 'end' | 'refusal';

@@ -20,11 +20,17 @@ function markFanOut(notes: readonly TracedNote[], callees: ReadonlySet<unknown>)
   });
 }
 
-/** Adds a note where a node goes on to its next call after one has failed, as after a vain try to fill a cache. */
+/** The callee of a failed call, or of one that a balancer retries. */
+function findFailedCallee({ key, args }: TracedNote) {
+  if (key === 'balance.retry') return args['target'];
+  return key === 'service.return' && args['form'] && args['form'] !== 'miss' ? args['to'] : undefined;
+}
+
+/** Adds a note for each failed call that does not end the request, as before a retry, a fallback or the next step. */
 function markGoingOn(notes: readonly TracedNote[]): readonly TracedNote[] {
-  const failed = notes.find(({ key, args }) => key === 'service.return' && args['form']);
-  const callsOn = notes.some(({ key }) => key === 'service.call');
-  return failed && callsOn ? [{ key: 'request.goes-on', args: failed.args }, ...notes] : notes;
+  if (notes.some(({ key }) => key === 'service.refuse' || key === 'service.fail')) return notes;
+  const callees = notes.flatMap((note) => findFailedCallee(note) ?? []);
+  return [...callees.map((to) => ({ key: 'request.goes-on', args: { to } })), ...notes];
 }
 
 /** Follows the request with the trace id `key`. Notes and calls name that id, but a response names only its call. */
@@ -67,8 +73,6 @@ export const serviceTracer: Tracer = {
     'request.publishes': 'wait',
     'request.retries': 'retry',
     'request.goes-on': 'fallback',
-    'service.fallback': 'fallback',
-    'service.without': 'fallback',
     'service.connect': 'obstacle',
     'service.refuse': 'obstacle',
     'service.unpublished': 'obstacle',
