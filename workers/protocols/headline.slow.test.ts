@@ -4,8 +4,9 @@ import type { NoteArgs, TapeEvent } from '../core/model/event.ts';
 import type { HeadlineFigures } from '../core/model/headline.ts';
 import type { JsonObject } from '../core/util/json.ts';
 import { applySettings } from '../io/scenarios/settings.ts';
+import { readShort } from '../io/scenarios/short/yaml.ts';
 import { builtinScenarios, registry } from './registry.ts';
-import { at, run } from '../dev/testing/run.ts';
+import { at, notes, run } from '../dev/testing/run.ts';
 
 type Pair = {
   readonly begins: string;
@@ -64,7 +65,7 @@ const pairs: { readonly [scenario: string]: Pair } = {
   'application-file-sharing': { begins: 'bittorrent.ask', ends: 'bittorrent.piece', of: by('node', 'piece') },
   'message-stream': {
     // No note tells when a message begins to wait for the window, so none waits here.
-    set: { window: 65_535 },
+    set: { window: 65_535, streams: 'both' },
     begins: 'grpc.send',
     ends: 'grpc.handled',
     of: (args, key) => [args[key === 'grpc.send' ? 'node' : 'peer'], args['number']].join(),
@@ -277,3 +278,20 @@ test('a database needs no time to start, so a failover before its first write is
   const { kernel } = run(database, 5e9, [at(0.19e9, { kind: 'crash', node: 'db1' })]);
   expect(kernel.folds.report(kernel.world, 5e9)).toMatchObject({ headline: { late: 2 }, outages: [{ late: 2 }] });
 });
+
+test.each([0, 1])(
+  'of a crashed caller’s async calls, only those fail that never reach the callee (pool %i)',
+  (pool) => {
+    const { scenario } = readShort(
+      `parts:
+  users: { is: clients, rate: 50/s, calls: shop }
+  shop: { is: service, steps: [{ call: audit, async: true${pool > 0 ? `, pool: ${pool}` : ''} }] }
+  audit: { is: service, workers: 50, work: 200ms }`,
+      registry,
+    );
+    const done = run(scenario, 4e9, [at(0.9e9, { kind: 'crash', node: 'shop' })]);
+    const countAt = (node: string) => notes(done, 'service.work').filter((note) => note.node === node).length;
+    const { groups } = done.kernel.folds.report(done.kernel.world, 4e9)!;
+    expect(groups.find(({ name }) => name === 'audit')!.failed).toBe(countAt('shop') - countAt('audit'));
+  },
+);

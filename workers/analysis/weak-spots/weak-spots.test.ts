@@ -178,15 +178,3 @@ test('users who wait longer and so send less are not said to fail', () => {
   );
   expect(sentences.figure(spot('ads'))).toMatch(/^2\d% fewer sent$/);
 });
-
-test('an async call that is being served when its caller crashes is not dropped', () => {
-  const { spot } = search(
-    `parts:
-  users: { is: clients, rate: 50/s, calls: shop }
-  shop: { is: service, async: true, calls: audit }
-  audit: { is: service, workers: 50, work: 200ms }`,
-    'crash',
-  );
-  const ofAudit = spot('shop').findings.filter(({ group }) => group.name === 'audit');
-  expect(new Set(ofAudit.map((finding) => finding.with.failed))).toEqual(new Set([0]));
-});

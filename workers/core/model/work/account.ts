@@ -308,13 +308,9 @@ export class AccountDraft {
     for (let first; (first = tableFirst(this.#account.open)) && hasFailed(first.key);) this.lose(first.key);
   }
 
-  /** Fails all requests of a client. An async call may still be served, so its outcome is unknown. */
+  /** Fails all requests of a client. */
   failAllOf(client: NodeId): void {
-    for (const key of this.openKeys(client)) {
-      const { isAsync } = this.#tally(this.#find(key)!.group).tally.history.terms;
-      if (isAsync) this.withdraw(key);
-      else this.fail(key);
-    }
+    for (const key of this.openKeys(client)) this.fail(key);
   }
 
   countPacket(delay: Nanoseconds | null): void {

@@ -109,3 +109,8 @@ test.each([
     expect(done.kernel.folds.headline(done.kernel.world)).toMatchObject({ offered: count, done: count });
   },
 );
+
+test('a call that fails before its stream has begun is a failure', () => {
+  const { kernel } = streamed({}, [], [at(25 * MILLISECOND, { kind: 'crash', node: 'S' })]);
+  expect(kernel.folds.headline(kernel.world)).toMatchObject({ offered: 1, failed: 1 });
+});

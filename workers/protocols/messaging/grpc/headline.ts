@@ -17,10 +17,12 @@ export const grpcHeadline = timedByNotes({
   unit: 'messages',
   needs: roundTripWith('grpc', grpcSettings, 'handling'),
   notes: {
-    'grpc.send'(work, { node, number }, { worldView }) {
-      if (sendsStream(worldView, node)) work.send(keyOf(node, number));
+    'grpc.send': (work, { node, number }) => work.send(keyOf(node, number)),
+    'grpc.handled'(work, { peer, number }, { worldView }) {
+      // A single request or answer is no message of the stream, so it counts only while it waits, or if it fails.
+      if (sendsStream(worldView, peer)) work.deliver(keyOf(peer, number));
+      else work.passOn(keyOf(peer, number));
     },
-    'grpc.handled': (work, { peer, number }) => work.deliver(keyOf(peer, number)),
     'grpc.end'(work, { status }) {
       if (status !== 'OK') endOpenMessages(work, status === 'CANCELLED');
     },
@@ -31,6 +33,6 @@ export const grpcHeadline = timedByNotes({
   observe(work, { event, worldView }) {
     const state = isEventOf(grpc, event) ? stateOf(grpc, worldView, event.node) : undefined;
     if (state?.phase !== 'open' || state.outgoing.made === state.outgoing.sent) return;
-    if (sendsStream(worldView, event.node!)) work.send(keyOf(event.node, state.outgoing.made));
+    work.send(keyOf(event.node, state.outgoing.made));
   },
 });

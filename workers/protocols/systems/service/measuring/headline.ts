@@ -1,10 +1,18 @@
 /** The live metrics time a request from arrival at its client to the answer. Publishers are measured at the broker. */
 import type { Detail } from '../../../../core/model/headline.ts';
+import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
+import type { NodeId } from '../../../../core/model/topology.ts';
+import type { AccountDraft } from '../../../../core/model/work/account.ts';
+import { numberMapValues } from '../../../../core/util/number-map.ts';
+import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import { keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
+import { queuedJobs } from '../../../shared/requests/queue.ts';
 import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { groupOfCall, isAsync } from '../endpoints.ts';
+import { service } from '../protocol.ts';
 import { serviceSettings } from '../settings.ts';
+import type { Job } from '../state.ts';
 import { unloadedTime } from './unloaded.ts';
 
 /** A call between parts may be optional or retried, so only clients' calls and async calls are judged on their own. */
@@ -22,6 +30,22 @@ export function hasNodeWithWorkers(scenario: Scenario): boolean {
   return [...configsOf(scenario, 'service', serviceSettings)].some(
     ([node, { clients, balancers }]) => !clients.includes(node) && !balancers.includes(node),
   );
+}
+
+/** The requests that a node's workers have begun, or that wait for one of them. */
+function listJobs(worldView: WorldView, node: NodeId): readonly Job[] {
+  const state = stateOf(service, worldView, node);
+  if (!state || state.role === 'balancer') return [];
+  const begun = [...numberMapValues(state.busy), ...numberMapValues(state.calling)];
+  return [...begun.map(({ job }) => job), ...queuedJobs(state.waiting, 'FIFO')];
+}
+
+/** A callee serves a crashed service's calls all the same, so only those that have not reached it fail. */
+function withdrawTakenCalls(work: AccountDraft, worldView: WorldView, caller: NodeId): void {
+  if (configOf(service, worldView, caller)?.clients.includes(caller)) return;
+  for (const { source } of worldView.nodes.flatMap((node) => listJobs(worldView, node))) {
+    if (source.kind === 'call' && source.client === caller) work.withdraw(keyOf(caller, source.request));
+  }
 }
 
 export const serviceHeadline = timedByNotes({
@@ -47,5 +71,11 @@ export const serviceHeadline = timedByNotes({
     },
     'service.done': (work, { trace }) => work.deliver(trace),
     'service.fail': (work, { trace, form }) => (form === 'timeout' ? work.timeOut(trace) : work.fail(trace)),
+  },
+  on: ['intervention'],
+  observe(work, { event, worldView }) {
+    for (const effect of event.effects) {
+      if (effect.kind === 'node' && !effect.up) withdrawTakenCalls(work, worldView, effect.node);
+    }
   },
 });
