@@ -183,7 +183,7 @@ test.describe('after own actions', () => {
     await button(page, 'Ping').click();
     await goToAnswer(page);
     await expect(page.locator('.stageview tr').last()).toBeInViewport({ ratio: 1 });
-    await expect(button(page, 'Restore the link')).toBeInViewport({ ratio: 1 });
+    await expect(button(page, 'Restore Atlanta–Indianapolis')).toBeInViewport({ ratio: 1 });
   });
 
   test('a laptop shows the answers of both runs whole', async ({ page }) => {
