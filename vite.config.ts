@@ -243,7 +243,8 @@ export default defineConfig({
                 /protocols[\\/]routing[\\/]([\w-]+[\\/]settings|nodes|route-oracle|judge-routes|forwarding-panel)\.ts/,
               paxos: /protocols[\\/]paxos[\\/](?!.*(scenarios|key-steps|tracer|text\.))/,
               web: /workers[\\/](protocols[\\/]messaging[\\/](dns|tls|quic|udp)[\\/](?!text\.)|wire[\\/]codecs[\\/]web[\\/]tls)/,
-              'definition-service': /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|tracer?)\.ts|text\.)/,
+              'definition-service':
+                /protocols[\\/]systems[\\/]service[\\/](?!(cache|settings|tracer?)\.ts|text\.|load[\\/](text|words)\.)/,
               tcp: /protocols[\\/].*(tcp[\\/]settings|connection-metrics)\.ts/,
               traffic:
                 /workers[\\/].*[\\/](requests[\\/]arrivals|message-rows|presentation[\\/]messages|streams[\\/]duplicates)\.ts/,

@@ -11,6 +11,7 @@ import { measureWork, outcomesSince } from '../../core/model/work/measure.ts';
 import { noTotals, type Totals } from '../../core/model/work/tally.ts';
 import { judgeRun, readFigures } from '../figures.ts';
 import { measuredAt, nextEventBy, usualEnd, type End } from '../run-to-end.ts';
+import { writeBottleneck } from '../../protocols/systems/service/load/words.ts';
 import { WorkRecorder } from '../runs/recorder.ts';
 import { kernelOf } from '../runs/run.ts';
 import { headlineMetrics } from './report/points.ts';
@@ -146,7 +147,7 @@ export function measure(scenario: Scenario, registry: Registry, method: SweepMet
   return {
     ...(capacity && { capacity: { ...capacity, isWarmed, ...(limit && { limit: limit.name }) } }),
     ...(bottleneck && { bottleneck: bottleneck.name }),
-    ...(cause && warning && { cause: warning.text }),
+    ...(cause && warning && { cause: writeBottleneck(warning) }),
     ...(recorder && { work: recorder.read(time) }),
     metrics: {
       ...readAsked(kernel, time, method),

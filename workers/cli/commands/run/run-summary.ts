@@ -1,4 +1,5 @@
 /** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
+import { writeBottleneck } from '../../../protocols/systems/service/load/words.ts';
 import type { summaryOf } from '../../../analysis/run-to-end.ts';
 import { explainViolation } from '../../../analysis/verdicts.ts';
 import type { JudgedExpectation } from '../../../core/model/expectation.ts';
@@ -167,7 +168,7 @@ function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): s
 function bottleneckLines({ cause, warning }: SystemLoad): readonly string[] {
   const failed = cause && cause.reason !== 'down' ? cause.failed : 0;
   const harm = failed > 0 ? `, with ${failed} ${failed === 1 ? 'failure' : 'failures'} there` : '';
-  return warning ? [`${warning.text.en}${harm}.`] : [];
+  return warning ? [`${writeBottleneck(warning).en}${harm}.`] : [];
 }
 
 function expectationLine({ text, value, met }: JudgedExpectation, report: WorkReport): string {

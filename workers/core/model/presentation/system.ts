@@ -4,7 +4,6 @@ import type { TapeEvent } from '../event.ts';
 import type { WorkReport } from '../headline.ts';
 import type { Fold, WorldView } from '../invariant.ts';
 import type { Nanoseconds } from '../time.ts';
-import type { InEachLanguage } from './language.ts';
 import type { TextRef } from './view.ts';
 
 /**
@@ -106,8 +105,8 @@ export type SystemLoad = {
     readonly parts: readonly Pick<PartLoad, 'name' | 'utilisation' | 'waiting'>[];
     readonly flows: readonly PartFlow[];
   } | null;
-  /** The sentence on the bottleneck. `text` is for use outside the page. */
-  readonly warning: (TextRef & { readonly text: InEachLanguage }) | null;
+  /** The sentence on the bottleneck. */
+  readonly warning: (TextRef & { readonly args: { readonly [slot: string]: string | number } }) | null;
 };
 
 export type SystemTimes = {

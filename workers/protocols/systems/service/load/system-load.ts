@@ -1,6 +1,5 @@
 /** Reads a system's counters: the load on its parts, its limit, and the cause of its failures and delays. */
 import { hasEnoughForRate, isCutShort } from '../../../../core/model/work/measure.ts';
-import { translator } from '../../../../core/model/presentation/language.ts';
 import type { Bottleneck, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
 import { findCause, listHoldUps } from './cause.ts';
 import { sample } from './charges.ts';
@@ -16,8 +15,6 @@ import {
 import { findLimit, saturationOfPart, saturationsOfLink } from './limit.ts';
 import { Locator } from './locate.ts';
 import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
-import { texts as en } from './text.en.ts';
-import { texts as zh } from './text.zh.ts';
 
 function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, query: SystemQuery) {
   const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
@@ -29,8 +26,7 @@ function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, que
     ...(kind === 'link' && { link: name }),
     percent: Math.round(100 * utilisation),
   };
-  const write = (language: 'en' | 'zh') => translator<string>({ en, zh }, language)(key, args).replace(/<\/?b>/g, '');
-  return { key, args, text: { en: write('en'), zh: write('zh') } };
+  return { key, args };
 }
 
 export const systemLoad: SystemFold<Counters> = {
