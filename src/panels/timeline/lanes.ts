@@ -1,6 +1,7 @@
 /** Lays out the other branches: where each forks from the rail, and its label. */
 import type { BranchId, BranchInfo } from '../../../workers/service/contract.ts';
 import type { Intervention } from '../../../workers/core/model/intervention.ts';
+import { isSameAction } from '../../../workers/core/model/same-action.ts';
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { factsOfBranch } from '../../run/state/branches.ts';
 import { measureText } from '../../stage/labels/forms.ts';
@@ -23,7 +24,7 @@ const LANES_MAX = 3;
  */
 export function lanesOf(branches: readonly BranchInfo[], current: BranchId): readonly Lane[] {
   const idsOf = (info: BranchInfo): readonly string[] => info.interventions.map(({ id }) => id);
-  const here = new Set(branches.filter((info) => info.branch === current).flatMap(idsOf));
+  const here = branches.find((info) => info.branch === current)?.interventions ?? [];
   const isPartOf = (a: BranchInfo, b: BranchInfo): boolean =>
     a.interventions.length < b.interventions.length && idsOf(a).every((id) => idsOf(b).includes(id));
   const runsIn = (branch: BranchId) => factsOfBranch(branches, branch)?.scenario.runs?.what;
@@ -31,7 +32,7 @@ export function lanesOf(branches: readonly BranchInfo[], current: BranchId): rea
     // A branch under another protocol does not belong on this run's timeline.
     if (runsIn(info.branch) !== runsIn(current)) return [];
     if (info.branch === current || branches.some((other) => isPartOf(info, other))) return [];
-    const own = info.interventions.filter(({ id }) => !here.has(id));
+    const own = info.interventions.filter((a) => !here.some((b) => a.id === b.id || isSameAction(a, b)));
     const first = own[0];
     return first
       ? [

@@ -133,6 +133,19 @@ describe('lanes', () => {
     expect(lanesOf(branches, 2).map((lane) => [lane.branch, lane.actions.length])).toEqual([[3, 2]]);
   });
 
+  test('leave out the same action of the design before an edit', () => {
+    const crash = (branch: number, ...nodes: readonly string[]): BranchInfo => ({
+      ...info(branch, 0),
+      interventions: nodes.map((node, order) => ({
+        id: `${branch}-${node}`,
+        at: { time: 10, done: 0, order },
+        target: { part: 'redis' },
+        do: { kind: 'crash', node },
+      })),
+    });
+    expect(lanesOf([info(0, null), crash(1, 'redis-1', 'redis-2'), crash(2, 'redis')], 2)).toEqual([]);
+  });
+
   test('are labelled beside each other, right of their forks', () => {
     const placed = placeLanes(
       [
