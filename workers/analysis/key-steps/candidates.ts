@@ -73,7 +73,9 @@ function countInResult({ result, hasEnded }: HappeningsRead, happening: Worded, 
   const { source, wording, slots, args } = happening;
   // In ongoing work, routine notes name those nodes too, and numbers match by chance.
   if (!result || source !== 'note' || !(hasEnded || isNews)) return 0;
-  const values: unknown[] = Object.values(result).filter((value) => hasEnded || typeof value === 'string');
+  const values: unknown[] = Object.values(result)
+    .flat()
+    .filter((value) => hasEnded || typeof value === 'string');
   // A caption declares no slots, so its names stand for them.
   const named = isNews && !wording ? Object.keys(args).filter((slot) => typeof args[slot] === 'string') : slots.same;
   return [...new Set(named)].filter((slot) => values.includes(args[slot])).length;

@@ -329,3 +329,15 @@ test('the steps of a run that begins again with a new member do not wait for an 
   expect(steps.at(-1)!.last.time).toBeLessThan(at.time);
   await simulator.close(run);
 });
+
+test('the steps of Dijkstra name the node through which the new path leads', async () => {
+  const textbook = (await catalog.scenario('routing-textbook'))!;
+  const between = (ends: string) => textbook.topology.links.find((link) => link.ends.join() === ends)!.id;
+  const scenario = { ...textbook, interventions: [happens('earlier', 0, { kind: 'cut', link: between('x,y') })] };
+  const change = { at: SECOND, do: [{ kind: 'set-link', link: between('u,w'), set: { cost: 1 } }] } as const;
+  const tapes = finish(startSuggested({ scenario, registry }, change));
+  const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
+  expect(steps.map((step) => stepText(step, scenario.topology, {}, 'en'))).toContain(
+    'w is reached via u, at distance 1.',
+  );
+});
