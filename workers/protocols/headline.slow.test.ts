@@ -295,3 +295,17 @@ test.each([0, 1])(
     expect(groups.find(({ name }) => name === 'audit')!.failed).toBe(countAt('shop') - countAt('audit'));
   },
 );
+
+test('RabbitMQ needs no time to start, so a consumer that is down from the start has an outage', () => {
+  const { scenario } = readShort(
+    `parts:
+  users: { is: clients, rate: 50/s, calls: api }
+  api: { is: service, publishes: orders }
+  orders: { is: rabbitmq }
+  billing: { is: service, consumes: orders }
+events: [{ at: 0s, crash: billing }, { at: 4s, restart: billing }]`,
+    registry,
+  );
+  const { kernel } = run(scenario, 8e9);
+  expect(kernel.folds.report(kernel.world, 8e9)!.outages).toMatchObject([{ groups: ['billing'] }]);
+});

@@ -47,8 +47,11 @@ export function keyOf(...parts: readonly (NoteArgs[string] | undefined)[]): stri
   return joinNames(parts.map(String));
 }
 
-export function hasNoLowerLayer({ processes }: Scenario): boolean {
-  return processes.every(({ protocol }) => protocol === processes[0]!.protocol);
+/** These elect a leader or find routes before any work can be done. A connection opens well within a deadline. */
+const SLOW_STARTERS = ['raft', 'link-state', 'distance-vector', 'path-vector'];
+
+export function hasNoStartup({ processes }: Scenario): boolean {
+  return !processes.some(({ protocol }) => SLOW_STARTERS.includes(protocol));
 }
 
 /** The longest round trip, plus the largest value of a duration setting (or list) in any process of a protocol. */
