@@ -1,6 +1,7 @@
 /** Tests which happenings of a run another run lacks. Each function prepares a test for many happenings. */
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
+import { getOrInsert } from '../../core/util/map.ts';
 import type { HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
@@ -24,10 +25,16 @@ function contentOf(happening: Worded): string | null {
   return slots.length > 0 ? `${happening.kind} ${valuesIn(happening, slots)}` : null;
 }
 
-/** Tests whether the other run has a happening too. What spreads in both may reach some nodes at other times. */
+const areFarApart = (a: Worded, b: Worded): boolean => Math.abs(a.event.time - b.event.time) > SECOND;
+
+/** Tests whether the other run has a happening too. What spreads in both may reach the nodes at other times. */
 export function happensAnyway(run: HappeningsRead, other: HappeningsRead): (happening: Worded) => boolean {
   const isInOther = occursIn(other);
-  const inBoth = new Set<string | null>(run.happenings.filter(isInOther).flatMap((each) => contentOf(each) ?? []));
+  const usual = new Map<string | null, Worded[]>();
+  for (const each of other.happenings) getOrInsert(usual, contentOf(each), () => []).push(each);
+  usual.delete(null);
+  const spreadsInOther = (each: Worded) => usual.get(contentOf(each))?.some((like) => !areFarApart(each, like));
+  const inBoth = new Set(run.happenings.filter(spreadsInOther).map(contentOf));
   return (happening) => isInOther(happening) || inBoth.has(contentOf(happening));
 }
 
@@ -78,8 +85,8 @@ function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Wor
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
   const notes = listSingleNotes(run.happenings);
   const usualNotes = listSingleNotes(other?.happenings ?? []);
-  return ({ topic, event }: Worded): Worded | undefined => {
-    const usual = notes.get(topic) && usualNotes.get(topic);
-    return usual && Math.abs(event.time - usual.event.time) > SECOND ? usual : undefined;
+  return (happening: Worded): Worded | undefined => {
+    const usual = notes.get(happening.topic) && usualNotes.get(happening.topic);
+    return usual && areFarApart(happening, usual) ? usual : undefined;
   };
 }

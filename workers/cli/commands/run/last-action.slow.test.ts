@@ -38,6 +38,12 @@ test('the flood of an earlier pause is no step of a repair, although it crosses 
   expect(steps.join()).not.toContain('lost a neighbour');
 });
 
+test('the flood of an earlier crash is no step of a repair, although one LSA carries both', async () => {
+  const steps = await stepsOf('routing-abilene', ['3s cut IPLS-KSCY', '6s crash HSTN', '9s restore IPLS-KSCY']);
+  expect(steps).toContain('News of the working link reaches other routers.');
+  expect(steps.join()).not.toContain('lost a neighbour');
+});
+
 test('the example for an endpoint is one of its own requests', async () => {
   const text = `
 parts:
