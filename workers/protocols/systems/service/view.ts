@@ -3,6 +3,7 @@ import { listIn } from '../../../core/util/json.ts';
 import { balanceAppearance } from '../../balancing/balance/view.ts';
 import type { Message } from './state.ts';
 import { notes } from './notes.ts';
+import { isServed, outcomeOf } from './outcome.ts';
 
 export const serviceAppearance: ProtocolAppearance<Message> = {
   title: { en: 'Services', zh: '服务' },
@@ -55,7 +56,7 @@ export const serviceAppearance: ProtocolAppearance<Message> = {
   stepsAtNotes: true,
   opensAtCharts: true,
   versionsIn: () => [],
-  marks: (message) => (message.kind === 'Response' && message.status !== 200 ? { refused: true } : {}),
+  marks: (message) => (message.kind === 'Response' && !isServed(outcomeOf(message.status)) ? { refused: true } : {}),
   times: [
     'work',
     'timeout',

@@ -12,6 +12,7 @@ import { CACHE_GET } from '../cache.ts';
 import { accepts, connect } from './connecting.ts';
 import { groupOfCall } from '../endpoints.ts';
 import { nextId } from '../ids.ts';
+import { isServed } from '../outcome.ts';
 import {
   capPool,
   hasFreeConnection,
@@ -318,7 +319,7 @@ export function settle(
     self.note('service.late', { node: self.id });
     return null;
   }
-  const isAnswered = outcome === 'ok' || outcome === 'miss';
+  const isAnswered = isServed(outcome);
   close(self, instance, call, outcome);
   breakerCounts(self, instance, call.target, id, isAnswered || (primary ?? granted) !== undefined);
   const twin = call.twin === 0 ? undefined : numberMapGet(instance.calls, call.twin);

@@ -1,32 +1,14 @@
 /** The end of a job: the response to a caller, the acknowledgement of a message, or a user's result. */
 import { MILLISECOND } from '../../../../core/model/time.ts';
 import { numberMapGet, numberMapRemove, numberMapSet } from '../../../../core/util/number-map.ts';
-import type { Status } from '../../../balancing/balancer.ts';
 import { endMessage } from './messages.ts';
 import { releaseAllHeld } from '../calling/pools.ts';
+import { isServed, statuses } from '../outcome.ts';
 import type { HttpResponse, Instance, Job, Outcome, Process, Redirect, Source } from '../state.ts';
 import { startThinking } from './thinking.ts';
 
 export function releaseWorker(instance: Instance, job: number): void {
   instance.busy = numberMapRemove(instance.busy, job);
-}
-
-const statuses: { readonly [outcome in Outcome]: Status } = {
-  ok: 200,
-  miss: 404,
-  'rate-limit': 429,
-  error: 500,
-  connection: 502,
-  overload: 503,
-  breaker: 503,
-  timeout: 504,
-};
-
-/** The outcome of a call, given the response's HTTP status. */
-export function outcomeOf(status: number): Outcome {
-  if (status === statuses.ok) return 'ok';
-  const known = ['miss', 'rate-limit', 'connection', 'overload', 'timeout'] as const;
-  return known.find((outcome) => statuses[outcome] === status) ?? 'error';
 }
 
 export function answerCheck(
@@ -47,7 +29,7 @@ function answerUser(
 ): void {
   const [node, took, { part }] = [self.id, (self.monotonic - arrivedAt) / MILLISECOND, instance];
   if (self.config.calls.length > 0) {
-    if (outcome === 'ok' || outcome === 'miss') self.note('service.done', { node, trace, took, part });
+    if (isServed(outcome)) self.note('service.done', { node, trace, took, part });
     else if (!self.bug('failure-unreported')) self.note('service.fail', { node, trace, took, form: outcome, part });
   }
   startThinking(self, instance, id);
@@ -55,7 +37,7 @@ function answerUser(
 
 export function answer(self: Process, instance: Instance, job: Job, outcome: Outcome, redirect?: Redirect): void {
   const { source, scope, id } = job;
-  const isOk = outcome === 'ok' || outcome === 'miss';
+  const isOk = isServed(outcome);
   const isLent = instance.role === 'database' && source.kind === 'call' && !source.isPooled;
   const connection = isLent ? numberMapGet(instance.busy, id) : undefined;
   if (connection) {
