@@ -39,7 +39,7 @@ until: 5s`,
   NO_CONSUMER: `parts:
   users: { is: clients, rate: 20/s, calls: api }
   api: { is: service, publishes: bus/orders }
-  bus: { is: rabbitmq }
+  bus: { is: kafka }
   mailer: { is: service, consumes: bus/orders }
 events: [{ at: 0s, crash: mailer }]
 until: 3s`,
