@@ -2,7 +2,7 @@
 // side.
 import type { Locator, Page } from 'playwright/test';
 import { isAccessible } from './support/accessible.ts';
-import { button, drawer, drawerView, goTo, openScenario, settle, WORK } from './support/person.ts';
+import { button, drawer, drawerView, goTo, openFile, openScenario, settle, WORK } from './support/person.ts';
 import { expect, test, withoutMotion } from './support/test.ts';
 
 test.use(withoutMotion);
@@ -166,4 +166,21 @@ test('on a phone each chart has a view of its own', async ({ page }) => {
   await drawerView(page, 'Other charts').click();
   await expect(page.locator('.charts figure').filter({ hasText: 'Requests a second' })).toHaveCount(1);
   await expect(button(page, 'Table: Delay by percentile')).toHaveCount(0);
+});
+
+test('each of two Raft clusters has its own leaders in its own, named track', async ({ page }) => {
+  const design = `parts:
+  users: { is: clients, rate: 5/s, calls: api }
+  api: { is: service, steps: [carts, shop] }
+  shop: { is: service, calls: stock }
+  carts: { is: raft, count: 3 }
+  stock: { is: raft, count: 3 }
+until: 3s`;
+  await openFile(page, { name: 'two.yaml', mimeType: 'text/yaml', buffer: Buffer.from(design) });
+  await goTo(page, '2 s');
+  const charts = await drawer(page, 'Charts');
+  for (const cluster of ['carts', 'stock']) {
+    const track = charts.locator('figure').filter({ hasText: new RegExp(`^${cluster}: .* without a working leader`) });
+    await expect(track).toContainText(new RegExp(`${cluster}-\\d, term 1`));
+  }
 });

@@ -127,7 +127,8 @@ class Cluster {
         id: `${this.name}.${chart.id}`,
         title: { key: chart.title.key, args: { ...chart.title.args, cluster: this.name } },
       }));
-      return { ...reading, charts };
+      const tracks = (reading.tracks ?? []).map((track) => ({ ...track, cluster: this.name }));
+      return { ...reading, charts, tracks };
     };
     return { ...fold, step: this.#stepOf(fold), read };
   }

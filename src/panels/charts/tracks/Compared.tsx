@@ -4,6 +4,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from '../amounts.ts';
 import { mergeOrders } from './merge-orders.ts';
+import { withCluster } from './with-cluster.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
 import { NumberTable } from '../NumberTable.tsx';
@@ -21,7 +22,10 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
     (measures) =>
       new Map(
         (measures?.tracks ?? []).flatMap((track) =>
-          track.figures.map((figure) => [text(runtimeKey(figure.name.key), figure.name.args), formatFigure(figure)]),
+          track.figures.map((figure) => [
+            withCluster(track, text(runtimeKey(figure.name.key), figure.name.args)),
+            formatFigure(figure),
+          ]),
         ),
       ),
   );

@@ -19,6 +19,7 @@ import { drawerWindow } from '../../timeline/drawer-window.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { useHeight } from '../../../base/ui/useMeasured.ts';
 import { useInView } from '../../../base/util/useInView.ts';
+import { withCluster } from './with-cluster.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { formatFigure } from '../amounts.ts';
@@ -82,6 +83,8 @@ function WhereSeen({ session, children }: { readonly session: Session; readonly 
   );
 }
 
+const keyOf = (track: Track): string => withCluster(track, track.id);
+
 type RunProps = { readonly run: RunOnPage; readonly stretch: TimeWindow };
 
 function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
@@ -97,7 +100,7 @@ function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
     [stretch.from, stretch.until],
     [LEFT, Math.max(LEFT + 100, width - RIGHT - (width < NARROW ? 0 : head + GAP))],
   );
-  const drawn = (track: Track): Track => ahead.find(({ id }) => id === track.id) ?? track;
+  const drawn = (track: Track): Track => ahead.find((other) => keyOf(other) === keyOf(track)) ?? track;
   const bands = bandsOf(tracks.map(drawn), marks);
   return (
     <NamesContext value={sessionNames(session)}>
@@ -114,7 +117,7 @@ function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
         >
           {measures && tracks.length === 0 ? <p className="empty">{text('tracks.nothing')}</p> : null}
           {tracks.map((track) => (
-            <TrackFigure key={track.id} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />
+            <TrackFigure key={keyOf(track)} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />
           ))}
           {tracks.length === 0 ? null : (
             <div className="trackaxis">
@@ -149,7 +152,7 @@ type FigureProps = {
 export function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
   const text = useText();
   const [asTable, setAsTable] = useState(false);
-  const finding = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));
+  const finding = withCluster(track, text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session)));
   // Levels are labelled with their values, so they too are as of the playhead.
   const lanes = drawn.lanes.map((lane, at) => {
     const now = track.lanes[at];

@@ -229,6 +229,8 @@ export type TrackFigure = {
  */
 export type Track = {
   readonly id: string;
+  /** Its cluster, in a run with several. Set by the kernel, not by protocols. */
+  readonly cluster?: string;
   /** The finding that the chart supports, as a sentence. */
   readonly finding: TextRef;
   /** The calculations behind the finding, written out with this run's numbers. */
