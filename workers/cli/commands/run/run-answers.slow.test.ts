@@ -367,3 +367,20 @@ test.each([
   };
   expect((await json('run', system(parts, { seed, events: [event], until: '3s' }))).violations).toEqual([]);
 });
+
+test("the clients' wait for a store's first election is not the cause of a consumer's later backlog", async () => {
+  const parts = {
+    users: { is: 'clients', users: 20, think: '500ms', calls: 'api' },
+    api: { is: 'service', count: 2, work: '5ms', calls: 'kv', publishes: 'bus/t' },
+    kv: { is: 'raft', count: 3 },
+    bus: { is: 'rabbitmq' },
+    indexer: { is: 'service', work: '5ms', consumes: 'bus/t' },
+  };
+  const events = [
+    { at: '4s', pause: 'indexer' },
+    { at: '7s', resume: 'indexer' },
+  ];
+  const { out } = await say(['run', system(parts, { events, until: '15s' })]);
+  expect(out).toMatch(/^Outage .*\(indexer\)/m);
+  expect(out).not.toContain('Cause: kv');
+});

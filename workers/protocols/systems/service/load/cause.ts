@@ -2,7 +2,7 @@
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { sumOutages } from '../../../../core/model/work/outages.ts';
+import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
 import { covers, isWell } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped } from '../../../../core/util/list.ts';
@@ -87,10 +87,20 @@ function chargeBacklog(part: Part, period: Period, locator: Locator): readonly C
   return places.map((place) => ({ ...place, time, failed: 0, failedAt: 0 }));
 }
 
+/** The outages that some charges can explain. Where only clients have waited, no consumer's backlog arises. */
+function outagesBehind(own: readonly Charge[], parts: readonly Part[], { query }: Period): readonly RunOutage[] {
+  const clients = parts.flatMap(({ config }) => config.clients);
+  const { outages } = query.report;
+  if (own.some(({ via, node }) => !clients.includes(via[0] ?? node))) return outages;
+  const consumers = parts.flatMap((part) => findConsumerGroup(part, query)?.name ?? []);
+  return outages.filter(({ groups }) => groups.length === 0 || groups.some((name) => !consumers.includes(name)));
+}
+
 /** Whether a charge is worth reporting: it explains an outage, or 1% of the requests, or a third of their time. */
-function isNotable(own: readonly Charge[], all: readonly Charge[], { first, last, query }: Period): boolean {
+function isNotable(own: readonly Charge[], all: readonly Charge[], parts: readonly Part[], period: Period): boolean {
+  const { first, last, query } = period;
   const { headline } = query.report;
-  const outageTime = sumOutages(query.report.outages, first.time, last.time);
+  const outageTime = sumOutages(outagesBehind(own, parts, period), first.time, last.time);
   if (outageTime > 0) return sum(own) >= outageTime / 2;
   const { offered } = query.period === 'whole' ? headline : headline.recent;
   const waited = sum(own, ({ time }) => time);
@@ -135,7 +145,7 @@ function nameHoldUp(
  */
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
-    rankPlaces(all).filter(({ charges }) => isNotable(charges, all, period));
+    rankPlaces(all).filter(({ charges }) => isNotable(charges, all, parts, period));
   const { headline, ownPeriods } = period.query.report;
   const outages = ownPeriods.filter((own) => covers(own, period.last.time));
   const isStalled = outages.some(({ state }) => state === 'stalled');
