@@ -85,7 +85,7 @@ test('by mouse alone, the first design of the README becomes one that passes its
   await button(page, 'Find weak spots').click();
   await expandRow(page, 'ads');
   await expect(list).toContainText('The check fails: reliability >= 99%');
-  await expect(list).toContainText('api waits for ads without a timeout');
+  await expect(list).toContainText('Calls from api wait for ads without a timeout');
   const path = [/users.*\d+% fail/, /lb/, /api.*\d{3} wait for ads/, /ads.*hangs/];
   await expect(page.locator('.partcard.onpath')).toHaveText(path, WORK);
   await expect(page.locator('.arrow[data-to=ads]')).toHaveText('no timeout');

@@ -105,7 +105,7 @@ const NO_SPARE = withApi('count: 2, workers: 1, work: 50ms');
 
 describe('the reason', () => {
   test.each<[SingleFault, string, string, string]>([
-    ['pause', 'ads', 'api waits for ads without a timeout.', SHOP],
+    ['pause', 'ads', 'Calls from api wait for ads without a timeout.', SHOP],
     ['crash', 'db', 'Calls from api to db fail; db has no replica.', SHOP],
     ['cut', 'lb-api-1', 'Calls from lb wait up to 60 s for api-1; lb has no health check.', SHOP],
     [

@@ -3,7 +3,7 @@ export const texts = {
   'join.clauses': '; ',
   'join.stop': '. ',
   'join.fixes': ' + ',
-  'reason.no-timeout': '{caller} waits for {node} without a timeout',
+  'reason.no-timeout': 'Calls from {caller} wait for {node} without a timeout',
   'reason.timeout': 'Calls from {caller} wait up to {time} for {node}',
   'reason.down': 'Calls from {caller} to {node} fail',
   'reason.erring': 'Calls from {caller} to {node} get errors',

@@ -2,7 +2,7 @@ export const texts = {
   'join.clauses': '；',
   'join.stop': '。',
   'join.fixes': ' + ',
-  'reason.no-timeout': '{caller} 调用 {node} 没有设超时，一直在等',
+  'reason.no-timeout': '{caller} 对 {node} 的调用没有设超时，一直在等',
   'reason.timeout': '{caller} 每次调用 {node} 最多要等 {time}',
   'reason.down': '{caller} 调用 {node} 失败',
   'reason.erring': '{caller} 调用 {node} 得到错误',
