@@ -168,19 +168,21 @@ test('on a phone each chart has a view of its own', async ({ page }) => {
   await expect(button(page, 'Table: Delay by percentile')).toHaveCount(0);
 });
 
-test('each of two Raft clusters has its own leaders in its own, named track', async ({ page }) => {
+test('each of two Raft clusters has its own leaders and outages in its own, named track', async ({ page }) => {
   const design = `parts:
   users: { is: clients, rate: 5/s, calls: api }
   api: { is: service, steps: [carts, shop] }
   shop: { is: service, calls: stock }
   carts: { is: raft, count: 3 }
   stock: { is: raft, count: 3 }
+events: [{ at: 1s, crash: stock-1 }]
 until: 3s`;
   await openFile(page, { name: 'two.yaml', mimeType: 'text/yaml', buffer: Buffer.from(design) });
   await goTo(page, '2 s');
   const charts = await drawer(page, 'Charts');
-  for (const cluster of ['carts', 'stock']) {
+  for (const [cluster, outages] of Object.entries({ carts: 0, stock: 1 })) {
     const track = charts.locator('figure').filter({ hasText: new RegExp(`^${cluster}: .* without a working leader`) });
-    await expect(track).toContainText(new RegExp(`${cluster}-\\d, term 1`));
+    await expect(track).toContainText(new RegExp(`${cluster}-\\d, term `));
+    await expect(track.locator('.outage')).toHaveCount(outages);
   }
 });

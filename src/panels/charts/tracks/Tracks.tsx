@@ -24,7 +24,7 @@ import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { formatFigure } from '../amounts.ts';
 import { heights, LaneAxis, LaneMarks } from './LaneDrawing.tsx';
-import { bandsOf, type TrackPeriod } from './bands.ts';
+import { bandsOf, listRelated, type TrackPeriod } from './bands.ts';
 import { lengthOf, zoomBy } from './length.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
@@ -101,7 +101,7 @@ function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
     [LEFT, Math.max(LEFT + 100, width - RIGHT - (width < NARROW ? 0 : head + GAP))],
   );
   const drawn = (track: Track): Track => ahead.find((other) => keyOf(other) === keyOf(track)) ?? track;
-  const bands = bandsOf(tracks.map(drawn), marks);
+  const bandsBehind = (track: Track) => bandsOf(listRelated(track, tracks).map(drawn), marks);
   return (
     <NamesContext value={sessionNames(session)}>
       {letter === null ? null : (
@@ -117,7 +117,14 @@ function RunTracks({ run: { session, letter }, stretch }: RunProps): ReactNode {
         >
           {measures && tracks.length === 0 ? <p className="empty">{text('tracks.nothing')}</p> : null}
           {tracks.map((track) => (
-            <TrackFigure key={keyOf(track)} track={track} drawn={drawn(track)} session={session} x={x} bands={bands} />
+            <TrackFigure
+              key={keyOf(track)}
+              track={track}
+              drawn={drawn(track)}
+              session={session}
+              x={x}
+              bands={bandsBehind(track)}
+            />
           ))}
           {tracks.length === 0 ? null : (
             <div className="trackaxis">

@@ -9,6 +9,10 @@ export type TrackPeriod = {
   readonly isByHand: boolean;
 };
 
+/** The tracks whose outages concern a track: all but those of another cluster. */
+export const listRelated = (track: Track, tracks: readonly Track[]): readonly Track[] =>
+  tracks.filter(({ cluster }) => !cluster || !track.cluster || cluster === track.cluster);
+
 /** The outages of all tracks. An outage that several tracks share is drawn once. */
 export function bandsOf(tracks: readonly Track[], marks: readonly Mark[]): readonly TrackPeriod[] {
   const actions = new Set(marks.filter(({ kind }) => kind === 'intervention').map(({ time }) => time));
