@@ -309,3 +309,15 @@ events: [{ at: 0s, crash: billing }, { at: 4s, restart: billing }]`,
   const { kernel } = run(scenario, 8e9);
   expect(kernel.folds.report(kernel.world, 8e9)!.outages).toMatchObject([{ groups: ['billing'] }]);
 });
+
+test('a consumer that connects at 0 s gets no time to start, also where the file says so', () => {
+  const { scenario } = readShort(
+    `nodes: [p, c]
+run:
+  zeromq: { producers: p, consumers: c, publishRate: 10/s, handling: 1ms, connectFrom: [0] }
+events: [{ at: 0s, crash: c }, { at: 4s, restart: c }]`,
+    registry,
+  );
+  const { kernel } = run(scenario, 7e9);
+  expect(kernel.folds.report(kernel.world, 7e9)!.outages).toHaveLength(1);
+});

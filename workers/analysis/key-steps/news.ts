@@ -27,7 +27,7 @@ function contentOf(happening: Worded): string | null {
 
 const areFarApart = (a: Worded, b: Worded): boolean => Math.abs(a.event.time - b.event.time) > SECOND;
 
-/** Tests whether the other run has a happening too. What spreads in both may reach the nodes at other times. */
+/** Tests whether the other run has a happening too. What spreads in both at about one time is usual at every node. */
 export function happensAnyway(run: HappeningsRead, other: HappeningsRead): (happening: Worded) => boolean {
   const isInOther = occursIn(other);
   const usual = new Map<string | null, Worded[]>();

@@ -154,8 +154,9 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
   const backlogNotes = holdings.backlog ? [holdings.backlog.grows, holdings.backlog.dropped] : [];
   return {
     unit: 'messages',
+    // A socket that is set to connect later is still part of the start.
     startsAtOnce: (scenario) =>
-      hasNoStartup(scenario) && !scenario.processes.some(({ config }) => config['connectFrom']),
+      hasNoStartup(scenario) && !scenario.processes.some(({ config }) => [config['connectFrom']].flat().some(Boolean)),
     countsBelow: true,
     needs: roundTripWith(holdings.protocol, workloadSettings, 'handling'),
     isUnread: ({ processes }) =>

@@ -47,7 +47,7 @@ export function keyOf(...parts: readonly (NoteArgs[string] | undefined)[]): stri
   return joinNames(parts.map(String));
 }
 
-/** These elect a leader or find routes before any work can be done. A connection opens well within a deadline. */
+/** These elect a leader or find routes before any work can be done. */
 const SLOW_STARTERS = ['raft', 'link-state', 'distance-vector', 'path-vector'];
 
 export function hasNoStartup({ processes }: Scenario): boolean {
