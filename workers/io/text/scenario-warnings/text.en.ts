@@ -121,7 +121,7 @@ export const texts = {
     'The named key steps are not used, because this one does not occur: {step}. Each step needs a later event than the one before.',
   'warning.target': 'The target {target} of event {id} is ignored: it does not include what "do" names.',
   'warning.suggestion': 'The suggestion does not fit the scenario, and has no button. {why}',
-  'warning.late-events': 'The run ends at {until} ("until"), before {count} of its interventions.',
+  'warning.late-events': 'The scenario ends at {until} ("until"), before {count} of its interventions.',
   'warning.guessed-workers':
     'Guessed: each server has enough workers for the recorded load. The load at which it saturates is not known.',
   'warning.guessed-roles':

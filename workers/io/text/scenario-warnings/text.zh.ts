@@ -105,7 +105,7 @@ export const texts: { readonly [key in keyof typeof english]: string } = {
   'warning.key-step': '没有采用场景指定的关键步骤，因为这一步没有发生：{step}。每一步对应的事件都必须晚于上一步。',
   'warning.target': '事件 {id} 的 target {target} 不包含 do 所指的对象，已忽略。',
   'warning.suggestion': '建议的操作与场景不符，因此不显示按钮。{why}',
-  'warning.late-events': '运行在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
+  'warning.late-events': '场景在 {until} 结束（"until"），有 {count} 项干预排在这之后。',
   'warning.guessed-workers': '推测：每台服务器的工作线程都足以应付记录中的负载；它在多大负载下饱和无从得知。',
   'warning.guessed-roles':
     '各容器的角色、它调用谁、是发布还是消费消息，都是根据镜像、启动命令、名称、端口、地址和依赖推测的。调用可能有遗漏，也可能多余：请在页面上或在 calls 下更正。要更正角色，请给容器加上标签 netsplit.role，取值为 service、balancer、cache、database、kafka、rabbitmq、mqtt 或 none。',
