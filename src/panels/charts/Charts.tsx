@@ -25,6 +25,7 @@ import { countText, summaryOf, tableOf } from './text-alternatives.ts';
 import { useHeight } from '../../base/ui/useMeasured.ts';
 import { useInView } from '../../base/util/useInView.ts';
 import { useInEachRun } from './useInEachRun.ts';
+import { withCluster } from './with-cluster.ts';
 import { runtimeKey } from '../../base/i18n/keys.ts';
 import { useRunName } from '../settings/RunLabel.tsx';
 import { Waterfall } from './Waterfall.tsx';
@@ -115,8 +116,7 @@ function Figure({ group, height, looked, heading }: FigureProps): ReactNode {
   const inView = useInView(box);
   const [asTable, setAsTable] = useState(false);
   const { cluster } = group.title.args ?? {};
-  const title =
-    (typeof cluster === 'string' ? `${cluster}: ` : '') + text(runtimeKey(group.title.key), group.title.args);
+  const title = withCluster(cluster, text(runtimeKey(group.title.key), group.title.args));
   const summary = summaryOf(group, text);
   return (
     <figure>

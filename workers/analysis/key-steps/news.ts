@@ -1,7 +1,7 @@
 /** Tests which happenings of a run another run lacks. Each function prepares a test for many happenings. */
 import { SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import { getOrInsert } from '../../core/util/map.ts';
+import { grouped } from '../../core/util/list.ts';
 import type { HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
@@ -30,9 +30,7 @@ const areFarApart = (a: Worded, b: Worded): boolean => Math.abs(a.event.time - b
 /** Tests whether the other run has a happening too. What spreads in both at about one time is usual at every node. */
 export function happensAnyway(run: HappeningsRead, other: HappeningsRead): (happening: Worded) => boolean {
   const isInOther = occursIn(other);
-  const usual = new Map<string | null, Worded[]>();
-  for (const each of other.happenings) getOrInsert(usual, contentOf(each), () => []).push(each);
-  usual.delete(null);
+  const usual = grouped(other.happenings.filter(contentOf), contentOf);
   const spreadsInOther = (each: Worded) => usual.get(contentOf(each))?.some((like) => !areFarApart(each, like));
   const inBoth = new Set(run.happenings.filter(spreadsInOther).map(contentOf));
   return (happening) => isInOther(happening) || inBoth.has(contentOf(happening));

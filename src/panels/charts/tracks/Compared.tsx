@@ -4,7 +4,7 @@ import { useText } from '../../../base/i18n/text.ts';
 import type { RunOnPage } from '../../../run/state/runs.ts';
 import { formatFigure } from '../amounts.ts';
 import { mergeOrders } from './merge-orders.ts';
-import { withCluster } from './with-cluster.ts';
+import { withCluster } from '../with-cluster.ts';
 import { runtimeKey } from '../../../base/i18n/keys.ts';
 import { RunLabel } from '../../settings/RunLabel.tsx';
 import { NumberTable } from '../NumberTable.tsx';
@@ -23,7 +23,7 @@ export function Compared({ runs }: { readonly runs: readonly RunOnPage[] }): Rea
       new Map(
         (measures?.tracks ?? []).flatMap((track) =>
           track.figures.map((figure) => [
-            withCluster(track, text(runtimeKey(figure.name.key), figure.name.args)),
+            withCluster(track.cluster, text(runtimeKey(figure.name.key), figure.name.args)),
             formatFigure(figure),
           ]),
         ),

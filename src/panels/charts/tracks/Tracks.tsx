@@ -19,7 +19,7 @@ import { drawerWindow } from '../../timeline/drawer-window.ts';
 import { useWidth } from '../../../base/ui/useWidth.ts';
 import { useHeight } from '../../../base/ui/useMeasured.ts';
 import { useInView } from '../../../base/util/useInView.ts';
-import { withCluster } from './with-cluster.ts';
+import { withCluster } from '../with-cluster.ts';
 import { Compared } from './Compared.tsx';
 import { Delays } from './Delays.tsx';
 import { formatFigure } from '../amounts.ts';
@@ -83,7 +83,7 @@ function WhereSeen({ session, children }: { readonly session: Session; readonly 
   );
 }
 
-const keyOf = (track: Track): string => withCluster(track, track.id);
+const keyOf = (track: Track): string => withCluster(track.cluster, track.id);
 
 type RunProps = { readonly run: RunOnPage; readonly stretch: TimeWindow };
 
@@ -159,7 +159,8 @@ type FigureProps = {
 export function TrackFigure({ track, drawn, session, x, bands }: FigureProps): ReactNode {
   const text = useText();
   const [asTable, setAsTable] = useState(false);
-  const finding = withCluster(track, text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session)));
+  const sentence = text(runtimeKey(track.finding.key), track.finding.args, sessionNames(session));
+  const finding = withCluster(track.cluster, sentence);
   // Levels are labelled with their values, so they too are as of the playhead.
   const lanes = drawn.lanes.map((lane, at) => {
     const now = track.lanes[at];

@@ -195,7 +195,7 @@ export const texts = {
   'metric.messageCopies': 'Copies sent',
   'metric.messageCopies.how': 'A message counts once for each link that it is sent over. ',
   'metric.messagesWanted': 'Deliveries wanted',
-  'metric.messagesDelivered': 'First arrivals, handled or not',
+  'metric.messagesDelivered': 'First arrivals',
   'metric.messagesOnTheWay': 'Deliveries in flight, excl. duplicates',
   'patterns.warning.again': '{count} delivered again',
   'metric.messagesAgain': 'Delivered again',

@@ -183,7 +183,7 @@ export const texts = {
   'metric.messageCopies': '发出的副本',
   'metric.messageCopies.how': '消息每经一条链路发出，就计一次。',
   'metric.messagesWanted': '应送达的份数',
-  'metric.messagesDelivered': '首次到达的份数（含未处理）',
+  'metric.messagesDelivered': '首次到达的份数',
   'metric.messagesOnTheWay': '还在路上的份数，不含重复',
   'patterns.warning.again': '重复送达 {count} 次',
   'metric.messagesAgain': '重复送达',
