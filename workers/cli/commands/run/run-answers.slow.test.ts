@@ -384,3 +384,9 @@ test("the clients' wait for a store's first election is not the cause of a consu
   expect(out).toMatch(/^Outage .*\(indexer\)/m);
   expect(out).not.toContain('Cause: kv');
 });
+
+test('a Raft store whose servers have all crashed is down, and not slow', async () => {
+  const parts = { users, api: { is: 'service', calls: 'kv' }, kv: { is: 'raft', count: 3 } };
+  const { out } = await say(['run', system(parts, { events: [{ at: '2s', crash: 'kv' }], until: '12s' })]);
+  expect(out).toMatch(/^Cause: kv is down/m);
+});
