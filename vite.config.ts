@@ -277,7 +277,7 @@ export default defineConfig({
             { name: 'util', test: /workers[\\/]core[\\/]util[\\/](json|names)\.ts/, priority: 1 },
             { name: 'branches', test: /[\\/](retarget|recorded-branches|counterparts|same-action)\.ts/, priority: 1 },
             { name: 'forces', test: /stage[\\/]layout[\\/]layout\.ts/, priority: 1 },
-            { name: 'parts', test: /[\\/](part-names|diagram[\\/]boxes)\.ts/, priority: 1 },
+            { name: 'parts', test: /[\\/]diagram[\\/]boxes\.ts/, priority: 1 },
             { name: 'deferred-ui', test: /src[\\/].*[\\/]deferred-(ui|texts)\.ts/ },
           ],
         },

@@ -15,8 +15,7 @@ import type { Nanoseconds } from '../core/model/time.ts';
 import { isSameJson } from '../core/util/canonical.ts';
 import { progressUntil, untracked } from './tasks.ts';
 import { layersBelowSubject } from '../core/model/presentation/layers.ts';
-import { isSystem } from '../core/model/members.ts';
-import { partOfInstance } from '../io/scenarios/part-of-instance.ts';
+import { partsByNode } from '../io/scenarios/part-of-instance.ts';
 
 export type Branch = {
   info: BranchInfo;
@@ -91,10 +90,9 @@ export class Run {
     const behaviours = behavioursOf(scenario, registry);
     const warnings = warningsOf(scenario, registry);
     const { texts, code, view: algorithm } = entries.find((entry) => entry.texts) ?? {};
-    const instances = isSystem(scenario) ? scenario.topology.nodes : [];
     return {
       scenario,
-      parts: Object.fromEntries(instances.map(({ id }) => [id, partOfInstance(id, scenario)])),
+      parts: partsByNode(scenario),
       warnings,
       ...(texts && { texts }),
       ...(algorithm?.roles && { roles: algorithm.roles }),

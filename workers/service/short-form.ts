@@ -53,3 +53,5 @@ export const transportBugsOf: typeof Source.transportBugsOf = (scenario, registr
 export const withActionsAgain: typeof Instances.withActionsAgain = (all, ...args) =>
   instances?.withActionsAgain(all, ...args) ?? all;
 export const partOfInstance: typeof Source.partOfInstance = (...args) => shortForm().partOfInstance(...args);
+export const partsByNode: typeof Source.partsByNode = (scenario) =>
+  scenario.source ? shortForm().partsByNode(scenario) : {};

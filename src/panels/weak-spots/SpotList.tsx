@@ -32,7 +32,7 @@ export function SpotList({ session, weakSpots }: Props): ReactNode {
   const showsParts = useShowsParts(session);
   const open = spots.find(({ id }) => id === expanded);
   useEffect(() => {
-    if (!showsParts) return tintStage(scenario, spots, open, language);
+    if (!showsParts) return tintStage(session.store.getState(), spots, open, language);
     const { store } = editingOf(session);
     store.setState({ marks: markParts(spots, open, sentences, language) });
     return () => store.setState({ marks: null });

@@ -48,7 +48,7 @@ export async function acceptRow(session: Session, spot: Spot): Promise<void> {
 
 export async function stopAcceptingRow(session: Session, spot: Spot): Promise<void> {
   const names = new Set([rowOf(spot), ...listSpotsOfRow(session, spot).map(acceptedName)]);
-  await changeKey(session, 'accept', (document) =>
-    filterAccepted(document, (owners) => !names.has(owners.join('-')) && !names.has(owners.toReversed().join('-'))),
-  );
+  const stays = (owners: string[]) => !names.has(owners.join('-')) && !names.has(owners.toReversed().join('-'));
+  const { parts } = session.store.getState().info;
+  await changeKey(session, 'accept', (document) => filterAccepted(document, parts, stays));
 }

@@ -1,9 +1,9 @@
 /** Tints the nodes and links on the stage by their worst failure. */
 import { findWorstAt, severityOf } from '../../../workers/analysis/weak-spots/report/ranking.ts';
 import type { Language } from '../../../workers/analysis/weak-spots/report/sentences.ts';
-import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { Spot } from '../../../workers/service/contract.ts';
-import { ownerOf } from '../../stage/editor/system/document.ts';
+import { partOf } from '../../run/state/branch-scenario.ts';
+import type { SessionState } from '../../run/state/types.ts';
 import { findWorstOfPart } from './mark-parts.ts';
 
 /** An element of the stage, with the nodes or links that it stands for, and their parts. */
@@ -14,13 +14,13 @@ type Shape = {
   readonly parts: readonly string[];
 };
 
-function listShapes({ topology, source }: Scenario): Shape[] {
-  const partOf = (node: string): string => ownerOf(source?.document ?? {}, node) ?? node;
-  const ends = new Map(topology.links.map((link) => [link.id, link.ends.map(partOf)]));
+function listShapes(state: SessionState): Shape[] {
+  const { links } = state.info.scenario.topology;
+  const ends = new Map(links.map((link) => [link.id, link.ends.map((end) => partOf(end, state))]));
   const selector = '.stage :is(g[data-node], g[data-link])';
   return [...document.querySelectorAll<Shape['element']>(selector)].map((element) => {
     const { node, link = '' } = element.dataset;
-    if (node !== undefined) return { element, kind: 'node', ids: [node], parts: [partOf(node)] };
+    if (node !== undefined) return { element, kind: 'node', ids: [node], parts: [partOf(node, state)] };
     return { element, kind: 'link', ids: [link], parts: ends.get(link) ?? [] };
   });
 }
@@ -52,12 +52,12 @@ function addLabel(shapes: readonly Shape[], { cause, target }: Spot, language: L
  * @returns a function that removes the tints
  */
 export function tintStage(
-  scenario: Scenario,
+  state: SessionState,
   spots: readonly Spot[],
   lit: Spot | undefined,
   language: Language,
 ): () => void {
-  const shapes = listShapes(scenario);
+  const shapes = listShapes(state);
   const shown = lit ? [{ ...lit, alike: [] }] : spots.filter(({ accepted }) => !accepted);
   for (const shape of shapes) {
     const [spot, { dataset }] = [findSpotAt(shape, shown), shape.element];

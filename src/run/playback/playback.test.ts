@@ -14,7 +14,7 @@ import type { Playhead, SessionState } from '../state/types.ts';
 
 type Track = { readonly player: TapePlayer; readonly fake: FakeChunkCache; readonly tape: Tape };
 
-const info: RunInfo = { run: 'run', scenario: ringScenario(3), branches: [], behaviours: {} };
+const info: RunInfo = { run: 'run', scenario: ringScenario(3), branches: [], behaviours: {}, parts: {} };
 
 function track(tape: Tape, clock: FakeClock, reducedMotion: boolean): Track {
   const fake = new FakeChunkCache(new Map([[0, tape]]));

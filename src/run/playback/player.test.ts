@@ -60,7 +60,7 @@ function bench(tape: Tape, reducedMotion = false): Bench {
   const clock = new FakeClock();
   const fake = new FakeChunkCache(new Map([[0, tape]]));
   const store = createStore<SessionState>(() => ({
-    info: { run: 'run', scenario, branches: [], behaviours: {} },
+    info: { run: 'run', scenario, branches: [], behaviours: {}, parts: {} },
     branches: [],
     branch: 0,
     index: null,

@@ -29,5 +29,5 @@ export const declaredScenarioOf = (state: SessionState): DeclaredScenario => ({
 
 /** The name of a node's part; for an instance that has joined, its original's part. Outside a system, the node's id. */
 export function partOf(node: NodeId, state: SessionState): string {
-  return lookUp(state.info.parts ?? {}, originalOf(node, interventionsOf(state))) ?? node;
+  return lookUp(state.info.parts, originalOf(node, interventionsOf(state))) ?? node;
 }

@@ -1,10 +1,11 @@
 /** The inline field that edits a node's name or a link's cost. */
 import { translate } from '../../base/i18n/text.ts';
+import { partOf } from '../../run/state/branch-scenario.ts';
 import type { Session, Selection } from '../../run/state/types.ts';
 import type { StageContext } from './context.ts';
 import { pointAt, type Point } from '../layout/geometry.ts';
 import { renaming } from '../editor/rename.ts';
-import { ownerOf } from '../editor/system/document.ts';
+import { isTaken } from '../editor/system/document.ts';
 import { editingOf } from '../editor/system/editing.ts';
 import { findNameProblem } from '../editor/system/parts-board.ts';
 import { openInlineField } from '../gestures/inline-field.ts';
@@ -18,8 +19,9 @@ export function openField(context: StageContext, target: Selection, coming?: Fie
   if (!shown) return;
   const isNode = target.kind === 'node';
   // An instance has the name of its part, so the part is renamed.
-  const { document: design = {} } = context.session.store.getState().info.scenario.source ?? {};
-  const part = isNode ? ownerOf(design, target.id) : undefined;
+  const state = context.session.store.getState();
+  const [design, owner] = [state.info.scenario.source?.document ?? {}, partOf(target.id, state)];
+  const part = isNode && isTaken(design, owner) ? owner : undefined;
   const field = openInlineField(context.root, {
     ...shown,
     value: part ?? shown.value,

@@ -1,6 +1,5 @@
 /** Fits the layered layout of a system's diagram to the stage, with each part as a stack of its nodes. */
 import { placeInLayers, placeStacks, type Call, type Card } from '../../../workers/analysis/diagram/layout.ts';
-import { partOfNode } from '../../../workers/core/model/part-names.ts';
 import type { Scenario } from '../../../workers/core/model/scenario.ts';
 import type { NodeId } from '../../../workers/core/model/topology.ts';
 import type { Point, Size } from '../layout/geometry.ts';
@@ -95,6 +94,13 @@ export function planTiers(
   };
 }
 
+/** A guess, only for the layout: a thumbnail has no run to ask, and a trace has no parts. The longest name wins. */
+function guessPart(node: NodeId, parts: readonly string[]): string {
+  const fits = (part: string): boolean =>
+    node.startsWith(part) && /^(-((\d+-)?(\d+|monitor)|control))?$/.test(node.slice(part.length));
+  return parts.filter(fits).sort((a, b) => b.length - a.length)[0] ?? node;
+}
+
 /** Parts and calls are read from the network, since a trace or a scenario in the full form has no source. */
 function readParts({ topology: { nodes, links }, source }: Scenario) {
   const declared = source
@@ -104,7 +110,7 @@ function readParts({ topology: { nodes, links }, source }: Scenario) {
     id,
     column,
     region,
-    part: partOfNode(id, declared),
+    part: guessPart(id, declared),
   }));
   const byId = new Map(members.map((member) => [member.id, member]));
   const calls = new Map<string, Call>();

@@ -43,11 +43,13 @@ export type RunInfo = RunFacts & {
   readonly recorded?: Recorded;
 };
 
+/** The part of each node that a system's design makes, even while the design has errors. */
+export type PartsByNode = { readonly [node: string]: string };
+
 /** A run's scenario, and the features that the page should offer for the run's protocols. */
 export type RunFacts = {
   readonly scenario: Scenario;
-  /** The part of each node of a system. */
-  readonly parts?: { readonly [node: string]: string };
+  readonly parts: PartsByNode;
   /** Warnings about the scenario, such as a network that is too large to run well. */
   readonly warnings?: readonly Problem[];
   /** The deliberate bugs that can be switched on in the scenario's protocols. */

@@ -3,7 +3,7 @@ import type { Source } from '../model/scenario.ts';
 import type { Fields, Shape } from '../model/setting.ts';
 import type { NodeId } from '../model/topology.ts';
 import type { Json } from '../util/json.ts';
-import type { PlacedProblem } from './run.ts';
+import type { PartsByNode, PlacedProblem } from './run.ts';
 
 /** Setting declarations with their functions removed, because `postMessage` cannot send functions to the page. */
 export type Declarations = { readonly [name: string]: Shape & { readonly default: Json } };
@@ -46,4 +46,5 @@ export type ShortForm = Required<Source> & {
   /** For each component, the character offsets of its definition in the scenario's text. */
   readonly ranges: { readonly [part: string]: readonly [from: number, to: number] };
   readonly kinds: readonly KindOfPart[];
+  readonly parts: PartsByNode;
 };

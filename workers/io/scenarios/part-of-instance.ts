@@ -1,2 +1,2 @@
 // Through `source.ts`, which the built worker loads only for a scenario in the short form.
-export { partOfInstance } from './short/source.ts';
+export { partOfInstance, partsByNode } from './short/source.ts';

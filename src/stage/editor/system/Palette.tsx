@@ -32,14 +32,15 @@ export function add(
   kind: string,
   dropped?: { readonly on: string | undefined; readonly point?: Point },
 ): void {
-  editing.change((document, { kinds }, selection) => {
+  editing.change((document, form, selection) => {
+    const { kinds } = form;
     const at = dropped ? dropped.on : selection.names.at(-1);
     const name = freeName(kind, (each) => isTaken(document, each));
     selection.names = [name];
     if (kind === REGION) return withRegion(document, name);
     const added = withValue(document, ['parts', name], { is: kind });
     const regions = at === undefined ? [] : regionsOf(document).includes(at) ? [at] : regionsOfPart(document, at);
-    const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1)) : added;
+    const placed = regions.length > 0 ? inRegions(added, name, regions.slice(0, 1), form) : added;
     const card = nameInRegion(name, at ?? null);
     if (dropped?.point) editing.pinCards({ [card]: [dropped.point.x - 50, dropped.point.y - 20] });
     if (!dropped) return connectAsMeant(placed, name, at, kinds);

@@ -114,7 +114,7 @@ function Header({ editing, form: { document, kinds }, names }: SelectionProps): 
         icon="bin"
         name={text('system.remove', { name: names.join(', ') })}
         shortcut="Del"
-        onClick={() => editing.change((before) => without(before, names, kinds))}
+        onClick={() => editing.change((before, now) => without(before, names, now))}
       />
       <IconButton icon="close" name={text('kit.close')} shortcut="Esc" onClick={() => editing.select([])} />
     </div>
@@ -195,14 +195,11 @@ function Regions({ editing, form: { document }, names }: SelectionProps): ReactN
   const text = useText();
   const regions = regionsOf(document);
   const toggle = (region: string, isIn: boolean): void =>
-    editing.change((before) =>
+    editing.change((before, form) =>
       names.reduce((changed, name) => {
         const own = regionsOfPart(changed, name);
-        return inRegions(
-          changed,
-          name,
-          regions.filter((each) => (each === region ? isIn : own.includes(each))),
-        );
+        const wanted = regions.filter((each) => (each === region ? isIn : own.includes(each)));
+        return inRegions(changed, name, wanted, form);
       }, before),
     );
   if (regions.length === 0) return null;

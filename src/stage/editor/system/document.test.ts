@@ -20,6 +20,8 @@ const kinds: Kinds = [
   { name: 'bus', icon: '', settings: {}, arrows: {} },
 ];
 
+const known = { kinds, parts: { 'api-1': 'api', 'shop-1': 'shop' } };
+
 const shop = {
   parts: {
     web: { is: 'service', calls: ['api', 'api-2'], region: 'eu' },
@@ -32,17 +34,17 @@ const shop = {
 };
 
 test('a new name reaches arrows, regions and events, but neither a topic nor a part with a similar name', () => {
-  const after = renamed(shop, 'api', 'shop', kinds);
+  const after = renamed(shop, 'api', 'shop', known);
   expect(after).toMatchObject({
     parts: { web: { calls: ['shop', 'api-2'] }, shop: { publishes: 'log/api' } },
     regions: { eu: ['shop-1'] },
     events: [{ crash: 'shop-1' }],
   });
-  expect(renamed(after, 'shop', 'api', kinds)).toMatchObject({ regions: shop.regions, events: shop.events });
+  expect(renamed(after, 'shop', 'api', known)).toMatchObject({ regions: shop.regions, events: shop.events });
 });
 
 test('what is removed leaves no arrow and no member behind', () => {
-  const { parts, regions } = without(shop, ['log', 'eu'], kinds);
+  const { parts, regions } = without(shop, ['log', 'eu'], known);
   expect([parts, regions]).toEqual([
     { web: { is: 'service', calls: ['api', 'api-2'] }, api: { is: 'service' }, 'api-2': 'service' },
     { us: [] },
@@ -80,7 +82,10 @@ test('clients join the entry, whatever is selected', () => {
 });
 
 test('a part that moves leaves its old region, and a second region is far away', () => {
-  expect(inRegions(shop, 'api', ['us'])).toMatchObject({ parts: { api: { region: 'us' } }, regions: { eu: [] } });
+  expect(inRegions(shop, 'api', ['us'], known)).toMatchObject({
+    parts: { api: { region: 'us' } },
+    regions: { eu: [] },
+  });
   expect(withRegion(withRegion({}, 'eu'), 'us')['links']).toEqual({ between: { latency: '40ms' } });
 });
 
@@ -106,11 +111,11 @@ test('renaming and removing a part reach into steps, fallbacks and mixes', () =>
     },
     expect: ['api/a.reliability > 99%'],
   };
-  expect(renamed(system, 'api', 'shop', kinds)).toMatchObject({
+  expect(renamed(system, 'api', 'shop', known)).toMatchObject({
     parts: { web: { calls: { 'shop/a': '50%', other: '50%' } } },
     expect: ['shop/a.reliability > 99%'],
   });
-  expect(without(system, ['other'], kinds)['parts']).toEqual({
+  expect(without(system, ['other'], known)['parts']).toEqual({
     web: { is: 'service', calls: { 'api/a': '100%' } },
     api: { is: 'service', endpoints: { a: [{ work: '1ms' }, 'web'] } },
   });
@@ -118,27 +123,27 @@ test('renaming and removing a part reach into steps, fallbacks and mixes', () =>
 
 test('accepted risks follow a new name, and go with their part or arrow', () => {
   const before = { ...shop, accept: ['api', 'web-api', 'web-api-2', 'us'] };
-  const acceptedIn = (after: JsonObject) => withoutStaleAccepted(before, after, kinds)['accept'];
-  expect(acceptedIn(renamed(before, 'api', 'shop', kinds))).toEqual(['shop', 'web-shop', 'web-api-2', 'us']);
-  expect(acceptedIn(without(before, ['api', 'us'], kinds))).toEqual(['web-api-2']);
+  const acceptedIn = (after: JsonObject) => withoutStaleAccepted(before, after, known)['accept'];
+  expect(acceptedIn(renamed(before, 'api', 'shop', known))).toEqual(['shop', 'web-shop', 'web-api-2', 'us']);
+  expect(acceptedIn(without(before, ['api', 'us'], known))).toEqual(['web-api-2']);
   expect(acceptedIn(withValue(before, ['parts', 'web', 'calls'], 'api'))).toEqual(['api', 'web-api', 'us']);
 });
 
 test('copies call each other, and keep their other arrows, topics and regions', () => {
-  expect(withCopies(shop, shop, nameCopies(shop, ['web', 'api']), kinds)).toMatchObject({
+  expect(withCopies(shop, shop, nameCopies(shop, ['web', 'api']), known)).toMatchObject({
     parts: { ...shop.parts, web2: { calls: ['api2', 'api-2'], region: 'eu' }, api2: { publishes: 'log/api' } },
   });
 });
 
 test('a part that is pasted after its removal has its name again, and no arrow to what is gone', () => {
-  const rest = without(shop, ['web', 'api'], kinds);
-  expect(withCopies(rest, shop, nameCopies(rest, ['web']), kinds)).toMatchObject({
+  const rest = without(shop, ['web', 'api'], known);
+  expect(withCopies(rest, shop, nameCopies(rest, ['web']), known)).toMatchObject({
     parts: { web: { calls: ['api-2'] } },
   });
 });
 
 test('the copy of a region holds the copies of its parts', () => {
-  expect(withCopies(shop, shop, nameCopies(shop, ['us', 'log']), kinds)).toMatchObject({
+  expect(withCopies(shop, shop, nameCopies(shop, ['us', 'log']), known)).toMatchObject({
     parts: { log2: { region: 'us2' } },
     regions: { us: ['log'], us2: [] },
   });
@@ -156,11 +161,11 @@ test.each<JsonObject>([
     other: { is: 'service' },
     log: { is: 'bus' },
   };
-  const rest = without({ parts }, ['api', 'log'], kinds);
-  expect(withCopies(rest, { parts }, nameCopies(rest, ['api', 'log']), kinds)).toEqual({ parts });
+  const rest = without({ parts }, ['api', 'log'], known);
+  expect(withCopies(rest, { parts }, nameCopies(rest, ['api', 'log']), known)).toEqual({ parts });
 });
 
 test('a caller that was edited between cut and paste keeps the edit, and calls the part again', () => {
-  const rest = without(shop, ['api', 'api-2'], kinds);
-  expect(withCopies(rest, shop, nameCopies(rest, ['api']), kinds)).toMatchObject({ parts: { web: { calls: 'api' } } });
+  const rest = without(shop, ['api', 'api-2'], known);
+  expect(withCopies(rest, shop, nameCopies(rest, ['api']), known)).toMatchObject({ parts: { web: { calls: 'api' } } });
 });

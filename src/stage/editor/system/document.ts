@@ -1,12 +1,15 @@
 /** Edits of a system in the short form. Each is a function from a document to another. */
-import { belongsTo } from '../../../../workers/core/model/part-names.ts';
 import type { Call } from '../../../../workers/analysis/diagram/layout.ts';
-import type { KindOfPart } from '../../../../workers/service/contract.ts';
+import type { KindOfPart, PartsByNode } from '../../../../workers/service/contract.ts';
 import { canonicalText, isSameJson } from '../../../../workers/core/util/canonical.ts';
 import { isObject, type Json, type JsonObject } from '../../../../workers/core/util/json.ts';
+import { lookUp } from '../../../../workers/core/util/names.ts';
 import { changeEndsInSteps, hasEndsInSteps, listEndsInSteps, withEndpoints } from './steps.ts';
 
 export type Kinds = readonly KindOfPart[];
+
+/** What only the worker knows of a document. */
+export type Known = { readonly kinds: Kinds; readonly parts: PartsByNode };
 
 /** An arrow as declared by `part`. `end` is the other part, and may have a topic: `bus/orders`. */
 export type Arrow = { readonly part: string; readonly kind: string; readonly end: string };
@@ -209,46 +212,57 @@ function withMembers(document: JsonObject, change: ChangeNames): JsonObject {
   );
 }
 
-/** The part of a node. A part or a region is its own owner. */
-export function ownerOf(document: JsonObject, name: string): string | undefined {
-  return isTaken(document, name) ? name : [...partsOf(document).keys()].find((part) => belongsTo(name, part));
-}
+/** The part of a node, or of an arrow's end. A part or a region keeps its name even if a node clashes with it. */
+const ownerOf = (document: JsonObject, name: string, parts: PartsByNode): string =>
+  isTaken(document, name) ? name : (lookUp(parts, name) ?? partOfEnd(name));
 
 /** The names in an item of `accept`: one, or the two ends of a link. A name may have hyphens itself. */
-function splitAccepted(document: JsonObject, item: Json): readonly string[] {
+function splitAccepted(document: JsonObject, item: Json, parts: PartsByNode): readonly string[] {
   const name = namesOf(item).join('-');
   const pairs = [...name.matchAll(/-/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
-  return [namesOf(item), ...pairs].find((names) => names.every((each) => ownerOf(document, each))) ?? [name];
+  const exists = (each: string): boolean => isTaken(document, ownerOf(document, each, parts));
+  return [namesOf(item), ...pairs].find((names) => names.every(exists)) ?? [name];
 }
 
 /** The items of `accept` whose parts or region pass a test; undefined if none does. */
-export function filterAccepted(document: JsonObject, keeps: (owners: readonly string[]) => boolean): Json | undefined {
+export function filterAccepted(
+  document: JsonObject,
+  parts: PartsByNode,
+  keeps: (owners: string[]) => boolean,
+): Json | undefined {
   const items = listOf(document['accept']);
   const kept = items.filter((item) =>
-    keeps(splitAccepted(document, item).map((name) => ownerOf(document, name) ?? name)),
+    keeps(splitAccepted(document, item, parts).map((name) => ownerOf(document, name, parts))),
   );
   if (kept.length === items.length) return document['accept'];
   return kept.length > 0 ? kept : undefined;
 }
 
 /** Drops from `accept` the parts, regions and arrows that an edit has removed, unless it has changed `accept` itself. */
-export function withoutStaleAccepted(before: JsonObject, after: JsonObject, kinds: Kinds): JsonObject {
+export function withoutStaleAccepted(before: JsonObject, after: JsonObject, { kinds, parts }: Known): JsonObject {
   if (before['accept'] !== after['accept']) return after;
   const hasAll = (document: JsonObject, owners: readonly string[]) => owners.every((name) => isTaken(document, name));
   const hasArrow = (document: JsonObject, owners: readonly string[]) =>
     arrowsOf(document, kinds).some(({ part, end }) => owners.includes(part) && owners.includes(partOfEnd(end)));
   const isLeft = (owners: readonly string[]) =>
     [hasAll, hasArrow].every((has) => has(after, owners) || !has(before, owners));
-  return withValue(after, ['accept'], filterAccepted(before, isLeft));
+  return withValue(after, ['accept'], filterAccepted(before, parts, isLeft));
 }
 
 function declareRegion(document: JsonObject, region: string): JsonObject {
   return withValue(document, ['regions', region], objectOf(document['regions'])[region] ?? []);
 }
 
-export function inRegions(document: JsonObject, name: string, regions: readonly string[]): JsonObject {
+export function inRegions(
+  document: JsonObject,
+  name: string,
+  regions: readonly string[],
+  { parts }: Known,
+): JsonObject {
   const declared = regionsOf(document).reduce(declareRegion, document);
-  const unlisted = withMembers(declared, (members) => members.filter((member) => !belongsTo(member, name)));
+  const unlisted = withMembers(declared, (members) =>
+    members.filter((member) => ownerOf(document, member, parts) !== name),
+  );
   return withSetting(unlisted, name, 'region', toShortList(regions, partsOf(document).get(name)?.['region']));
 }
 
@@ -277,9 +291,8 @@ function withReferences(document: JsonObject, kinds: Kinds, change: ChangeNames)
 }
 
 /** Removes parts and regions, with the arrows to them. */
-export function without(document: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
-  const isLeft = (name: string): boolean =>
-    !names.some((gone) => belongsTo(partOfEnd(name), gone) && (gone === partOfEnd(name) || !isTaken(document, name)));
+export function without(document: JsonObject, names: readonly string[], { kinds, parts }: Known): JsonObject {
+  const isLeft = (name: string): boolean => !names.includes(ownerOf(document, name, parts));
   return ['parts', 'regions']
     .filter((key) => key in document)
     .flatMap((key) => names.map((name) => [key, name]))
@@ -290,14 +303,12 @@ export function without(document: JsonObject, names: readonly string[], kinds: K
 }
 
 /** Renames a part or a region wherever the document refers to it. */
-export function renamed(document: JsonObject, from: string, to: string, kinds: Kinds): JsonObject {
-  const rename = (name: string): string => {
-    const isOwn = partOfEnd(name) === from || (belongsTo(name, from) && !isTaken(document, name));
-    return isOwn ? to + name.slice(from.length) : name;
-  };
+export function renamed(document: JsonObject, from: string, to: string, { kinds, parts }: Known): JsonObject {
+  const rename = (name: string): string =>
+    ownerOf(document, name, parts) === from ? to + name.slice(from.length) : name;
   const renameInKey = (key: string): string => key.replace(/[^/]+/g, (name) => (name === from ? to : name));
   const renameInAccepted = (item: Json): Json =>
-    Array.isArray(item) ? renameInValues(item) : splitAccepted(document, item).map(rename).join('-');
+    Array.isArray(item) ? renameInValues(item) : splitAccepted(document, item, parts).map(rename).join('-');
   const renameInExpectation = (text: string): string =>
     text.startsWith(`${from}/`) || text.startsWith(`${from}.`) ? to + text.slice(from.length) : text;
   const renameInValues = (value: Json): Json => {
@@ -330,9 +341,10 @@ export function nameCopies(document: JsonObject, names: readonly string[]): Read
 }
 
 /** Restores the arrows to parts that were cut. Calls that are unchanged since get back their order, steps and shares. */
-function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
-  const [original, afterCut, present] = [partsOf(source), partsOf(without(source, names, kinds)), partsOf(document)];
-  const arrows = arrowsOf(source, kinds).filter(({ part, end }) => present.has(part) && names.includes(partOfEnd(end)));
+function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly string[], known: Known): JsonObject {
+  const [original, afterCut, present] = [partsOf(source), partsOf(without(source, names, known)), partsOf(document)];
+  const isCut = ({ part, end }: Arrow): boolean => present.has(part) && names.includes(partOfEnd(end));
+  const arrows = arrowsOf(source, known.kinds).filter(isCut);
   return arrows.reduce((changed, { part, kind, end }) => {
     const keys = [kind, 'steps', 'endpoints'];
     return keys.every((key) => isSameJson(present.get(part)?.[key], afterCut.get(part)?.[key]))
@@ -342,12 +354,12 @@ function withArrowsTo(document: JsonObject, source: JsonObject, names: readonly 
 }
 
 /** Restores what `accept`, `regions` and `positions` said of parts that were cut. */
-function withMentions(document: JsonObject, source: JsonObject, names: readonly string[], kinds: Kinds): JsonObject {
-  const afterCut = without(source, names, kinds);
+function withMentions(document: JsonObject, source: JsonObject, names: readonly string[], known: Known): JsonObject {
+  const afterCut = without(source, names, known);
   const isRestored = (owners: readonly string[]): boolean =>
     owners.some((name) => names.includes(name)) &&
     owners.every((name) => names.includes(name) || isTaken(document, name));
-  const accepted = listOf(filterAccepted(source, isRestored));
+  const accepted = listOf(filterAccepted(source, known.parts, isRestored));
   const all = [...listOf(document['accept']), ...accepted];
   const isAsInSource = isSameJson(all.map(canonicalText).sort(), listOf(source['accept']).map(canonicalText).sort());
   const positions = Object.entries(objectOf(source['positions'])).filter(([card]) => names.includes(partOfEnd(card)));
@@ -366,27 +378,27 @@ export function withCopies(
   document: JsonObject,
   source: JsonObject,
   copies: ReadonlyMap<string, string>,
-  kinds: Kinds,
+  known: Known,
 ): JsonObject {
   const follow = (end: string): readonly string[] => {
     const [name, copy] = [partOfEnd(end), copies.get(partOfEnd(end))];
     if (copy !== undefined) return [copy + end.slice(name.length)];
-    return ownerOf(document, name) ? [end] : [];
+    return isTaken(document, name) ? [end] : [];
   };
   const cut = [...copies.keys()].filter((name) => copies.get(name) === name);
-  const restored = withMentions(withArrowsTo(document, source, cut, kinds), source, cut, kinds);
+  const restored = withMentions(withArrowsTo(document, source, cut, known), source, cut, known);
   return [...copies].reduce((before, [name, copy]) => {
     const part = objectOf(source['parts'])[name];
     if (!part) return withRegion(before, copy);
-    const linked = Object.keys(kindOf(source, name, kinds)?.arrows ?? {}).reduce(
+    const linked = Object.keys(kindOf(source, name, known.kinds)?.arrows ?? {}).reduce(
       (changed, kind) => withEnds(changed, { part: copy, kind }, (ends) => ends.flatMap(follow)),
       withValue(before, ['parts', copy], part),
     );
-    const [regions, balancer] = [regionsOfPart(source, name), findBalancer(source, name, kinds)];
+    const [regions, balancer] = [regionsOfPart(source, name), findBalancer(source, name, known.kinds)];
     const copiedRegions = regions.filter((region) => copies.has(region));
     const wanted = (copiedRegions.length > 0 ? copiedRegions : regions).flatMap(follow);
-    const placed = isSameJson(regionsOfPart(linked, copy), wanted) ? linked : inRegions(linked, copy, wanted);
-    return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, kinds);
+    const placed = isSameJson(regionsOfPart(linked, copy), wanted) ? linked : inRegions(linked, copy, wanted, known);
+    return balancer === undefined || copies.has(balancer) ? placed : connected(placed, balancer, copy, known.kinds);
   }, restored);
 }
 

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
 import type { JsonObject } from '../../../../workers/core/util/json.ts';
 import { registry } from '../../../../workers/protocols/registry.ts';
 import { drawn } from '../../../../workers/io/scenarios/drawn.ts';
 import { shortFormOf } from '../../../../workers/io/scenarios/short/describe.ts';
 import { readShort, restoreCut, writeShort } from '../../../../workers/io/scenarios/short/yaml.ts';
-import { nameCopies, renamed, withCopies, without, withoutStaleAccepted } from './document.ts';
+import { inRegions, nameCopies, renamed, withCopies, without, withoutStaleAccepted } from './document.ts';
 
 const text = `# Shop
 parts:
@@ -27,21 +28,50 @@ accept: db # for now
 positions: { db: [0, 0], ads: [300, 0] }
 expect: db.busy < 90%
 `.replaceAll('\n', '\r\n');
-const { document, kinds } = shortFormOf(readShort(text, registry).scenario, registry);
+const form = shortFormOf(readShort(text, registry).scenario, registry);
+const { document } = form;
 const parts = ['users', 'api', 'db', 'ads', 'mail'];
 
 function cutAndPaste(part: string, typeBetween = (cut: string) => cut): string {
-  const rest: JsonObject = withoutStaleAccepted(document, without(document, [part], kinds), kinds);
-  const pasted = withCopies(rest, document, nameCopies(rest, [part]), kinds);
+  const rest: JsonObject = withoutStaleAccepted(document, without(document, [part], form), form);
+  const pasted = withCopies(rest, document, nameCopies(rest, [part]), form);
   return writeShort(restoreCut({ document: pasted, text: typeBetween(writeShort({ document: rest, text })) }, text));
 }
 
 test.each(parts)('renaming %s changes nothing but that name in the text', (part) => {
-  expect(writeShort({ document: renamed(document, part, 'other', kinds), text })).toBe(text.replaceAll(part, 'other'));
+  expect(writeShort({ document: renamed(document, part, 'other', form), text })).toBe(text.replaceAll(part, 'other'));
 });
 
 test.each(parts)('cut and paste of %s gives the same text', (part) => {
   expect(cutAndPaste(part)).toBe(text);
+});
+
+const alike = `parts:
+  api: { is: service, calls: api-2 }
+  api-2: { is: service, count: 2 }
+  users: { is: clients, calls: api }
+regions: { eu: [api], us: [api-2-1, api-2-2] }
+events: [{ at: 1s, crash: api-2-1 }]
+`;
+
+describe.each([
+  ['that runs', alike],
+  ['with a balancer that has no servers yet', alike.replace('  users', '  lb: balancer\n  users')],
+])('in a system %s, the instances of api-2 are not those of api', (_name, written) => {
+  const { scenario } = readShort(alike, registry);
+  const source = { document: parse(written) as JsonObject, text: written };
+  const known = shortFormOf(drawn(scenario, { kind: 'source', source }, registry), registry);
+  const kept = { regions: { us: ['api-2-1', 'api-2-2'] }, events: [{ crash: 'api-2-1' }] };
+
+  test('when one of them is renamed', () => {
+    expect(renamed(known.document, 'api', 'web', known)).toMatchObject(kept);
+    expect(renamed(known.document, 'api-2', 'pay', known)).toMatchObject({ events: [{ crash: 'pay-1' }] });
+  });
+
+  test('when api is removed or moved', () => {
+    expect(without(known.document, ['api'], known)).toMatchObject(kept);
+    expect(inRegions(known.document, 'api', ['us'], known)).toMatchObject(kept);
+  });
 });
 
 test('a comment that is typed between cut and paste stays, and the part comes back with its own', () => {

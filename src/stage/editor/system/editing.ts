@@ -114,7 +114,7 @@ export class Editing {
       if (!document || document === form.document) return;
       const positions = 'positions' in document && { positions: readPartPositions(document) };
       const source = {
-        document: { ...withoutStaleAccepted(form.document, document, form.kinds), ...positions },
+        document: { ...withoutStaleAccepted(form.document, document, form), ...positions },
         text: form.text,
       };
       await this.#apply(beforeCut ? await this.session.simulator.restoreCut(source, beforeCut) : source);
@@ -122,11 +122,11 @@ export class Editing {
   }
 
   rename(from: string, to: string): void {
-    this.change((before, { kinds }, selection) => {
+    this.change((before, form, selection) => {
       for (const each of [selection, this.#selection]) {
         if (each.names.includes(from)) each.names = each.names.map((name) => (name === from ? to : name));
       }
-      return renamed(before, from, to, kinds);
+      return renamed(before, from, to, form);
     });
   }
 

@@ -67,7 +67,7 @@ function dropCard({ editing, cards }: Sheet, card: Card, at: Point, by: Point): 
     editing.change((before) => connected(before, card.part, part, kinds));
   } else if (region && region !== card.region) {
     const others = regionsOfPart(document, card.part).filter((each) => each !== card.region && each !== region);
-    editing.change((before) => inRegions(before, card.part, [...others, region]));
+    editing.change((before, form) => inRegions(before, card.part, [...others, region], form));
   } else moveParts(editing, [card.id], by);
 }
 

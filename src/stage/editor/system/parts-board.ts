@@ -35,7 +35,7 @@ export function partsBoard(editing: Editing): Board {
     },
     targetOf: (name) => (partsOf(form().document).has(name) ? { part: name } : { region: name }),
     copy: (names) => copy(editing, form(), names),
-    remove: (names) => editing.change((before, { kinds }) => without(before, names, kinds)),
+    remove: (names) => editing.change((before, now) => without(before, names, now)),
     placeCuts: (links) => links.map((link) => ({ link })),
   };
 }
@@ -52,11 +52,11 @@ function focus(names: readonly string[]): void {
   if (next instanceof HTMLElement) next.focus({ preventScroll: true });
 }
 
-function copy(editing: Editing, { document: source, text }: ShortForm, names: readonly string[]): (at?: Point) => void {
+function copy(editing: Editing, source: ShortForm, names: readonly string[]): (at?: Point) => void {
   const { session } = editing;
   const cards = listCards(editing, names);
   return (at) =>
-    editing.change((before, { kinds }, selection) => {
+    editing.change((before, _form, selection) => {
       const copies = nameCopies(before, [...names, ...cards.flatMap(({ part }) => part || [])]);
       const idOf = ({ part, region }: Card) => nameInRegion(copies.get(part) ?? '', copies.get(region ?? '') ?? region);
       // A cut part keeps its name, and with it its position: a new one is a move, which Undo takes back.
@@ -68,8 +68,8 @@ function copy(editing: Editing, { document: source, text }: ShortForm, names: re
       editing.pinCards(moved);
       selection.names = [...copies.values()];
       focus(selection.names);
-      return withCopies(before, source, copies, kinds);
-    }, text);
+      return withCopies(before, source.document, copies, source);
+    }, source.text);
 }
 
 export function findNameProblem(document: JsonObject, name: string): string | undefined {

@@ -5,6 +5,7 @@ import type { Registry } from '../../../core/model/protocol.ts';
 import type { Scenario, Source } from '../../../core/model/scenario.ts';
 import { autoscalingSettings, callOptions, kindNames, partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { InputError } from '../../text/input-error.ts';
+import { partsByNode } from './part-nodes.ts';
 import { shortened } from './shorten.ts';
 import { partRanges, readShort, writeShort } from './yaml.ts';
 
@@ -38,7 +39,8 @@ export function shortFormOf(
 ): ShortForm {
   const source = shortened(withPartPositions(scenario, positions), registry, earlier);
   const text = writeShort(source);
-  const form = { document: source.document, text, kinds, ranges: {}, problems: [], instances: [] };
+  const parts = partsByNode(scenario);
+  const form = { document: source.document, text, kinds, parts, ranges: {}, problems: [], instances: [] };
   try {
     const ranges = partRanges(text);
     return { ...form, ranges, instances: readShort(text, registry).instances };

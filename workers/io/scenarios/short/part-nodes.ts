@@ -1,13 +1,12 @@
 /** The part of each node of a system, as the parts have made their nodes. */
-import type { ShortForm } from '../../../core/contract/types.ts';
+import type { PartsByNode, ShortForm } from '../../../core/contract/types.ts';
 import { originalOf } from '../../../core/model/members.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { NodeId } from '../../../core/model/topology.ts';
 import type { JsonObject } from '../../../core/util/json.ts';
 import { getOrInsert } from '../../../core/util/map.ts';
 import { controlPlaneOf, instancesOf, nodesOfPart, type Part } from '../../../protocols/systems/parts/part.ts';
-import { Names } from './nodes.ts';
-import { readParts } from './parts.ts';
+import { listParts } from './parts.ts';
 import { Reader } from './reader.ts';
 import { unlessInvalid } from '../../text/input-error.ts';
 
@@ -21,23 +20,23 @@ export function listPartNodes(part: Part): PartNode[] {
   });
 }
 
-/** The parts of a source, or none if it is invalid: a file in the full form runs whatever errors its source has. */
-function listParts(document: JsonObject): readonly Part[] {
-  const reader = new Reader();
-  return unlessInvalid(() => readParts(reader, document, new Names(reader), 'messages'))?.parts ?? [];
-}
-
 const nodesByDocument = new WeakMap<JsonObject, ReadonlyMap<NodeId, PartNode>>();
 
-/** A node's part and its role there. An instance that has joined by an intervention gets those of its original. */
-export function findPartNode(node: NodeId, { source, interventions }: Scenario): PartNode | undefined {
-  if (!source?.document['parts']) return undefined;
-  const nodes = getOrInsert(nodesByDocument, source.document, () => {
-    const all = listParts(source.document).flatMap(listPartNodes);
-    return new Map(all.map((each) => [each.id, each]));
+/** A source may have errors: an unfinished system is still edited, and a file in the full form runs anyway. */
+function nodesIn({ source }: Scenario): ReadonlyMap<NodeId, PartNode> {
+  if (!source?.document['parts']) return new Map();
+  return getOrInsert(nodesByDocument, source.document, () => {
+    const parts = unlessInvalid(() => listParts(new Reader(), source.document)) ?? [];
+    return new Map(parts.flatMap(listPartNodes).map((each) => [each.id, each]));
   });
-  return nodes.get(node) ?? nodes.get(originalOf(node, interventions));
 }
+
+export const partsByNode = (scenario: Scenario): PartsByNode =>
+  Object.fromEntries([...nodesIn(scenario)].map(([id, { part }]) => [id, part]));
+
+/** A node's part and its role there. An instance that has joined by an intervention gets those of its original. */
+export const findPartNode = (node: NodeId, scenario: Scenario): PartNode | undefined =>
+  nodesIn(scenario).get(node) ?? nodesIn(scenario).get(originalOf(node, scenario.interventions));
 
 /** The name of an instance's part. Any other name, such as a monitor's or a part's own, is returned unchanged. */
 export function partOfInstance(node: NodeId, scenario: Scenario): string {

@@ -100,6 +100,19 @@ export function readPart(
   };
 }
 
+/** The parts as they are written, whether or not they make a system that runs. */
+export function listParts(reader: Reader, form: JsonObject): readonly Part[] {
+  const [written, updated] = [Object.entries(reader.object(form['parts'], ['parts'])), listUpdated(form['events'])];
+  if (written.length > PARTS_MAX) {
+    reader.refuse(['parts'], 'value.too-many', { count: written.length, maximum: PARTS_MAX });
+  }
+  const known = written.map(([name]) => name);
+  const read = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
+  return read.map((part) =>
+    updated.includes(part.name) ? { ...part, isUpdated: true, spare: countSpare(reader, read, part) } : part,
+  );
+}
+
 /** Beyond this many instances that are still terminating, an update waits for their nodes. */
 const TERMINATING_MAX = 10;
 
@@ -124,24 +137,15 @@ function countSpare(reader: Reader, parts: readonly Part[], part: Part): number 
  * @returns undefined after an error; then each part's name still stands for a node, so that no further errors follow
  */
 export function readParts(reader: Reader, form: JsonObject, names: Names, transport: Transport): System | undefined {
-  const [value, updated] = [form['parts'], listUpdated(form['events'])];
-  const errors = reader.findings.length;
-  const written = Object.entries(reader.object(value, ['parts']));
-  if (written.length > PARTS_MAX) {
-    reader.refuse(['parts'], 'value.too-many', { count: written.length, maximum: PARTS_MAX });
-  }
-  const known = written.map(([name]) => name);
-  const read = written.flatMap(([name, given]) => readPart(reader, name, given, known) ?? []);
-  const parts = read.map((part) =>
-    updated.includes(part.name) ? { ...part, isUpdated: true, spare: countSpare(reader, read, part) } : part,
-  );
+  const [value, errors] = [form['parts'], reader.findings.length];
+  const parts = listParts(reader, form);
   const composed = reader.findings.length === errors ? compose(parts, transport) : { problems: [] };
   if ('problems' in composed) {
     for (const { part, at, key, args } of composed.problems) {
       const place = [at, 'endpoints', 'steps'].find((each) => each !== null && each in objectOf(objectOf(value)[part]));
       reader.report(at === null ? ['parts', part] : ['parts', part, place ?? at], key, args);
     }
-    for (const name of known) names.add({ id: name, label: name }, ['parts', name]);
+    for (const name of Object.keys(objectOf(value))) names.add({ id: name, label: name }, ['parts', name]);
     names.isIncomplete = true;
     return undefined;
   }

@@ -26,7 +26,7 @@ import { numberOf } from '../../../protocols/systems/parts/part.ts';
 import { partKinds } from '../../../protocols/systems/parts/kinds.ts';
 import { withActionsAgain } from '../instances.ts';
 
-export { partOfInstance } from './part-nodes.ts';
+export { partOfInstance, partsByNode } from './part-nodes.ts';
 export { withActionsAgain };
 
 /** A value of the source that can be set by name. */

@@ -3,6 +3,7 @@ import { Kernel } from '../../../../core/kernel/kernel.ts';
 import { copyWorld } from '../../../../core/kernel/world.ts';
 import { SECOND } from '../../../../core/model/time.ts';
 import { systemWith } from '../../../../dev/testing/failing-parts.ts';
+import { readShort } from '../../../../io/scenarios/short/yaml.ts';
 import { catalog, registry } from '../../../registry.ts';
 import { Locator } from './locate.ts';
 
@@ -45,4 +46,19 @@ test('the calls that a database reads after a pause wait in its queue, and not o
   while (kernel.step(8.2 * SECOND));
   const { cause } = folds.system(world, start, folds.report(world, 8.2 * SECOND, start)!)!;
   expect(cause).toMatchObject({ name: 'db', reason: 'waiting' });
+});
+
+test.each([1, 3])('a Kafka part named bus-1 is the cause by that name when its %i brokers are down', (brokers) => {
+  const { scenario } = readShort(
+    `parts:
+  users: { is: clients, rate: 20/s, calls: bus, timeout: 500ms }
+  bus: { is: service, publishes: bus-1/orders, waitForPublish: true }
+  bus-1: { is: kafka, brokers: ${brokers} }
+events: [{ at: 2s, crash: bus-1 }]`,
+    registry,
+  );
+  const kernel = new Kernel({ scenario, seed: 1, registry, interventions: scenario.interventions, folds: 'metrics' });
+  while (kernel.step(5 * SECOND));
+  const { folds, world } = kernel;
+  expect(folds.system(world, 'whole', folds.report(world)!)!.cause).toMatchObject({ name: 'bus-1', reason: 'down' });
 });

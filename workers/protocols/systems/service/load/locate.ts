@@ -90,7 +90,7 @@ export class Locator {
       readonly broker?: NodeId;
       readonly brokers?: readonly NodeId[];
     };
-    // The instances of a part are called NAME-1, NAME-2, and so on.
+    // No setting names a broker's part, and a new one would change every saved system. Its first node is NAME-1.
     const part = brokers.length > 1 ? brokers[0]!.replace(/-\d+$/, '') : brokers[0]!;
     const stopped = brokers.flatMap((node) => this.stopped(node) ?? []);
     const cut = brokers.flatMap((node) => this.#cutLinks(node));
