@@ -46,7 +46,7 @@ function frameOf({ spec }: NodeMark, { frames }: LanePlan): MarkSize | null {
 }
 
 function sizeOf({ kind, spec }: NodeMark, sizes: LaneSizes): MarkSize | null {
-  if (kind.column === undefined) return null;
+  if ((spec.column ?? kind.column) === undefined) return null;
   const round = (radius: number, room: number): MarkSize => ({
     halfWidth: radius,
     halfHeight: radius,

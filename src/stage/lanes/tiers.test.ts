@@ -14,7 +14,7 @@ import { layOutLanes, loadLayout } from './mount-lanes.ts';
 const files = [
   ...Object.keys(import.meta.glob(['/workers/protocols/systems/scenarios/*.yaml', '!**/raft-regions.yaml'])),
   ...['before', 'after', 'three-zones'].map((name) => `/examples/${name}.yaml`),
-  ...['shop', 'twenty-parts'].map((name) => `/e2e/fixtures/${name}.yaml`),
+  ...['shop', 'twenty-parts', 'store-and-bus'].map((name) => `/e2e/fixtures/${name}.yaml`),
 ];
 
 const read = (file: string) => readShort(readFileSync(`.${file}`, 'utf8'), registry).scenario;
@@ -56,6 +56,14 @@ describe.each([
     expect(scene.nodes.filter(isOutside).map(({ spec }) => spec.id)).toEqual([]);
     expect(listHiddenLinks(scene)).toEqual([]);
   });
+});
+
+test('the servers of a Raft store stand clear of each other and of the frames', async () => {
+  const { nodes } = await draw('/e2e/fixtures/store-and-bus.yaml', { width: 1076, height: 372 });
+  const overlap = ({ box: a }: NodeMark, { box: b }: NodeMark): boolean =>
+    Math.abs(a.x - b.x) < a.halfWidth + b.halfWidth && Math.abs(a.y - b.y) < a.halfHeight + b.halfHeight;
+  const hidden = nodes.filter((node) => nodes.some((other) => other !== node && overlap(node, other)));
+  expect(hidden.map(({ spec }) => spec.id)).toEqual([]);
 });
 
 test.each(files)('the nodes of %s stand in the order of the cards in its diagram', async (file) => {

@@ -49,11 +49,12 @@ function inRings({ nodes, regions }: Names): readonly (readonly [NodeId, Drawing
 
 /** Adds positions and regions to the nodes, and regions to their long names. A node's own values are kept. */
 export function laidOut(names: Names, system: System | undefined): readonly NodeSpec[] {
-  // Routers and the servers of a Raft cluster are meshes, which no column can show.
+  // Routers are a mesh, and so is a Raft store with only its clients. Beside other parts, it needs a column as they do.
   const flows =
     system?.nodes.length === names.nodes.length &&
     system.nodes.some(({ column }) => column > 0) &&
-    !system.parts.some(({ is }) => is === 'raft' || is === 'router');
+    !system.parts.some(({ is }) => is === 'router') &&
+    !system.parts.every(({ is }) => is === 'raft' || is === 'clients');
   const columns = new Map(flows ? system.nodes.map(({ id, column }) => [id, column]) : []);
   const isPlaced = names.nodes.some(({ position, drawn }) => position ?? drawn);
   const places = new Map(flows ? inColumns(system) : names.regions.size > 0 && !isPlaced ? inRings(names) : []);

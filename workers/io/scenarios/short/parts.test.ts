@@ -8,6 +8,7 @@ import { readLink } from '../../recordings/share.ts';
 import { applySettings } from '../settings.ts';
 import { expandShort } from './expand.ts';
 import { shortened } from './shorten.ts';
+import { expansionOf } from './source.ts';
 import { readShort, writeShort } from './yaml.ts';
 
 const checkout = `title: Checkout
@@ -89,6 +90,13 @@ test('instances are spread over regions', () => {
   expect(instances.map(({ region }) => region)).toEqual(['eu', 'us', 'ap', 'eu']);
   const near = scenario.topology.links.filter(({ directions }) => directions[0].latency === MILLISECOND);
   expect(near.map(({ id }) => id)).toEqual(['etcd-1-etcd-4']);
+});
+
+test('a system with a Raft store that was saved without columns still follows its source', () => {
+  const scenario = read(small.replace('count: 2', 'calls: store') + '  store: raft');
+  const nodes = scenario.topology.nodes.map(({ id, label }) => ({ id, label }));
+  const saved = { ...scenario, topology: { ...scenario.topology, nodes } };
+  expect(expansionOf(saved, registry)?.scenario).toEqual(scenario);
 });
 
 test('a call to a distant Raft cluster takes one round trip, and is not sent again meanwhile', async () => {

@@ -265,12 +265,13 @@ export function withSource(before: Scenario, source: Source, registry: Registry)
   }
 }
 
-/** Earlier releases wrote no `region` into a node, and drew the nodes of regions at other positions. */
-function withRegions(saved: Topology, { nodes: expanded }: Topology): Topology {
-  if (saved.nodes.some(({ region }) => region) || !expanded.some(({ region }) => region)) return saved;
+/** Earlier releases wrote no `region` into a node, and no `column` beside a Raft store, and drew such nodes elsewhere. */
+function withLayout(saved: Topology, { nodes: expanded }: Topology): Topology {
+  const isNew = (key: string) => expanded.some((node) => key in node) && !saved.nodes.some((node) => key in node);
+  if (!['region', 'column'].some(isNew)) return saved;
   const nodes = saved.nodes.map((node, at) => {
-    const { region, drawn } = expanded[at] ?? {};
-    return { ...node, ...(region && { region }), ...(drawn && { drawn }) };
+    const { region, drawn, column } = expanded[at] ?? {};
+    return { ...node, ...(region && { region }), ...(drawn && { drawn }), ...(column !== undefined && { column }) };
   });
   return { ...saved, nodes };
 }
@@ -278,7 +279,7 @@ function withRegions(saved: Topology, { nodes: expanded }: Topology): Topology {
 /** The keys in which a scenario differs from its source, such as another seed, or the interventions of a recording. */
 export function differences(scenario: Scenario, expanded: Scenario): Partial<Scenario> {
   const base: JsonObject = expanded;
-  const own = { ...scenario, topology: withRegions(scenario.topology, expanded.topology) };
+  const own = { ...scenario, topology: withLayout(scenario.topology, expanded.topology) };
   return Object.fromEntries(Object.entries<Json>(own).filter(([key, value]) => !isSameJson(value, base[key])));
 }
 
