@@ -73,6 +73,7 @@ export function SettingsDialog({ session, open, close }: Props): ReactNode {
     const problem = misfitOf(scenario, typed, names) ?? (await tryToOpen(request, session.simulator));
     if (problem) return refuse(problem);
     close();
+    if (edit === 'unchanged') return session.player.seekEvent(-1);
     return edit ? session.edit(edit) : open(request);
   };
   const read = async (file: File): Promise<string | null> => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { builtinScenarios } from '../../../workers/protocols/registry.ts';
-import { misfitOf, defaultFormValues, refusedBy, requestOf, formValuesOf } from './form-values.ts';
+import { editOf, misfitOf, defaultFormValues, refusedBy, requestOf, formValuesOf } from './form-values.ts';
 
 const unequal = builtinScenarios.find(({ id }) => id === 'balance-unequal')!;
 const set = (name: string, value: string) => ({ ...formValuesOf(unequal), [name]: value });
@@ -10,6 +10,12 @@ describe('what is opened', () => {
     expect(requestOf(unequal, '3', set('rate', '60'))).toMatchObject({ seed: 3, set: { rate: 60 } });
     expect(requestOf(unequal, '3', formValuesOf(unequal)).set).toEqual({});
     expect(requestOf(unequal, '3', set('weights', '1,1,1,1')).set).toEqual({});
+  });
+
+  test('is no edit of the run unless a value or the seed differs', () => {
+    const editWith = (seed: number) => editOf(unequal, requestOf(unequal, String(seed), formValuesOf(unequal)));
+    expect(editWith(unequal.seed)).toBe('unchanged');
+    expect(editWith(unequal.seed + 1)).toMatchObject({ do: { seed: unequal.seed + 1 } });
   });
 
   test('starts from what was set by hand', () => {

@@ -46,13 +46,13 @@ export function requestOf(scenario: Scenario, seed: string, typed: FormValues): 
 }
 
 /** A request as an edit of the open run, which keeps its actions. Null if it restores a rule or sets a trace. */
-export function editOf(scenario: Scenario, { set = {}, bugs = [], seed }: OpenRequest): BranchEdit | null {
+export function editOf(scenario: Scenario, request: OpenRequest): BranchEdit | 'unchanged' | null {
+  const { set = {}, bugs = [], seed = scenario.seed } = request;
   const hasTrace = scenario.parameters.some(({ name, type }) => type === 'trace' && name in set);
   if (hasTrace || scenario.bugs.some((bug) => !bugs.includes(bug))) return null;
   const added = bugs.filter((bug) => !scenario.bugs.includes(bug));
-  // An edit's label lists what it sets, so an otherwise empty edit includes the seed.
-  const isEmpty = Object.keys(set).length + added.length === 0;
-  const reseeded = seed !== undefined && (isEmpty || seed !== scenario.seed) && { seed };
+  const reseeded = seed !== scenario.seed && { seed };
+  if (!reseeded && Object.keys(set).length + added.length === 0) return 'unchanged';
   return { kind: 'draw', do: { kind: 'settings', set, bugs: added, ...reseeded } };
 }
 
