@@ -7,7 +7,7 @@ import { kernelBefore } from '../../core/tape/replay.ts';
 import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
-import { InputError } from '../../io/text/input-error.ts';
+import { unlessInvalid } from '../../io/text/input-error.ts';
 import { underway } from '../runs/facts.ts';
 import { BEGINNING, runTo } from '../runs/run.ts';
 import { addressAfter, countsFromAction, suggestionIn } from './suggestion.ts';
@@ -21,12 +21,7 @@ export function isSameRun(a: Scenario, b: Scenario): boolean {
 
 /** Null where the settings do not fit the scenario. */
 export function withSettings(scenario: Scenario, settings: Suggestion, { registry }: Setup): Scenario | null {
-  try {
-    return applySettings(scenario, settings, registry);
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
+  return unlessInvalid(() => applySettings(scenario, settings, registry));
 }
 
 /**

@@ -253,15 +253,10 @@ function declareRegion(document: JsonObject, region: string): JsonObject {
   return withValue(document, ['regions', region], objectOf(document['regions'])[region] ?? []);
 }
 
-export function inRegions(
-  document: JsonObject,
-  name: string,
-  regions: readonly string[],
-  { parts }: Known,
-): JsonObject {
+export function inRegions(document: JsonObject, name: string, regions: readonly string[], known: Known): JsonObject {
   const declared = regionsOf(document).reduce(declareRegion, document);
   const unlisted = withMembers(declared, (members) =>
-    members.filter((member) => ownerOf(document, member, parts) !== name),
+    members.filter((member) => ownerOf(document, member, known.parts) !== name),
   );
   return withSetting(unlisted, name, 'region', toShortList(regions, partsOf(document).get(name)?.['region']));
 }

@@ -13,7 +13,7 @@ import { clientKeys, clientsObject } from './clients.ts';
 import { expandShort, plainKeys, type Expanded } from './expand.ts';
 import { linksObject, linkValues, SHAPES } from './links.ts';
 import { listPartValues, readPartValue, withPartValue, type PartValue } from './part-targets.ts';
-import { itemsOf, objectOf, omitted, Reader, partObjectOf, mapValues } from './reader.ts';
+import { itemsOf, objectOf, omitted, picked, Reader, partObjectOf, mapValues } from './reader.ts';
 import { entriesOfRun, isExact, runnablesOf } from './run.ts';
 import { withPartSetting } from './step-settings.ts';
 import { listTransportBugs } from './transport.ts';
@@ -269,11 +269,8 @@ export function withSource(before: Scenario, source: Source, registry: Registry)
 function withLayout(saved: Topology, { nodes: expanded }: Topology): Topology {
   const isNew = (key: string) => expanded.some((node) => key in node) && !saved.nodes.some((node) => key in node);
   if (!['region', 'column'].some(isNew)) return saved;
-  const nodes = saved.nodes.map((node, at) => {
-    const { region, drawn, column } = expanded[at] ?? {};
-    return { ...node, ...(region && { region }), ...(drawn && { drawn }), ...(column !== undefined && { column }) };
-  });
-  return { ...saved, nodes };
+  const layoutOf = (at: number) => picked(expanded[at] ?? {}, ['region', 'column', 'drawn']);
+  return { ...saved, nodes: saved.nodes.map((node, at) => ({ ...node, ...layoutOf(at) })) };
 }
 
 /** The keys in which a scenario differs from its source, such as another seed, or the interventions of a recording. */
