@@ -112,6 +112,51 @@ test.each(tested(fc.sample(systems, { seed: 2, numRuns: 24, unbiased: true })))(
   },
 );
 
+describe('the cause of harm behind the clients', () => {
+  const causeOf = (parts: string, events: string) =>
+    runYaml(`{ parts: { users: { is: clients, rate: 20/s, calls: api }, ${parts} }, events: [${events}], until: 16s }`)
+      .cause;
+  const consuming = (broker: string, work = '10ms') => `api: { is: service, publishes: bus }, bus: ${broker},
+    worker: { is: service, workers: 1, work: ${work}, consumes: bus }`;
+  const faults = [
+    ['crash: worker', 'restart: worker', 'worker'],
+    ['pause: worker', 'resume: worker', 'worker'],
+    ['pause: bus', 'resume: bus', 'bus'],
+  ];
+
+  test.each(['kafka', 'rabbitmq', 'mqtt'].flatMap((broker) => faults.map((fault) => [broker, ...fault])))(
+    'is the fault, also after its repair: %s, %s',
+    (broker, fault, repair, name) => {
+      const cause = causeOf(consuming(broker), `{ at: 6s, ${fault} }, { at: 9s, ${repair} }`);
+      expect(cause).toMatchObject({ name, reason: expect.stringMatching(/^was-/) });
+    },
+  );
+
+  test('is an overload, and not a pause in the middle of it', () => {
+    const cause = causeOf(consuming('rabbitmq', '100ms'), '{ at: 9s, pause: worker, for: 2s }');
+    expect(cause).toMatchObject({ name: 'worker', reason: 'waiting' });
+  });
+
+  test('is an overload that is over, and not the link to a callee that nobody waits for', () => {
+    const parts = `api: { is: service, steps: [{ call: audit, async: true }, { publish: bus }] }, audit: service,
+      bus: rabbitmq, worker: { is: service, count: 2, workers: 1, work: 10ms, consumes: bus }`;
+    const work = (at: string, time: string) => `{ at: ${at}, configure: worker, set: { work: ${time} } }`;
+    const cause = causeOf(parts, `${work('7s', '300ms')}, ${work('11s', '10ms')}`);
+    expect(cause).toMatchObject({ name: 'worker', reason: 'waiting' });
+  });
+
+  const calling = 'api: { is: service, steps: [{ call: audit, async: true }, db] }, audit: service, db: service';
+
+  test('is a dead callee that nobody waits for', () => {
+    expect(causeOf(calling, '{ at: 2s, crash: audit }')).toMatchObject({ name: 'audit', reason: 'down' });
+  });
+
+  test('yields to the cause of the clients’ outage, although that has fewer failures', () => {
+    const events = '{ at: 2s, crash: audit }, { at: 6s, crash: db }, { at: 7s, restart: db }';
+    expect(causeOf(calling, events)).toMatchObject({ name: 'db' });
+  });
+});
+
 describe('the bottleneck', () => {
   const find = (parts: string, events = '', until = '8s') =>
     runYaml(

@@ -1,4 +1,5 @@
 /** Finds the cause of failures and delays. A charge is the waiting time and the failures counted against one place. */
+import { periodsOfGroup } from '../../../../core/model/headline.ts';
 import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
@@ -14,6 +15,8 @@ import { countInPeriod, findConsumerGroup, type Part, type Period } from './part
 const FAILURE_WEIGHT = 10 * SECOND;
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
+/** A place explains an outage if its charges amount to this fraction of the outage's time. */
+const OUTAGE_SHARE = 0.5;
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
@@ -77,21 +80,42 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
 }
 
+/** The places that were blocked in the period, and with which an outage of a consumer's group began. */
+function locateBlockages({ name }: Part, group: string, { first, last, query }: Period): readonly RequestSite[] {
+  const starts = periodsOfGroup(query.report, group).map(({ from }) => from);
+  return last.blockages
+    .filter(({ consumer, to }) => consumer === name && to > first.time)
+    .filter(({ from, to }) => starts.some((start) => from <= start && start <= to))
+    .map(({ place }) => place);
+}
+
+/** A backlog that is over weighs just enough to be named, so that a callee that held up its consumer weighs more. */
+function chargePastBacklog({ nodes }: Part, group: string, period: Period, locator: Locator): readonly Charge[] {
+  const outages = period.query.report.outages.filter(({ groups }) => groups.includes(group));
+  const time = Math.ceil((OUTAGE_SHARE * sumOutages(outages, period.first.time, period.last.time)) / nodes.length);
+  return nodes.map((node) => ({ ...locator.place(node, 'waiting'), time, failed: 0, failedAt: 0 }));
+}
+
 function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
   const group = findConsumerGroup(part, period.query);
-  if (!group || isWell(group.state)) return [];
-  const places = locateBacklog(part, locator);
+  if (!group) return [];
+  const present = isWell(group.state) ? [] : locateBacklog(part, locator);
+  const blocked = locateBlockages(part, group.name, period);
+  if (present.length + blocked.length === 0) return chargePastBacklog(part, group.name, period, locator);
+  // A queue that a fault has left behind is charged to that fault.
+  const places = present.every(isQueue) && blocked.length > 0 ? blocked : present;
+  const { failed, late } = period.query.period === 'whole' ? group : group.recent;
   // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
-  const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));
-  const time = ((dropped + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
+  const dropped = Math.max(0, failed - countInPeriod(period, part.nodes, 'failed'));
+  const time = ((dropped + late + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
   return places.map((place) => ({ ...place, time, failed: 0, failedAt: 0 }));
 }
 
-/** The outages that some charges can explain. Where only clients have waited, no consumer's backlog arises. */
+/** The outages that some charges can explain. A consumer's backlog does not arise from the calls of other parts. */
 function outagesBehind(own: readonly Charge[], parts: readonly Part[], { query }: Period): readonly RunOutage[] {
-  const clients = parts.flatMap(({ config }) => config.clients);
+  const others = parts.flatMap(({ nodes, config }) => (config.consumes ? [] : nodes));
   const { outages } = query.report;
-  if (own.some(({ via, node }) => !clients.includes(via[0] ?? node))) return outages;
+  if (own.some(({ via, node }) => !others.includes(via[0] ?? node))) return outages;
   const consumers = parts.flatMap((part) => findConsumerGroup(part, query)?.name ?? []);
   return outages.filter(({ groups }) => groups.length === 0 || groups.some((name) => !consumers.includes(name)));
 }
@@ -101,7 +125,7 @@ function isNotable(own: readonly Charge[], all: readonly Charge[], parts: readon
   const { first, last, query } = period;
   const { headline } = query.report;
   const outageTime = sumOutages(outagesBehind(own, parts, period), first.time, last.time);
-  if (outageTime > 0) return sum(own) >= outageTime / 2;
+  if (outageTime > 0) return sum(own) >= OUTAGE_SHARE * outageTime;
   const { offered } = query.period === 'whole' ? headline : headline.recent;
   const waited = sum(own, ({ time }) => time);
   // A single failure, or a queue that is mostly empty, is noise.
@@ -141,19 +165,24 @@ function nameHoldUp(
 
 /**
  * The places at which a notable share of the work waited or failed, the worst first. The cause stands beside the clients'
- * figures, so once those show an outage, their requests come before any backlog of messages.
+ * figures, so once those show an outage, their requests come before any backlog of messages. Failed async calls are no
+ * outage, and come last.
  */
 export function listHoldUps(parts: readonly Part[], period: Period, locator: Locator): readonly Bottleneck[] {
   const listNotable = (all: readonly Charge[]) =>
-    rankPlaces(all).filter(({ charges }) => isNotable(charges, all, parts, period));
+    rankPlaces(all).filter(({ charges: own }) => isNotable(own, all, parts, period));
   const { headline, ownPeriods } = period.query.report;
   const outages = ownPeriods.filter((own) => covers(own, period.last.time));
   const isStalled = outages.some(({ state }) => state === 'stalled');
-  const ofRequests = isStalled ? chargesInStall(period) : chargesInPeriod(period);
+  const charges = isStalled ? chargesInStall(period) : chargesInPeriod(period);
+  const awaiting = parts.flatMap(({ nodes, config }) => (config.consumes ? nodes : config.clients));
+  const isAwaited = ({ via, node }: Charge): boolean => awaiting.includes(via[0] ?? node);
+  const ofRequests = charges.map((charge) => (isAwaited(charge) ? charge : { ...charge, failed: 0 }));
   const ofBacklogs = parts.flatMap((part) => chargeBacklog(part, period, locator));
   const notable = [
     ...(outages.length > 0 && headline.recent.onTime !== 1 ? listNotable(ofRequests) : []),
     ...listNotable([...ofRequests, ...ofBacklogs]),
+    ...listNotable(charges.filter((charge) => !isAwaited(charge))),
   ];
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }

@@ -3,12 +3,14 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
+import type { Span } from '../../../../core/model/work/score.ts';
+import { grouped } from '../../../../core/util/list.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { configOf } from '../../../shared/folds/access.ts';
 import { service } from '../protocol.ts';
 import { FailureTracer, isFailure, type Causes } from './failures.ts';
-import { Locator, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
+import { Locator, partName, SAMPLES_A_WINDOW, type RequestSite } from './locate.ts';
 
 /** `failedAt`: the time of the latest failure. */
 export type Charge = RequestSite & {
@@ -17,8 +19,12 @@ export type Charge = RequestSite & {
   readonly failedAt: Nanoseconds;
 };
 
+/** A time in which the messages for `consumer` met a node that was down or paused, or a cut link. */
+export type Blockage = Span & { readonly consumer: string; readonly place: RequestSite };
+
 export type Charges = {
   readonly byPlace: Table<Charge>;
+  readonly blockages: readonly Blockage[];
   readonly sampledAt: Nanoseconds;
   /** The first event at which the next sample may be taken. */
   readonly nextEvent: number;
@@ -29,6 +35,7 @@ export type Charges = {
 
 export const noCharges: Charges = {
   byPlace: emptyTable(),
+  blockages: [],
   sampledAt: 0,
   nextEvent: 0,
   held: null,
@@ -37,9 +44,12 @@ export const noCharges: Charges = {
 
 const CALLS_A_SAMPLE = 8;
 
+const keyOf = ({ node, caller, reason, via }: RequestSite): string =>
+  joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
+
 function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, failedAt?: Nanoseconds): Table<Charge> {
   const { part, node, reason, caller, via, blocked } = place;
-  const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
+  const key = keyOf(place);
   const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, failedAt: 0, blocked: null };
   // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
@@ -53,6 +63,23 @@ function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, f
     failed: before.failed + Number(failedAt !== undefined),
     failedAt: failedAt ?? before.failedAt,
   });
+}
+
+/** Extends the blockages that still last, and adds the new ones. */
+function noteBlockages({ blockages, sampledAt }: Charges, locator: Locator): readonly Blockage[] {
+  const { worldView, time } = locator;
+  const consumers = worldView.nodes.filter((node) => configOf(service, worldView, node)?.consumes);
+  const all = [...blockages];
+  for (const [consumer, nodes] of grouped(consumers, (node) => partName(worldView, node))) {
+    const stopped = nodes.flatMap((node) => (locator.isOnStandby(node) ? [] : (locator.stopped(node) ?? [])));
+    const atBroker = locator.atBroker(nodes[0]!, 'waiting').filter(({ reason }) => reason !== 'waiting');
+    for (const place of [...stopped, ...atBroker]) {
+      const at = all.findLastIndex((each) => each.consumer === consumer && keyOf(each.place) === keyOf(place));
+      if (all[at]?.to === sampledAt) all[at] = { ...all[at], to: time };
+      else all.push({ consumer, place, from: sampledAt, to: time });
+    }
+  }
+  return all;
 }
 
 /** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
@@ -73,7 +100,8 @@ export function sample(before: Charges, locator: Locator, event = 0): Charges {
       if (place.reason !== 'usual' && stride > most) [held, most] = [place, stride];
     }
   }
-  return { byPlace, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
+  const blockages = noteBlockages(before, locator);
+  return { byPlace, blockages, sampledAt: time, nextEvent: event + locator.eventsToWait, held, causes: before.causes };
 }
 
 export function chargeEvent(before: Charges, event: TapeEvent, worldView: WorldView, times: SystemTimes): Charges {

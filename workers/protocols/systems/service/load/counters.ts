@@ -35,6 +35,7 @@ export type Snapshot = {
   readonly busy: Table<BusyTimes>;
   readonly traffic: Table<readonly Traffic[]>;
   readonly charges: Charges['byPlace'];
+  readonly blockages: Charges['blockages'];
 };
 
 /** The counts of one node, and those of its calls by their destination. */
@@ -51,6 +52,7 @@ export const firstSnapshot: Snapshot = {
   busy: emptyTable(),
   traffic: emptyTable(),
   charges: emptyTable(),
+  blockages: [],
 };
 export const noCounters: Counters = { nodes: emptyTable(), charges: noCharges };
 
@@ -129,7 +131,8 @@ export function takeSnapshot(counters: Counters, worldView: WorldView, time: Nan
   const { links, traffic } = worldView;
   const busy = measureBusy(worldView, worldView.nodes, time);
   const byLink = links.reduce((table, { id }, at) => tableSet(table, id, traffic[at]!), firstSnapshot.traffic);
-  return { time, nodes, calls, busy, traffic: byLink, charges: counters.charges.byPlace };
+  const { byPlace, blockages } = counters.charges;
+  return { time, nodes, calls, busy, traffic: byLink, charges: byPlace, blockages };
 }
 
 export function countEvent(counters: Counters, event: TapeEvent, worldView: WorldView, times: SystemTimes): Counters {

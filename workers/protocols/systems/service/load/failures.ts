@@ -9,6 +9,7 @@ import { tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
 import { durationInNote } from '../../../shared/folds/notes.ts';
 import { configOf, stateOf } from '../../../shared/folds/access.ts';
 import type { ConnectionEnded } from '../../../shared/layers/socket.ts';
+import { groupOfCall, isAsync } from '../endpoints.ts';
 import { service } from '../protocol.ts';
 import type { InstanceState } from '../state.ts';
 import { spanOf } from '../trace.ts';
@@ -28,10 +29,11 @@ export const failureNotes = new Set<NoteKey>([
   ...UNTRIED,
   ...ANSWERS,
   'service.unpublished',
+  'service.endpoint-end',
   ...FINAL_FAILURES,
 ]);
 /** Notes that are written after a success too. */
-const ENDS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.reply'];
+const ENDS: readonly NoteKey[] = ['service.return', 'service.pool', 'balance.reply', 'service.endpoint-end'];
 
 export function isFailure(effect: Effect): effect is Effect & { readonly key: NoteKey; readonly args: NoteArgs } {
   if (!isNote(effect) || !failureNotes.has(effect.key)) return false;
@@ -64,7 +66,7 @@ export class FailureTracer {
     this.#locator = locator;
   }
 
-  /** @returns the origin of each user's request and each message that fails at the event */
+  /** @returns the origin of each user's request, message and async call that fails at the event */
   trace(): readonly RequestSite[] {
     const origins: RequestSite[] = [];
     let cause: RequestSite | undefined;
@@ -74,9 +76,15 @@ export class FailureTracer {
       else if (UNTRIED.includes(key)) cause = this.#causeOfUntried(key, callsSubject);
       else if (key === 'service.unpublished') cause = this.#locator.atBroker(this.#node)[0];
       else if (ANSWERS.includes(key)) this.#keep('answers', cause ?? this.#causeAtOwnNode(args));
-      else if (FINAL_FAILURES.includes(key)) origins.push(reachedFrom(this.#node, cause ?? this.#causeAtOwnNode(args)));
+      else if (this.#isFinal(key, args)) origins.push(reachedFrom(this.#node, cause ?? this.#causeAtOwnNode(args)));
     }
     return origins;
+  }
+
+  #isFinal(key: NoteKey, { endpoint }: NoteArgs): boolean {
+    if (key !== 'service.endpoint-end') return FINAL_FAILURES.includes(key);
+    const config = configOf(service, this.#locator.worldView, this.#node)!;
+    return config.calls.some((call) => isAsync(config, call) && groupOfCall(config, call) === endpoint);
   }
 
   #recall(subject: string, node = this.#node) {
