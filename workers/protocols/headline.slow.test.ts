@@ -321,3 +321,9 @@ events: [{ at: 0s, crash: c }, { at: 4s, restart: c }]`,
   const { kernel } = run(scenario, 7e9);
   expect(kernel.folds.report(kernel.world, 7e9)!.outages).toHaveLength(1);
 });
+
+test('HTTP needs no time to start, so a server that hangs from the start has an outage', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'message-post')!;
+  const { kernel } = run({ ...scenario, interventions: [at(0, { kind: 'pause', node: 'S', for: 4e9 })] }, 8e9);
+  expect(kernel.folds.report(kernel.world, 8e9)!.outages).toHaveLength(1);
+});

@@ -159,13 +159,14 @@ export class AccountFold implements Fold<Kept> {
       const declared = entries.map((entry) => entry.headline?.needs?.(scenario, name, statistic) ?? 0);
       return Math.max(0, ...declared) || longestRoundTrip(scenario);
     };
+    const startsAtOnce = headline.startsAtOnce?.(scenario) ?? !entries.some(({ startsSlowly }) => startsSlowly);
     this.#rules = {
       window: windowOfScenario(scenario),
       terms: (group) => ({
         unloaded: needs(group, 'p99'),
         unloadedMean: needs(group, 'mean'),
         overdueAfter: headline.isUnread?.(scenario, group) ? TIME_MAX : (scenario.overdueAfter ?? null),
-        startup: headline.startsAtOnce?.(scenario) ? 0 : STARTUP,
+        startup: startsAtOnce ? 0 : STARTUP,
         isAsync: this.detailOf(group) === 'async',
       }),
     };

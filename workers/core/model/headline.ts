@@ -109,10 +109,7 @@ export interface Headline<Memory extends Json = Json> {
    * the longest round trip over a link.
    */
   readonly needs?: (scenario: Scenario, group: string, statistic: Statistic) => Nanoseconds;
-  /**
-   * Whether the protocol can serve requests from time 0. By default, extra time is allowed at the start for elections,
-   * connections and subscriptions.
-   */
+  /** Whether the protocol can serve requests from time 0. By default it can, unless one of the run's `startsSlowly`. */
   readonly startsAtOnce?: (scenario: Scenario) => boolean;
   /** Whether a group's messages have no consumer by design, so that they never count as overdue. */
   readonly isUnread?: (scenario: Scenario, group: string) => boolean;

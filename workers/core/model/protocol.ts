@@ -222,6 +222,8 @@ export interface ProtocolEntry {
   readonly metrics: readonly Metric[];
   /** Defines the live metrics (delay, throughput, reliability) of runs in which this protocol is the highest layer. */
   readonly headline?: Headline;
+  /** The protocol elects a leader or finds routes before work can be done, so a run's first work gets extra time. */
+  readonly startsSlowly?: true;
   /** The name of the protocol's own metric to show next to delay, throughput and reliability. */
   readonly keyMetric?: string;
   /** Whether the key metric can have a value in a scenario; if not, that of a lower layer is shown. Default: it can. */

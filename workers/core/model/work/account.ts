@@ -23,7 +23,7 @@ import type { Terms, Units } from './judge.ts';
 import type { Fault } from './outages.ts';
 import { copyTally, emptyTally, TallyDraft, type Failure, type Tally } from './tally.ts';
 
-/** The time that elections, connections and subscriptions may take at the start of a run. */
+/** The time that elections and the search for routes may take at the start of a run. */
 export const STARTUP = 5 * SECOND;
 
 /**

@@ -37,7 +37,7 @@ export type Terms = {
   readonly unloadedMean: Nanoseconds;
   /** The deadline, if the scenario states one. */
   readonly overdueAfter: Nanoseconds | null;
-  /** The end of the start-up time for elections and connections. The first completed unit ends it sooner. */
+  /** The end of the start-up time for elections and routes. The first completed unit ends it sooner. */
   readonly startup: Nanoseconds;
   /** Nobody waits for these units, so a failure is not bad, but a backlog is. */
   readonly isAsync: boolean;

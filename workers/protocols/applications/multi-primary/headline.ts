@@ -1,9 +1,8 @@
-import { hasNoStartup, keyOf, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 
 /** The clients' writes. One that a client gives up has failed: it is not repeated. */
 export const multiPrimaryHeadline = timedByNotes({
   unit: 'writes',
-  startsAtOnce: hasNoStartup,
   notes: {
     'multi-primary.read': (work, { node, number }) => work.request(keyOf(node, number)),
     'multi-primary.ask': (work, { node, number }) => work.request(keyOf(node, number)),

@@ -1,4 +1,4 @@
-import { hasNoStartup, keyOf, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, timedByNotes } from '../../shared/folds/headline.ts';
 
 /**
  * The clients' writes. A client repeats one until it is confirmed, so it is timed from its first attempt. Each client
@@ -6,7 +6,6 @@ import { hasNoStartup, keyOf, timedByNotes } from '../../shared/folds/headline.t
  */
 export const replicationHeadline = timedByNotes({
   unit: 'writes',
-  startsAtOnce: hasNoStartup,
   notes: {
     'replication.ask': (work, { node, number }) => work.request(keyOf(node, number), node),
     'replication.done': (work, { node, number }) => work.deliver(keyOf(node, number)),

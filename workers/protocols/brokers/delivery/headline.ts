@@ -8,7 +8,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Nanoseconds } from '../../../core/model/time.ts';
 import { FURTHER_COPIES, unroutedFor, type AccountDraft } from '../../../core/model/work/account.ts';
 import { emptyTable, tableDifferences, tableGet, tableRemove, tableSet, type Table } from '../../../core/util/table.ts';
-import { hasNoStartup, keyOf, roundTripWith } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { HANDLING_FAILED, SERVICE } from '../../shared/layers/application.ts';
 import { workloadSettings } from '../workload.ts';
@@ -154,9 +154,6 @@ export function deliveryHeadline(holdings: Holdings): Headline<Memory> {
   const backlogNotes = holdings.backlog ? [holdings.backlog.grows, holdings.backlog.dropped] : [];
   return {
     unit: 'messages',
-    // A socket that is set to connect later is still part of the start.
-    startsAtOnce: (scenario) =>
-      hasNoStartup(scenario) && !scenario.processes.some(({ config }) => [config['connectFrom']].flat().some(Boolean)),
     countsBelow: true,
     needs: roundTripWith(holdings.protocol, workloadSettings, 'handling'),
     isUnread: ({ processes }) =>

@@ -2,7 +2,7 @@
 import type { Headline } from '../../../core/model/headline.ts';
 import { longestRoundTrip } from '../../../core/model/scenario.ts';
 import { stateOf } from '../../shared/folds/access.ts';
-import { hasNoStartup, roundTripWith, processInputs } from '../../shared/folds/headline.ts';
+import { roundTripWith, processInputs } from '../../shared/folds/headline.ts';
 import { notesOf } from '../../shared/folds/notes.ts';
 import { commit } from './protocol.ts';
 import { commitSettings } from './settings.ts';
@@ -14,7 +14,6 @@ export const commitHeadline: Headline<boolean> = {
   unit: 'transactions',
   // Three-phase commit takes three round trips.
   needs: (scenario) => roundTripWith('commit', commitSettings, 'work')(scenario) + 2 * longestRoundTrip(scenario),
-  startsAtOnce: hasNoStartup,
   on: processInputs,
   initial: false,
   observe(work, { event, worldView }, hadRefusal) {

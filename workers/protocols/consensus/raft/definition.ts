@@ -13,6 +13,7 @@ import { raftSteps } from './steps.ts';
 
 export const raftDefinition = defineEntry({
   protocol: raft,
+  startsSlowly: true,
   view: raftView,
   settings: raftSettings,
   requests: raftRequests,

@@ -1,10 +1,9 @@
-import { hasNoStartup, keyOf, roundTripWith, timedByNotes } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith, timedByNotes } from '../../shared/folds/headline.ts';
 import { callsSettings } from './settings.ts';
 
 /** The client's calls, from their start to their status. */
 export const callsHeadline = timedByNotes({
   unit: 'requests',
-  startsAtOnce: hasNoStartup,
   needs: roundTripWith('calls', callsSettings, 'handling'),
   notes: {
     'calls.call': (work, { node, call }) => work.request(keyOf(node, call)),

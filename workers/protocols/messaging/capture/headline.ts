@@ -47,7 +47,6 @@ export const captureHeadline = timedByNotes({
     const delays = answered.map(delayOf).sort((a, b) => a - b);
     return delays[Math.floor((statistic === 'mean' ? 0.5 : 0.95) * (delays.length - 1))] ?? 0;
   },
-  startsAtOnce: () => true,
   timetable: listHttpWork,
   on: ['timer', 'receive'],
   notes: {

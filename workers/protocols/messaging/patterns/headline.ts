@@ -18,7 +18,7 @@ import {
   type Table,
 } from '../../../core/util/table.ts';
 import { configOf, isEventOf, stateOf, type ProcessEvent } from '../../shared/folds/access.ts';
-import { hasNoStartup, keyOf, roundTripWith } from '../../shared/folds/headline.ts';
+import { keyOf, roundTripWith } from '../../shared/folds/headline.ts';
 import { notesIn } from '../../shared/folds/notes.ts';
 import { KEY_SEPARATOR, type MessageId, messageKey, numberKey } from '../../shared/streams/message-id.ts';
 import { receiversOf, topicAt } from './next-hops.ts';
@@ -43,7 +43,6 @@ export const isForgetful = (worldView: WorldView, node: NodeId): boolean =>
 
 export const patternsHeadline: Headline<Memory> = {
   unit: 'messages',
-  startsAtOnce: hasNoStartup,
   fansOut: ({ processes }) =>
     processes.some(({ config }) => config['pattern'] === 'broadcast' || config['pattern'] === 'publish-subscribe'),
   needs: roundTripWith('patterns', patternsSettings, 'handling'),

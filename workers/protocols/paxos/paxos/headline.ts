@@ -1,6 +1,6 @@
 import type { Observed } from '../../../core/model/headline.ts';
 import type { AccountDraft } from '../../../core/model/work/account.ts';
-import { hasNoStartup, timedByNotes } from '../../shared/folds/headline.ts';
+import { timedByNotes } from '../../shared/folds/headline.ts';
 import { disagreement } from './checks.ts';
 
 /** A value that was forwarded counts at the server that forwarded it. */
@@ -24,7 +24,6 @@ function learn(
  */
 export const paxosHeadline = timedByNotes({
   unit: 'proposals',
-  startsAtOnce: hasNoStartup,
   notes: {
     'paxos.prepare': begin,
     'paxos.prepare-given': begin,

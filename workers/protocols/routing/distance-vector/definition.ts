@@ -15,6 +15,7 @@ import { distanceVectorSteps } from './steps.ts';
 
 export const distanceVectorDefinition = defineEntry({
   protocol: distanceVector,
+  startsSlowly: true,
   view: distanceVectorView,
   settings: { ...distanceVectorSettings, tables: { ...distanceVectorSettings.tables, misfit: misfitOfTables } },
   requests: distanceVectorRequests,

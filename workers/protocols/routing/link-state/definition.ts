@@ -11,6 +11,7 @@ import { linkStateWarnings } from './checks/warnings.ts';
 
 export const linkStateDefinition = defineEntry({
   protocol: linkState,
+  startsSlowly: true,
   view: linkStateView,
   settings: linkStateSettings,
   requests: linkStateRequests,

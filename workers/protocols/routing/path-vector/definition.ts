@@ -11,6 +11,7 @@ import { pathVectorWarnings } from './warnings.ts';
 
 export const pathVectorDefinition = defineEntry({
   protocol: pathVector,
+  startsSlowly: true,
   view: pathVectorView,
   settings: pathVectorSettings,
   invariants: pathVectorInvariants,

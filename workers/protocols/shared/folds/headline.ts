@@ -47,13 +47,6 @@ export function keyOf(...parts: readonly (NoteArgs[string] | undefined)[]): stri
   return joinNames(parts.map(String));
 }
 
-/** These elect a leader or find routes before any work can be done. */
-const SLOW_STARTERS = ['raft', 'link-state', 'distance-vector', 'path-vector'];
-
-export function hasNoStartup({ processes }: Scenario): boolean {
-  return !processes.some(({ protocol }) => SLOW_STARTERS.includes(protocol));
-}
-
 /** The longest round trip, plus the largest value of a duration setting (or list) in any process of a protocol. */
 export function roundTripWith(protocol: string, settings: Settings, name: string): (scenario: Scenario) => Nanoseconds {
   return (scenario) => {

@@ -4,7 +4,7 @@ import { longestRoundTrip, type Scenario } from '../../../../core/model/scenario
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import type { AccountDraft } from '../../../../core/model/work/account.ts';
-import { hasNoStartup, keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
+import { keyOf, timedByNotes } from '../../../shared/folds/headline.ts';
 import { configsOf } from '../../../shared/scenarios/configs.ts';
 import { slowVariate } from '../../../shared/variates.ts';
 import { balanceSettings } from '../settings.ts';
@@ -55,7 +55,6 @@ function loseWithNode(work: AccountDraft, { worldView }: Observed, node: NodeId)
 export const balanceHeadline = timedByNotes({
   unit: 'requests',
   needs: unloadedTime,
-  startsAtOnce: hasNoStartup,
   notes: {
     'balance.arrive': (work, { client, request }) => work.request(keyOf(client, request)),
     'balance.done': (work, { client, request }) => work.deliver(keyOf(client, request)),
