@@ -123,6 +123,11 @@ describe('the rule', () => {
     ]);
   });
 
+  test('names only the links that a repair has changed', async () => {
+    const { en } = await tell('maelstrom-tree', { at: 3 * SECOND, do: [{ kind: 'cut', link: 'n0-n1' }] });
+    expect(en.filter((step) => step.includes('repaired'))).toEqual([expect.stringContaining('The link n0–n1 is')]);
+  });
+
   test('names the smaller side of a partition', async () => {
     const cuts = ['S1-S2', 'S1-S3', 'S1-S4', 'S1-S5'].map((link) => ({ link }));
     const { en } = await tell('raft-election', { at: SECOND, do: [{ kind: 'partition', cuts }] });
