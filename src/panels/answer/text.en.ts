@@ -36,7 +36,7 @@ export const texts = {
   'answer.figure.late': 'Long waits',
   'answer.figure.done': 'Done',
   'answer.figure.doneInTime': 'Done in time',
-  'answer.figure.pending': 'Pending at the end',
+  'answer.figure.pending': 'Pending, not yet late',
   'answer.figure.delayMeanMs': 'Mean delay',
   'answer.figure.lastArrivalMs': 'Last one done at',
   'answer.repair.restore': 'Restore the link',

@@ -35,7 +35,7 @@ export const texts = {
   'answer.figure.late': '等待过久',
   'answer.figure.done': '完成',
   'answer.figure.doneInTime': '按时完成',
-  'answer.figure.pending': '结束时待处理',
+  'answer.figure.pending': '待处理（未逾期）',
   'answer.figure.delayMeanMs': '平均时延',
   'answer.figure.lastArrivalMs': '完成时刻',
   'answer.repair.restore': '恢复这条链路',
