@@ -75,7 +75,7 @@ export function withBad(score: Score, { at, from, waitedUntil, count, how, hasHu
     late: 0,
   };
   const stretch = {
-    from: before.from,
+    from: Math.min(before.from, from),
     until: Math.max(before.until, from),
     firstAt: Math.min(before.firstAt, at),
     lastAt: Math.max(before.lastAt, at),
