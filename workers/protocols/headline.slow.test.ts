@@ -327,3 +327,19 @@ test('HTTP needs no time to start, so a server that hangs from the start has an 
   const { kernel } = run({ ...scenario, interventions: [at(0, { kind: 'pause', node: 'S', for: 4e9 })] }, 8e9);
   expect(kernel.folds.report(kernel.world, 8e9)!.outages).toHaveLength(1);
 });
+
+test('a cluster counts the same scheduled writes with and without a leader', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'raft-wrong-side')!;
+  const offeredWithout = (...servers: string[]) => {
+    const crashes = servers.map((node, order) => at(6e9, { kind: 'crash', node }, order));
+    const { kernel } = run(scenario, 30e9, crashes);
+    return kernel.folds.report(kernel.world, 30e9)!.headline.offered;
+  };
+  expect(offeredWithout('S3', 'S4', 'S5')).toBe(offeredWithout());
+});
+
+test('an outage begins with its earliest failure, although an older entry is lost later', () => {
+  const scenario = builtinScenarios.find(({ id }) => id === 'raft-wrong-side')!;
+  const { kernel } = run(scenario, 9e9, [at(5e9 + 1, { kind: 'crash', node: 'S1' })]);
+  expect(kernel.folds.report(kernel.world, 9e9)!.outages).toMatchObject([{ from: 5e9 + 1, to: null }]);
+});

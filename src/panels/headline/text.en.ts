@@ -9,7 +9,7 @@ export const texts = {
   'headline.mean': 'mean, {period}',
   'headline.from-start': 'since the start',
   'headline.entries.left-out':
-    '{formula}. Not counted: the scenario’s requests to a follower or a crashed server while there is a leader, unless the clients are stuck with that server.',
+    '{formula}. Not counted: the scenario’s requests to a follower or a crashed server, unless the clients are stuck with that server.',
   'headline.delay': 'Delay p99',
   'headline.none-done': 'none done',
   'headline.delay.definition': '99% take no longer from {span}.',

@@ -8,7 +8,7 @@ export const texts = {
   'headline.mean': '平均值，{period}',
   'headline.from-start': '从开始至今',
   'headline.entries.left-out':
-    '{formula}。不计入：有领导者时，场景发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
+    '{formula}。不计入：场景发给跟随者或已崩溃服务器的请求（除非客户端一直卡在这台服务器上）。',
   'headline.delay': 'p99 时延',
   'headline.none-done': '无一完成',
   'headline.delay.definition': '从{span}，99% 不超过这个时间。',

@@ -97,11 +97,11 @@ function followLeader(cluster: Cluster, work: AccountDraft, { event, worldView }
 }
 
 /**
- * A proposal that a server refuses, or misses while it is down, has failed if the cluster has no leader, or if no other
- * server has accepted a proposal since this one did: the clients have not found the new leader.
+ * A proposal that a server refuses, or misses while it is down, has failed if no other server has accepted one since
+ * this one did: the clients have not found a new leader. Those to other servers count in no run, with a leader or not.
  */
 function failIfInVain(work: AccountDraft, server: NodeId | null, proposer: NodeId | null): boolean {
-  if (work.agreement?.value !== null && server !== proposer) return false;
+  if (server !== proposer) return false;
   work.send(REFUSED);
   work.fail(REFUSED);
   return true;
