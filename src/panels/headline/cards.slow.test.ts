@@ -334,10 +334,10 @@ events: [{ at: 1s, pause: api-1 }]`;
   expect([recent.onTime, system.cause?.instance]).toEqual([1, 'api-1']);
 });
 
-test('a replicated store from which its clients are cut off is unreachable, and not slow', () => {
+test('a replicated store from which its clients are cut off is not called slow', () => {
   const text = `parts:
   users: { is: clients, rate: 10/s, calls: store }
   store: { is: raft, count: 3 }
 events: [{ at: 2s, cut: users-store-1 }, { at: 2s, cut: users-store-2 }, { at: 2s, cut: users-store-3 }]`;
-  expect(measureAt(tapeOf(text), 5500).system.cause).toMatchObject({ name: 'store', reason: 'unreachable' });
+  expect(measureAt(tapeOf(text), 5500).system.cause).toMatchObject({ name: 'store', reason: 'cut-off' });
 });

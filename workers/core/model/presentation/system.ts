@@ -49,6 +49,7 @@ export type Bottleneck = {
     | 'not-ready'
     | 'none-ready'
     | 'unreachable'
+    | 'cut-off'
     | 'leaderless'
     | 'refusing'
     | 'connections'

@@ -141,12 +141,9 @@ function nameHoldUp(
 ): Bottleneck {
   const { part, node, caller, reason } = place;
   const found = { name: part, kind: 'part', failed } as const;
-  const isOneHop = standsOut && caller !== null;
-  const link = isOneHop && query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller));
-  if (link) {
-    const isCut = link.ends.some((end) => !query.worldView.isLinkUsable(link.id, end));
-    return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
-  }
+  const link = caller && query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller));
+  const isCut = link && locator.isCut(link);
+  if (link && standsOut) return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
   const hasCandidates = query.leaderless.some((server) => !locator.stopped(server));
   if (query.leaderless.includes(node) && hasCandidates) return { ...found, reason: 'leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
@@ -155,10 +152,11 @@ function nameHoldUp(
   // `parts` lacks the brokers, but a part's only node has the part's own name.
   const hasSeveral = isStopped(node) ? node !== part : nodes.length > 1;
   const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
+  const onTheWay = isCut ? 'cut-off' : 'unreachable';
   const hasRecovered = (reason === 'down' || reason === 'paused') && !isStopped(node);
   return {
     ...found,
-    reason: caller !== null ? 'unreachable' : hasRecovered ? `was-${reason}` : (reason as Bottleneck['reason']),
+    reason: caller !== null ? onTheWay : hasRecovered ? `was-${reason}` : (reason as Bottleneck['reason']),
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
   };
 }

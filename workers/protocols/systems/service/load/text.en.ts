@@ -7,6 +7,7 @@ export const texts = {
   'service.cause.part.not-ready': 'Cause: <b>{part}</b> was not ready',
   'service.cause.part.none-ready': 'Cause: <b>{part}</b> had no ready instance',
   'service.cause.part.unreachable': 'Cause: <b>{part}</b> was slow or impossible to reach',
+  'service.cause.part.cut-off': 'Cause: links to <b>{part}</b> are cut',
   'service.cause.part.leaderless': 'Cause: <b>{part}</b> has no leader with a majority',
   'service.cause.part.erring': 'Cause: <b>{part}</b> answered with errors',
   'service.cause.part.refusing': 'Cause: <b>{part}</b> refused requests',

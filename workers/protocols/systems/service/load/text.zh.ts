@@ -6,6 +6,7 @@ export const texts = {
   'service.cause.part.not-ready': '原因：<b>{part}</b> 未就绪',
   'service.cause.part.none-ready': '原因：<b>{part}</b> 没有就绪的实例',
   'service.cause.part.unreachable': '原因：通往 <b>{part}</b> 的网络很慢或不通',
+  'service.cause.part.cut-off': '原因：通往 <b>{part}</b> 的链路已断开',
   'service.cause.part.leaderless': '原因：<b>{part}</b> 没有得到多数支持的领导者',
   'service.cause.part.erring': '原因：<b>{part}</b> 返回错误',
   'service.cause.part.refusing': '原因：<b>{part}</b> 拒绝请求',
