@@ -49,7 +49,7 @@ test('messages that are stuck instead of lost are no gain, and those that are ha
 test('the one call that a dead caller had under way does not outweigh its failed requests', () => {
   const audit = { name: 'audit', kind: 'background' } as const;
   const { findings } = findEffect(run({}, audit), run(failing(100), { ...audit, done: [], failed: 1 }));
-  expect(findings.map(({ kind, group }) => `${group.name} ${kind}`)).toEqual(['users unserved', 'audit missing']);
+  expect(findings.map((each) => `${each.group.name} ${each.kind}`)).toEqual(['users unserved', 'audit missing']);
 });
 
 test('the few units that get through a stall are no speed-up', () => {
