@@ -98,6 +98,11 @@ describe('where clients, balancers and servers stand', () => {
     expect(planLanes(kinds(3, 1, 61), [], wide)).toBeNull();
   });
 
+  test('there are no columns where the links lead through a router, which the columns would hide', () => {
+    const links = ['C1', 'S1', 'S2'].map((end) => link(end, 'R'));
+    expect(planLanes(kinds(1, 0, 2), links, wide)).toBeNull();
+  });
+
   test('columns that nobody stands in leave no gap, and more than three share the stage', () => {
     const xs = (columns: readonly number[]): readonly number[] => {
       const plan = planLanes(

@@ -151,9 +151,10 @@ function columnsOf(kinds: ReadonlyMap<NodeId, NodeKind>, { width, height }: Size
   return [...columns.values()].toSorted((a, b) => a.number - b.number);
 }
 
-/** Whether most links join different columns. A mesh of peers is not laid out in columns. */
+/** Whether most links join different columns. A mesh of peers or routers is not laid out in columns. */
 function leadAcross(links: readonly LinkSpec[], kinds: ReadonlyMap<NodeId, NodeKind>): boolean {
-  const across = links.filter(({ ends: [a, b] }) => kinds.get(a)?.column !== kinds.get(b)?.column);
+  const joined = links.map(({ ends }) => ends.map((end) => kinds.get(end)?.column));
+  const across = joined.filter(([a, b]) => a !== undefined && b !== undefined && a !== b);
   return 2 * across.length >= links.length;
 }
 
