@@ -46,14 +46,13 @@ function linkChange({ loss, latency, cost, bandwidth }: Partial<LinkDirection>):
   return cost === undefined ? {} : { form: 'cost', value: cost };
 }
 
-/** @param changed the links that the action has changed */
-function actionArgs(action: Intervention, changed: readonly LinkId[], world: World): NoteArgs {
+function actionArgs(action: Intervention, { effects }: TapeEvent, world: World): NoteArgs {
   if (action.kind === 'partition') {
     const link = action.cuts.map((cut) => cut.link);
     const side = sideCutOff(link, world);
     return side ? { link, side, form: 'split' } : { link };
   }
-  if (action.kind === 'heal') return { link: changed };
+  if (action.kind === 'heal') return { link: effects.flatMap((each) => (each.kind === 'link' ? each.link : [])) };
   if (action.kind === 'cut' && action.from !== undefined) return { ...action, form: 'one-way' };
   if (action.kind === 'crash') return { node: action.node, form: action.disk ?? null };
   if (action.kind === 'set-link') return { link: action.link, ...linkChange(action.set) };
@@ -75,11 +74,10 @@ function messageName(message: Json): string | null {
 function listActions(event: TapeEvent, world: World): Happening[] {
   if (event.input.kind !== 'intervention' || !event.input.applied) return [];
   const action = event.input.intervention.do;
-  const changed = event.effects.flatMap((effect) => (effect.kind === 'link' ? effect.link : []));
-  if (changed.length === 0 && ['cut', 'partition', 'heal'].includes(action.kind)) return [];
+  if (action.kind === 'heal' && event.effects.length === 0) return [];
   const members = memberChangesIn(action);
   const told = (kind: string, args: NoteArgs): Happening => ({ source: 'action', key: `action.${kind}`, args, event });
-  if (members.length === 0) return [told(action.kind, actionArgs(action, changed, world))];
+  if (members.length === 0) return [told(action.kind, actionArgs(action, event, world))];
   return members.map(({ member, copy }) => told(copy ? 'join' : 'leave', { node: copy?.id ?? member }));
 }
 
@@ -112,4 +110,16 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
     }
   }
   return found;
+}
+
+/** @returns a function that is given each event, and tells whether it only cuts links that are cut already */
+export function watchCuts(world: World): (event: TapeEvent) => boolean {
+  const countCuts = (): number => world.links.flatMap(({ cut }) => cut.filter((place) => place !== null)).length;
+  let count = countCuts();
+  return ({ input }) => {
+    if (input.kind !== 'intervention') return false;
+    const before = count;
+    count = countCuts();
+    return count === before && ['cut', 'partition'].includes(input.intervention.do.kind);
+  };
 }

@@ -11,7 +11,7 @@ import { listResults } from '../answer/result.ts';
 import { DETECTION_SETTLINGS, isIdle } from '../answer/two-runs.ts';
 import type { Period } from '../runs/recorder.ts';
 import { BEGINNING, deadlineAfter, runTo } from '../runs/run.ts';
-import { happeningsOf } from './happenings.ts';
+import { happeningsOf, watchCuts } from './happenings.ts';
 import { withWording, type Sentences, type Worded } from './wording.ts';
 
 /** For each run that is read. */
@@ -54,8 +54,10 @@ function* read(kernel: Kernel, sentences: Sentences, until: number, isOver?: () 
   const { world } = kernel;
   const lastEvent = world.event + EVENTS_MAX;
   const violationsBefore = world.violations.length;
+  const repeatsCut = watchCuts(world);
   const happenings: Worded[] = [];
   const isCutShort = yield* replayUntil(kernel, until, (event) => {
+    if (repeatsCut(event)) return false;
     for (const each of happeningsOf(event, kernel)) happenings.push(withWording(each, sentences));
     return event.event >= lastEvent || world.violations.length > violationsBefore || isOver?.();
   });
