@@ -13,7 +13,7 @@ export const texts = {
   'effect.from': '来自 {group} 的{unit}',
   'effect.to': '发往 {group} 的{unit}',
   'effect.example.harmed': '以 {time} 产生的一个受影响{unit}为例：',
-  'effect.example.remaining': '即便如此，也有{unit}出问题，例如 {time} 产生的那个：',
+  'effect.example.remaining': '仍有问题的{unit}中，以 {time} 产生的一个为例：',
   'effect.example.spared': '若不改动，{unit}会遇到这样的情况：',
   'effect.failed': '失败',
   'effect.dropped': '被丢弃',

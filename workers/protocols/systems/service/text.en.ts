@@ -56,8 +56,7 @@ export const texts = {
   'service.answer.why': '<v>request</v>= {trace}, <v>took</v>= <b>{took}</b> ms',
   'service.refuse.sentence': '<n>{node}</n> answers with an error.',
   'service.refuse.sentence_timeout': '<n>{node}</n> fails the request because of a timeout.',
-  'service.refuse.sentence_overload':
-    '<n>{node}</n> fails the request: it, or a part behind it, refuses it or is unavailable (503).',
+  'service.refuse.sentence_overload': '<n>{node}</n> fails the request: service unavailable (503).',
   'service.refuse.sentence_rate-limit': '<n>{node}</n> fails the request: a rate limit is exceeded (429).',
   'service.refuse.sentence_error': '<n>{node}</n> fails the request with an error (500).',
   'service.refuse.sentence_connection': '<n>{node}</n> fails the request: a connection was refused or reset.',

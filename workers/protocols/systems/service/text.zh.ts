@@ -51,7 +51,7 @@ export const texts = {
   'service.answer.why': '<v>请求</v>= {trace}，<v>耗时</v>= <b>{took}</b> ms',
   'service.refuse.sentence': '<n>{node}</n> 返回错误。',
   'service.refuse.sentence_timeout': '<n>{node}</n> 返回错误：已超时。',
-  'service.refuse.sentence_overload': '<n>{node}</n> 返回错误：它自己或下游拒绝请求或不可用（503）。',
+  'service.refuse.sentence_overload': '<n>{node}</n> 返回错误：服务不可用（503）。',
   'service.refuse.sentence_rate-limit': '<n>{node}</n> 返回错误：超过了限流阈值（429）。',
   'service.refuse.sentence_error': '<n>{node}</n> 返回错误（500）。',
   'service.refuse.sentence_connection': '<n>{node}</n> 返回错误：连接被拒绝或重置。',
