@@ -291,13 +291,25 @@ test('a step of a crash leaves out the router that reports an earlier fault mean
   expect(told).not.toMatch(/(Denver|Sunnyvale).* (tells? the neighbours|is flooded)/);
 });
 
+test('a pause is not told with the recomputation that an earlier crash has scheduled', async () => {
+  const abilene = (await catalog.scenario('routing-abilene'))!;
+  const scenario = { ...abilene, interventions: [happens('earlier', 3 * SECOND, { kind: 'crash', node: 'KSCY' })] };
+  const pause = { at: 4 * SECOND, do: [{ kind: 'pause', node: 'ATLA' }] } as const;
+  const tapes = finish(startSuggested({ scenario, registry }, pause));
+  const { steps } = finish(findKeySteps(await loadStepsRequest(scenario, tapes, catalog)));
+  const told = steps.map((step) => stepText(step, scenario.topology, {}, 'en'));
+  const dead = told.findIndex((step) => step.includes('write a new announcement'));
+  expect(told.slice(0, dead).join()).not.toContain('Dijkstra');
+  expect(told).toContain('A packet waits unread at the frozen Atlanta.');
+});
+
 test('an LSA is old news unless its origin has issued it after the action', async () => {
   const { findOldNews = [] } = await catalog.keySteps({ families: [], protocols: ['link-state'] });
   const event = { event: 0, node: 'A' };
   const issued = { key: 'link-state.originate', args: { node: 'A', sequence: 4 }, event };
   const fresh = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 4 }, event };
   const old = { key: 'link-state.newer', args: { node: 'B', origin: 'A', sequence: 3 }, event };
-  expect(findOldNews.flatMap((find) => find([issued, fresh, old]))).toEqual([old]);
+  expect(findOldNews.flatMap((find) => find([issued, fresh, old], () => false))).toEqual([old]);
 });
 
 test('a new source for Dijkstra is told by the search that follows the last of the earlier faults', async () => {

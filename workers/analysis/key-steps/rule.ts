@@ -39,12 +39,16 @@ const isOwnAction = ({ source, event }: Worded, { without }: Action): boolean =>
 /** Drops what would read as an effect of the action: old news, and the losses at the faults of other actions. */
 function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [] }: FamilySteps): ComparedRun {
   const { run, without } = compared;
-  const old = new Set(findOldNews.flatMap((find) => find(run.happenings)));
+  const isUsual = (each: Worded): boolean => !!without && hasEqual(without, each);
+  const old = new Set(findOldNews.flatMap((find) => find(run.happenings, isUsual)));
   const own = run.happenings.filter((each) => isOwnAction(each, action));
   const hit = new Set<unknown>(own.flatMap(({ args }) => args['node'] ?? args['link'] ?? []));
   const isKept = (each: Worded): boolean =>
     !old.has(each) && (!isLostToFault(each) || hit.has(each.args[each.key === 'lost.cut' ? 'link' : 'node']));
-  return { ...compared, run: keepOnly(run, isKept), without: without && keepOnly(without, isKept) };
+  // The other run loses the same old news, or new notes of that kind would seem usual.
+  const isOld = occursIn({ ...run, happenings: run.happenings.filter((each) => old.has(each)) });
+  const rest = without && keepOnly(without, (each) => isKept(each) && !isOld(each));
+  return { ...compared, run: keepOnly(run, isKept), without: rest };
 }
 
 /** A run that begins again with other members repeats the earlier actions, whose effects are no news of those members. */

@@ -48,13 +48,13 @@ const viaNeighbour = [
 ] as const;
 
 /**
- * A repair lets old news spread on: in an LSA whose origin has no note about it, or in a new LSA that still lacks a
+ * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA that still lacks a
  * neighbour. Routes that are computed before any new LSA follow from old news too.
  */
-function findOldLsas(notes: readonly StepNote[]): StepNote[] {
+function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
   const numbered = notes.filter(({ key, args }) => key.startsWith('link-state.') && 'sequence' in args);
-  const own = numbered.filter(({ args }) => !('origin' in args));
+  const own = numbered.filter((note) => !('origin' in note.args) && !isUsual(note));
   const issued = new Set(own.map(lsaOf));
   const losers = own.flatMap(({ key, args }) => (key === 'link-state.originate-lost' ? [args['node']] : []));
   const isOldLoss = ({ key, args }: StepNote) => key === 'link-state.learn-lost' && !losers.includes(args['origin']);

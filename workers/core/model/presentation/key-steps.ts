@@ -55,8 +55,14 @@ export type FamilySteps = {
   readonly sentences?: { readonly [note: string]: StepWording };
   /** What the stage writes at a step's node, by a note's key or by `KEY_FORM`. */
   readonly labels?: StepLabels;
-  /** Each finds, among the notes after an action, those that are old news or none. They are no step. */
-  readonly findOldNews?: readonly ((notes: readonly StepNote[]) => readonly StepNote[])[];
+  /**
+   * Each finds, among the notes after an action, those that are old news or none. They are no step. A note `isUsual`
+   * if the run without the action has it too.
+   */
+  readonly findOldNews?: readonly (<Note extends StepNote>(
+    notes: readonly Note[],
+    isUsual: (note: Note) => boolean,
+  ) => readonly StepNote[])[];
   /** By the id of a built-in scenario. */
   readonly named?: { readonly [scenario: string]: NamedSteps & { readonly answerAt?: AnswerMoment } };
 };
