@@ -44,7 +44,7 @@ export const texts = {
   'drawer.checks.more': '{count} more, up to {time}',
 
   'drawer.metrics.numbers': 'Up to this step, in virtual time',
-  'drawer.metrics.drops': 'Packets lost',
+  'drawer.metrics.drops': 'Packets and messages lost',
 
   'drop.loss': 'packet loss on a link',
   'drop.cut': 'lost at a cut',
@@ -56,7 +56,7 @@ export const texts = {
   'drop.no-process': 'no process to receive it',
   'drop.removed': 'link or node removed',
   'drop.checksum': 'wrong checksum',
-  'drop.connection': 'connection refused or broken',
+  'drop.connection': 'message on a refused or broken connection',
   'drop.hand': 'dropped on purpose',
 
   'stage-table.title': 'The network as tables',

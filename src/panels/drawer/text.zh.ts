@@ -44,7 +44,7 @@ export const texts = {
   'drawer.checks.more': '到 {time} 为止还有 {count} 处',
 
   'drawer.metrics.numbers': '截至当前步，按虚拟时间计算',
-  'drawer.metrics.drops': '丢失的数据包',
+  'drawer.metrics.drops': '丢失的数据包和消息',
 
   'drop.loss': '链路丢包',
   'drop.cut': '因链路切断而丢失',
@@ -56,7 +56,7 @@ export const texts = {
   'drop.no-process': '没有接收它的进程',
   'drop.removed': '链路或节点被移除',
   'drop.checksum': '校验和不符',
-  'drop.connection': '连接被拒绝或中断',
+  'drop.connection': '连接被拒绝或中断而丢失的消息',
   'drop.hand': '人为丢弃',
 
   'stage-table.title': '网络的表格视图',
