@@ -13,7 +13,7 @@ import {
 } from '../../../core/model/presentation/answer.ts';
 import { textInLanguage } from '../../../core/model/presentation/lesson.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { SECOND } from '../../../core/model/time.ts';
+import { MILLISECOND } from '../../../core/model/time.ts';
 import { finish } from '../../../core/util/finish.ts';
 import { registryFor } from '../../../io/scenarios/needs.ts';
 import { warningsOf } from '../../../io/scenarios/warnings.ts';
@@ -86,7 +86,7 @@ function reportText(
   keySteps: readonly { time: number; text: string; reason: string | undefined }[],
 ): string {
   const stepRows = keySteps.flatMap(({ time, text, reason }) => [
-    [`${(time / SECOND).toFixed(3)} s`, text],
+    [`${(Math.floor(time / MILLISECOND) / 1000).toFixed(3)} s`, text],
     ...(reason ? [['', `  ${reason}`]] : []),
   ]);
   const { figures, results } = answered;
