@@ -54,7 +54,7 @@ test('a message that waits in a blocked program is work, and its wait is delay',
 test('a blocked program that is stopped drops its backlog at once, however long its socket lingers', () => {
   const linger = builtinScenarios.find(({ id }) => id === 'broker-zeromq-linger')!;
   const { kernel } = run(applySettings(linger, { set: { SNDHWM: 3, LINGER: -1 } }, registry), 3 * SECOND);
-  expect(kernel.folds.report(kernel.world, 3 * SECOND)!.headline).toMatchObject({ offered: 10, failed: 7, pending: 3 });
+  expect(kernel.folds.report(kernel.world, 3 * SECOND)!.headline).toMatchObject({ offered: 10, failed: 7, overdue: 3 });
 });
 
 test('a message on its way to the broker counts once for each subscriber', () => {
