@@ -324,6 +324,25 @@ test('no cause is named while all requests are on time, however slow an instance
   expect([recent.onTime, system.cause, system.limit?.name]).toEqual([1, null, 'api']);
 });
 
+test('a restarted broker stays the cause while its producers still hold the messages', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, publishes: bus }
+  bus: kafka
+  billing: { is: service, consumes: bus }
+events: [{ at: 3.5s, crash: bus }, { at: 4s, restart: bus }]`;
+  expect(measureAt(tapeOf(text), 7500).system.cause).toMatchObject({ name: 'bus', reason: 'was-down' });
+});
+
+test('a part with several cut links is the cause, although the calls of the period have met only one', () => {
+  const text = `parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  admins: { is: clients, rate: 1/s, calls: api }
+  api: service
+events: [{ at: 2s, partition: api }]`;
+  expect(measureAt(tapeOf(text), 5500).system.cause).toMatchObject({ name: 'api', reason: 'cut-off' });
+});
+
 test('a frozen instance stays the cause while a few requests are overdue there', () => {
   const text = `parts:
   users: { is: clients, rate: 20/s, calls: lb, timeout: 30s }

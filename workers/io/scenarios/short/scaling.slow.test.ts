@@ -206,7 +206,7 @@ test('a run without an end lasts as long as its curve', () => {
 
 test.each([
   ['pause: db-1', 'paused'],
-  ['partition: db-1', 'unreachable'],
+  ['partition: db-1', 'cut-off'],
   ['configure: db, set: { errors: 50% }', 'erring'],
 ])('after “%s” the database is named, not the pool that waits for it', (event, reason) => {
   const { bottleneck } = runYaml(`

@@ -1,6 +1,6 @@
 /** Finds the cause of failures and delays. A charge is the waiting time and the failures counted against one place. */
 import { periodsOfGroup } from '../../../../core/model/headline.ts';
-import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
+import { SATURATED, type Bottleneck } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
@@ -80,20 +80,23 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
 }
 
-/** The places that were blocked in the period, and with which an outage of a consumer's group began. */
+/** The places that were blocked when a consumer's outages of the period began. */
 function locateBlockages({ name }: Part, group: string, { first, last, query }: Period): readonly RequestSite[] {
-  const starts = periodsOfGroup(query.report, group).map(({ from }) => from);
+  const outages = periodsOfGroup(query.report, group).filter(({ to }) => (to ?? Infinity) > first.time);
   return last.blockages
-    .filter(({ consumer, to }) => consumer === name && to > first.time)
-    .filter(({ from, to }) => starts.some((start) => from <= start && start <= to))
+    .filter((blockage) => blockage.consumer === name && outages.some(({ from }) => covers(blockage, from)))
     .map(({ place }) => place);
 }
 
-/** A backlog that is over weighs just enough to be named, so that a callee that held up its consumer weighs more. */
+/**
+ * A backlog that is over lay at the instances that have been saturated. It weighs just enough to be named, so that a
+ * callee that held them up weighs more.
+ */
 function chargePastBacklog({ nodes }: Part, group: string, period: Period, locator: Locator): readonly Charge[] {
   const outages = period.query.report.outages.filter(({ groups }) => groups.includes(group));
-  const time = Math.ceil((OUTAGE_SHARE * sumOutages(outages, period.first.time, period.last.time)) / nodes.length);
-  return nodes.map((node) => ({ ...locator.place(node, 'waiting'), time, failed: 0, failedAt: 0 }));
+  const full = nodes.filter((node) => (tableGet(period.last.nodes, node)?.peak ?? 0) >= SATURATED);
+  const time = Math.ceil((OUTAGE_SHARE * sumOutages(outages, period.first.time, period.last.time)) / full.length);
+  return full.map((node) => ({ ...locator.place(node, 'waiting'), time, failed: 0, failedAt: 0 }));
 }
 
 function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
@@ -143,7 +146,9 @@ function nameHoldUp(
   const found = { name: part, kind: 'part', failed } as const;
   const link = caller && query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller));
   const isCut = link && locator.isCut(link);
-  if (link && standsOut) return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
+  const isOneOfCuts = isCut && locator.cutLinks(node).length > 1;
+  if (link && standsOut && !isOneOfCuts)
+    return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
   const hasCandidates = query.leaderless.some((server) => !locator.stopped(server));
   if (query.leaderless.includes(node) && hasCandidates) return { ...found, reason: 'leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];

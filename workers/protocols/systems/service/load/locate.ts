@@ -93,7 +93,7 @@ export class Locator {
     // No setting names a broker's part, and a new one would change every saved system. Its first node is NAME-1.
     const part = brokers.length > 1 ? brokers[0]!.replace(/-\d+$/, '') : brokers[0]!;
     const stopped = brokers.flatMap((node) => this.stopped(node) ?? []);
-    const cut = brokers.flatMap((node) => this.#cutLinks(node));
+    const cut = brokers.flatMap((node) => this.cutLinks(node));
     const places = [stopped, cut].find(({ length }) => length > 0) ?? brokers.map((node) => this.place(node, reason));
     return places.map((place) => ({ ...place, part }));
   }
@@ -105,7 +105,7 @@ export class Locator {
   atStore(client: NodeId, servers: readonly NodeId[], reason: RequestSite['reason'], turn: number): RequestSite {
     const running = servers.filter((node) => this.worldView.isUp(node));
     if (running.length === 0) return this.place(servers[turn % servers.length]!, 'down');
-    const cut = running.flatMap((node) => this.#cutLinks(node)).filter(({ caller }) => caller === client);
+    const cut = running.flatMap((node) => this.cutLinks(node)).filter(({ caller }) => caller === client);
     const isCutOff = reason === 'slow' && cut.length > 0 && cut.length === running.length;
     return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
   }
@@ -114,7 +114,7 @@ export class Locator {
     return ends.every((end) => this.worldView.isUp(end)) && ends.some((end) => !this.worldView.isLinkUsable(id, end));
   }
 
-  #cutLinks(node: NodeId): readonly RequestSite[] {
+  cutLinks(node: NodeId): readonly RequestSite[] {
     const links = this.worldView.links.filter((link) => link.ends.includes(node) && this.isCut(link));
     return links.map((link) => this.place(node, 'slow', otherEnd(link, node)));
   }
