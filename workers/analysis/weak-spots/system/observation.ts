@@ -6,7 +6,7 @@ import { objectIn } from '../../../core/model/recorded.ts';
 import { SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import type { NodeId, NodeSpec } from '../../../core/model/topology.ts';
 import { tableKeys, tableValues } from '../../../core/util/table.ts';
-import { locateBacklog } from '../../../protocols/systems/service/load/cause.ts';
+import { locateBacklog } from '../../../protocols/systems/service/load/backlog.ts';
 import {
   firstSnapshot,
   takeSnapshot,

@@ -1,22 +1,18 @@
 /** Finds the cause of failures and delays. A charge is the waiting time and the failures counted against one place. */
-import { periodsOfGroup } from '../../../../core/model/headline.ts';
-import { SATURATED, type Bottleneck } from '../../../../core/model/presentation/system.ts';
-import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
+import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
-import { covers, isWell } from '../../../../core/model/work/state.ts';
+import { covers } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped } from '../../../../core/util/list.ts';
-import type { Charge } from './charges.ts';
-import type { Locator, RequestSite } from './locate.ts';
-import { countInPeriod, findConsumerGroup, type Part, type Period } from './parts.ts';
+import { chargeBacklog } from './backlog.ts';
+import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
+import type { Locator } from './locate.ts';
+import { findConsumerGroup, type Part, type Period } from './parts.ts';
 
-/** A failed request weighs as much as a wait for the usual timeout. */
-const FAILURE_WEIGHT = 10 * SECOND;
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
-/** A place explains an outage if its charges amount to this fraction of the outage's time. */
-const OUTAGE_SHARE = 0.5;
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
@@ -57,61 +53,12 @@ export function chargesInPeriod({ first, last }: Pick<Period, 'first' | 'last'>)
   return charges;
 }
 
-/** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
-const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
-
 /** The period's charges, scaled so that a request that is stuck all through it weighs as much as a failed one. */
 function chargesInStall(period: Period): readonly Charge[] {
   const factor = Math.max(1, FAILURE_WEIGHT / Math.max(1, period.last.time - period.first.time));
   return chargesInPeriod(period).map((charge) =>
     isQueue(charge) ? charge : { ...charge, time: factor * charge.time },
   );
-}
-
-/** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
-export function locateBacklog(part: Part, locator: Locator): readonly RequestSite[] {
-  const locateWorkers = (node: NodeId) =>
-    locator.contents(node).workers.map((_job, turn) => locator.behindQueue(node, 'waiting', turn));
-  const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
-  const held = wanted.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
-  const atBroker = locator.atBroker(part.nodes[0]!, 'waiting');
-  // Ordinary work beside an idle instance explains less than a fault at the broker.
-  const hasRoom = held.every(isQueue) && wanted.some((node) => locateWorkers(node).length === 0);
-  return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
-}
-
-/** The places that were blocked when a consumer's outages of the period began. */
-function locateBlockages({ name }: Part, group: string, { first, last, query }: Period): readonly RequestSite[] {
-  const outages = periodsOfGroup(query.report, group).filter(({ to }) => (to ?? Infinity) > first.time);
-  return last.blockages
-    .filter((blockage) => blockage.consumer === name && outages.some(({ from }) => covers(blockage, from)))
-    .map(({ place }) => place);
-}
-
-/**
- * A backlog that is over lay at the instances that have been saturated. It weighs just enough to be named, so that a
- * callee that held them up weighs more.
- */
-function chargePastBacklog({ nodes }: Part, group: string, period: Period, locator: Locator): readonly Charge[] {
-  const outages = period.query.report.outages.filter(({ groups }) => groups.includes(group));
-  const full = nodes.filter((node) => (tableGet(period.last.nodes, node)?.peak ?? 0) >= SATURATED);
-  const time = Math.ceil((OUTAGE_SHARE * sumOutages(outages, period.first.time, period.last.time)) / full.length);
-  return full.map((node) => ({ ...locator.place(node, 'waiting'), time, failed: 0, failedAt: 0 }));
-}
-
-function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
-  const group = findConsumerGroup(part, period.query);
-  if (!group) return [];
-  const present = isWell(group.state) ? [] : locateBacklog(part, locator);
-  const blocked = locateBlockages(part, group.name, period);
-  if (present.length + blocked.length === 0) return chargePastBacklog(part, group.name, period, locator);
-  // A queue that a fault has left behind is charged to that fault.
-  const places = present.every(isQueue) && blocked.length > 0 ? blocked : present;
-  const { failed, late } = period.query.period === 'whole' ? group : group.recent;
-  // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
-  const dropped = Math.max(0, failed - countInPeriod(period, part.nodes, 'failed'));
-  const time = ((dropped + late + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
-  return places.map((place) => ({ ...place, time, failed: 0, failedAt: 0 }));
 }
 
 /** The outages that some charges can explain. A consumer's backlog does not arise from the calls of other parts. */
@@ -136,19 +83,25 @@ function isNotable(own: readonly Charge[], all: readonly Charge[], parts: readon
   return isQueueing || sum(own, ({ failed }) => failed) > Math.max(1, offered / 100);
 }
 
-function nameHoldUp(
-  { place, standsOut, failed }: Ranked,
-  parts: readonly Part[],
-  { query }: Period,
-  locator: Locator,
-): Bottleneck {
+/** A hold-up in the network: one link if it stands out and is the only cut one, or else the way to the part. */
+function nameWay({ place, standsOut, failed }: Ranked, locator: Locator): Bottleneck {
+  const { part, node, caller } = place;
+  const link = locator.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller!));
+  const cuts = locator.cutLinks(node);
+  const isCut = cuts.some((cut) => cut.caller === caller);
+  const isOneOfCuts = isCut && cuts.length > 1;
+  if (link && standsOut && !isOneOfCuts) {
+    return { name: link.id, kind: 'link', failed, reason: isCut ? 'unreachable' : 'slow' };
+  }
+  return { name: part, kind: 'part', failed, reason: isCut ? 'cut-off' : 'unreachable' };
+}
+
+function nameHoldUp(ranked: Ranked, parts: readonly Part[], { query }: Period, locator: Locator): Bottleneck {
+  const { place, standsOut, failed } = ranked;
   const { part, node, caller, reason } = place;
-  const found = { name: part, kind: 'part', failed } as const;
-  const link = caller && query.worldView.links.find(({ ends }) => ends.includes(node) && ends.includes(caller));
-  const isCut = link && locator.isCut(link);
-  const isOneOfCuts = isCut && locator.cutLinks(node).length > 1;
-  if (link && standsOut && !isOneOfCuts)
-    return { ...found, name: link.id, kind: 'link', reason: isCut ? 'unreachable' : 'slow' };
+  const found =
+    caller === null ? ({ name: part, kind: 'part', failed, reason } as Bottleneck) : nameWay(ranked, locator);
+  if (found.kind === 'link') return found;
   const hasCandidates = query.leaderless.some((server) => !locator.stopped(server));
   if (query.leaderless.includes(node) && hasCandidates) return { ...found, reason: 'leaderless' };
   const nodes = parts.find(({ name }) => name === part)?.nodes ?? [];
@@ -157,11 +110,10 @@ function nameHoldUp(
   // `parts` lacks the brokers, but a part's only node has the part's own name.
   const hasSeveral = isStopped(node) ? node !== part : nodes.length > 1;
   const isOneOfSeveral = isPartlyStopped || (standsOut && hasSeveral);
-  const onTheWay = isCut ? 'cut-off' : 'unreachable';
   const hasRecovered = (reason === 'down' || reason === 'paused') && !isStopped(node);
   return {
     ...found,
-    reason: caller !== null ? onTheWay : hasRecovered ? `was-${reason}` : (reason as Bottleneck['reason']),
+    reason: hasRecovered ? `was-${reason}` : found.reason,
     ...(isOneOfSeveral && reason !== 'none-ready' && { instance: node }),
   };
 }

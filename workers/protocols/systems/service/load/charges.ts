@@ -2,7 +2,7 @@
 import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
-import type { Nanoseconds } from '../../../../core/model/time.ts';
+import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
 import type { Span } from '../../../../core/model/work/score.ts';
 import { grouped } from '../../../../core/util/list.ts';
 import { joinNames } from '../../../../core/util/names.ts';
@@ -42,7 +42,14 @@ export const noCharges: Charges = {
   causes: emptyTable(),
 };
 
+/** A failed request weighs as much as a wait for the usual timeout. */
+export const FAILURE_WEIGHT = 10 * SECOND;
+/** A place explains an outage if its charges amount to this fraction of the outage's time. */
+export const OUTAGE_SHARE = 0.5;
 const CALLS_A_SAMPLE = 8;
+
+/** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
+export const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
 
 const keyOf = ({ node, caller, reason, via }: RequestSite): string =>
   joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);

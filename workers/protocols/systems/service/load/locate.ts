@@ -110,12 +110,11 @@ export class Locator {
     return isCutOff ? cut[turn % cut.length]! : this.place(servers[0]!, reason);
   }
 
-  isCut({ id, ends }: LinkSpec): boolean {
-    return ends.every((end) => this.worldView.isUp(end)) && ends.some((end) => !this.worldView.isLinkUsable(id, end));
-  }
-
   cutLinks(node: NodeId): readonly RequestSite[] {
-    const links = this.worldView.links.filter((link) => link.ends.includes(node) && this.isCut(link));
+    const { worldView } = this;
+    const isCut = ({ id, ends }: LinkSpec): boolean =>
+      ends.every((end) => worldView.isUp(end)) && ends.some((end) => !worldView.isLinkUsable(id, end));
+    const links = worldView.links.filter((link) => link.ends.includes(node) && isCut(link));
     return links.map((link) => this.place(node, 'slow', otherEnd(link, node)));
   }
 
