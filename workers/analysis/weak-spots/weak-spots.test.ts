@@ -36,6 +36,15 @@ test('a hung database makes most requests late, and fails the checks, although a
   expect(hung.missed).toEqual(expected);
 });
 
+test('the few async calls that a dead caller had under way are a count, and no share', () => {
+  const parts = `parts:
+  users: { is: clients, rate: 30/s, calls: api }
+  api: { is: service, steps: [{ work: 5ms }, { call: audit, async: true }] }
+  audit: { is: service, work: 10ms }`;
+  const { spot, sentences } = search(parts, 'crash');
+  expect(sentences.effect(spot('api'))).toMatch(/^1 of 1 requests to audit are dropped during the failure; 99% of/);
+});
+
 test('a saved result without findings still tells its added delay', () => {
   const { spot, sentences } = search(SHOP, 'crash');
   expect(sentences.effect({ ...spot('db'), findings: [], failedShare: 0, addedDelayMs: 80 })).toMatch(

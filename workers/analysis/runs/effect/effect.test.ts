@@ -46,12 +46,6 @@ test('messages that are stuck instead of lost are no gain, and those that are ha
   expect(isGain({ done: [...times(50, 10), ...times(50, 5000)] })).toBe(true);
 });
 
-test('the one call that a dead caller had under way does not outweigh its failed requests', () => {
-  const audit = { name: 'audit', kind: 'background' } as const;
-  const { findings } = findEffect(run({}, audit), run(failing(100), { ...audit, done: [], failed: 1 }));
-  expect(findings.map((each) => `${each.group.name} ${each.kind}`)).toEqual(['users unserved', 'audit missing']);
-});
-
 test('the few units that get through a stall are no speed-up', () => {
   const without = { done: times(7, 470), waiting: times(30, 5000) };
   expect(judge(without, { done: times(2, 380), waiting: times(35, 5000) }).size).toBe(0);

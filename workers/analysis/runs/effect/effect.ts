@@ -81,14 +81,6 @@ export function missingShare([{ offered: a }, { offered: b }]: Pair<GroupCounts>
   return isBeyondChance(a - b, a + b) ? (a - b) / Math.max(a, b) : 0;
 }
 
-/**
- * The changed run's counts, with a background group's unsent units as good ones. Such a group gets no work from a dead
- * caller, and the one unit that was under way would be 100% of its work.
- */
-export function withUnsent({ kind }: WorkGroup, [a, b]: Pair<GroupCounts>): GroupCounts {
-  return kind === 'background' && missingShare([a, b]) > 0 ? { ...b, judged: b.judged + a.offered - b.offered } : b;
-}
-
 const meanWithWaiting = ({ delays, done, waiting, waitingSum }: UnitsRecord): Nanoseconds =>
   (delays.sum + waitingSum) / (done + waiting.count);
 
@@ -114,12 +106,10 @@ function judgeGroup(group: WorkGroup, [a, b]: Pair<GroupRecord>): Finding[] {
     without: counts[0],
     with: counts[1],
   });
-  const riseOf = (count: (counts: GroupCounts) => number): number =>
-    riseOfShare([counts[0], withUnsent(group, counts)], count) === 0 ? 0 : riseOfShare(counts, count);
-  const riseOfLoss = losesFailed(group) ? riseOf(({ failed }) => failed) : 0;
+  const riseOfLoss = losesFailed(group) ? riseOfShare(counts, ({ failed }) => failed) : 0;
   // Work that is stuck is not lost either, so fewer losses are a gain only if more is done.
   const lost = b.units.done > a.units.done ? riseOfLoss : Math.max(0, riseOfLoss);
-  const unserved = riseOf(countBad);
+  const unserved = riseOfShare(counts, countBad);
   const isLasting = unserved > 0 ? b.isInOutage : a.isInOutage;
   const delay = lost === 0 && unserved === 0 ? riseOfDelay([a.units, b.units]) : 0;
   // Where more units are bad or stuck, the rest may seem quicker.

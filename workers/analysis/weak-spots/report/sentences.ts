@@ -4,8 +4,8 @@ import type { Baseline, Failure, Fix, Spot, WeakSpots } from '../../../core/cont
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
-import { formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
+import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
+import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
 import { costOf, countFailed, listTold, missingOf, riseOf } from './shares.ts';
@@ -51,17 +51,18 @@ export class Sentences {
     return this.#text(`spots.failure.${kind === 'region' && fault === 'crash' ? kind : fault}`, { name: named });
   }
 
-  /** `88% of requests wait over 1 s`. A count that chance may explain is given as a count. */
+  /** `88% of requests wait over 1 s`. A share that chance may explain, or that is of few units, is given as a count. */
   #harms(finding: Finding, { findings }: Spot): string[] {
     const [text, { kind, size, group, without, with: changed }] = [this.#text, finding];
     const words = { work: nameWork(group, findings)[this.#language], harm: nameHarm(finding)[this.#language] };
     const missing = kind === 'missing' ? size : missingOf(finding);
     const [before, now] = [formatTime(without.delayMeanMs ?? 0), formatTime(changed.delayMeanMs ?? 0)];
+    const isShare = isUnserved(finding) && changed.judged >= FEW_UNITS;
     return [
-      isUnserved(finding) && text('spots.effect.share', { ...words, share: formatShare(size) }),
-      !isUnserved(finding) &&
+      isShare && text('spots.effect.share', { ...words, share: formatShare(size) }),
+      !isShare &&
         riseOf(finding) > 0 &&
-        text('spots.effect.count', { ...words, count: countBad(changed), all: changed.judged }),
+        text('spots.effect.count', { ...words, count: countHarmed(finding, 'with'), all: changed.judged }),
       missing > 0 && text('spots.effect.missing', { ...words, share: formatShare(missing) }),
       kind === 'slower' && size > 0 && text('spots.effect.delay', { ...words, before, now }),
     ].filter((harm) => harm !== false);
@@ -113,7 +114,8 @@ export class Sentences {
   /** `470 requests harmed in all, in an outage of 18 s` */
   #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
     const [first] = listTold({ findings });
-    if (!first || !count || failedShare === 0) return [];
+    // Few units have their count already.
+    if (!first || !count || failedShare === 0 || first.with.judged < FEW_UNITS) return [];
     const slots = {
       work: nameWork(first.group, findings)[this.#language],
       count: formatFigure('', count),

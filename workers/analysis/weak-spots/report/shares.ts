@@ -1,21 +1,12 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Spot } from '../../../core/contract/weak-spots.ts';
-import {
-  badShareOf,
-  countBad,
-  isSameGroup,
-  isUnawaited,
-  isUnserved,
-  missingShare,
-  withUnsent,
-} from '../../runs/effect/effect.ts';
+import { badShareOf, countBad, isSameGroup, isUnawaited, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
 /** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
 export function riseOf(finding: Finding): number {
-  const { group, without, with: changed } = finding;
-  if (isUnserved(finding)) return Math.max(0, badShareOf(changed) - badShareOf(without));
-  return countBad(without) === 0 ? badShareOf(withUnsent(group, [without, changed])) : 0;
+  const { without, with: changed } = finding;
+  return isUnserved(finding) || countBad(without) === 0 ? Math.max(0, badShareOf(changed) - badShareOf(without)) : 0;
 }
 
 /** A consumer gets no message from a request that has failed, and that request is counted already. */
