@@ -117,7 +117,8 @@ export const texts = {
     '<v>load</v>= <b>{load}</b> on average since the last decision, with an instance as idle until it was ready; <v>target</v>= {target}, <v>desired</v>= {desired}',
   'service.scale.sentence_backlog': '<n>{node}</n> scales out from {from} to {to} consumers, because messages pile up.',
   'service.scale.why_backlog': '<v>waiting for each instance</v>= <b>{load}</b>, <v>target</v>= {target}',
-  'service.back-off.sentence': '<n>{instance}</n> has died, and <n>{node}</n> waits {wait} ms to restart it.',
+  'service.back-off.sentence':
+    '<n>{instance}</n> has exited. <n>{node}</n> restarts it in {wait} ms if it is still down.',
   'service.replace.sentence': '<n>{node}</n> retires the old version on <n>{instance}</n>; {left} still to go.',
   'service.register.sentence': '<n>{node}</n> marks <n>{instance}</n> as ready.',
   'service.deregister.sentence': '<n>{node}</n> marks <n>{instance}</n> as out of service.',

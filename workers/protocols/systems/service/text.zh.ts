@@ -109,7 +109,7 @@ export const texts = {
     '<v>负载</v>= <b>{load}</b>（上次决策以来的平均值，实例就绪之前按空闲计），<v>目标</v>= {target}，<v>期望实例数</v>= {desired}',
   'service.scale.sentence_backlog': '消息在积压，<n>{node}</n> 把消费者从 {from} 个扩容到 {to} 个。',
   'service.scale.why_backlog': '<v>每个实例的积压</v>= <b>{load}</b>，<v>目标</v>= {target}',
-  'service.back-off.sentence': '<n>{instance}</n> 崩溃了，<n>{node}</n> 等 {wait} ms 再重启它。',
+  'service.back-off.sentence': '<n>{instance}</n> 已退出。若 {wait} ms 后仍未启动，<n>{node}</n> 会重启它。',
   'service.replace.sentence': '<n>{node}</n> 下线 <n>{instance}</n> 上的旧版本，还剩 {left} 个。',
   'service.register.sentence': '<n>{node}</n> 把 <n>{instance}</n> 标记为就绪。',
   'service.deregister.sentence': '<n>{node}</n> 把 <n>{instance}</n> 标记为不可用。',
