@@ -145,6 +145,17 @@ describe('the cause of harm behind the clients', () => {
     expect(cause).toMatchObject({ name: 'worker', reason: 'waiting' });
   });
 
+  const reading = `api: { is: service, publishes: bus }, bus: rabbitmq,
+    worker: { is: service, count: 2, work: 2ms, consumes: bus, calls: db }, db: database`;
+
+  test.each([
+    ['a harmless crash that lasts', '{ at: 1s, crash: worker-2 }'],
+    ['a shorter outage', '{ at: 1s, crash: worker }, { at: 3s, restart: worker }'],
+  ])('is a hung database, and not %s before it', (_title, earlier) => {
+    const cause = causeOf(reading, `${earlier}, { at: 6s, pause: db, for: 6s }`);
+    expect(cause).toMatchObject({ name: 'db', reason: 'was-paused' });
+  });
+
   const calling = 'api: { is: service, steps: [{ call: audit, async: true }, db] }, audit: service, db: service';
 
   test('is a dead callee that nobody waits for', () => {

@@ -1,11 +1,12 @@
 /** Charges a consumer's late, waiting and dropped messages to the places that hold them up. */
 import { periodsOfGroup } from '../../../../core/model/headline.ts';
 import { SATURATED } from '../../../../core/model/presentation/system.ts';
+import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
-import { sumOutages } from '../../../../core/model/work/outages.ts';
-import { covers, isWell } from '../../../../core/model/work/state.ts';
+import type { Span } from '../../../../core/model/work/score.ts';
+import { isWell } from '../../../../core/model/work/state.ts';
 import { tableGet } from '../../../../core/util/table.ts';
-import { FAILURE_WEIGHT, isQueue, OUTAGE_SHARE, type Charge } from './charges.ts';
+import { FAILURE_WEIGHT, isQueue, isSameSite, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
 import { countInPeriod, findConsumerGroup, type Part, type Period } from './parts.ts';
 
@@ -21,36 +22,49 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
 }
 
-/** The places that were blocked when a consumer's outages of the period began. */
-function locateBlockages({ name }: Part, group: string, { first, last, query }: Period): readonly RequestSite[] {
-  const outages = periodsOfGroup(query.report, group).filter(({ to }) => (to ?? Infinity) > first.time);
-  return last.blockages
-    .filter((blockage) => blockage.consumer === name && outages.some(({ from }) => covers(blockage, from)))
-    .map(({ place }) => place);
+type Group = NonNullable<ReturnType<typeof findConsumerGroup>>;
+
+const spread = (places: readonly RequestSite[], time: Nanoseconds): Charge[] =>
+  places.map((place) => ({ ...place, time: Math.ceil(time / places.length), failed: 0, failedAt: 0 }));
+
+/** The places that became blocked within a deadline before an outage began. An older fault had done no harm. */
+function locateOnset({ name }: Part, group: Group, start: Nanoseconds, { last }: Period): readonly RequestSite[] {
+  const changes = last.blockages.filter(({ consumer }) => consumer === name);
+  const at = (time: Nanoseconds) => changes.findLast(({ from }) => from <= time)?.places ?? [];
+  const older = at(start - (group.overdueAfter ?? 0));
+  return at(start).filter((place) => !older.some((other) => isSameSite(place, other)));
 }
 
 /**
- * A backlog that is over lay at the instances that have been saturated. It weighs just enough to be named, so that a
- * callee that held them up weighs more.
+ * An outage that is over is charged to the fault with which it began, or else to the instances that have been
+ * saturated. These weigh just enough to be named, so that a callee that held them up weighs more.
  */
-function chargePastBacklog({ nodes }: Part, group: string, period: Period, locator: Locator): readonly Charge[] {
-  const outages = period.query.report.outages.filter(({ groups }) => groups.includes(group));
-  const full = nodes.filter((node) => (tableGet(period.last.nodes, node)?.peak ?? 0) >= SATURATED);
-  const time = Math.ceil((OUTAGE_SHARE * sumOutages(outages, period.first.time, period.last.time)) / full.length);
-  return full.map((node) => ({ ...locator.place(node, 'waiting'), time, failed: 0, failedAt: 0 }));
+function chargePast(part: Part, group: Group, outage: Span, period: Period, locator: Locator): readonly Charge[] {
+  const length = Math.max(0, outage.to - Math.max(outage.from, period.first.time));
+  const onset = locateOnset(part, group, outage.from, period);
+  if (onset.length > 0) return spread(onset, length);
+  const saturated = part.nodes.filter((node) => (tableGet(period.last.nodes, node)?.peak ?? 0) >= SATURATED);
+  const queues = saturated.map((node) => locator.place(node, 'waiting'));
+  return spread(queues, OUTAGE_SHARE * length);
+}
+
+function chargeLasting(part: Part, group: Group, start: Nanoseconds, period: Period, locator: Locator) {
+  const held = locateBacklog(part, locator);
+  // Idle consumers show no place. After a fault, their messages may wait in a producer or for a rebalance.
+  const isIdle = held.every((place) => isQueue(place) && place.via.length === 0 && !part.nodes.includes(place.node));
+  const onset = isIdle ? locateOnset(part, group, start, period) : [];
+  // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
+  const dropped = Math.max(0, group.recent.failed - countInPeriod(period, part.nodes, 'failed'));
+  return spread(onset.length > 0 ? onset : held, (dropped + group.overdue + group.pending) * FAILURE_WEIGHT);
 }
 
 export function chargeBacklog(part: Part, period: Period, locator: Locator): readonly Charge[] {
   const group = findConsumerGroup(part, period.query);
   if (!group) return [];
-  const present = isWell(group.state) ? [] : locateBacklog(part, locator);
-  const blocked = locateBlockages(part, group.name, period);
-  if (present.length + blocked.length === 0) return chargePastBacklog(part, group.name, period, locator);
-  // A queue that a fault has left behind is charged to that fault.
-  const places = present.every(isQueue) && blocked.length > 0 ? blocked : present;
-  const { failed, late } = period.query.period === 'whole' ? group : group.recent;
-  // Messages whose handling has failed are charged where it did. The other failures are the broker's drops.
-  const dropped = Math.max(0, failed - countInPeriod(period, part.nodes, 'failed'));
-  const time = ((dropped + late + group.overdue + group.pending) * FAILURE_WEIGHT) / places.length;
-  return places.map((place) => ({ ...place, time, failed: 0, failedAt: 0 }));
+  // A stall is a part of another period.
+  const outages = periodsOfGroup(period.query.report, group.name).filter(({ state }) => state !== 'stalled');
+  return [
+    ...outages.flatMap(({ from, to }) => (to === null ? [] : chargePast(part, group, { from, to }, period, locator))),
+    ...(isWell(group.state) ? [] : chargeLasting(part, group, outages.at(-1)?.from ?? 0, period, locator)),
+  ];
 }

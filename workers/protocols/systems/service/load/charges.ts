@@ -3,7 +3,6 @@ import type { TapeEvent } from '../../../../core/model/event.ts';
 import type { WorldView } from '../../../../core/model/invariant.ts';
 import type { SystemTimes } from '../../../../core/model/presentation/system.ts';
 import { SECOND, type Nanoseconds } from '../../../../core/model/time.ts';
-import type { Span } from '../../../../core/model/work/score.ts';
 import { grouped } from '../../../../core/util/list.ts';
 import { joinNames } from '../../../../core/util/names.ts';
 import { emptyTable, tableGet, tableSet, type Table } from '../../../../core/util/table.ts';
@@ -19,8 +18,8 @@ export type Charge = RequestSite & {
   readonly failedAt: Nanoseconds;
 };
 
-/** A time in which the messages for `consumer` met a node that was down or paused, or a cut link. */
-export type Blockage = Span & { readonly consumer: string; readonly place: RequestSite };
+/** The stopped nodes and cut links that block the messages for `consumer`, until its next blockage. */
+type Blockage = { readonly consumer: string; readonly from: Nanoseconds; readonly places: readonly RequestSite[] };
 
 export type Charges = {
   readonly byPlace: Table<Charge>;
@@ -51,12 +50,9 @@ const CALLS_A_SAMPLE = 8;
 /** A request that waits for a worker or a connection gets its turn; whatever holds those is charged in its place. */
 export const isQueue = ({ reason }: { readonly reason: string }): boolean => reason === 'waiting' || reason === 'pool';
 
-const keyOf = ({ node, caller, reason, via }: RequestSite): string =>
-  joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
-
 function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, failedAt?: Nanoseconds): Table<Charge> {
   const { part, node, reason, caller, via, blocked } = place;
-  const key = keyOf(place);
+  const key = joinNames([node, caller ?? '', reason, via[0] ?? '', via.at(-1) ?? '']);
   const before = tableGet(byPlace, key) ?? { time: 0, failed: 0, failedAt: 0, blocked: null };
   // Built field by field: a spread that adds keys would cost a slow system a twentieth of its run time.
   return tableSet(byPlace, key, {
@@ -72,21 +68,24 @@ function charge(byPlace: Table<Charge>, place: RequestSite, time: Nanoseconds, f
   });
 }
 
-/** Extends the blockages that still last, and adds the new ones. */
-function noteBlockages({ blockages, sampledAt }: Charges, locator: Locator): readonly Blockage[] {
-  const { worldView, time } = locator;
+export const isSameSite = (a: RequestSite, b: RequestSite | undefined): boolean =>
+  a.node === b?.node && a.caller === b.caller && a.reason === b.reason;
+
+/** Adds a blockage for each consumer whose blocked places have changed since the last sample. */
+function noteBlockages({ blockages, sampledAt: from }: Charges, locator: Locator): readonly Blockage[] {
+  const { worldView } = locator;
   const consumers = worldView.nodes.filter((node) => configOf(service, worldView, node)?.consumes);
-  const all = [...blockages];
-  for (const [consumer, nodes] of grouped(consumers, (node) => partName(worldView, node))) {
-    const stopped = nodes.flatMap((node) => (locator.isOnStandby(node) ? [] : (locator.stopped(node) ?? [])));
-    const atBroker = locator.atBroker(nodes[0]!, 'waiting').filter(({ reason }) => reason !== 'waiting');
-    for (const place of [...stopped, ...atBroker]) {
-      const at = all.findLastIndex((each) => each.consumer === consumer && keyOf(each.place) === keyOf(place));
-      if (all[at]?.to === sampledAt) all[at] = { ...all[at], to: time };
-      else all.push({ consumer, place, from: sampledAt, to: time });
-    }
-  }
-  return all;
+  const changes = [...grouped(consumers, (node) => partName(worldView, node))].flatMap(([consumer, nodes]) => {
+    const stopped = nodes.flatMap((node) => locator.stopped(node) ?? []);
+    const places = [
+      ...stopped.filter(({ node }) => !locator.isOnStandby(node)),
+      ...locator.atBroker(nodes[0]!, 'waiting').filter((place) => !isQueue(place)),
+    ];
+    const before = blockages.findLast((each) => each.consumer === consumer)?.places ?? [];
+    const isSame = places.length === before.length && places.every((place, at) => isSameSite(place, before[at]));
+    return isSame ? [] : { consumer, from, places };
+  });
+  return [...blockages, ...changes];
 }
 
 /** Charges the time since the last sample to the current place of each call of a client or consumer, or async call. */
