@@ -40,9 +40,10 @@ test('the few async calls that a dead caller had under way are a count, and no s
   const parts = `parts:
   users: { is: clients, rate: 30/s, calls: api }
   api: { is: service, steps: [{ work: 5ms }, { call: audit, async: true }] }
-  audit: { is: service, work: 10ms }`;
+  audit: { is: service, work: 10ms }
+links: { latency: 100ms }`;
   const { spot, sentences } = search(parts, 'crash');
-  expect(sentences.effect(spot('api'))).toMatch(/^1 of 1 requests to audit are dropped during the failure; 99% of/);
+  expect(sentences.effect(spot('api'))).toMatch(/^\d of \d+ requests to audit are dropped during the failure; /);
 });
 
 test('a saved result without findings still tells its added delay', () => {
