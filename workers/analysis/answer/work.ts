@@ -269,7 +269,8 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const waiting = tellWaiting(told, unitsOf, isStalled);
   const wait = clear ? undefined : tellLongestWait(findings, unitsOf);
   // The wait of work that is stuck for good is only the length of the run.
-  const longest = waiting ? undefined : wait;
+  const isStuck = unitsOf(told.group).some(({ overdue }) => overdue > 0);
+  const longest = waiting && isStuck ? undefined : wait;
   const words = { work: nameWork(told.group, findings), harm: nameHarm(told) };
   const sentence = longest?.sentence ?? { ...(waiting ?? sentenceOf(told, isStalled)), words };
   const mayBeChance = sentence.key === 'answer.work.unharmed' && hasUnclearDelay(told);
