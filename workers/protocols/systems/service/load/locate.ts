@@ -86,7 +86,7 @@ export class Locator {
   /** The nodes of a client's broker that are down or paused, or else their cut links, or else all of them. */
   atBroker(client: NodeId, reason: RequestSite['reason'] = 'slow'): readonly RequestSite[] {
     const protocol = configOf(service, this.worldView, client)!.broker;
-    const { broker, brokers = [broker!] } = this.worldView.config(client, protocol) as {
+    const { broker, brokers = broker ? [broker] : [] } = (this.worldView.config(client, protocol) ?? {}) as {
       readonly broker?: NodeId;
       readonly brokers?: readonly NodeId[];
     };
