@@ -48,8 +48,8 @@ const viaNeighbour = [
 ] as const;
 
 /**
- * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA that still lacks a
- * neighbour. Routes that are computed before any new LSA follow from old news too.
+ * A repair lets old news spread on: in an LSA that its origin has issued earlier or issues anyway, or in a new LSA
+ * that still lacks a neighbour. Routes that are computed before any new LSA follow from old news too.
  */
 function findOldLsas<Note extends StepNote>(notes: readonly Note[], isUsual: (note: Note) => boolean): Note[] {
   const lsaOf = ({ args: { node, origin = node, sequence } }: StepNote): string => JSON.stringify([origin, sequence]);
