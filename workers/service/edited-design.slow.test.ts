@@ -236,6 +236,26 @@ test('the steps of an edit tell what it changes, and label the earlier crash bef
   expect(told.match(/[^"]*crashes/g)).toEqual(['Your earlier action: api-1 crashes']);
 });
 
+test('the steps and the answer of an added event begin at that event, and not at an earlier crash', async () => {
+  const design = {
+    until: '12s',
+    parts: { ...(shop({ count: 2 })['parts'] as JsonObject), db: { is: 'cache', count: 2 } },
+  };
+  const { act, edit, answer, simulator, run } = await open(design);
+  await act([crash('db-1'), crash('db-2')]);
+  const { branch } = await edit({ ...design, events: [{ at: '4s', 'rolling-restart': 'api', down: '1s' }] });
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(steps[1]).toMatchObject({ sentence: { en: 'api-1 crashes.' }, first: { time: 4 * SECOND } });
+  expect((await answer()).from).toBe(4 * SECOND);
+});
+
+test('a step tells that the control plane starts a crashed instance again', async () => {
+  const { act, simulator, run } = await open({ ...shop({ count: 2, restartBackOff: '10s' }), until: '8s' });
+  const { branch } = await act(crash('api-1'));
+  const { steps } = (await simulator.keySteps(run, branch))!;
+  expect(JSON.stringify(steps)).toContain('The control plane starts api-1.');
+});
+
 test('the steps of a run that a setting has reopened begin with that change, and label the scripted faults', async () => {
   const simulator = createSimulator(catalog);
   const { run } = valueOf(await simulator.open({ scenario: 'broker-work-queue', set: { prefetch: 1 } }));

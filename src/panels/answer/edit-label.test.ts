@@ -22,6 +22,7 @@ test.each<[string, JsonObject, JsonObject]>([
   ['Renamed db to store', withDatabase, shop({ calls: 'store' }, { store: 'database' })],
   ['Added a · Added b · 1 more', shop(), shop({}, { a: api, b: api, c: api })],
   ['Run with seed 5', shop(), { ...shop(), seed: 5 }],
+  ['api: Rolling restart', shop(), { ...shop(), events: [{ at: '1s', 'rolling-restart': 'api' }] }],
   ['Changed “events”', shop(), { ...shop(), events: [{ at: '1s', crash: 'api' }] }],
 ])('an edit is named "%s"', async (label, before, after) => {
   await loadDeferredTexts();

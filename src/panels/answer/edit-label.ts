@@ -13,6 +13,7 @@ import { shortly } from '../settings/run-name.ts';
 
 /** Further changes are only counted. */
 const NAMED_MAX = 2;
+const ROLLOUTS = ['rolling-restart', 'rolling-update'] as const;
 
 const documentOf = ({ source }: Scenario): JsonObject => source?.document ?? {};
 const partsIn = (scenario: Scenario): ReadonlyMap<string, JsonObject> => partsOf(documentOf(scenario));
@@ -75,6 +76,17 @@ function changedSeedAndBugs(before: Scenario, after: Scenario): string[] {
   ];
 }
 
+/** The events that the inspector's buttons add. */
+function addedRollouts(before: Scenario, after: Scenario): string[] {
+  const earlier = listOf(documentOf(before)['events']);
+  const added = listOf(documentOf(after)['events']).filter((event) => !earlier.some((old) => isSameJson(old, event)));
+  return added.filter(isObject).flatMap((event) => {
+    const kind = ROLLOUTS.find((key) => key in event);
+    if (!kind) return [];
+    return translate('answer.edit.in', { part: listOf(event[kind]).join(', '), change: translate(`system.${kind}`) });
+  });
+}
+
 function changedSections(before: Scenario, after: Scenario): string[] {
   const keys = before.source ? differingKeys(documentOf(before), documentOf(after)) : [];
   return keys.map((key) => translate('answer.edit.changed', { name: translateOr(`system.${key}`, settingName(key)) }));
@@ -82,7 +94,9 @@ function changedSections(before: Scenario, after: Scenario): string[] {
 
 /** The largest kind of change names the edit: a new part also changes the calls of its neighbour. */
 export function editLabel(before: Scenario, after: Scenario): string {
-  const kinds = [changedParts, changedPartSettings, changedParameters].map((list) => list(before, after));
+  const kinds = [changedParts, changedPartSettings, changedParameters, addedRollouts].map((list) =>
+    list(before, after),
+  );
   const known = [...(kinds.find(({ length }) => length > 0) ?? []), ...changedSeedAndBugs(before, after)];
   const changes = known.length > 0 ? known : changedSections(before, after);
   const more = changes.length > NAMED_MAX ? [translate('answer.edit.more', { count: changes.length - NAMED_MAX })] : [];

@@ -4,7 +4,7 @@ import type { Address, AddressedIntervention } from '../../core/model/interventi
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { kernelBefore } from '../../core/tape/replay.ts';
-import type { Pausable, Tape } from '../../core/tape/tape.ts';
+import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { applySettings } from '../../io/scenarios/settings.ts';
 import { unlessInvalid } from '../../io/text/input-error.ts';
@@ -15,8 +15,18 @@ import { addressAfter, countsFromAction, suggestionIn } from './suggestion.ts';
 /** The scenario fields that determine a run's events, besides its interventions. */
 const RUN_PARTS = ['seed', 'bugs', 'ttl', 'topology', 'processes', 'workload'] as const;
 
-export function isSameRun(a: Scenario, b: Scenario): boolean {
+function isSameRun(a: Scenario, b: Scenario): boolean {
   return RUN_PARTS.every((part) => isSameJson(a[part], b[part]));
+}
+
+/** An edit of the source numbers the actions anew, so ids and orders do not count. */
+const hasSameEffect = (a: AddressedIntervention, b: AddressedIntervention): boolean =>
+  a.at.time === b.at.time && a.at.done === b.at.done && isSameJson(a.do, b.do);
+
+/** The address from which two runs differ. */
+export function findParting(a: Setup, b: Setup): Address {
+  if (!isSameRun(a.scenario, b.scenario)) return BEGINNING;
+  return firstDifference(a.interventions, b.interventions, hasSameEffect)?.address ?? BEGINNING;
 }
 
 /** Null where the settings do not fit the scenario. */

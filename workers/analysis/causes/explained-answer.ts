@@ -3,11 +3,10 @@ import type { Address } from '../../core/model/intervention.ts';
 import type { FamilySteps } from '../../core/model/presentation/key-steps.ts';
 import type { Suggestion } from '../../core/model/presentation/suggestion.ts';
 import { kernelBefore } from '../../core/tape/replay.ts';
-import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
+import type { Pausable, Tape } from '../../core/tape/tape.ts';
 import { Fates } from '../follow/units.ts';
-import { BEGINNING } from '../runs/run.ts';
 import { answerChange, type Answered } from '../answer/answer.ts';
-import { dropsSuggested, isSameRun } from '../answer/branches.ts';
+import { dropsSuggested, findParting } from '../answer/branches.ts';
 import { findCause } from './harm.ts';
 
 /**
@@ -20,10 +19,7 @@ export function* answerTapes(
   asked: { readonly suggestion: Suggestion; readonly from: Address } | null,
   wording: FamilySteps,
 ): Pausable<Answered & { readonly isSuggested: boolean }> {
-  const a = unchanged.setup;
-  const b = changed.setup;
-  const parting = isSameRun(a.scenario, b.scenario) ? firstDifference(a.interventions, b.interventions) : null;
-  const from = asked?.from ?? parting?.address ?? BEGINNING;
+  const from = asked?.from ?? findParting(unchanged.setup, changed.setup);
   const dropping = asked?.suggestion.in === 'A' && asked.suggestion.compares ? unchanged : changed;
   const isSuggested = asked !== null && (yield* dropsSuggested(dropping, asked.suggestion, from));
   const starts = [yield* kernelBefore(unchanged, from.time), yield* kernelBefore(changed, from.time)] as const;

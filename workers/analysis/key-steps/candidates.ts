@@ -10,7 +10,7 @@ import type { ComparedRun, HappeningsRead } from './reading.ts';
 import { valuesIn, type Worded } from './wording.ts';
 
 /** On the scale of the notes' weights. */
-const WEIGHTS = { action: 130, check: 130, lost: 110 } as const;
+const WEIGHTS = { action: 130, check: 130, supervise: 115, lost: 110 } as const;
 /** A protocol gives short sentences to the notes that carry its ideas. */
 const IDEA_BONUS = 25;
 /** Lighter notes stay routine, however rare they are. */
@@ -183,7 +183,7 @@ export function chooseBest(candidates: readonly Candidate[], least: number, most
     (a, b) => Number(b.isNews) - Number(a.isNews) || b.score - a.score || byEvent(a, b),
   );
   const hasNews = candidates.some(({ isNews }) => isNews);
-  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, note: most };
+  const limits = { action: ACTIONS_MAX, check: 1, lost: 1, below: 2, supervise: most, note: most };
   const sourceOf = ({ isBelow, source }: Candidate): keyof typeof limits => (isBelow ? 'below' : source);
   const chosen: Candidate[] = [];
   for (const candidate of ranked) {

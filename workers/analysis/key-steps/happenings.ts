@@ -1,4 +1,4 @@
-/** Reads from a run what a key step can be about: notes, actions, lost messages and failed checks. */
+/** Reads from a run what a key step can be about: notes, actions, automatic restarts, losses and failed checks. */
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import type { World } from '../../core/kernel/world.ts';
 import type { NoteArgs, TapeEvent } from '../../core/model/event.ts';
@@ -11,9 +11,9 @@ import { writeSettings } from '../runs/changed-settings.ts';
 
 const NAME_MAX = 40;
 
-/** A note, or something else in the shape of a note, with the key `action.KIND`, `lost.REASON` or `check.NAME`. */
+/** A note, or something else in the shape of a note, whose key begins with its source: `action.crash`. */
 export type Happening = {
-  readonly source: 'note' | 'action' | 'lost' | 'check';
+  readonly source: 'note' | 'action' | 'lost' | 'check' | 'supervise';
   readonly key: string;
   readonly args: NoteArgs;
   readonly event: TapeEvent;
@@ -87,6 +87,9 @@ export function happeningsOf(event: TapeEvent, { world }: Kernel, notes?: readon
   const found = listActions(event, world);
   if (input.kind === 'exit' && effects.some(({ kind }) => kind === 'removed-node')) {
     found.push({ source: 'action', key: 'action.remove-node', args: { node }, event });
+  }
+  if (input.kind === 'supervise' && effects.length > 0) {
+    found.push({ source: 'supervise', key: `supervise.${input.action}`, args: { node }, event });
   }
   if (input.kind === 'drop') {
     const { source, message, process } = world.lastDropped!.packet;

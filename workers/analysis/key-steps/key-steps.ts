@@ -11,7 +11,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { dropsSuggested, findSuggested, withSettings } from '../answer/branches.ts';
+import { dropsSuggested, findParting, findSuggested, withSettings } from '../answer/branches.ts';
 import { countsFromAction, suggestionIn } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
@@ -71,7 +71,11 @@ function findActions(
   isSuggested: boolean,
 ): Action[] | undefined {
   if (unedited && !isSuggested) {
-    return unedited.map((tape) => ({ at: BEGINNING, without: tape.setup.interventions, unedited: tape }));
+    return unedited.map((tape, run) => ({
+      at: findParting(tape.setup, tapes[run]!.setup),
+      without: tape.setup.interventions,
+      unedited: tape,
+    }));
   }
   const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
     const scripted = [...original.interventions, ...scenario.interventions];

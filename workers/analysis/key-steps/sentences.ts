@@ -1,4 +1,4 @@
-/** The sentences for actions and lost messages, which belong to no protocol. */
+/** The sentences for actions, automatic restarts and lost messages, which belong to no protocol. */
 import { formatFigure } from '../../core/model/presentation/answer.ts';
 import { say, type StepWording } from '../../core/model/presentation/key-steps.ts';
 import type { InEachLanguage } from '../../core/model/presentation/language.ts';
@@ -90,6 +90,8 @@ export const generalSentences: { readonly [key: string]: StepWording } = {
   'action.change': say('A message is changed on its way.', '一条消息在途中被改写。'),
   'action.damage': say('A packet is damaged on its way.', '一个数据包在途中损坏。'),
   'action.drop': say('A message is dropped.', '一条消息被丢弃。'),
+  'supervise.stop': say('The control plane stops {node+}.', '控制面让 {node+} 停机。'),
+  'supervise.restart': say('The control plane starts {node+}.', '控制面启动 {node+}。'),
   'lost.paused': say(
     'A packet waits unread at the frozen {node}.',
     '{node} 已暂停，有一个发给它的数据包无人读取。',

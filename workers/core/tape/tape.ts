@@ -435,11 +435,12 @@ export function interventionsAfterEdit(
 export function firstDifference(
   a: readonly AddressedIntervention[],
   b: readonly AddressedIntervention[],
+  isSame = (one: AddressedIntervention, other: AddressedIntervention) => JSON.stringify(one) === JSON.stringify(other),
 ): { readonly index: number; readonly address: Address } | null {
   for (let index = 0; index < Math.max(a.length, b.length); index++) {
     const left = a[index];
     const right = b[index];
-    if (JSON.stringify(left) === JSON.stringify(right)) continue;
+    if (left && right && isSame(left, right)) continue;
     const address = !left ? right!.at : !right || compareAddresses(left.at, right.at) < 0 ? left.at : right.at;
     return { index, address };
   }
