@@ -26,7 +26,7 @@ import { WorkRecorder, type Period } from '../runs/recorder.ts';
 import { CALM, findRecovery, outagesSince } from '../../core/model/work/recovery.ts';
 import { forkKernel, type Runnable } from '../runs/run.ts';
 import { DURATION_STEP, listMissed, readMetric, runPeriod, runUntil, startKernel } from './period.ts';
-import { costOf, failedShareOf, listTold } from './report/shares.ts';
+import { costOf, failedShareOf, findMostHarmed } from './report/shares.ts';
 import { explainHarm } from './system/cause.ts';
 import { countPendingInstances, withSpareNodes } from './system/faults.ts';
 import { findSaturated, observe } from './system/observation.ts';
@@ -250,7 +250,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     tested: harms.length > 0 || (isExercised && Object.keys(doubts).length === 0),
     forMs: duration / MILLISECOND,
     ...doubts,
-    harmed: countHarmed(whole.read(until), listTold({ findings })[0]),
+    harmed: countHarmed(whole.read(until), findMostHarmed(findings)),
     handledAgain: readMetric(kernel, 'messagesHandledAgain'),
     mendsItself: outages.length > 0 && outages.every(({ to }) => to !== null && to < period.to - terms.deadline),
     growingQueue: harms.length + costly.length > 0 ? growingQueue : null,

@@ -142,7 +142,7 @@ export type Spot = Failure & {
   /** How long the failure lasts. The results of 1.1.0 lack this and the next five. */
   readonly forMs?: number;
   readonly reactsAfterMs?: number;
-  /** The units of the first harmed group that fail or are late beyond its usual share, up to `untilMs`. */
+  /** The units of the most harmed group that fail or are late beyond its usual share, up to `untilMs`. */
   readonly harmed?: number;
   /** The messages that a consumer has handled again, in the whole run. */
   readonly handledAgain?: number;

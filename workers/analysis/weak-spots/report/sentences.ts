@@ -8,7 +8,7 @@ import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts'
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
-import { costOf, countFailed, listTold, missingOf, riseOf } from './shares.ts';
+import { costOf, countFailed, findMostHarmed, listTold, missingOf, riseOf } from './shares.ts';
 import { texts as en } from './text.en.ts';
 import { texts as zh } from './text.zh.ts';
 import { formatShare } from '../../../core/util/share.ts';
@@ -113,11 +113,10 @@ export class Sentences {
 
   /** `470 requests harmed in all, in an outage of 18 s` */
   #extent({ harmed: count, findings, outageMs, failedShare, forMs = this.#baseline.forMs }: Spot): string[] {
-    const [first] = listTold({ findings });
-    // Few units have their count already.
-    if (!first || !count || failedShare === 0 || first.with.judged < FEW_UNITS) return [];
+    const most = findMostHarmed(findings);
+    if (!most || !count || failedShare === 0) return [];
     const slots = {
-      work: nameWork(first.group, findings)[this.#language],
+      work: nameWork(most.group, findings)[this.#language],
       count: formatFigure('', count),
       time: formatTime(outageMs),
       length: formatTime(forMs),

@@ -1,6 +1,7 @@
 /** The share of the work that a failure costs, from the findings about its groups. */
 import type { Finding } from '../../../core/contract/effect.ts';
 import type { Spot } from '../../../core/contract/weak-spots.ts';
+import { maxBy } from '../../../core/util/list.ts';
 import { badShareOf, countBad, isSameGroup, isUnawaited, isUnserved, missingShare } from '../../runs/effect/effect.ts';
 
 /** The rise of a group's bad share. A few bad units count too if the run without the failure has none. */
@@ -44,6 +45,10 @@ export function listTold({ findings }: Pick<Spot, 'findings'>): Finding[] {
   const ofClients = harmful.find(({ group }) => group.kind === 'headline');
   return harmful.filter((finding, at) => at === 0 || finding === ofClients);
 }
+
+/** Of the told findings, the one with the most bad units. */
+export const findMostHarmed = (findings: readonly Finding[]): Finding | undefined =>
+  maxBy(listTold({ findings }), (finding) => countBad(finding.with));
 
 /** The rise in the share of work that is lost. Nobody handles a dead letter, so it counts as lost. */
 function lossOf(finding: Finding): number {
