@@ -42,7 +42,7 @@ export function tellRecovery(runs: TwoRuns, findings: readonly Finding[]): Answe
   // An outage that has only just ended may be one of many.
   if (at === from || at > until - CALM || leavesHarm(runs, findings)) return [];
   // The length of an outage that an earlier fault has begun is not this change's doing.
-  const hadBegun = outagesSince(usualReport, outages[0]!.from).some((outage) => outage.from < from);
+  const hadBegun = usualReport.outages.some((usual) => usual.from < from && (usual.to ?? until) >= outages[0]!.from);
   if (hadBegun) return [{ key: 'answer.outage.ends-at', args: { time: formatDelay(at) } }];
   const length = sumOutages(outages, 0, at);
   return [{ key: 'answer.outage.ends', args: { count: outages.length, time: formatDelay(length) } }];

@@ -228,14 +228,15 @@ function tellWaiting(finding: Finding, unitsOf: UnitsOf, isStalled: boolean): An
 
 /** The kind of harm that a sentence tells, by which the answer's cause chooses its example. */
 function findHarm({ kind, size, without, with: changed }: Finding, { key }: AnswerSentence): Told['harm'] {
+  const remains = countBad(changed) > 0 ? 'remains' : undefined;
   if (kind === 'slower' && size > 0) return 'waits';
+  // More work has more bad units without any harm.
+  if (kind === 'missing' && size < 0) return remains;
   const failures = changed.failed - without.failed;
   const waits = kind === 'lost' ? 0 : changed.late - without.late;
   if (key !== 'answer.work.none' && failures + waits > 0) return failures >= waits ? 'fails' : 'waits';
-  if (size < 0 && kind !== 'missing') return 'improves';
   const isLess = countBad(changed) < countBad(without) && isNotable(countBad(changed), countBad(without));
-  if (key === 'answer.work.counts' && isLess) return 'improves';
-  return countBad(changed) > 0 ? 'remains' : undefined;
+  return size < 0 || (key === 'answer.work.counts' && isLess) ? 'improves' : remains;
 }
 
 /** A finding of missing work, without the work that was under way at the change: that was not offered anew. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { AddressedIntervention } from '../../core/model/intervention.ts';
-import { SECOND } from '../../core/model/time.ts';
+import { inOrder, type AddressedIntervention } from '../../core/model/intervention.ts';
+import { MILLISECOND, SECOND } from '../../core/model/time.ts';
 import { KeyframeStore } from '../../core/tape/keyframes.ts';
 import { Tape } from '../../core/tape/tape.ts';
 import { actions, finish } from '../../dev/testing/small.ts';
@@ -21,8 +21,19 @@ until: 20s`,
 /** The answer to the last of these actions. */
 async function answerLast(all: readonly AddressedIntervention[], scenario = balanced) {
   const start = (interventions: readonly AddressedIntervention[]) =>
-    Tape.start({ scenario, registry, seed: scenario.seed, interventions }, new KeyframeStore());
-  const wording = await catalog.keySteps({ families: [], protocols: ['service', 'balance'] });
+    Tape.start(
+      {
+        scenario,
+        registry,
+        seed: scenario.seed,
+        interventions: inOrder([...scenario.interventions, ...interventions]),
+      },
+      new KeyframeStore(),
+    );
+  const wording = await catalog.keySteps({
+    families: [],
+    protocols: scenario.processes.map(({ protocol }) => protocol),
+  });
   return finish(answerTapes(start(all.slice(0, -1)), start(all), null, wording));
 }
 
@@ -47,6 +58,29 @@ until: 10s`,
   const cause = JSON.stringify(finish(answerTapes(run(10), run(1), null, wording)).cause);
   expect(cause).toContain('queue at db');
   expect(cause).not.toContain('reports');
+});
+
+test('the example of a second crash does not blame the first for its wait for a quorum', async () => {
+  const all = actions(
+    [7 * MILLISECOND, { kind: 'crash', node: 'S5' }],
+    [12 * MILLISECOND, { kind: 'crash', node: 'S1' }],
+  );
+  const { harm, cause } = await answerLast(all, (await catalog.scenario('paxos-round'))!);
+  expect(harm).toBe('waits');
+  expect(JSON.stringify(cause)).not.toContain('S5');
+});
+
+test('a restarted sender is not blamed for the losses at a cut that hits all senders', async () => {
+  const sensors = (await catalog.scenario('broker-sensors'))!;
+  const own = actions([2 * SECOND, { kind: 'crash', node: 's2' }], [4 * SECOND, { kind: 'restart', node: 's2' }]);
+  const { harm, cause } = await answerLast(own, sensors);
+  expect([harm, cause]).toEqual(['remains', undefined]);
+});
+
+test('a restart of the only client is not given the outage of its crash', async () => {
+  const own = actions([3 * SECOND, { kind: 'crash', node: 'C1' }], [3.25 * SECOND, { kind: 'restart', node: 'C1' }]);
+  const { sentences } = await answerLast(own, (await catalog.scenario('balance-round-robin'))!);
+  expect(sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
 });
 
 test('a repair names a request that it spares the repaired fault', async () => {

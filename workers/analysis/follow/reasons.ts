@@ -33,8 +33,13 @@ export function listObstacles(visits: readonly UnitVisit[], { roles }: Trail, ki
 
 export const listChecks = ({ visits }: Trail) => happeningsIn(visits).filter(({ source }) => source === 'check');
 
-/** Names the largest share of the delay, with an obstacle (only a suspect's, if any are given), or else the faults at the unit's start. */
-function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): FateReason[] {
+/** With suspects, only their faults may explain a delay. */
+const mayExplain = (obstacle: Happening, { suspects }: UnitStory): boolean =>
+  suspects.length === 0 || namesAny(obstacle, suspects);
+
+/** Names the largest share of the delay, with an obstacle, or else the faults at the unit's start. */
+function explainDelay(story: UnitStory): FateReason[] {
+  const { spans, trail, path, faults } = story;
   const sums = new Map<string, DelaySpan>();
   for (const span of spans) {
     const id = span.kind === 'transmission' || span.kind === 'propagation' ? span.kind : span.kind + span.where;
@@ -47,7 +52,7 @@ function explainDelay({ spans, trail, path, faults, suspects }: UnitStory): Fate
   const isWait = ['timer', 'retry', 'wait'].includes(kind);
   const searched = isWait ? visitsToEnd : path;
   const obstacles = listObstacles(searched, trail, [...STOPS, 'hold']);
-  const causes = obstacles.filter((each) => suspects.length === 0 || namesAny(each, suspects)).slice(0, 1);
+  const causes = obstacles.filter((each) => mayExplain(each, story)).slice(0, 1);
   const share = { says: shares[kind], args: { where, time: formatDelay(duration) } };
   const isUnexplained = causes.length === 0 && faults.length > 0 && (isWait || kind === 'queue');
   if (isUnexplained) return [share, { says: facts.start, args: {} }, ...faults];
@@ -60,9 +65,10 @@ function latencyOf(visit: UnitVisit | undefined): number {
 }
 
 /** The reasons if a copy to a near member was lost, so that the quorum had to wait for a distant one. */
-function explainQuorum({ trail, path, spans }: UnitStory): FateReason[] | undefined {
+function explainQuorum(story: UnitStory): FateReason[] | undefined {
+  const { trail, path, spans } = story;
   const nearer = trail.visits.filter((visit) => latencyOf(visit) < latencyOf(path.at(-1)));
-  const lostCopy = happeningsIn(nearer).find(({ source }) => source === 'lost');
+  const lostCopy = happeningsIn(nearer).find((each) => each.source === 'lost' && mayExplain(each, story));
   const { node = null, input } = path.at(-1)?.event ?? {};
   const hasOnlyTravelled = spans.every(({ where }) => where.includes('→'));
   if (!lostCopy || !hasOnlyTravelled || node !== path[0]?.node || input?.kind !== 'receive') return undefined;
