@@ -70,21 +70,24 @@ export function isNewsAgainst(run: HappeningsRead, other: HappeningsRead): (happ
   };
 }
 
-/** By topic, its only note; undefined for a topic with several. */
+/** By topic, its only note; undefined for a topic with several. Queues are left out: one request waits by chance. */
 function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Worded | undefined> {
   const notes = new Map<string, Worded | undefined>();
   for (const each of happenings) {
-    if (each.source === 'note') notes.set(each.topic, notes.has(each.topic) ? undefined : each);
+    if (each.source === 'note' && !queueOf(each)) notes.set(each.topic, notes.has(each.topic) ? undefined : each);
   }
   return notes;
 }
 
-/** For what happens once in each run, and over a second apart: its counterpart in the other run. */
+/** For what happens once in each run: its counterpart in the other, if one comes twice as long after the action. */
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
   const notes = listSingleNotes(run.happenings);
   const usualNotes = listSingleNotes(other?.happenings ?? []);
+  const start = run.happenings[0]?.event.time ?? 0;
   return (happening: Worded): Worded | undefined => {
     const usual = notes.get(happening.topic) && usualNotes.get(happening.topic);
-    return usual && areFarApart(happening, usual) ? usual : undefined;
+    if (!usual) return undefined;
+    const waits = [happening, usual].map(({ event }) => event.time - start);
+    return areFarApart(happening, usual) || Math.max(...waits) > 2 * Math.min(...waits) ? usual : undefined;
   };
 }
