@@ -52,6 +52,12 @@ const COLD = design(
   30,
 );
 
+test('a failover that ends just before the repair has mended the outage, and a dead instance of two has not', () => {
+  const quick = design('count: 2, calls: db', 'db: { is: database, count: 2, failover: 4s }');
+  expect(search(quick, 'crash', 'db-1', 5 * SECOND).words).toContain('recovers by itself');
+  expect(search(quick, 'crash', 'api-1', 5 * SECOND).mendsItself).toBe(false);
+});
+
 test('a failure outlasts the failover that it sets off, and one that sets none off keeps its 5 s', () => {
   expect(search(STANDBY, 'crash', 'db-1')).toMatchObject({ forMs: 45_000, mendsItself: true });
   expect(search(STANDBY, 'crash', 'api')).toMatchObject({ forMs: 5000, mendsItself: false });

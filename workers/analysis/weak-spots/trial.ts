@@ -218,7 +218,9 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
   const early = new WorkRecorder(kernel, { ...period, to: (fromMs + forMs) * MILLISECOND });
   const observations = [observe(kernel, period.from)];
   const missedAtRepair: string[] = [];
+  let isWellAtRepair = false;
   const atRepair = () => {
+    isWellAtRepair = runUntil(kernel, period.to - 1).outages.at(-1)?.to !== null;
     observations.push(observe(kernel, period.to));
     missedAtRepair.push(...listMissed(kernel, period.to - 1));
   };
@@ -252,7 +254,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     ...doubts,
     harmed: countHarmed(whole.read(until), findMostHarmed(findings)),
     handledAgain: readMetric(kernel, 'messagesHandledAgain'),
-    mendsItself: outages.length > 0 && outages.every(({ to }) => to !== null && to < period.to - terms.deadline),
+    mendsItself: isWellAtRepair && outages.length > 0 && outages.every(({ to }) => to !== null && to < period.to),
     growingQueue: harms.length + costly.length > 0 ? growingQueue : null,
     failedShare: unit === 'time' ? outageShare : failedShareOf(findings),
     earlyShare: harms.length > 0 ? failedShareOf(findEffect(terms.work, early.read(until)).findings) : 0,
