@@ -12,3 +12,16 @@ until: 5s`;
   expect(out).toMatch(/Cause: .*billing/);
   expect(out).not.toContain('is down');
 });
+
+test('a lasting outage gets its own cause beside that of a larger one that is over', async () => {
+  const system = `
+parts:
+  crowd: { is: clients, rate: 100/s, calls: search }
+  staff: { is: clients, rate: 10/s, calls: admin }
+  search: { is: service, work: 1ms }
+  admin: { is: service, work: 1ms }
+events: [{ at: 1s, crash: search, for: 2s }, { at: 6s, crash: admin }]
+until: 8s`;
+  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
+  expect(out.match(/^Cause: \w+ \w+ down/gm)).toEqual(['Cause: search was down', 'Cause: admin is down']);
+});

@@ -1,4 +1,5 @@
 /** The text of `netsplit run`: the answer in a few lines, then the digest and the counters. */
+import { describeBottleneck } from '../../../protocols/systems/service/load/system-load.ts';
 import { writeBottleneck } from '../../../protocols/systems/service/load/words.ts';
 import type { summaryOf } from '../../../analysis/run-to-end.ts';
 import { explainViolation } from '../../../analysis/verdicts.ts';
@@ -16,7 +17,7 @@ import {
 import type { Intervention } from '../../../core/model/intervention.ts';
 import { firstViolations, type Violation } from '../../../core/model/invariant.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
-import type { PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
+import type { Bottleneck, PartLoad, SystemLoad } from '../../../core/model/presentation/system.ts';
 import type { Registry } from '../../../core/model/protocol.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../../core/model/time.ts';
 import { isWell } from '../../../core/model/work/state.ts';
@@ -165,10 +166,16 @@ function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): s
   return `Outage ${span}${after}: ${told}${groups.length > 0 ? ` (${groups.join(', ')})` : ''}.`;
 }
 
-function bottleneckLines({ cause, warning }: SystemLoad): readonly string[] {
-  const failed = cause && cause.reason !== 'down' ? cause.failed : 0;
+function causeLine(cause: Bottleneck): string {
+  const failed = cause.reason === 'down' ? 0 : cause.failed;
   const harm = failed > 0 ? `, with ${failed} ${failed === 1 ? 'failure' : 'failures'} there` : '';
-  return warning ? [`${writeBottleneck(warning).en}${harm}.`] : [];
+  return `${writeBottleneck(describeBottleneck('cause', cause, 'whole')).en}${harm}.`;
+}
+
+/** The limit, or else the causes: each outage may have its own. */
+function bottleneckLines({ cause, otherCauses, warning }: SystemLoad, { outages }: WorkReport): readonly string[] {
+  if (cause) return [cause, ...otherCauses].slice(0, outages.length || 1).map(causeLine);
+  return warning ? [`${writeBottleneck(warning).en}.`] : [];
 }
 
 function expectationLine({ text, value, met }: JudgedExpectation, report: WorkReport): string {
@@ -200,7 +207,7 @@ function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): read
     ...(groups.length > 1 && !resultMetrics ? groups.map((group) => groupLine(group, report)) : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
-    ...(system ? bottleneckLines(system) : []),
+    ...(system ? bottleneckLines(system, report) : []),
     ...expectations.map((judged) => expectationLine(judged, report)),
   ];
 }

@@ -89,6 +89,8 @@ export type SystemLoad = {
   readonly parts: readonly PartLoad[];
   /** Where requests failed or were held up. */
   readonly cause: Bottleneck | null;
+  /** Further such places, the worst first. */
+  readonly otherCauses: readonly Bottleneck[];
   /** What saturates first, if anything is near that. */
   readonly limit: Bottleneck | null;
   /** The cause, or else the limit. */

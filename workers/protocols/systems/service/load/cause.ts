@@ -142,11 +142,12 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
-/** The worst hold-up that has done harm. A queue without failures or an outage has not: it only shows the limit. */
-export function findCause(holdUps: readonly Bottleneck[], { first, last, query }: Period): Bottleneck | null {
+/** The hold-ups that have done harm, each once. A queue without failures or an outage only shows the limit. */
+export function listCauses(holdUps: readonly Bottleneck[], { first, last, query }: Period): readonly Bottleneck[] {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
   const { recent, overdue } = query.report.headline;
   // The recent cause stands beside the strip, which is healthy while all work is on time.
-  if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return null;
-  return holdUps.find((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp)) ?? null;
+  if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
+  const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
+  return harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
 }

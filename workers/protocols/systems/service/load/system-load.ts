@@ -1,7 +1,7 @@
 /** Reads a system's counters: the load on its parts, its limit, and the cause of its failures and delays. */
 import { hasEnoughForRate, isCutShort } from '../../../../core/model/work/measure.ts';
 import type { Bottleneck, PartLoad, SystemFold, SystemQuery } from '../../../../core/model/presentation/system.ts';
-import { findCause, listHoldUps } from './cause.ts';
+import { listCauses, listHoldUps } from './cause.ts';
 import { sample } from './charges.ts';
 import {
   copyCounters,
@@ -16,10 +16,10 @@ import { findLimit, saturationOfPart, saturationsOfLink } from './limit.ts';
 import { Locator } from './locate.ts';
 import { hasWorkers, listParts, measureFlows, measurePart, measureRegions } from './parts.ts';
 
-function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, query: SystemQuery) {
+export function describeBottleneck(role: 'cause' | 'limit', bottleneck: Bottleneck, period: SystemQuery['period']) {
   const { name, instance, kind, reason, utilisation = 0 } = bottleneck;
   // The cards show the recent utilisation, and a second percentage would seem to contradict them.
-  const omitsPercent = reason === 'busy' && query.period === 'recent';
+  const omitsPercent = reason === 'busy' && period === 'recent';
   const key = `service.${role}.${kind}.${omitsPercent ? 'closest' : reason}`;
   const args = {
     part: instance ?? name,
@@ -50,7 +50,7 @@ export const systemLoad: SystemFold<Counters> = {
       ...worldView.links.flatMap(({ id }) => saturationsOfLink(id, snapshots)),
     ].sort((a, b) => b.load - a.load);
     const holdUps = listHoldUps(parts, snapshots, locator);
-    const cause = findCause(holdUps, snapshots);
+    const [cause = null, ...otherCauses] = listCauses(holdUps, snapshots);
     const { recent } = report.headline;
     const isLongEnough = query.period === 'whole' || !isCutShort(recent.period, window);
     // Rates, and so a limit, mean nothing in a short time with few requests.
@@ -61,13 +61,14 @@ export const systemLoad: SystemFold<Counters> = {
     return {
       parts: loads.toSorted((a, b) => isBottleneck(b) - isBottleneck(a)),
       cause,
+      otherCauses,
       limit,
       bottleneck,
       saturations,
       hasRates,
       flows: measureFlows(snapshots),
       byRegion: measureRegions(parts.filter(hasWorkers), snapshots),
-      warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query),
+      warning: bottleneck && describeBottleneck(cause ? 'cause' : 'limit', bottleneck, query.period),
     };
   },
 };
