@@ -188,10 +188,11 @@ function listOthers(told: Finding, findings: readonly Finding[]): Finding[] {
     .filter((each) => !isSameGroup(each.group, told.group) || (told.kind === 'missing' && each.kind === 'slower'));
 }
 
-/** The wait of a unit that is still open is only a lower bound. */
+/** The wait of a unit that is still open is only a lower bound, and so is rounded down. */
 function formatLongest({ longest, waiting }: UnitsRecord): string {
-  const time = formatTime(longest / MILLISECOND);
-  return (percentile(waiting, 100) ?? 0) >= longest ? `≥ ${time}` : time;
+  if ((percentile(waiting, 100) ?? 0) < longest) return formatTime(longest / MILLISECOND);
+  const secondDigit = 10 ** (Math.floor(Math.log10(longest)) - 1);
+  return `≥ ${formatTime((longest - (longest % secondDigit)) / MILLISECOND)}`;
 }
 
 /** Tells the longest wait if the runs differ in it widely. A client that waits has too few units for a finding. */

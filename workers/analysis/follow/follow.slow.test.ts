@@ -116,7 +116,7 @@ test('a poison message ends as a dead letter, and its time at the consumers is n
   const { follow } = await open('broker-poison');
   const followed = (await follow({ example: 'failed', from: 0, to: 10 * SECOND }))!;
   expect(answerOf(followed)).toMatch(/dead-letter/);
-  expect(answerOf(followed)).not.toMatch(/still in the queue/);
+  expect(answerOf(followed)).not.toMatch(/in the queue/);
   expect(sumOf({ ...followed, spans: followed.spans.filter(({ kind }) => kind === 'queue') })).toBeLessThan(
     followed.delay / 2,
   );
@@ -697,7 +697,7 @@ describe('a fault elsewhere is no part of an explanation', () => {
     await act(3000, { kind: 'crash', node: 'api-2' });
     await act(6375, { kind: 'cut', link: 'cache-db' });
     await act(22_375, { kind: 'restore', link: 'cache-db' });
-    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. It is still in the queue at db.');
+    expect(answerOf(await send(28_375, 'users'))).toBe('Failed after 10 s. At that time it was in the queue at db.');
   });
 
   test('of the harm that a later fault does', async () => {

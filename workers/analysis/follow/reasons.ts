@@ -158,9 +158,10 @@ export function explainFailure(story: UnitStory, kernel: Kernel, hasEnded: boole
   // Work elsewhere has no part in the end of a unit that a loss or a crash has ended.
   const isLost = hasEnded && obstacle !== undefined && obstacle.source !== 'note';
   const busy = isLost ? undefined : findBusy(visits.filter(({ event }) => event.event <= givenUpAt));
+  const tense = hasEnded ? '-then' : '';
   const own = [
     ...[obstacle, end].filter((each) => each !== undefined),
-    ...(busy?.activity ? [{ says: facts[busy.activity], args: { node: busy.node } }] : []),
+    ...(busy?.activity ? [{ says: facts[`${busy.activity}${tense}`], args: { node: busy.node } }] : []),
   ];
   if (!obstacle) return withNearFaults(own, trail, kernel);
   // The fault of a node that held a waiting unit may be over, and a note such as a timeout only hints at a fault.

@@ -429,3 +429,12 @@ test('the example of a cut is its own lost packet, although an earlier crash has
   const answer = await answerTo('paxos-round', ['5ms crash S4', '15ms cut S1-S5']);
   expect(answer).toMatch(/At first: .* lost at the cut link S1–S5\./);
 });
+
+test('a wait that has not ended is rounded down', async () => {
+  expect(await answerTo('paxos-multi', ['1s pause S1'])).toContain('≥ 3.9 s');
+});
+
+test('the election after a crash is a step, also if the scenario’s own crash would bring it within a second', async () => {
+  const steps = await stepsOf('raft-leader-crash', ['1052ms crash S5', '1222ms crash S1']);
+  expect(steps).toContain('S2 has 3 of 5 votes, and leads term 2.');
+});
