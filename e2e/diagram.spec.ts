@@ -180,6 +180,16 @@ test('an edit puts a part where it is meant to be, and moves no other', async ({
   });
 });
 
+test('the stage does not cut off the crash buttons of the last part in a long chain', async ({ page }) => {
+  const services = ['a', 'b', 'c', 'd'].map(
+    (name, at) => `  ${name}: { is: service, calls: ${'bcd'[at] ?? 'worker'} }`,
+  );
+  const lines = ['parts:', '  users: { is: clients, calls: a }', ...services, '  worker: { is: service, count: 2 }'];
+  await open(page, lines.join('\n'));
+  await part(page, 'worker').click();
+  await expect(button(page, 'Crash all')).toBeInViewport({ ratio: 1 });
+});
+
 test('a part is crashed and restarted, and an arrow cut and restored, in the diagram', async ({ page }) => {
   await open(page, design);
   await part(page, 'api').click();

@@ -1,6 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { KindOfPart, ShortForm } from '../../../../workers/service/contract.ts';
 import { useStore } from 'zustand';
+import type { Box } from '../../../../workers/analysis/diagram/boxes.ts';
 import { wrapName, type Card } from '../../../../workers/analysis/diagram/layout.ts';
 import type { useMeasures } from '../../../run/state/measures.ts';
 import type { Frame } from '../../../run/state/types.ts';
@@ -72,9 +73,9 @@ function hasBottleneck({ card, frame, measures }: Props): boolean {
 
 /** A part in the diagram: its name, kind and state, and as many details as the zoom has room for. */
 export function PartCard(
-  props: Props & { readonly isLit: boolean; readonly handlers: ComponentProps<'button'> },
+  props: Props & { readonly isLit: boolean; readonly bounds: Box; readonly handlers: ComponentProps<'button'> },
 ): ReactNode {
-  const { editing, card, form, frame, isLit, handlers } = props;
+  const { editing, card, form, frame, isLit, bounds, handlers } = props;
   const { part, x, y, width, height } = card;
   const { marks } = useStore(editing.store);
   const instances = listInstances(form, card);
@@ -95,8 +96,10 @@ export function PartCard(
   const paused = nodes.filter((node) => node.paused).length;
   const state =
     crashed + paused > 0 ? <Stopped {...props} crashed={crashed} paused={paused} /> : <PartDetails {...props} />;
+  const along = (x + width / 2 - bounds.x) / bounds.width;
+  const style = { left: x, top: y, width, height, '--along': `${100 * along}%` };
   return (
-    <div className="part" style={{ left: x, top: y, width, height }}>
+    <div className="part" style={style}>
       <button
         type="button"
         data-part={part}

@@ -116,6 +116,7 @@ function Drawing({ editing, form }: Props): ReactNode {
                   key={card.id}
                   {...shown}
                   card={card}
+                  bounds={bounds}
                   isLit={lit.includes(card.part)}
                   handlers={handlePart(sheet, card.part, card)}
                 />
