@@ -47,6 +47,16 @@ links: { latency: 100ms }`;
   expect(sentences.effect(spot('api'))).toMatch(/\d{3} requests from users harmed in all, in an outage of /);
 });
 
+test('the verdict counts the harm that comes after the repair, where that is most of it', () => {
+  const parts = `parts:
+  users: { is: clients, rate: 50/s, calls: lb }
+  lb: { is: balancer, like: nginx, calls: api }
+  api: { is: service, count: 2, workers: 4, work: 100ms }`;
+  const { spot, sentences } = search(parts, 'crash');
+  expect(sentences.verdict([spot('api-1')])).toMatch(/during the failure; \d{3} requests harmed in all/);
+  expect(sentences.verdict([spot('lb')])).toBe('When lb crashes, 100% of requests fail.');
+});
+
 test('a saved result without findings still tells its added delay', () => {
   const { spot, sentences } = search(SHOP, 'crash');
   expect(sentences.effect({ ...spot('db'), findings: [], failedShare: 0, addedDelayMs: 80 })).toMatch(

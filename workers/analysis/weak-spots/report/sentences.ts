@@ -4,7 +4,7 @@ import type { Baseline, Failure, Fix, Spot, WeakSpots } from '../../../core/cont
 import { parseExpectation } from '../../../core/model/expectation.ts';
 import { formatFigure } from '../../../core/model/presentation/answer.ts';
 import { translator, type InEachLanguage } from '../../../core/model/presentation/language.ts';
-import { FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
+import { countBad, FEW_UNITS, isSameGroup, isUnserved } from '../../runs/effect/effect.ts';
 import { countHarmed, formatTime, nameHarm, nameUnit, nameWork } from '../../runs/effect/words.ts';
 import { sortOut } from './ranking.ts';
 import { listRows } from './rows.ts';
@@ -226,7 +226,11 @@ export class Sentences {
       return text('spots.verdict.lasts', { failure: this.failure(worst), time: this.#watched(worst) });
     }
     const [effect = this.effect(worst)] = this.#effects(worst);
-    return text('spots.verdict.worst', { failure: this.failure(worst), effect });
+    // The effect is that during the failure, and most of the harm may come after the repair.
+    const during = findMostHarmed(worst.findings)?.with;
+    const later = during && (worst.harmed ?? 0) > 2 * countBad(during) ? this.#extent(worst).slice(0, 1) : [];
+    const told = [effect, ...later].join(text('spots.effect.separator'));
+    return text('spots.verdict.worst', { failure: this.failure(worst), effect: told });
   }
 
   /** The spots that are accepted or without harm, under their headings. */
