@@ -25,3 +25,15 @@ until: 8s`;
   const { out } = await say(['run', temporaryFile('system.yaml', system)]);
   expect(out.match(/^Cause: \w+ \w+ down/gm)).toEqual(['Cause: search was down', 'Cause: admin is down']);
 });
+
+test('the backlog that follows a pause is a further cause, and the link that its answers take is none', async () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 80/s, calls: api, timeout: 1s }
+  api: { is: service, workers: 500, work: 1ms, calls: db }
+  db: { is: database, connections: 1, work: 8ms }
+events: [{ at: 2s, pause: api, for: 3s }]
+until: 15s`;
+  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
+  expect(out.match(/^Cause: [\w ]+/gm)!.sort()).toEqual(['Cause: a backlog at db', 'Cause: api was paused']);
+});

@@ -29,6 +29,7 @@ type Summary = ReturnType<typeof summaryOf> & { readonly halted?: boolean };
 
 /** More outages are only counted. */
 const OUTAGES_MAX = 10;
+const CAUSES_MAX = 3;
 
 /** Rounds for display; `--json` has every digit. */
 function rounded(value: number | string | null): string {
@@ -158,7 +159,7 @@ function outageLine(outage: RunOutage, { setup }: Kernel, report: WorkReport): s
       : `from ${seconds(from)} to ${seconds(to)} (${seconds(onClock(to) - onClock(from))})`;
   const action = setup.interventions.find(({ id }) => id === cause?.id)?.do;
   const after = action && cause ? `, after ${actionText(action)} at ${seconds(cause.time)}` : '';
-  const unanswered = overdue > 0 ? `, ${overdue} never answered` : '';
+  const unanswered = overdue > 0 ? `, ${overdue} ${overdueWord(report.headline)}` : '';
   const harm = `${failed} failed, ${late} late${unanswered}`;
   const { agreement } = report.headline;
   const blocked = agreement && (agreement.on === 'lock' ? 'no running client held the lock' : 'no leader');
@@ -172,9 +173,9 @@ function causeLine(cause: Bottleneck): string {
   return `${writeBottleneck(describeBottleneck('cause', cause, 'whole')).en}${harm}.`;
 }
 
-/** The limit, or else the causes: each outage may have its own. */
-function bottleneckLines({ cause, otherCauses, warning }: SystemLoad, { outages }: WorkReport): readonly string[] {
-  if (cause) return [cause, ...otherCauses].slice(0, outages.length || 1).map(causeLine);
+/** The causes, or else the limit. */
+function bottleneckLines({ cause, otherCauses, warning }: SystemLoad): readonly string[] {
+  if (cause) return [cause, ...otherCauses].slice(0, CAUSES_MAX).map(causeLine);
   return warning ? [`${writeBottleneck(warning).en}.`] : [];
 }
 
@@ -207,7 +208,7 @@ function answerLines(summary: Summary, kernel: Kernel, report: WorkReport): read
     ...(groups.length > 1 && !resultMetrics ? groups.map((group) => groupLine(group, report)) : []),
     ...outages.slice(0, OUTAGES_MAX).map((outage) => outageLine(outage, kernel, report)),
     ...(outages.length > OUTAGES_MAX ? [`${outages.length - OUTAGES_MAX} more outages are in --json.`] : []),
-    ...(system ? bottleneckLines(system, report) : []),
+    ...(system ? bottleneckLines(system) : []),
     ...expectations.map((judged) => expectationLine(judged, report)),
   ];
 }
