@@ -92,6 +92,10 @@ export const keySteps: FamilySteps = {
       'While a silent broker counts as in sync, even partitions that others lead wait for its copy.',
       '失联的 broker 只要还算同步副本，由其他 broker 领导的分区也得等它复制。',
     ),
+    'kafka.resume': say(
+      '{node} resumes reading {partition*} at {partition*:offset|offsets} {offset*}, which {group} has committed.',
+      '{node} 从 {group} 已提交的偏移量 {offset*} 继续读取 {partition*}。',
+    ),
     'kafka.assigned': say(
       'The new assignment gives {node} {partitions}.',
       '按新的分配，{node} 负责读取 {partitions}。',

@@ -438,3 +438,13 @@ test('the election after a crash is a step, also if the scenario’s own crash w
   const steps = await stepsOf('raft-leader-crash', ['1052ms crash S5', '1222ms crash S1']);
   expect(steps).toContain('S2 has 3 of 5 votes, and leads term 2.');
 });
+
+test('the steps of a consumer’s crash end with all partitions that it has read', async () => {
+  expect((await stepsOf('broker-partitions', ['7s crash c1'])).at(-1)).toMatch(
+    /^c2 resumes reading orders-0, orders-1/,
+  );
+});
+
+test('the answer to a consumer’s crash names only the partitions that change their reader', async () => {
+  expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain('c2 takes over orders-0, orders-1.');
+});

@@ -53,8 +53,12 @@ const tellReaders: ResultTeller<State> = (changed, without) => {
     const { node, partitions, session } = absent;
     return { key: 'answer.reader.waiting', args: { node, partitions, seconds: session / SECOND } };
   }
-  const countBefore = (node: string) => before.find((each) => each.node === node)?.partitions.length ?? 0;
-  const successor = now.find(({ node, partitions }) => partitions.length > countBefore(node));
+  const [successor] = now.flatMap(({ node, partitions }) => {
+    const usual = before.find((each) => each.node === node)?.partitions ?? [];
+    return partitions.length > usual.length
+      ? { node, partitions: partitions.filter((each) => !usual.includes(each)) }
+      : [];
+  });
   return (
     metricResult('messagesHandledAgain')(changed, without) ??
     (successor ? { key: 'answer.reader.new', args: successor } : null)
