@@ -157,6 +157,21 @@ test('both runs are seen side by side, and then the changed one alone again', as
   await expect(sentence(page)).toHaveText(REROUTED, WORK);
 });
 
+test('side by side, the steps of a second cut leave out the first, which was made at the same instant', async ({
+  page,
+}) => {
+  await openScenario(page, 'routing-textbook');
+  for (const ends of ['u–x', 'y–z']) {
+    await cutByScissors(page, ends, 0.5);
+    await keySteps(page).locator('li > button').last().click();
+    await settle(page);
+  }
+  await inCard(page, 'See both side by side').click();
+  await expect(run(page, 'B')).toBeVisible(WORK);
+  await expect(keySteps(page).locator('li').first()).toContainText(/B .*The link y–z is cut/, WORK);
+  await expect(keySteps(page)).not.toContainText('u–x is cut');
+});
+
 test('the button beside another branch shows that branch beside this one', async ({ page }) => {
   await openShortened(page, 'routing-abilene', '10.3 s', { seconds: 12 });
   await cutByScissors(page, 'DNVR–KSCY', 0.4);

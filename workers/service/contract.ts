@@ -15,7 +15,7 @@ import type { CaptureForm, PacketDetail, PacketList } from '../core/contract/pac
 import type { Progress, Task } from '../core/contract/progress.ts';
 import type { RecordingExtras, Recording } from '../core/contract/recording.ts';
 import type { BranchAnswer, Compared } from '../core/contract/answer.ts';
-import type { Plan, RunBranch, SharedActions } from '../core/contract/actions.ts';
+import type { Plan, RunBeside, RunBranch, SharedActions } from '../core/contract/actions.ts';
 import type { Action, Intervention } from '../core/model/intervention.ts';
 import type { BranchEdit, BranchId } from '../core/contract/branch.ts';
 import type { Result, BranchInfo, Problem, RunId, RunInfo } from '../core/contract/run.ts';
@@ -171,7 +171,7 @@ export interface Simulator {
    * @param isReopened a change of settings has opened the run
    * @returns null if a run is closed, or a newer request for the same run cancelled this one
    */
-  keySteps(run: RunId, branch: BranchId, beside?: RunBranch, isReopened?: boolean): Promise<KeySteps | null>;
+  keySteps(run: RunId, branch: BranchId, beside?: RunBeside, isReopened?: boolean): Promise<KeySteps | null>;
   /** The main request of each node, with its value filled in. */
   requests(run: RunId, branch: BranchId): Promise<RequestOffers>;
   /** @returns null if the branch has no such unit, its run is closed, or a newer query has cancelled this one */

@@ -1,8 +1,8 @@
-import { use, useCallback, useEffect, useSyncExternalStore } from 'react';
+import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Result, BranchAnswer, Compared } from '../../../workers/service/contract.ts';
 import { changesRun } from '../../../workers/core/model/presentation/suggestion.ts';
-import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
+import { useActedIn, useScenarioBefore } from '../../run/session/compare-context.ts';
 import type { RunOnPage } from '../../run/state/runs.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
@@ -36,22 +36,6 @@ function hasNothingToAnswer(a: Session, b: Session, wantsComparison: boolean): b
   const { suggestion, opening } = first.info.scenario;
   if (a === b || !suggestion || !opening.beside || !isUntouched(first) || !isUntouched(second)) return false;
   return !suggestion.compares || changesRun(suggestion) || !wantsComparison;
-}
-
-/** The side-by-side runs that the user's latest action has changed. */
-function useActedIn(): readonly Session[] {
-  const { pair } = use(CompareContext);
-  const subscribe = useCallback(
-    (changed: () => void) => {
-      const stops = pair ? [pair, ...pair.runs].map(({ store }) => store.subscribe(changed)) : [];
-      return () => stops.forEach((stop) => stop());
-    },
-    [pair],
-  );
-  const list = () => pair?.actedIn() ?? [];
-  // The list is new each time, so React compares the sessions' numbers instead.
-  useSyncExternalStore(subscribe, () => String(list().map(({ number }) => number)));
-  return list();
 }
 
 /** The effect of a run's last action on that run, if it is among `actedIn`. */

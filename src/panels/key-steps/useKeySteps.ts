@@ -4,7 +4,7 @@ import { endAtAnswer, type BranchAnswer, type KeySteps } from '../../../workers/
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { inRun } from '../../run/key-steps/stops.ts';
-import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
+import { CompareContext, useActedIn, useScenarioBefore } from '../../run/session/compare-context.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';
@@ -34,13 +34,14 @@ export function useKeySteps(
   const isNeeded = !waits && followed === null;
   const letter = only && (only === a ? 'A' : 'B');
   const isReopened = useScenarioBefore() !== undefined;
+  const isCompared = useActedIn().length === 0;
   const ask = useCallback(async () => {
     if (!isNeeded) return NONE;
     const { run, branch } = letter === 'B' ? placeB : placeA;
-    const beside = letter || placeB.run === run ? undefined : placeB;
+    const beside = letter || placeB.run === run ? undefined : { ...placeB, isCompared };
     const steps = await a.simulator.keySteps(run, branch, beside, isReopened);
     return steps && letter ? inRun(steps, letter) : steps;
-  }, [a, placeA, placeB, isNeeded, letter, isReopened]);
+  }, [a, placeA, placeB, isNeeded, letter, isReopened, isCompared]);
   const found = useAsync(a, ask);
   const player = useMemo(
     () => new KeyStepPlayer(a.player.playback, [...new Set([a.player.screen, b.player.screen])]),

@@ -30,6 +30,8 @@ export type StepsRequest = StepsContext & {
   readonly before?: readonly (readonly AddressedIntervention[] | undefined)[];
   /** Each run before that action, if it edited the design. */
   readonly unedited?: readonly Tape[] | undefined;
+  /** The steps are to tell how B differs from A, whatever the last action of each was. */
+  readonly isCompared?: boolean;
 };
 
 /** Whether the runs are those of the scenario with this suggestion. */
@@ -63,6 +65,12 @@ function* listNamed(request: StepsRequest, actedAt: Nanoseconds | undefined) {
   const isSame =
     at && (yield* isOnTime(suggestion, tape.setup, actedAt)) && (yield* dropsSuggested(tape, suggestion, at));
   return isSame ? steps : undefined;
+}
+
+/** Of two runs of one design, A is B without its action. Two designs have no action between them. */
+function findActionBetween([a, b]: readonly Tape[]): Action[] | undefined {
+  const action = { at: findParting(a!.setup, b!.setup), without: a!.setup.interventions };
+  return action.at === BEGINNING ? undefined : [action, action];
 }
 
 /** The latest action, in each run; undefined if there is none. A suggestion is one action, even if its fault ends later. */
@@ -130,7 +138,7 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   const { tapes, original, wording, members, hasNewSettings } = request;
   const { suggestion = {} } = original;
   const isSuggested = areSuggested(request, suggestion);
-  const actions = findActions(request, isSuggested);
+  const actions = request.isCompared && !isSuggested ? findActionBetween(tapes) : findActions(request, isSuggested);
   const actedAt = actions?.[0]?.at.time;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = isSuggested ? findAnswerLimit(original, actedAt) : Infinity;

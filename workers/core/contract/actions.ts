@@ -5,6 +5,9 @@ import type { Problem, RunId } from './run.ts';
 
 export type RunBranch = { readonly run: RunId; readonly branch: BranchId };
 
+/** `isCompared`: the answer is about how the two runs differ, and not about an action that both have got. */
+export type RunBeside = RunBranch & { readonly isCompared?: boolean };
+
 /** An action at the playhead, an edit from the start, or neither. `says` is a sentence for the user. */
 export type Plan = {
   readonly action?: Intervention;

@@ -4,7 +4,7 @@ import { findKeySteps } from '../../analysis/key-steps/key-steps.ts';
 import { loadStepsRequest } from '../../analysis/key-steps/request.ts';
 import { memberChangesIn } from '../../core/model/members.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
-import type { KeySteps, RunBranch } from '../contract.ts';
+import type { KeySteps, RunBeside, RunBranch } from '../contract.ts';
 import { Urgency } from '../jobs.ts';
 import type { Branch, Run } from '../run.ts';
 import { isExperiment, untouched } from './answers.ts';
@@ -21,7 +21,7 @@ function findMembers(run: Run, { info: { edit, parent }, tape }: Branch, isPair:
 export async function listKeySteps(
   { jobs, runs, catalog }: Service,
   first: RunBranch,
-  beside: RunBranch | undefined,
+  beside: RunBeside | undefined,
   isReopened: boolean,
   isLatest: () => boolean,
 ): Promise<KeySteps | null> {
@@ -36,12 +36,13 @@ export async function listKeySteps(
   const before = found.map((each) =>
     each.branch.info.edit?.kind === 'draw' ? undefined : each.run.before(each.branch)?.info.interventions,
   );
-  const members = findMembers(run, branch, beside !== undefined);
+  const isCompared = beside?.isCompared ?? false;
+  const members = isCompared ? undefined : findMembers(run, branch, beside !== undefined);
   const { edit } = branch.info;
   const isShared = found.every((each) => isSameJson(each.branch.info.edit, edit));
   const isEdit = isShared && edit?.kind === 'draw' && isExperiment(branch);
   const unedited = isEdit ? found.map((each) => each.run.lastFinished(each.run.before(each.branch)!).tape) : undefined;
   const hasNewSettings = isReopened && !beside && !run.before(branch);
-  const search = findKeySteps({ ...request, before, members, unedited, hasNewSettings });
+  const search = findKeySteps({ ...request, before, members, unedited, hasNewSettings, isCompared });
   return jobs.newest(`${run.id}/key-steps`, Urgency.keySteps, search);
 }
