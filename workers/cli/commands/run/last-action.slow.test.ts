@@ -448,3 +448,11 @@ test('the steps of a consumer’s crash end with all partitions that it has read
 test('the answer to a consumer’s crash names only the partitions that change their reader', async () => {
   expect(await answerTo('broker-partitions', ['300ms crash c1'])).toContain('c2 takes over orders-0, orders-1.');
 });
+
+test('a last action that does nothing is said to have no effect', async () => {
+  const crash = (at: string) => ({ at, do: { kind: 'crash', node: 'S1' } });
+  const errorOf = async (...actions: object[]) =>
+    (await say(['try', 'raft-election', '--with', temporaryFile('actions.json', JSON.stringify(actions))])).error;
+  expect(await errorOf(crash('1s'), crash('2s'))).toContain('The last action of --with has no effect');
+  expect(await errorOf(crash('1s'))).toBe('');
+});

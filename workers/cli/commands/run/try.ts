@@ -22,6 +22,7 @@ import { CommandError, jsonText, table, linesText } from '../../system/terminal.
 import { describeSentence, describeSteps, findSuggestedSteps } from './key-steps.ts';
 import { answerLastAction } from './last-action.ts';
 import { addedInterventions, prepared, type ScenarioOptions } from '../shared/prepare.ts';
+import { noEffect } from '../../unused-options.ts';
 import { warn } from '../shared/warnings.ts';
 import { strictStatus, type StrictOptions } from '../../system/strict.ts';
 import { judgeAsWritten } from '../shared/gaps.ts';
@@ -115,6 +116,7 @@ export async function trySuggestion(context: Context, name: string, options: Try
     options.with === undefined
       ? null
       : await answerLastAction(scenario, addedInterventions(options.with, run), catalog);
+  if (last?.doesNothing) terminal.fail(`netsplit: ${noEffect('The last action of --with', 'on its target')}`);
   const answered = last?.answered ?? finish(answerSuggestion(run));
   const question =
     last?.isSuggested === false
