@@ -293,6 +293,14 @@ test('the steps of an edit leave out the packets that an earlier crash loses', a
   expect(JSON.stringify(steps)).not.toContain('is down, so a packet');
 });
 
+test('the steps of an added instance tell that the crash of its part hits it too', async () => {
+  const { act, edit, simulator, run } = await open(shop({ count: 2 }));
+  await act(both);
+  const { branch } = await edit(shop({ count: 3 }));
+  const told = JSON.stringify((await simulator.keySteps(run, branch))!.steps.map(({ sentence }) => sentence));
+  expect(told.match(/[^"]*crash[^"]*/g)).toEqual(['api-3 crashes.']);
+});
+
 test('the steps of a new instance tell no loss at an earlier crash', async () => {
   const { act, simulator, run } = await open({
     until: '3s',

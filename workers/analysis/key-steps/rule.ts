@@ -51,9 +51,11 @@ function withoutOldNews(compared: ComparedRun, action: Action, { findOldNews = [
   return { ...compared, run: keepOnly(run, isKept), without: rest };
 }
 
-/** A run that begins again with other members repeats the earlier actions, whose effects are no news of those members. */
-function withoutActions({ setup, run }: ComparedRun): ComparedRun {
-  return { setup, action: undefined, run: keepOnly(run, ({ source }) => source !== 'action') };
+/** A run that begins again with other members repeats the earlier actions. They are news only where they hit a new one. */
+function withoutActions({ setup, run }: ComparedRun, { added }: ChangedMembers): ComparedRun {
+  const isKept = ({ source, args }: Worded): boolean =>
+    source !== 'action' || added.some((node) => node === args['node']);
+  return { setup, action: undefined, run: keepOnly(run, isKept) };
 }
 
 /** The candidates that follow from the action. A finite job that has ended keeps its routine too, but no old losses. */
@@ -158,7 +160,7 @@ export function* findByRule(
   for (const [at, tape] of tapes.entries()) {
     const read = yield* readWithAndWithout(tape, period, actions?.[at], wording.sentences ?? {});
     const whole = read.action ? withoutOldNews(read, read.action, wording) : read;
-    compared.push(members ? narrowToMembers(hasAction ? whole : withoutActions(whole), members) : whole);
+    compared.push(members ? narrowToMembers(hasAction ? whole : withoutActions(whole, members), members) : whole);
   }
   const runs = compared.map((each, at): RankedRun => {
     const beside = hasAction ? undefined : compared[1 - at]?.run;
