@@ -83,7 +83,8 @@ function addedRollouts(before: Scenario, after: Scenario): string[] {
   return added.filter(isObject).flatMap((event) => {
     const kind = ROLLOUTS.find((key) => key in event);
     if (!kind) return [];
-    return translate('answer.edit.in', { part: listOf(event[kind]).join(', '), change: translate(`system.${kind}`) });
+    const parts = listOf(event[kind]).filter((name) => typeof name === 'string');
+    return translate('answer.edit.in', { part: parts.join(', '), change: translate(`system.${kind}`) });
   });
 }
 

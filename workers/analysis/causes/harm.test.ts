@@ -65,7 +65,7 @@ test('the example of a second crash does not blame the first for its wait for a 
     [7 * MILLISECOND, { kind: 'crash', node: 'S5' }],
     [12 * MILLISECOND, { kind: 'crash', node: 'S1' }],
   );
-  const { harm, cause } = await answerLast(all, (await catalog.scenario('paxos-round'))!);
+  const { harm, cause } = await answerLast(all, await catalog.scenario('paxos-round'));
   expect(harm).toBe('waits');
   expect(JSON.stringify(cause)).not.toContain('S5');
 });
@@ -79,7 +79,7 @@ test('a restarted sender is not blamed for the losses at a cut that hits all sen
 
 test('a restart of the only client is not given the outage of its crash', async () => {
   const own = actions([3 * SECOND, { kind: 'crash', node: 'C1' }], [3.25 * SECOND, { kind: 'restart', node: 'C1' }]);
-  const { sentences } = await answerLast(own, (await catalog.scenario('balance-round-robin'))!);
+  const { sentences } = await answerLast(own, await catalog.scenario('balance-round-robin'));
   expect(sentences.map(({ key }) => key)).not.toContain('answer.outage.ends');
 });
 

@@ -3,7 +3,7 @@ import type { Finding, RunRecord } from '../../core/contract/effect.ts';
 import type { Spot, FailureTrial, TrialTerms } from '../../core/contract/weak-spots.ts';
 import type { Kernel } from '../../core/kernel/kernel.ts';
 import { parseExpectation } from '../../core/model/expectation.ts';
-import { shareFields, type WorkReport } from '../../core/model/headline.ts';
+import { shareFields, type RunOutage, type WorkReport } from '../../core/model/headline.ts';
 import type { Violation } from '../../core/model/invariant.ts';
 import { MILLISECOND, SECOND, type Nanoseconds } from '../../core/model/time.ts';
 import { sumOutages } from '../../core/model/work/outages.ts';
@@ -202,6 +202,9 @@ function countAdded(repeated: number, usually: number): number {
   return isBeyondChance(Math.max(0, repeated - usually), usually) ? repeated - usually : 0;
 }
 
+const haveEndedBefore = (outages: readonly RunOutage[], time: Nanoseconds): boolean =>
+  outages.length > 0 && outages.every(({ to }) => to !== null && to < time);
+
 /** Why a longer failure might do harm. */
 function listDoubts({ reactsAfterMs }: FailureTrial, saturated: string | undefined) {
   return { ...(reactsAfterMs && { reactsAfterMs }), ...(saturated && { saturated }) };
@@ -254,7 +257,7 @@ export function tryFailure(subject: Runnable, terms: TrialTerms, trial: FailureT
     ...doubts,
     harmed: countHarmed(whole.read(until), findMostHarmed(findings)),
     handledAgain: readMetric(kernel, 'messagesHandledAgain'),
-    mendsItself: isWellAtRepair && outages.length > 0 && outages.every(({ to }) => to !== null && to < period.to),
+    mendsItself: isWellAtRepair && haveEndedBefore(outages, period.to),
     growingQueue: harms.length + costly.length > 0 ? growingQueue : null,
     failedShare: unit === 'time' ? outageShare : failedShareOf(findings),
     earlyShare: harms.length > 0 ? failedShareOf(findEffect(terms.work, early.read(until)).findings) : 0,
