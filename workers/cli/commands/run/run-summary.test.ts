@@ -26,6 +26,26 @@ until: 8s`;
   expect(out.match(/^Cause: \w+ \w+ down/gm)).toEqual(['Cause: search was down', 'Cause: admin is down']);
 });
 
+test('a slow link is a further cause, and a dead cache that fails no request is none', async () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 30/s, calls: api, timeout: 1s }
+  api: { is: service, workers: 99, steps: [{ call: redis, otherwise: db }, pay] }
+  redis: { is: cache }
+  db: { is: database }
+  pay: { is: service }
+events:
+  - { at: 1s, crash: pay, for: 6s }
+  - { at: 9s, crash: redis }
+  - { at: 12s, set-link: [api, db], latency: 2s }
+until: 15s`;
+  const { out } = await say(['run', temporaryFile('system.yaml', system)]);
+  expect(out.match(/^Cause: [\w -]+/gm)).toEqual([
+    'Cause: pay was down',
+    'Cause: the link api-db delayed or lost packets',
+  ]);
+});
+
 test('the backlog that follows a pause is a further cause, and the link that its answers take is none', async () => {
   const system = `
 parts:

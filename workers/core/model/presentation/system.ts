@@ -89,7 +89,7 @@ export type SystemLoad = {
   readonly parts: readonly PartLoad[];
   /** Where requests failed or were held up. */
   readonly cause: Bottleneck | null;
-  /** Further such places, the worst first. */
+  /** Further places with enough failures for an outage of their own, the worst first. */
   readonly otherCauses: readonly Bottleneck[];
   /** What saturates first, if anything is near that. */
   readonly limit: Bottleneck | null;

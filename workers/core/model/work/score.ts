@@ -8,7 +8,7 @@ import type { Nanoseconds } from '../time.ts';
 /** The points that a bad unit adds. A good one takes 1 off, so only failure rates above 4% accumulate. */
 const BAD = 25;
 /** The number of bad units in a row that make an outage. */
-const ALARM = 5;
+export const ALARM = 5;
 const FULL = ALARM * BAD;
 
 export type Span = { readonly from: Nanoseconds; readonly to: Nanoseconds };

@@ -3,6 +3,7 @@ import type { Bottleneck } from '../../../../core/model/presentation/system.ts';
 import type { Nanoseconds } from '../../../../core/model/time.ts';
 import type { NodeId } from '../../../../core/model/topology.ts';
 import { sumOutages, type RunOutage } from '../../../../core/model/work/outages.ts';
+import { ALARM } from '../../../../core/model/work/score.ts';
 import { covers } from '../../../../core/model/work/state.ts';
 import { tableForEach, tableGet } from '../../../../core/util/table.ts';
 import { grouped } from '../../../../core/util/list.ts';
@@ -13,6 +14,8 @@ import { findConsumerGroup, type Part, type Period } from './parts.ts';
 
 /** An instance or link with at least this fraction of its part's charges is named instead of the part. */
 const STANDS_OUT = 0.75;
+/** Timeouts are traced by sampling, so up to this fraction of a place's failures may be charged to another. */
+const MISPLACED = 0.02;
 
 const sum = (charges: readonly Charge[], of: (charge: Charge) => number = weigh): number =>
   charges.reduce((total, each) => total + of(each), 0);
@@ -142,12 +145,17 @@ export function listHoldUps(parts: readonly Part[], period: Period, locator: Loc
   return notable.map((ranked) => nameHoldUp(ranked, parts, period, locator));
 }
 
-/** The hold-ups that have done harm, each once. A queue without failures or an outage only shows the limit. */
+/**
+ * The worst hold-up that has done harm, and then the others with enough failures for an outage. A queue without failures
+ * or an outage only shows the limit.
+ */
 export function listCauses(holdUps: readonly Bottleneck[], { first, last, query }: Period): readonly Bottleneck[] {
   const hasOutage = sumOutages(query.report.outages, first.time, last.time) > 0;
   const { recent, overdue } = query.report.headline;
   // The recent cause stands beside the strip, which is healthy while all work is on time.
   if (query.period === 'recent' && !hasOutage && overdue === 0 && recent.onTime === 1) return [];
   const harmful = holdUps.filter((holdUp) => hasOutage || holdUp.failed > 0 || !isQueue(holdUp));
-  return harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
+  const distinct = harmful.filter((holdUp) => harmful.find(({ name }) => name === holdUp.name) === holdUp);
+  const failedMin = Math.max(ALARM, MISPLACED * (distinct[0]?.failed ?? 0));
+  return distinct.filter(({ failed }, at) => at === 0 || failed >= failedMin);
 }

@@ -50,11 +50,7 @@ export const systemLoad: SystemFold<Counters> = {
       ...worldView.links.flatMap(({ id }) => saturationsOfLink(id, snapshots)),
     ].sort((a, b) => b.load - a.load);
     const holdUps = listHoldUps(parts, snapshots, locator);
-    const [cause = null, ...others] = listCauses(holdUps, snapshots);
-    // A request that has waited at the cause still seems slow wherever it goes next.
-    const otherCauses = others.filter(
-      ({ kind, reason }) => reason !== 'slow' && (kind === 'link' || reason !== 'unreachable'),
-    );
+    const [cause = null, ...otherCauses] = listCauses(holdUps, snapshots);
     const { recent } = report.headline;
     const isLongEnough = query.period === 'whole' || !isCutShort(recent.period, window);
     // Rates, and so a limit, mean nothing in a short time with few requests.
