@@ -2,9 +2,9 @@
 import { expect, test, vi } from 'vitest';
 import { PreparedAnswer } from '../analysis/answer/prepared.ts';
 import type { Intervention } from '../core/model/intervention.ts';
-import { MILLISECOND } from '../core/model/time.ts';
+import { MILLISECOND, SECOND } from '../core/model/time.ts';
 import { catalog } from '../protocols/registry.ts';
-import type { Result, BranchId, RunId, Simulator } from './contract.ts';
+import type { Result, BranchEdit, BranchId, RunId, Simulator } from './contract.ts';
 import { createSimulator } from './simulator.ts';
 
 function valueOf<Value>(answer: Result<Value>): Value {
@@ -179,6 +179,34 @@ test('where the traffic ends before the run does, the result is shown while it s
   expect(shownAt![0]!.time).toBeLessThan(until / 2);
   expect(shownAt!.at(-1)!.time).toBe(until);
   await simulator.close(run);
+});
+
+async function compareSteps(scenario: string, [inA, inB]: readonly [BranchEdit, BranchEdit], set = {}) {
+  const simulator = createSimulator(catalog);
+  const a = valueOf(await simulator.open({ scenario }));
+  const b = valueOf(await simulator.open({ scenario, set }));
+  await simulator.branch(a.run, 0, inA);
+  await simulator.branch(b.run, 0, inB);
+  const { steps } = (await simulator.keySteps(a.run, 1, { run: b.run, branch: 1, isCompared: true }))!;
+  return steps.map(({ run, sentence }) => `${run ?? 'both'}: ${'en' in sentence ? sentence.en : sentence.key}`);
+}
+
+const crashAt = (node: string, time: number): BranchEdit => ({
+  kind: 'add',
+  at: { time, done: 0, order: 0 },
+  do: { kind: 'crash', node },
+});
+
+test('two branches side by side each tell the action that the other lacks', async () => {
+  const steps = await compareSteps('raft-election', [crashAt('S4', SECOND), crashAt('S1', SECOND)]);
+  expect(steps.slice(0, 2)).toEqual(['A: S4 crashes.', 'B: S1 crashes.']);
+  expect(steps.join()).toMatch(/A: S\d has 3 of 5 votes/);
+});
+
+test('two designs side by side are told from the user’s fault on', async () => {
+  const crash = crashAt('db', 8 * SECOND);
+  const steps = await compareSteps('system-checkout', [crash, crash], { 'api.workers': 9 });
+  expect(steps[0]).toBe('both: db crashes.');
 });
 
 test('after an action in two runs, no two steps differ only in a number', async () => {

@@ -23,6 +23,10 @@ function isSameRun(a: Scenario, b: Scenario): boolean {
 const hasSameEffect = (a: AddressedIntervention, b: AddressedIntervention): boolean =>
   a.at.time === b.at.time && a.at.done === b.at.done && isSameJson(a.do, b.do);
 
+/** The interventions of a run that the other has too. */
+export const listShared = (run: Setup, other: Setup): AddressedIntervention[] =>
+  run.interventions.filter((each) => other.interventions.some((like) => hasSameEffect(each, like)));
+
 /** The address from which two runs differ. */
 export function findParting(a: Setup, b: Setup): Address {
   if (!isSameRun(a.scenario, b.scenario)) return BEGINNING;

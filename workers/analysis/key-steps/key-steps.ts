@@ -11,7 +11,7 @@ import type { Nanoseconds } from '../../core/model/time.ts';
 import { firstDifference, type Pausable, type Tape } from '../../core/tape/tape.ts';
 import { isSameJson } from '../../core/util/canonical.ts';
 import { lookUp } from '../../core/util/names.ts';
-import { dropsSuggested, findParting, findSuggested, withSettings } from '../answer/branches.ts';
+import { dropsSuggested, findParting, findSuggested, listShared, withSettings } from '../answer/branches.ts';
 import { countsFromAction, suggestionIn } from '../answer/suggestion.ts';
 import { runToMoment } from '../runs/moments.ts';
 import { BEGINNING, kernelOf } from '../runs/run.ts';
@@ -67,18 +67,15 @@ function* listNamed(request: StepsRequest, actedAt: Nanoseconds | undefined) {
   return isSame ? steps : undefined;
 }
 
-/** Of two runs of one design, A is B without its action. Two designs have no action between them. */
-function findActionBetween([a, b]: readonly Tape[]): Action[] | undefined {
-  const action = { at: findParting(a!.setup, b!.setup), without: a!.setup.interventions };
-  return action.at === BEGINNING ? undefined : [action, action];
-}
-
-/** The latest action, in each run; undefined if there is none. A suggestion is one action, even if its fault ends later. */
+/**
+ * The latest action, in each run; undefined if there is none.
+ * @param areAllOne all the user's actions count as one, as do those of a suggestion
+ */
 function findActions(
   { tapes, original, unedited, before = [] }: StepsRequest,
-  isSuggested: boolean,
+  areAllOne: boolean,
 ): Action[] | undefined {
-  if (unedited && !isSuggested) {
+  if (unedited && !areAllOne) {
     return unedited.map((tape, run) => ({
       at: findParting(tape.setup, tapes[run]!.setup),
       without: tape.setup.interventions,
@@ -88,8 +85,8 @@ function findActions(
   const found = tapes.map(({ setup: { interventions, scenario } }, run) => {
     const scripted = [...original.interventions, ...scenario.interventions];
     const added = interventions.filter((each) => !scripted.some((other) => isSameJson(each, other)));
-    const latest = isSuggested ? added : added.filter(({ at }) => at.time === added.at(-1)?.at.time);
-    const without = (!isSuggested && before[run]) || interventions.filter((each) => !latest.includes(each));
+    const latest = areAllOne ? added : added.filter(({ at }) => at.time === added.at(-1)?.at.time);
+    const without = (!areAllOne && before[run]) || interventions.filter((each) => !latest.includes(each));
     return { at: firstDifference(without, interventions)?.address, without, interventions };
   });
   const time = Math.max(...found.flatMap(({ at }) => at?.time ?? []));
@@ -98,6 +95,14 @@ function findActions(
   return found.map(({ at, without, interventions }) =>
     at?.time === time ? { at, without } : { at: { ...BEGINNING, time }, without: interventions },
   );
+}
+
+/** In two runs of one design, the action of each is what the other lacks. Two designs are compared under all actions. */
+function findActionsBetween(request: StepsRequest): Action[] | undefined {
+  const [a, b] = request.tapes.map(({ setup }) => setup) as [Setup, Setup];
+  const at = findParting(a, b);
+  if (at === BEGINNING) return findActions(request, true);
+  return [listShared(a, b), listShared(b, a)].map((without) => ({ at, without }));
 }
 
 function inTimeOrder(unordered: readonly KeyStep[], leadsToEnd: boolean): KeySteps {
@@ -138,7 +143,7 @@ export function* findKeySteps(request: StepsRequest): Pausable<KeySteps & { read
   const { tapes, original, wording, members, hasNewSettings } = request;
   const { suggestion = {} } = original;
   const isSuggested = areSuggested(request, suggestion);
-  const actions = request.isCompared && !isSuggested ? findActionBetween(tapes) : findActions(request, isSuggested);
+  const actions = request.isCompared && !isSuggested ? findActionsBetween(request) : findActions(request, isSuggested);
   const actedAt = actions?.[0]?.at.time;
   const from = actedAt ?? tapes[0]!.setup.scenario.opening.time;
   const to = isSuggested ? findAnswerLimit(original, actedAt) : Infinity;
