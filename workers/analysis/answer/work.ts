@@ -265,7 +265,7 @@ function compareWork(runs: TwoRuns, found: readonly Finding[]): Told {
   const findings = found.map((each) => (each.kind === 'missing' ? withNewOffers(each, runs) : each));
   const clear = findings.find(isClear);
   const told = clear ? chooseClear(clear, findings) : chooseUnclear(findings, unitsOf);
-  const recovery = tellRecovery(runs, findings);
+  const recovery = tellRecovery(runs, findings, told);
   if (!told) return { sentences: recovery, figures: [] };
   const isStalled = recovery.length > 0;
   const waiting = tellWaiting(told, unitsOf, isStalled);

@@ -456,3 +456,15 @@ test('a last action that does nothing is said to have no effect', async () => {
   expect(await errorOf(crash('1s'), crash('2s'))).toContain('The last action of --with has no effect');
   expect(await errorOf(crash('1s'))).toBe('');
 });
+
+test('the recovery of the clients is told although an earlier fault keeps a consumer behind', async () => {
+  const system = `parts:
+  users: { is: clients, rate: 10/s, calls: api }
+  api: { is: service, steps: [db, { publish: mq/jobs }] }
+  db: { is: database, count: 2, failover: 4s }
+  mq: { is: rabbitmq }
+  worker: { is: service, count: 2, consumes: mq/jobs }
+until: 20s`;
+  const answer = await answerTo(temporaryFile('system.yaml', system), ['2s pause worker-1', '6s crash db-1']);
+  expect(answer).toMatch(/requests from users fail.* The outage lasts [34]\.?\d* s\.$/);
+});
