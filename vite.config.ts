@@ -233,10 +233,12 @@ export default defineConfig({
               roles: /workers.*(shared[\\/]results|model[\\/]placement)\.ts/,
               grpc: /workers[\\/].*[\\/](packets[\\/]grpc|grpc-messages|raft-service|protobuf|http2-windows)\.ts/,
               brokers:
-                /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|(kafka|rabbitmq)[\\/](settings|field-table))\.ts/,
+                /protocols[\\/]brokers[\\/](workload|requests|public|publish-results|.*definitions[\\/]keys|(kafka|rabbitmq|mqtt)[\\/](settings|field-table))\.ts/,
               consensus:
                 /protocols[\\/](consensus[\\/](public|nodes|raft[\\/]log|(raft|kv)[\\/]settings)|.*(election-timing|command-text|log-headline|folds[\\/]quorum|charts[\\/]leadership))\.ts/,
               coordination: /protocols[\\/]coordination[\\/](\w+[\\/]settings|warnings)\.ts/,
+              recorded:
+                /workers.*(model[\\/](recorded|retarget)|measured-times|scenarios[\\/]expanded|service[\\/](cache|settings))\.ts/,
               applications: /protocols[\\/]applications[\\/].*[\\/]settings\.ts/,
               messaging: /protocols[\\/]messaging[\\/](calls|dns|grpc|http|patterns|tls|udp)[\\/](settings|paths)\.ts/,
               routing:

@@ -4,7 +4,8 @@ import { endAtAnswer, type BranchAnswer, type KeySteps } from '../../../workers/
 import type { Nanoseconds } from '../../../workers/core/model/time.ts';
 import { KeyStepPlayer } from '../../run/key-steps/key-step-player.ts';
 import { inRun } from '../../run/key-steps/stops.ts';
-import { CompareContext, useActedIn, useScenarioBefore } from '../../run/session/compare-context.ts';
+import { CompareContext, useScenarioBefore } from '../../run/session/compare-context.ts';
+import { useActedIn } from '../../run/session/useActedIn.ts';
 import type { Session, SessionState } from '../../run/state/types.ts';
 import { useAsync } from '../../run/state/useAsync.ts';
 import { useRunBranch } from '../../run/state/useRunBranch.ts';

@@ -1,4 +1,4 @@
-import { createContext, use, useCallback, useSyncExternalStore } from 'react';
+import { createContext, use } from 'react';
 import type { Pair } from './pair.ts';
 import type { OpenSession } from './session.ts';
 import type { BranchId } from '../../../workers/service/contract.ts';
@@ -33,20 +33,4 @@ export const CompareContext = createContext<
 export function useScenarioBefore(): Scenario | undefined {
   const source = use(CompareContext).session?.source;
   return source?.kind === 'scenario' ? source.before : undefined;
-}
-
-/** The side-by-side runs that the user's latest action has changed. */
-export function useActedIn(): readonly OpenSession[] {
-  const { pair } = use(CompareContext);
-  const subscribe = useCallback(
-    (changed: () => void) => {
-      const stops = pair ? [pair, ...pair.runs].map(({ store }) => store.subscribe(changed)) : [];
-      return () => stops.forEach((stop) => stop());
-    },
-    [pair],
-  );
-  const list = () => pair?.actedIn() ?? [];
-  // The list is new each time, so React compares the sessions' numbers instead.
-  useSyncExternalStore(subscribe, () => String(list().map(({ number }) => number)));
-  return list();
 }
