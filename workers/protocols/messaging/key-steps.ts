@@ -9,7 +9,10 @@ const allArrived = step(
   '数据全部到达，S 关闭连接。',
 );
 
-const resends = say('{node} has no acknowledgement yet, and TCP sends again.', '{node} 还没收到确认，TCP 再次发送。');
+const resends = say(
+  '{node} has no acknowledgement from {peer} yet, and TCP sends again.',
+  '{node} 还没收到 {peer} 的确认，TCP 再次发送。',
+);
 
 export const keySteps: FamilySteps = {
   tracers: { patterns: patternsTracer },
