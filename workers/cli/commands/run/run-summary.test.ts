@@ -57,3 +57,17 @@ until: 15s`;
   const { out } = await say(['run', temporaryFile('system.yaml', system)]);
   expect(out.match(/^Cause: [\w ]+/gm)!.sort()).toEqual(['Cause: a backlog at db', 'Cause: api was paused']);
 });
+
+test('a producer’s cut link is the cause at every moment, also while the consumer handles another’s message', async () => {
+  const system = `
+parts:
+  users: { is: clients, rate: 20/s, calls: api }
+  api: { is: service, count: 2, work: 1ms, publishes: mq/jobs }
+  mq: { is: rabbitmq }
+  worker: { is: service, consumes: mq/jobs, work: 50ms }
+events: [{ at: 1s, cut: [api-1, mq] }]`;
+  const file = temporaryFile('system.yaml', system);
+  for (const until of ['6s', '6.2s', '6.4s', '6.6s', '6.8s', '7s']) {
+    expect((await say(['run', file, '--until', until])).out, until).toMatch(/^Cause: the link api-1-mq is cut/m);
+  }
+});

@@ -8,7 +8,14 @@ import { isWell } from '../../../../core/model/work/state.ts';
 import { tableGet } from '../../../../core/util/table.ts';
 import { FAILURE_WEIGHT, isQueue, isSameSite, OUTAGE_SHARE, type Charge } from './charges.ts';
 import type { Locator, RequestSite } from './locate.ts';
-import { countInPeriod, findConsumerGroup, type Part, type Period } from './parts.ts';
+import { countInPeriod, findConsumerGroup, workingInstances, type Part, type Period } from './parts.ts';
+import { accrued, utilisationOf } from './utilisation.ts';
+
+/** The mean number of an instance's busy workers. A consumer may be saturated with one, as with a prefetch of 1. */
+function meanBusy(node: NodeId, { worldView, time }: Locator): number {
+  const [state] = workingInstances(worldView, [node]);
+  return state ? state.workers * utilisationOf(accrued(state, worldView.ownTime(node, time))) : Infinity;
+}
 
 /** Where a consumer's backlog is held up: at its stopped instances and busy workers or, without any, at the broker. */
 export function locateBacklog(part: Part, locator: Locator): readonly RequestSite[] {
@@ -17,8 +24,9 @@ export function locateBacklog(part: Part, locator: Locator): readonly RequestSit
   const wanted = part.nodes.filter((node) => !locator.isOnStandby(node));
   const held = wanted.flatMap((node) => locator.stopped(node) ?? locateWorkers(node));
   const atBroker = locator.atBroker(part.nodes[0]!, 'waiting');
-  // Ordinary work beside an idle instance explains less than a fault at the broker.
-  const hasRoom = held.every(isQueue) && wanted.some((node) => locateWorkers(node).length === 0);
+  // Ordinary work explains less than a fault at the broker if an instance is idle, now or often.
+  const isIdle = (node: NodeId): boolean => locateWorkers(node).length === 0 || meanBusy(node, locator) < SATURATED;
+  const hasRoom = held.every(isQueue) && wanted.some(isIdle);
   return held.length === 0 || (hasRoom && !atBroker.every(isQueue)) ? atBroker : held;
 }
 
