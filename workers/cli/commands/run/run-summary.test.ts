@@ -68,6 +68,6 @@ parts:
 events: [{ at: 1s, cut: [api-1, mq] }]`;
   const file = temporaryFile('system.yaml', system);
   for (const until of ['6s', '6.2s', '6.4s', '6.6s', '6.8s', '7s']) {
-    expect((await say(['run', file, '--until', until])).out, until).toMatch(/^Cause: the link api-1-mq is cut/m);
+    expect((await say(['run', file, '--until', until])).out).toMatch(/^Cause: the link api-1-mq is cut/m);
   }
 });
