@@ -79,7 +79,7 @@ function listSingleNotes(happenings: readonly Worded[]): ReadonlyMap<string, Wor
   return notes;
 }
 
-/** For what happens once in each run: its counterpart in the other, if one comes twice as long after the action. */
+/** For what happens once in each run: its counterpart, if a second apart or twice as long after the action. */
 export function counterpartIn(other: HappeningsRead | undefined, run: HappeningsRead) {
   const notes = listSingleNotes(run.happenings);
   const usualNotes = listSingleNotes(other?.happenings ?? []);
